@@ -5,6 +5,7 @@ cell deposited.
 """
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 
 from server.base.errors import Conflict
 from server.base.threads import in_thread_pool
@@ -28,6 +29,15 @@ AUDIO_SAMPLE = 32  # files that are decrypted for one verdict
 VIDEO_SAMPLE = 8  # files that are decrypted for one verdict
 
 
+@dataclass(slots=True)
+class _DecryptionTally:
+    """Counts the outcomes of decrypting the sampled files."""
+
+    successes: int = 0
+    failures: int = 0
+    mismatches: int = 0  # the successes whose plaintext does not have the manifest's hash
+
+
 async def check_decryption(
     services: CoreServices,
     row: ReceivedReport,
@@ -35,41 +45,61 @@ async def check_decryption(
     received: RecordingEvidence,
 ) -> list[Finding]:
     """Decrypts a sample of our copied segments and compares them with the manifest's hashes."""
-    encrypted = list(filter(decrypted_name, await in_thread_pool(trusted_segments, log, received)))
-    here = [segment for segment in encrypted if has_replica(received, segment)]
-    if not encrypted or (not here and (received.destroyed or received.cell_busy)):
-        return []  # another finding says why
+    segments = await in_thread_pool(trusted_segments, log, received)
+    encrypted_segments = [segment for segment in segments if decrypted_name(segment)]
+    replicas = [segment for segment in encrypted_segments if has_replica(received, segment)]
+    if not encrypted_segments:
+        return []
+    if not replicas and (received.destroyed or received.cell_busy):
+        return []  # another finding says why the committee has no files
+    tally = await _decrypt_sample(services, row, replicas)
+    if tally.successes:
+        return [_decryption_finding(tally, total=len(encrypted_segments))]
+    if not tally.failures and (replicas or received.damaged):
+        return []  # our copies are damaged, which the file check reports
+    # The key and the files follow the report automatically, and get a grace period.
+    is_in_grace_period = services.clock() < row.received_at + RECORDING_FINISH_DELAY
+    key = "committee_recording.no_key" if tally.failures else "committee_recording.none_here"
+    return [finding(f"{key}_yet" if is_in_grace_period else key)]
+
+
+async def _decrypt_sample(
+    services: CoreServices, row: ReceivedReport, replicas: Sequence[Record]
+) -> _DecryptionTally:
     identities = await session_keys.decryption_identities(services, row.session_id)
-    opened = shut = other = 0
-    for record in await in_thread_pool(_sample, services, here):
-        data = await committee_copies.read_replica(
-            services, row, segment_basename(record), record["sha256"]
-        )
+    tally = _DecryptionTally()
+    for record in await in_thread_pool(_sample, services, replicas):
+        name = segment_basename(record)
+        data = await committee_copies.read_replica(services, row, name, record["sha256"])
         if data is None:
             continue
         try:
-            clear = await in_thread_pool(session_keys.decrypt_with, data, identities)
+            plaintext = await in_thread_pool(session_keys.decrypt_with, data, identities)
         except Conflict:
-            shut += 1
-        else:
-            opened += 1
-            other += committee_copies.digest_of(clear) != record["clear_sha256"]
-    if other:
-        return [finding("committee_recording.decrypted_differs", count=other, tried=opened)]
-    if opened and shut:
-        return [finding("committee_recording.not_decrypted", count=shut, tried=opened + shut)]
-    if opened:
-        return [finding("committee_recording.decrypted", count=opened, total=len(encrypted))]
-    if not shut and (here or received.damaged):
-        return []  # our copies are damaged, which the file check reports
-    # Key and files follow the report automatically, and get a grace period.
-    early = services.clock() < row.received_at + RECORDING_FINISH_DELAY
-    key = "committee_recording.no_key" if shut else "committee_recording.none_here"
-    return [finding(f"{key}_yet" if early else key)]
+            tally.failures += 1
+            continue
+        tally.successes += 1
+        if committee_copies.digest_of(plaintext) != record["clear_sha256"]:
+            tally.mismatches += 1
+    return tally
 
 
-def _sample(services: CoreServices, here: Sequence[Record]) -> list[Record]:
+def _decryption_finding(tally: _DecryptionTally, total: int) -> Finding:
+    """Reports on a sample of which at least one file could be decrypted."""
+    if tally.mismatches:
+        key = "committee_recording.decrypted_differs"
+        return finding(key, count=tally.mismatches, tried=tally.successes)
+    if tally.failures:
+        attempts = tally.successes + tally.failures
+        return finding("committee_recording.not_decrypted", count=tally.failures, tried=attempts)
+    return finding("committee_recording.decrypted", count=tally.successes, total=total)
+
+
+def _sample(services: CoreServices, replicas: Sequence[Record]) -> list[Record]:
     """Draws a sample that is the same on every call and that the cell cannot predict."""
-    drawn = sorted(here, key=lambda row: services.keys.mac("unsealing", row["sha256"].encode()))
-    voices = [row for row in drawn if row["kind"] == "audio"]
-    return voices[:AUDIO_SAMPLE] + [row for row in drawn if row["kind"] != "audio"][:VIDEO_SAMPLE]
+    shuffled_replicas = sorted(
+        replicas, key=lambda row: services.keys.mac("unsealing", row["sha256"].encode())
+    )
+    audio = [row for row in shuffled_replicas if row["kind"] == "audio"]
+    video = [row for row in shuffled_replicas if row["kind"] != "audio"]
+    return audio[:AUDIO_SAMPLE] + video[:VIDEO_SAMPLE]

@@ -37,11 +37,15 @@ from server.verify.recording import supplement
 from server.verify.recording.manifest import read_manifest
 from server.verify.source import lines_of
 
-MAX_MANIFEST_COPIES = 20  # of one manifest: a recording is finished soon after its report comes
+# The most versions of one manifest that are stored. A recording is finished soon after its report.
+MAX_MANIFEST_COPIES = 20
+MAX_PATH_LENGTH = 200  # characters in the path of a segment
+SHA256_BYTES = 32
 COLLECTION_PERIOD = timedelta(days=2)  # the cell may be unreachable for a while after its report
 RECORDING_FINISH_DELAY = timedelta(minutes=10)  # a recording is finished by then
 LONGEST_WAIT = timedelta(days=1)  # for requested files, before the verdict calls them unchecked
-LONGEST_SILENCE = timedelta(hours=2)  # of a running session: one in a room writes little
+# A session counts as running for this long after its last message. In-room sessions log little.
+LONGEST_SILENCE = timedelta(hours=2)
 
 
 async def refresh_manifest(
@@ -51,10 +55,10 @@ async def refresh_manifest(
 
     `row` has `peer_id`, `url` and `session_id`.
     """
-    to = PeerAddress(row.peer_id, row.url)
+    address = PeerAddress(row.peer_id, row.url)
     session_id = row.session_id
     try:
-        data = await client.fetch(to, evidence_path(session_id, MANIFEST))
+        data = await client.fetch(address, evidence_path(session_id, MANIFEST))
     except PeerUnavailable:
         return "away"
     except PeerRefused as refusal:
@@ -66,22 +70,22 @@ async def store_manifest(services: CoreServices, row: ReceivedReport, data: byte
     """Stores a new version of a cell's recording manifest. Returns False if it is unreadable."""
     session_id = row.session_id
     data = data[: data.rfind(b"\n") + 1]  # the line being written has not been reported yet
-    known = await services.database.read(queries.files, row.peer_id, session_id, MANIFEST)
+    stored_copies = await services.database.read(queries.files, row.peer_id, session_id, MANIFEST)
     digest = hashlib.sha256(data).hexdigest()
-    if digest in {copy.sha256 for copy in known}:
-        await repair(services, _blob(session_id, digest), data)
+    if digest in {copy.sha256 for copy in stored_copies}:
+        await repair(services, _blob_name(session_id, digest), data)
         return True
-    if not await in_thread_pool(_usable, data):
+    if not await in_thread_pool(_is_parsable, data):
         return False
-    if len(known) < MAX_MANIFEST_COPIES:
-        await services.blobs.put(_blob(session_id, digest), data)
+    if len(stored_copies) < MAX_MANIFEST_COPIES:
+        await services.blobs.put(_blob_name(session_id, digest), data)
         await store_file_hashes(services, row, [(MANIFEST, digest)])
     return True
 
 
 async def store_supplement(services: CoreServices, row: ReceivedReport, data: bytes) -> None:
     """Stores a newer version of a cell's list of audio that speakers uploaded after dropouts."""
-    await services.blobs.put(_blob(row.session_id, "supplement"), data)
+    await services.blobs.put(_blob_name(row.session_id, "supplement"), data)
     await store_file_hashes(services, row, [(supplement.NAME, committee_copies.digest_of(data))])
 
 
@@ -95,7 +99,7 @@ async def load_supplement_copy(services: CoreServices, row: ReceivedReport) -> b
     """Returns the stored list of audio uploaded after dropouts; empty if missing or damaged."""
     if digests := await supplement_digests(services, row):
         with suppress(BlobMissing):
-            data = await services.blobs.get(_blob(row.session_id, "supplement"))
+            data = await services.blobs.get(_blob_name(row.session_id, "supplement"))
             return data if committee_copies.digest_of(data) in digests else b""
     return b""
 
@@ -114,35 +118,35 @@ class ManifestCollector:
     async def poll(self) -> None:
         since = self.services.clock() - COLLECTION_PERIOD
         rows = await self.services.database.read(peers.received_since, since)
-        away = set[str]()
+        unreachable_peers = set[str]()
         for row in rows:
-            if row.session_id in self.done or row.peer_id in away:
+            if row.session_id in self.done or row.peer_id in unreachable_peers:
                 continue
             answer = await refresh_manifest(self.services, self.client, row)
             # The manifest grows while the recorder runs; then it is reported as finished.
-            finished = (
+            is_finished = (
                 "recorded" in row.status
                 or row.received_at < since + COLLECTION_PERIOD - RECORDING_FINISH_DELAY
             )
             if answer == "away" and not await self.client.is_reachable(
                 PeerAddress(row.peer_id, row.url)
             ):
-                away.add(row.peer_id)
-            if answer != "away" and finished:
+                unreachable_peers.add(row.peer_id)
+            if answer != "away" and is_finished:
                 self.done.add(row.session_id)
         self.done &= {row.session_id for row in rows}
 
 
-def _usable(data: bytes) -> bool:
+def _is_parsable(data: bytes) -> bool:
     """Checks that a recording manifest can be parsed. Its content is verified elsewhere."""
     try:
         manifest = read_manifest(lines_of(data))
         if isinstance(manifest, int):
             return manifest > 1  # a chain that breaks later is stored, and reported
         for record in manifest.segments:
-            if len(record["file"]) > 200:
+            if len(record["file"]) > MAX_PATH_LENGTH:
                 return False
-            if len(bytes.fromhex(record["sha256"])) != 32:
+            if len(bytes.fromhex(record["sha256"])) != SHA256_BYTES:
                 return False
         return len(playback.timeline_of(manifest.records).tracks) >= 0
     except DATA_ERRORS:
@@ -159,14 +163,14 @@ async def load_recording_evidence(
     peer_id = row.peer_id
     session_id = row.session_id
     # The queue is read first: a file that arrives meanwhile is then at worst hashed twice.
-    queued = await services.database.read(file_checks.queued, peer_id, session_id)
+    queue_times = await services.database.read(file_checks.queued, peer_id, session_id)
     rows = await services.database.read(queries.files, peer_id, session_id)
     head, head_received_at = await last_head(services, row)
     files = defaultdict[str, dict[str, datetime]](dict)
     for file in rows:
         files[file.name][file.sha256] = file.received_at
     files.pop(MANIFEST, None)
-    handed = await services.database.read(received_files.list_files, peer_id, session_id)
+    handed_files = await services.database.read(received_files.list_files, peer_id, session_id)
     manifests = [file for file in rows if file.name == MANIFEST]
     if len(copies) != len(manifests):
         copies = await load_manifest_copies(services, session_id, manifests)
@@ -176,14 +180,16 @@ async def load_recording_evidence(
         files,
         head,
         head_received_at,
-        held={file.name: Replica(file.sha256, file.kept_at) for file in handed if file.kept_at},
+        held={
+            file.name: Replica(file.sha256, file.kept_at) for file in handed_files if file.kept_at
+        },
         destroyed=await services.database.read(retention.certificates, session_id),
         restores=await services.database.read(declared_restores, peer_id),
         seals=services.keys.public_keys,
-        damaged={file.name: file.sha256 for file in handed if file.damaged_at},
-        cell_busy=await _handover_waits(services, row, handed),
-        wanted=frozenset(file.name for file in handed),
-        queued=queued,
+        damaged={file.name: file.sha256 for file in handed_files if file.damaged_at},
+        cell_busy=await _handover_waits(services, row, handed_files),
+        wanted=frozenset(file.name for file in handed_files),
+        queued=queue_times,
         overdue_before=services.clock() - LONGEST_WAIT,
     )
 
@@ -203,18 +209,20 @@ async def _handover_waits(
     now = services.clock()
     if (handed and all(file.kept_at for file in handed)) or now > row.received_at + LONGEST_WAIT:
         return False
-    others = await services.database.read(
+    recent_sessions = await services.database.read(
         queries.sessions_heard, row.peer_id, now - LONGEST_SILENCE
     )
-    return any(other.session_id != row.session_id and other.stage in GOING_ON for other in others)
+    return any(
+        other.session_id != row.session_id and other.stage in GOING_ON for other in recent_sessions
+    )
 
 
 async def last_head(services: CoreServices, row: ReceivedReport) -> tuple[str, datetime | None]:
     """Returns the manifest's final hash as the cell reported it, and when, if it has."""
     key = row.peer_id, row.session_id
-    followed = await services.database.read(peers.followed_row, *key)
-    last = (followed.status if followed else {}).get("recorded") or {}
-    return last.get("head", ""), from_text(last["at"]) if last else None
+    followed_session = await services.database.read(peers.followed_row, *key)
+    final_report = (followed_session.status if followed_session else {}).get("recorded") or {}
+    return final_report.get("head", ""), from_text(final_report["at"]) if final_report else None
 
 
 async def load_manifest_copies(
@@ -223,7 +231,7 @@ async def load_manifest_copies(
     copies = []
     for row in rows:
         try:
-            data = await services.blobs.get(_blob(session_id, row.sha256))
+            data = await services.blobs.get(_blob_name(session_id, row.sha256))
         except BlobMissing:
             continue
         copies.append(ManifestCopy(row.received_at, lines_of(data)))
@@ -250,5 +258,5 @@ def evidence_path(session_id: str, name: str) -> str:
     return f"/api/peer/sessions/{session_id}/evidence/{quote(name, safe='')}"
 
 
-def _blob(session_id: str, digest: str) -> str:
+def _blob_name(session_id: str, digest: str) -> str:
     return f"manifest/{session_id}-{digest}.jsonl"

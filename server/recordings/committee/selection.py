@@ -17,8 +17,9 @@ from server.verify.recording.manifest import person_of
 
 RULE = "recording.handed_over_whole"
 ROOM = "room"  # the participant id of the meeting room's camera
-_KEY_BEGINNINGS = ("roll-call-started", "vote-opened")
-_KEY_ENDINGS = ("roll-call-finished", "vote-announced", "count-announced", "vote-voided")
+_NO_END_MS = 2**53  # the end of an interval that is still open: later than any real time
+_ROLL_CALL_OR_VOTE_STARTS = ("roll-call-started", "vote-opened")
+_ROLL_CALL_OR_VOTE_ENDS = ("roll-call-finished", "vote-announced", "count-announced", "vote-voided")
 _FLOOR_ENDING_EVENTS = ("floor-ended", "left", "removed", "check-in-struck")
 
 
@@ -32,19 +33,22 @@ class SpeakerInterval(NamedTuple):
 
 def speaker_intervals(log: Sequence[VerifiedEntry]) -> list[SpeakerInterval]:
     """Returns who presided or had the floor when. The last intervals have no end."""
-    ended = list[SpeakerInterval]()
-    since = dict[str, int]()
-    for at, people in _on_stage(log):
-        for person in since.keys() - people:
-            ended.append(SpeakerInterval(person, since.pop(person), at))
-        since |= dict.fromkeys(people - since.keys(), at)
-    return ended + [SpeakerInterval(person, begin, 2**53) for person, begin in since.items()]
+    intervals = list[SpeakerInterval]()
+    start_times = dict[str, int]()
+    for time_ms, people in _people_in_view(log):
+        for person in start_times.keys() - people:
+            intervals.append(SpeakerInterval(person, start_times.pop(person), time_ms))
+        start_times |= dict.fromkeys(people - start_times.keys(), time_ms)
+    return intervals + [
+        SpeakerInterval(person, begin, _NO_END_MS) for person, begin in start_times.items()
+    ]
 
 
-def _on_stage(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, set[str]]]:
+def _people_in_view(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, set[str]]]:
+    """Yields the time of each entry in epoch ms, and whose cameras are wanted from then on."""
     chair = ""
-    floor = ""
-    in_room = set[str]()
+    speaker = ""
+    people_in_room = set[str]()
     for entry in log:
         data = entry.data or {}
         person = str(data.get("person", ""))
@@ -53,35 +57,44 @@ def _on_stage(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, set[str]]]:
         elif entry.type in ("chair-taken", "chair-handed"):
             chair = person
         elif entry.type == "floor-given":
-            floor = person
-        elif entry.type in ENDS or (entry.type in _FLOOR_ENDING_EVENTS and person == floor):
-            floor = ""
+            speaker = person
+        elif entry.type in ENDS or (entry.type in _FLOOR_ENDING_EVENTS and person == speaker):
+            speaker = ""
+        elif entry.type == "checked-in" and data.get("place") == "in_room":
+            people_in_room.add(person)
         elif entry.type == "checked-in":
-            (in_room.add if data.get("place") == "in_room" else in_room.discard)(person)
+            people_in_room.discard(person)
         elif seats_guest_in_room(entry):
-            in_room.add(str(data.get("guest")))
-        people = {chair, floor} - {""}
-        yield round(entry.time.timestamp() * 1000), people | ({ROOM} if people & in_room else set())
+            people_in_room.add(str(data.get("guest")))
+        people = {chair, speaker} - {""}
+        if people & people_in_room:
+            people.add(ROOM)
+        yield round(entry.time.timestamp() * 1000), people
 
 
 def select_segments(
     segments: Sequence[Record], spans: Sequence[SpeakerInterval], everything: bool
 ) -> list[Record]:
     """Returns the wanted segments in order of priority: audio, screens, then cameras."""
-
-    def turn(record: Record) -> tuple[int, int]:
-        camera = 1 if record["source"] != "camera" else 2
-        return 0 if record["kind"] == "audio" else camera, record["start_utc_ms"]
-
-    own = defaultdict[str, list[SpeakerInterval]](list)
+    spans_by_person = defaultdict[str, list[SpeakerInterval]](list)
     for span in spans:
-        own[span.person].append(span)
-    wanted = [
+        spans_by_person[span.person].append(span)
+    wanted_segments = [
         row
         for row in segments
-        if everything or turn(row)[0] < 2 or in_view(row, own[person_of(row)])
+        if everything or not _is_camera_video(row) or in_view(row, spans_by_person[person_of(row)])
     ]
-    return sorted(wanted, key=turn)
+    return sorted(wanted_segments, key=lambda row: (_transfer_rank(row), row["start_utc_ms"]))
+
+
+def _is_camera_video(record: Record) -> bool:
+    return bool(record["source"] == "camera" and record["kind"] != "audio")
+
+
+def _transfer_rank(record: Record) -> int:
+    if record["kind"] == "audio":
+        return 0
+    return 2 if _is_camera_video(record) else 1
 
 
 def in_view(segment: Record, spans: Sequence[SpeakerInterval]) -> bool:
@@ -99,26 +112,28 @@ def required_files(
     These are the files handed over by default, all that show a roll call or a vote, and a sample
     of the rest. `rank` draws the sample, so the cell must be unable to compute it.
     """
-    required = {row["file"] for row in select_segments(segments, speaker_intervals(log), False)}
+    required_paths = {
+        row["file"] for row in select_segments(segments, speaker_intervals(log), False)
+    }
     for begin, end in _roll_calls_and_votes(log):
-        required.update(
+        required_paths.update(
             row["file"]
             for row in segments
             if begin - row["duration_ms"] <= row["start_utc_ms"] <= end
         )
-    rest = [row for row in segments if row["file"] not in required]
-    rest.sort(key=lambda row: rank(f"{log[0].hash} {row['file']}".encode()))
-    return required | {row["file"] for row in rest[:SAMPLE_SIZE]}
+    other_segments = [row for row in segments if row["file"] not in required_paths]
+    other_segments.sort(key=lambda row: rank(f"{log[0].hash} {row['file']}".encode()))
+    return required_paths | {row["file"] for row in other_segments[:SAMPLE_SIZE]}
 
 
 def _roll_calls_and_votes(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, int]]:
     """Yields the beginning and end of each, in epoch ms. An unfinished one lasts to the end."""
-    since: dict[str, int] = {}
+    start_times: dict[str, int] = {}
     for entry in log:
-        at = round(entry.time.timestamp() * 1000)
+        time_ms = round(entry.time.timestamp() * 1000)
         motion = str((entry.data or {}).get("motion"))
-        if entry.type in _KEY_BEGINNINGS:
-            since.setdefault(motion, at)
-        elif entry.type in _KEY_ENDINGS:
-            yield since.pop(motion, at), at
-    yield from ((begin, 2**53) for begin in since.values())
+        if entry.type in _ROLL_CALL_OR_VOTE_STARTS:
+            start_times.setdefault(motion, time_ms)
+        elif entry.type in _ROLL_CALL_OR_VOTE_ENDS:
+            yield start_times.pop(motion, time_ms), time_ms
+    yield from ((begin, _NO_END_MS) for begin in start_times.values())

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from functools import partial
 from pathlib import Path
-from typing import Literal
+from typing import Literal, NamedTuple
 
 import structlog
 from pydantic import TypeAdapter, ValidationError
@@ -30,8 +30,9 @@ from server.verify.recording.manifest import person_of
 from server.verify.recording.supplement import is_late
 
 LIMITS = runner.Limits(seconds=300, waiting=2400, memory=2048 * runner.MB, output=400 * runner.MB)
-SETTLED = timedelta(minutes=5)  # since the last file, while more may come
-RETRY_DELAY = timedelta(minutes=10)  # the key follows the files
+# While more files may come, a recording is sampled only this long after its latest file.
+SETTLED = timedelta(minutes=5)
+RETRY_DELAY = timedelta(minutes=10)  # the wait for the key, which arrives after the files
 FAILED_DELAY = timedelta(days=1)
 _CHILD = "server.recordings.presence.child"
 log = structlog.get_logger()
@@ -42,14 +43,22 @@ Result = Literal[
 Results = dict[str, dict[str, Result]]  # by source, then by person
 
 PER_PERSON = {"microphone": 8, "camera": 3}  # segments
-PEOPLE = 60  # with more, each gets a smaller share
-MAX_BYTES = 4 * 1024 * 1024  # of a segment: three times a camera's at its largest
+PEOPLE = 60  # with more people than this, each person gets a smaller share of the sample
+MAX_BYTES = 4 * 1024 * 1024  # per segment; three times the size of the largest camera segment
 TOTAL_BYTES = 256 * 1024 * 1024
 SHORTEST_MS = 2000
 SAME_MOMENT = 3.0  # seconds by which two devices' times of one event may differ
-_REAL = ("voice", "moving")
+_REAL_CONTENTS = ("voice", "moving")
 # If no segment of a person has real content, the least conclusive result applies.
-_MOST_OPEN: tuple[Result, ...] = ("noise", "dark", "tone", "still", "silence", "blank", "unread")
+_LEAST_CONCLUSIVE_FIRST: tuple[Result, ...] = (
+    "noise",
+    "dark",
+    "tone",
+    "still",
+    "silence",
+    "blank",
+    "unread",
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,6 +66,7 @@ class Measured:
     """The analysis of sampled media: each segment's kind of content, and duplicated stretches."""
 
     contents: Mapping[int, str]
+    # Each duplicate is the numbers of its two segments, and the lag between them in seconds.
     repeats: Sequence[tuple[int, int, float]]
 
 
@@ -69,10 +79,10 @@ class NoKey(Exception):
 
 async def sample_next_recording(services: CoreServices) -> datetime | None:
     now = services.clock()
-    due = await services.database.read(samples.next_due, now, now - SETTLED)
-    if due is None:
+    recording = await services.database.read(samples.next_due, now, now - SETTLED)
+    if recording is None:
         return None
-    row = await services.database.read(peers.received, due.session_id)
+    row = await services.database.read(peers.received, recording.session_id)
     results: Results = {}
     retry_at = None
     try:
@@ -86,11 +96,11 @@ async def sample_next_recording(services: CoreServices) -> datetime | None:
         OSError,
         ValidationError,  # of the decoder's answer
     ) as error:
-        log.warning("recording_not_sampled", session=due.session_id, reason=repr(error))
+        log.warning("recording_not_sampled", session=recording.session_id, reason=repr(error))
         retry_at = now + FAILED_DELAY
     except DATA_ERRORS as error:  # the same data would raise it again
-        log.warning("recording_not_sampled", session=due.session_id, reason=repr(error))
-    await services.database.write(samples.put, due, results, retry_at)
+        log.warning("recording_not_sampled", session=recording.session_id, reason=repr(error))
+    await services.database.write(samples.put, recording, results, retry_at)
     return services.clock()
 
 
@@ -99,11 +109,11 @@ async def _examine(services: CoreServices, row: ReceivedReport) -> Results:
     if index is None:
         return {}
     files = await services.database.read(received_files.list_files, row.peer_id, row.session_id)
-    here = {file.name for file in files if file.kept_at}
-    live = (record for record in index.records.values() if not is_late(record))
+    stored_names = {file.name for file in files if file.kept_at}
+    live_records = (record for record in index.records.values() if not is_late(record))
     sample = await in_thread_pool(
         choose_sample,
-        [record for record in live if segment_basename(record) in here],
+        [record for record in live_records if segment_basename(record) in stored_names],
         index.shown,
         lambda record: services.keys.mac("presence", record["sha256"].encode()),
     )
@@ -117,7 +127,8 @@ async def _write_sample(
 ) -> None:
     """Writes the sampled segments, decrypted, into the folder. Skipped ones count as unread."""
     identities = await session_keys.decryption_identities(services, row.session_id)
-    written = locked = 0
+    written_count = 0
+    undecryptable_count = 0
     for number, record in enumerate(sample):
         name = segment_basename(record)
         data = await committee_copies.read_replica(services, row, name, record["sha256"])
@@ -127,12 +138,12 @@ async def _write_sample(
             try:
                 data = await in_thread_pool(session_keys.decrypt_with, data, identities)
             except Conflict:
-                locked += 1
+                undecryptable_count += 1
                 continue
         kind = "video" if record["source"] == "camera" else "audio"
         await in_thread_pool((folder / f"{number}.{kind}").write_bytes, data)
-        written += 1
-    if locked and not written:
+        written_count += 1
+    if undecryptable_count and not written_count:
         raise NoKey
 
 
@@ -152,53 +163,76 @@ def choose_sample(
     """
     groups = defaultdict[tuple[str, str], list[Record]](list)
     for record in stored:
-        usable = record["duration_ms"] >= SHORTEST_MS and record["bytes"] <= MAX_BYTES
-        if usable and record["source"] in PER_PERSON:
+        is_usable = record["duration_ms"] >= SHORTEST_MS and record["bytes"] <= MAX_BYTES
+        if is_usable and record["source"] in PER_PERSON:
             groups[record["source"], person_of(record)].append(record)
-    people = Counter(source for source, _ in groups)
-    ranked = list[tuple[int, Record]]()
+    people_per_source = Counter(source for source, _ in groups)
+    ranked_segments = list[tuple[int, Record]]()
     for (source, _), segments in groups.items():
-        share = max(1, PER_PERSON[source] * PEOPLE // max(PEOPLE, people[source]))
+        share = max(1, PER_PERSON[source] * PEOPLE // max(PEOPLE, people_per_source[source]))
         segments.sort(key=lambda seg: (not in_view(seg, turns), -seg["bytes"] / seg["duration_ms"]))
-        likeliest = (share + 1) // 2
-        ranked += enumerate(
-            [*segments[:likeliest], *sorted(segments[likeliest:], key=draw)][:share]
-        )
-    chosen = list[Record]()
-    size = 0
-    for _, record in sorted(ranked, key=lambda pair: pair[0])[: PEOPLE * sum(PER_PERSON.values())]:
-        if (size := size + record["bytes"]) <= TOTAL_BYTES:
-            chosen.append(record)
-    return chosen
+        likeliest_count = (share + 1) // 2
+        candidates = segments[:likeliest_count] + sorted(segments[likeliest_count:], key=draw)
+        ranked_segments += enumerate(candidates[:share])
+    # Everyone's first segment precedes anyone's second, so the limits affect all people evenly.
+    ranked_segments.sort(key=lambda pair: pair[0])
+    max_segments = PEOPLE * sum(PER_PERSON.values())
+    sample = list[Record]()
+    total_bytes = 0
+    for _, record in ranked_segments[:max_segments]:
+        total_bytes += record["bytes"]
+        if total_bytes <= TOTAL_BYTES:
+            sample.append(record)
+    return sample
 
 
 def sum_up(sample: Sequence[Record], measured: Measured) -> Results:
-    repeated = set[int]()
-    shared = set[int]()
-    for first, second, lag in measured.repeats:
-        segment = sample[first]
-        other = sample[second]
-        apart = (segment["start_utc_ms"] - other["start_utc_ms"]) / 1000 + lag
-        if first == second or abs(apart) > SAME_MOMENT:
-            repeated |= {first, second}
-        elif person_of(segment) != person_of(other):  # not a person's own second device
-            shared |= {first, second}
-    numbers = defaultdict[tuple[str, str], list[int]](list)
+    """Reduces the measurements of single segments to one result per source and person."""
+    duplicates = _classify_duplicates(sample, measured.repeats)
+    numbers_by_owner = defaultdict[tuple[str, str], list[int]](list)
     for number, segment in enumerate(sample):
-        numbers[segment["source"], person_of(segment)].append(number)
+        numbers_by_owner[segment["source"], person_of(segment)].append(number)
     results: Results = {source: {} for source in PER_PERSON}
-    for (source, person), own in numbers.items():
-        contents = {number: measured.contents.get(number, "unread") for number in own}
-        real = {number for number, content in contents.items() if content in _REAL}
-        result: Result
-        if not real:
-            result = next((kind for kind in _MOST_OPEN if kind in contents.values()), "unread")
-        elif 2 * len(real & repeated) > len(real):
-            result = "repeated"
-        else:
-            result = "real" if real - repeated - shared else "shared"
-        results[source][person] = result
+    for (source, person), numbers in numbers_by_owner.items():
+        contents = {number: measured.contents.get(number, "unread") for number in numbers}
+        results[source][person] = _person_result(contents, duplicates)
     return results
+
+
+class _Duplicates(NamedTuple):
+    """The numbers of the sampled segments whose content occurs twice."""
+
+    replays: set[int]  # the content occurs at two different times
+    shared_captures: set[int]  # two people's devices captured it at the same time
+
+
+def _classify_duplicates(
+    sample: Sequence[Record], repeats: Iterable[tuple[int, int, float]]
+) -> _Duplicates:
+    duplicates = _Duplicates(replays=set(), shared_captures=set())
+    for first, second, lag in repeats:
+        first_segment = sample[first]
+        second_segment = sample[second]
+        start_offset = (first_segment["start_utc_ms"] - second_segment["start_utc_ms"]) / 1000
+        if first == second or abs(start_offset + lag) > SAME_MOMENT:
+            duplicates.replays.update((first, second))
+        elif person_of(first_segment) != person_of(second_segment):  # not one person's two devices
+            duplicates.shared_captures.update((first, second))
+    return duplicates
+
+
+def _person_result(contents: Mapping[int, str], duplicates: _Duplicates) -> Result:
+    """Judges one person's audio or video from the kind of content in each sampled segment."""
+    real_segments = {number for number, content in contents.items() if content in _REAL_CONTENTS}
+    if not real_segments:
+        return next(
+            (kind for kind in _LEAST_CONCLUSIVE_FIRST if kind in contents.values()), "unread"
+        )
+    is_mostly_replayed = 2 * len(real_segments & duplicates.replays) > len(real_segments)
+    if is_mostly_replayed:
+        return "repeated"
+    unique_segments = real_segments - duplicates.replays - duplicates.shared_captures
+    return "real" if unique_segments else "shared"
 
 
 def jobs(services: CoreServices) -> list[Job]:

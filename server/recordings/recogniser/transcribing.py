@@ -37,15 +37,17 @@ BATCH_SIZE = 6  # segments
 JOINS_MS = 500  # segments closer than this are treated as continuous audio
 OPEN_END_MS = 400  # speech this close to the end of the recorded audio may continue
 SHORTEST_MS = 200
-PER_MS = RATE // 1000
+PER_MS = RATE // 1000  # samples
+SILENCE_PACKET_INTERVAL_MS = 400  # a silent microphone sends one packet this often
+SILENCE_PACKET_MARGIN = 5  # extra packets that a silent segment may have
 
 
 @dataclass(slots=True)
 class TranscribedBatch:
     until: TrackPosition
-    waits: bool  # for a further segment
+    waits: bool  # whether the track has nothing more to transcribe until a new segment arrives
     utterances: list[Recognised] = field(default_factory=list)
-    unread: int = 0
+    unread: int = 0  # the number of segments that could not be read
 
 
 def transcribe_batch(
@@ -56,41 +58,67 @@ def transcribe_batch(
     recogniser: Callable[[], Recogniser],
 ) -> TranscribedBatch:
     """Transcribes one track from `place` on, loading audio and the model only if needed."""
-    left = [segment for segment in segments if segment["index"] >= place[0]]
-    wanted = [segment for segment in left if _may_contain_speech(segment, job.spans)]
-    if not wanted:
-        return TranscribedBatch((left[-1]["index"] + 1, 0) if left else place, waits=True)
-    run = list(_contiguous_segments(wanted[: BATCH_SIZE + 1]))
-    run, more = run[:BATCH_SIZE], len(run) > BATCH_SIZE
-    newest = run[-1] is left[-1]
-    goes_on = more or (
-        newest and run[-1]["closed"] == "cut" and not is_complete(run[-1]["track"], job)
+    first_index, first_offset_ms = place
+    remaining_segments = [segment for segment in segments if segment["index"] >= first_index]
+    if not remaining_segments:
+        return TranscribedBatch(place, waits=True)
+    candidates = [row for row in remaining_segments if _may_contain_speech(row, job.spans)]
+    if not candidates:
+        return TranscribedBatch(_position_after(remaining_segments[-1]), waits=True)
+    # One segment more than a batch shows whether the audio continues after the batch.
+    contiguous_segments = list(_contiguous_segments(candidates[: BATCH_SIZE + 1]))
+    run = contiguous_segments[:BATCH_SIZE]
+    last_segment = run[-1]
+    is_newest = last_segment is remaining_segments[-1]
+    audio_continues = len(contiguous_segments) > BATCH_SIZE or (
+        is_newest
+        and last_segment["closed"] == "cut"
+        and not is_complete(last_segment["track"], job)
     )
     audio = _Sound(run, load)
-    begins = place[1] if run[0]["index"] == place[0] else 0
-    cuts = detect_speech(audio.samples[begins * PER_MS :])
-    speech = [(begins + first // PER_MS, begins + last // PER_MS) for first, last in cuts]
-    batch = TranscribedBatch((run[-1]["index"] + 1, 0), newest)
-    if goes_on:
-        edge = max(begins, audio.length - OPEN_END_MS)
-        cutoff = min([edge, *(first for first, last in speech if last > edge)])
-        if newest or cutoff > begins:
-            speech = [span for span in speech if span[1] <= edge]
-            batch.until = audio.place(cutoff)
-    batch.unread = sum(index < batch.until[0] for index in audio.unread)
-    for first, last in speech:
-        shift = audio.time(first) - first
-        for start, end in _within((first + shift, last + shift), job.spans):
-            sound = audio.samples[(start - shift) * PER_MS : (end - shift) * PER_MS]
-            if end - start < SHORTEST_MS or not has_voice(sound):
-                continue
-            if recognised := recogniser().recognise(sound, job.phrases):
-                text = " ".join(syllable.text for syllable in recognised)[:MAX_UTTERANCE_CHARS]
-                scores = [unit.sure for unit in recognised if unit.sure is not None]
-                batch.utterances.append(
-                    Recognised(from_ms=start, to_ms=end, text=text, sure=scores)
-                )
+    start_ms = first_offset_ms if run[0]["index"] == first_index else 0
+    speech = _speech_spans(audio, start_ms)
+    batch = TranscribedBatch(_position_after(last_segment), waits=is_newest)
+    if audio_continues:
+        # Speech near the end may be cut in mid-word, so the next batch starts where it begins.
+        # If that would not advance and no new segment is awaited, the speech is transcribed now.
+        edge_ms = max(start_ms, audio.length - OPEN_END_MS)
+        open_starts = [start for start, end in speech if end > edge_ms]
+        resume_ms = min([edge_ms, *open_starts])
+        if is_newest or resume_ms > start_ms:
+            speech = [(start, end) for start, end in speech if end <= edge_ms]
+            batch.until = audio.place(resume_ms)
+    next_index, _ = batch.until
+    batch.unread = sum(index < next_index for index in audio.unread)
+    for span in speech:
+        batch.utterances += _recognise_span(audio, span, job, recogniser)
     return batch
+
+
+def _position_after(segment: Record) -> TrackPosition:
+    return segment["index"] + 1, 0
+
+
+def _speech_spans(audio: "_Sound", start_ms: int) -> list[Span]:
+    """Finds the speech from `start_ms` on, in milliseconds from the start of the audio."""
+    sample_spans = detect_speech(audio.samples[start_ms * PER_MS :])
+    return [(start_ms + start // PER_MS, start_ms + end // PER_MS) for start, end in sample_spans]
+
+
+def _recognise_span(
+    audio: "_Sound", span: Span, job: ScribeJob, recogniser: Callable[[], Recogniser]
+) -> Iterator[Recognised]:
+    """Transcribes the parts of one stretch of speech that lie within the job's spans."""
+    span_start, span_end = span
+    epoch_offset = audio.time(span_start) - span_start  # the job's spans are in epoch milliseconds
+    for start, end in _overlaps((span_start + epoch_offset, span_end + epoch_offset), job.spans):
+        sound = audio.samples[(start - epoch_offset) * PER_MS : (end - epoch_offset) * PER_MS]
+        if end - start < SHORTEST_MS or not has_voice(sound):
+            continue
+        if syllables := recogniser().recognise(sound, job.phrases):
+            text = " ".join(syllable.text for syllable in syllables)[:MAX_UTTERANCE_CHARS]
+            scores = [syllable.sure for syllable in syllables if syllable.sure is not None]
+            yield Recognised(from_ms=start, to_ms=end, text=text, sure=scores)
 
 
 def is_complete(track: str, job: ScribeJob) -> bool:
@@ -120,20 +148,21 @@ class _Sound:
         *self._starts, self.length = accumulate((len(part) // PER_MS for part in parts), initial=0)
 
     def place(self, ms: int) -> TrackPosition:
-        n = bisect_right(self._starts, ms) - 1
-        return self._run[n]["index"], ms - self._starts[n]
+        number = bisect_right(self._starts, ms) - 1
+        return self._run[number]["index"], ms - self._starts[number]
 
     def time(self, ms: int) -> int:
-        n = bisect_right(self._starts, ms) - 1
-        return int(self._run[n]["start_utc_ms"]) + ms - self._starts[n]
+        number = bisect_right(self._starts, ms) - 1
+        return int(self._run[number]["start_utc_ms"]) + ms - self._starts[number]
 
 
 def _may_contain_speech(segment: Record, spans: Sequence[Span]) -> bool:
-    """Checks if a segment lies in `spans` and has more packets than silence (one per 400 ms)."""
+    """Checks if a segment lies in `spans` and has more packets than silence would."""
     start = segment["start_utc_ms"]
     length = segment["duration_ms"]
-    sounds = is_late(segment) or segment["packets"] > length // 400 + 5
-    return sounds and bool(_within((start, start + length), spans))
+    max_silent_packets = length // SILENCE_PACKET_INTERVAL_MS + SILENCE_PACKET_MARGIN
+    has_sound = is_late(segment) or segment["packets"] > max_silent_packets
+    return has_sound and bool(_overlaps((start, start + length), spans))
 
 
 def _contiguous_segments(segments: Sequence[Record]) -> Iterator[Record]:
@@ -146,9 +175,10 @@ def _contiguous_segments(segments: Sequence[Record]) -> Iterator[Record]:
         yield segment
 
 
-def _within(span: Span, spans: Sequence[Span]) -> list[Span]:
-    common = ((max(span[0], start), min(span[1], end)) for start, end in spans)
-    return [(start, end) for start, end in common if start < end]
+def _overlaps(span: Span, spans: Sequence[Span]) -> list[Span]:
+    span_start, span_end = span
+    intersections = ((max(span_start, start), min(span_end, end)) for start, end in spans)
+    return [(start, end) for start, end in intersections if start < end]
 
 
 class RecordingTranscriber:

@@ -25,9 +25,11 @@ from server.store.meeting import sessions
 
 PACK_BYTES = 256 * 1024**2
 MIN_FILES = 50  # fewer are not worth a pack
-QUIET_PERIOD = timedelta(minutes=20)  # without a new file; late speech arrives for 15 minutes
-BACKED_UP_AFTER = timedelta(days=1)
-LOOK_BACK = timedelta(days=7)  # at a worker's start, for recordings that arrived in a bucket
+# A recording is packed after this long without a new file. Late speech arrives for 15 minutes.
+QUIET_PERIOD = timedelta(minutes=20)
+BACKED_UP_AFTER = timedelta(days=1)  # an older folder is assumed to be in a backup already
+# A worker that starts looks this far back for recordings that arrived in a bucket.
+LOOK_BACK = timedelta(days=7)
 
 
 class SegmentPacker:
@@ -35,8 +37,9 @@ class SegmentPacker:
 
     def __init__(self, services: CoreServices) -> None:
         self.services = services
-        self._done: dict[Path, float] = {}  # each folder's modification time when it was packed
-        self._bucket_done: datetime | None = None  # what arrived until then is packed
+        # Each folder's modification time when it was last packed.
+        self._packed_mtimes: dict[Path, float] = {}
+        self._bucket_packed_until: datetime | None = None  # earlier arrivals are packed
 
     async def run(self) -> None:
         """Packs what is due. Raises Unavailable if a folder failed, after trying the others."""
@@ -44,12 +47,13 @@ class SegmentPacker:
             await self._pack_bucket()
         with translate_os_errors():
             failure = None
-            for folder, changed in await in_long_task_pool(self._due, await self._folders()):
+            folders = await self._folders()
+            for folder, modified_at in await in_long_task_pool(self._due_folders, folders):
                 try:
                     with suppress(FileNotFoundError, NotFound):  # destroyed, or no manifest
                         if not await self._pack(folder):
                             return
-                    self._done[folder] = changed
+                    self._packed_mtimes[folder] = modified_at
                 except OSError as error:
                     failure = error
             if failure:
@@ -57,37 +61,33 @@ class SegmentPacker:
 
     async def _pack_bucket(self) -> None:
         """Packs a committee's copies in S3. A cell's uploader packs its own."""
-        quiet = self.services.clock() - QUIET_PERIOD
-        since = self._bucket_done or quiet - LOOK_BACK
+        quiet_since = self.services.clock() - QUIET_PERIOD
+        since = self._bucket_packed_until or quiet_since - LOOK_BACK
         arrivals = await self.services.database.read(received_files.last_arrivals, since)
-        for session, last in arrivals.items():
-            if last <= quiet:
+        for session, last_arrival in arrivals.items():
+            if last_arrival <= quiet_since:
                 await self._pack_copies(*session)
-        self._bucket_done = quiet
+        self._bucket_packed_until = quiet_since
 
     async def _pack_copies(self, peer_id: str, session_id: str) -> None:
         read = self.services.database.read
         folder = committee_copies.folder(session_id)
         bucket = bucket_packs.bucket_folder(self.services.blobs, folder)
-        if bucket is None or len(singles := await bucket.single_names()) < MIN_FILES:
+        if bucket is None or len(single_names := await bucket.single_names()) < MIN_FILES:
             return
         rows = await read(received_files.list_files, peer_id, session_id)
-        sizes = {row.sha256: row.bytes for row in rows if row.sha256 in singles}
+        sizes = {row.sha256: row.bytes for row in rows if row.sha256 in single_names}
         for batch in bucket_packs.batches(sizes):
-            files = {}
-            for name in batch:
-                with suppress(BlobMissing):
-                    data = await bucket.store.get(f"{folder}/{name}")
-                    if await asyncio.to_thread(committee_copies.digest_of, data) == name:
-                        files[name] = data
+            files = await _read_intact_copies(bucket, folder, batch)
             if await read(retention.destroyed, session_id):
                 return
             try:
-                await bucket.pack(files, singles)
+                await bucket.pack(files, single_names)
             finally:
-                if await read(retention.destroyed, session_id):  # meanwhile: have it wiped again
-                    again = {"wiped_at": None}
-                    await self.services.database.write(retention.change, session_id, again)
+                # If the recording was destroyed meanwhile, the new pack must be wiped as well.
+                if await read(retention.destroyed, session_id):
+                    change = {"wiped_at": None}
+                    await self.services.database.write(retention.change, session_id, change)
 
     async def _folders(self) -> list[Path]:
         config = self.services.config
@@ -97,24 +97,29 @@ class SegmentPacker:
             return await asyncio.to_thread(sorted, root.glob(pattern)) if root else []
         if config.recording_url:
             return []
-        finished = await self.services.database.read(retention.finished)
-        return [config.recording_dir / session_id / "segments" for session_id in finished]
+        finished_sessions = await self.services.database.read(retention.finished)
+        return [config.recording_dir / session_id / "segments" for session_id in finished_sessions]
 
-    def _due(self, folders: list[Path]) -> list[tuple[Path, float]]:
+    def _due_folders(self, folders: list[Path]) -> list[tuple[Path, float]]:
+        """Returns each folder that is ready to be packed, with its modification time."""
         now = self.services.clock().timestamp()
-        due = []
+        due_folders = []
         for folder in filter(Path.is_dir, folders):
             with suppress(FileNotFoundError):
-                changed = folder.stat().st_mtime
-                age = timedelta(seconds=now - changed)
-                if changed == self._done.get(folder) or age < QUIET_PERIOD:
+                modified_at = folder.stat().st_mtime
+                age = timedelta(seconds=now - modified_at)
+                if modified_at == self._packed_mtimes.get(folder) or age < QUIET_PERIOD:
                     continue
                 if age < BACKED_UP_AFTER or self._backups_can_double():
-                    due.append((folder, changed))
-        return due
+                    due_folders.append((folder, modified_at))
+        return due_folders
 
     def _backups_can_double(self) -> bool:
-        """Earlier backups keep an old recording's single files, and the next adds its packs."""
+        """Whether the backup disk has room for twice its current content.
+
+        Packing an old recording doubles its size there: the earlier backups keep its single
+        files, and the next backup adds its packs.
+        """
         folder = self.services.config.upkeep.backup_dir
         if folder is None:
             return True
@@ -123,15 +128,18 @@ class SegmentPacker:
 
     async def _pack(self, folder: Path) -> bool:
         """Packs one recording. Returns False if a session or a full disk makes it wait."""
-        for batch in await in_long_task_pool(lambda: [*_batches(folder, self._unpacked(folder))]):
-            free = (await asyncio.to_thread(shutil.disk_usage, folder)).free
-            running = await self.services.database.read(sessions.running)
-            if running or free < committee_copies.DISK_RESERVE + PACK_BYTES:
+        batches = await in_long_task_pool(
+            lambda: [*_batches(folder, self._unpacked_digests(folder))]
+        )
+        for batch in batches:
+            free_bytes = (await asyncio.to_thread(shutil.disk_usage, folder)).free
+            running_sessions = await self.services.database.read(sessions.running)
+            if running_sessions or free_bytes < committee_copies.DISK_RESERVE + PACK_BYTES:
                 return False
             await in_long_task_pool(packs.pack, folder, batch)
         return True
 
-    def _unpacked(self, folder: Path) -> dict[str, str]:
+    def _unpacked_digests(self, folder: Path) -> dict[str, str]:
         """Returns the SHA-256 that each single segment should have, by its name."""
         with os.scandir(folder) as entries:
             names = {entry.name for entry in entries if entry.is_file(follow_symlinks=False)}
@@ -139,8 +147,21 @@ class SegmentPacker:
             return {}
         if not is_cell(self.services):
             return {name: name for name in names if not name.startswith(".")}
-        listed = load_manifest_index(folder.parent).files
-        return {name: record["sha256"] for name, record in listed.items() if name in names}
+        records = load_manifest_index(folder.parent).files
+        return {name: record["sha256"] for name, record in records.items() if name in names}
+
+
+async def _read_intact_copies(
+    bucket: bucket_packs.BucketFolder, folder: str, names: list[str]
+) -> dict[str, bytes]:
+    """Reads a committee's copies, which are named by their hash. Skips missing or damaged ones."""
+    files = {}
+    for name in names:
+        with suppress(BlobMissing):
+            data = await bucket.store.get(f"{folder}/{name}")
+            if await asyncio.to_thread(committee_copies.digest_of, data) == name:
+                files[name] = data
+    return files
 
 
 def _batches(folder: Path, digests: Mapping[str, str]) -> Iterator[dict[str, str]]:

@@ -10,6 +10,7 @@ import hashlib
 import time
 from contextlib import suppress
 from pathlib import Path
+from typing import NamedTuple
 
 import structlog
 
@@ -33,13 +34,18 @@ from server.store.database import Connection
 from server.verify.recording import supplement
 
 CONCURRENT_UPLOADS = 4
-TIME_SLICE = (
-    20.0  # seconds for one recording, and for all that have ended: running ones must not wait
-)
-UPLOAD_TIMEOUT = 120.0  # seconds for one file, there and back, for each TIMEOUT_UNIT of its size
+# Seconds of uploading for one recording, and for all finished recordings together. The limit
+# prevents them from delaying the recordings that are still running.
+TIME_SLICE = 20.0
+UPLOAD_TIMEOUT = 120.0  # seconds to upload a file and read it back, per TIMEOUT_UNIT of its size
 TIMEOUT_UNIT = 512 * 1024  # bytes
 MANIFEST_UPLOAD_INTERVAL = 60.0  # seconds between two uploads of a manifest that grows
 log = structlog.get_logger()
+
+
+class _LocalSegment(NamedTuple):
+    path: Path
+    record: Record
 
 
 class SegmentUploader:
@@ -47,106 +53,128 @@ class SegmentUploader:
 
     def __init__(self, services: CoreServices) -> None:
         self.services = services
-        self._listed_at: dict[str, float] = {}
-        self._moved: dict[str, set[str]] = {}  # by session; a pack stays until all of it is moved
+        self._manifest_uploaded_at: dict[str, float] = {}  # by session
+        # By session, the segments whose local copy is no longer needed. A local pack is deleted
+        # only when all of its segments are listed here.
+        self._moved_names: dict[str, set[str]] = {}
 
     async def step(self) -> bool:
         """Uploads for one time slice. Returns whether any recording was not yet in the store."""
         database = self.services.database
-        until = time.monotonic() + TIME_SLICE
-        pending = False
+        deadline = time.monotonic() + TIME_SLICE
+        has_backlog = False
         try:
             if store := segments.recording_store(self.services):
                 for row in await database.read(retention.unmoved):
-                    pending = True
-                    if row.finished_at and time.monotonic() > until:
+                    has_backlog = True
+                    if row.finished_at and time.monotonic() > deadline:
                         break
-                    await self._turn(store, row)
+                    await self._upload_recording(store, row)
         except Unavailable as refusal:
             log.warning("upload_waits", reason=refusal.code)
             await database.write(self._note_trouble)
             return True
         if await database.read(key_values.get, "upload_waits"):
             await database.write(key_values.forget, "upload_waits")
-        return pending
+        return has_backlog
 
     def _note_trouble(self, conn: Connection) -> None:
         if key_values.get(conn, "upload_waits") is None:
             key_values.put(conn, "upload_waits", {}, self.services.clock())
 
-    async def _turn(self, store: Blobs, row: UnmovedRecording) -> None:
+    async def _upload_recording(self, store: Blobs, row: UnmovedRecording) -> None:
+        """Uploads one recording's files for one time slice."""
         session_id = row.session_id
-        write = self.services.database.write
         folder = recording_directory(self.services, session_id)
-        ended = row.finished_at is not None
-        late = await segments.read_supplement_list(self.services, session_id)
-        moved = self._moved.setdefault(session_id, set())
+        has_ended = row.finished_at is not None
+        supplement_before = await segments.read_supplement_list(self.services, session_id)
+        moved_names = self._moved_names.setdefault(session_id, set())
+        first_line = None if has_ended else row.uploaded or 0
         try:
-            left = await asyncio.to_thread(
-                _local_segments, folder, None if ended else row.uploaded or 0, moved
-            )
-        except NotFound:  # nothing yet, or a manifest that the verdict will report on
+            backlog = await asyncio.to_thread(_local_segments, folder, first_line, moved_names)
+        except NotFound:  # nothing is recorded yet, or the verdict will report on the manifest
             return
-        if (
-            ended
-            or time.monotonic() - self._listed_at.get(session_id, -MANIFEST_UPLOAD_INTERVAL)
-            >= MANIFEST_UPLOAD_INTERVAL
-        ):
+        if has_ended or self._is_manifest_due(session_id):
             for name in (session_keys.OWN_KEY_FILE, MANIFEST, supplement.NAME):
                 await _upload(store, f"{session_id}/{name}", folder / name)
-            self._listed_at[session_id] = time.monotonic()
-        until = time.monotonic() + TIME_SLICE
+            self._manifest_uploaded_at[session_id] = time.monotonic()
+        deadline = time.monotonic() + TIME_SLICE
         bucket = bucket_packs.bucket_folder(store, f"{session_id}/segments")
-        if ended and bucket and len(left) >= packing.MIN_FILES:
-            if not await _upload_packs(bucket, left, moved, until):
+        if has_ended and bucket and len(backlog) >= packing.MIN_FILES:
+            if not await _upload_packs(bucket, backlog, moved_names, deadline):
                 return
-            left = [(path, record) for path, record in left if path.name not in moved]
-        for at in range(0, len(left), CONCURRENT_UPLOADS):
-            batch = left[at : at + CONCURRENT_UPLOADS]
-            uploads = (_segment(store, session_id, *pair, ended) for pair in batch)
+            backlog = [segment for segment in backlog if segment.path.name not in moved_names]
+        is_in_time = await self._upload_singly(store, row, backlog, deadline)
+        if is_in_time and has_ended:
+            await self._mark_moved(session_id, folder)
+            # If a speaker uploaded late audio meanwhile, the recording needs another pass.
+            if supplement_before != await segments.read_supplement_list(self.services, session_id):
+                await self.services.database.write(retention.change, session_id, {"moved_at": None})
+
+    def _is_manifest_due(self, session_id: str) -> bool:
+        uploaded_at = self._manifest_uploaded_at.get(session_id, -MANIFEST_UPLOAD_INTERVAL)
+        return time.monotonic() - uploaded_at >= MANIFEST_UPLOAD_INTERVAL
+
+    async def _upload_singly(
+        self, store: Blobs, row: UnmovedRecording, backlog: list[_LocalSegment], deadline: float
+    ) -> bool:
+        """Uploads segments as separate files, a few at a time. Returns False if time ran out."""
+        session_id = row.session_id
+        has_ended = row.finished_at is not None
+        moved_names = self._moved_names[session_id]
+        for start in range(0, len(backlog), CONCURRENT_UPLOADS):
+            batch = backlog[start : start + CONCURRENT_UPLOADS]
+            uploads = (_upload_segment(store, session_id, segment, has_ended) for segment in batch)
             outcomes = await asyncio.gather(*uploads, return_exceptions=True)
-            for (path, _), outcome in zip(batch, outcomes, strict=True):
+            for segment, outcome in zip(batch, outcomes, strict=True):
                 if isinstance(outcome, BaseException):
                     raise outcome
                 if outcome:
-                    moved.add(path.name)
-            if not ended:
-                await write(retention.change, session_id, {"uploaded": batch[-1][1]["seq"] + 1})
-            if time.monotonic() > until:
-                return
-        if ended:
-            self._listed_at.pop(session_id)
-            await asyncio.to_thread(_delete_packs, folder / "segments", self._moved.pop(session_id))
-            await write(retention.change, session_id, {"moved_at": self.services.clock()})
-            if late != await segments.read_supplement_list(self.services, session_id):
-                await write(retention.change, session_id, {"moved_at": None})
+                    moved_names.add(segment.path.name)
+            if not has_ended:
+                progress = {"uploaded": batch[-1].record["seq"] + 1}
+                await self.services.database.write(retention.change, session_id, progress)
+            if time.monotonic() > deadline:
+                return False
+        return True
+
+    async def _mark_moved(self, session_id: str, folder: Path) -> None:
+        """Deletes the local packs, and records that the recording is in the store."""
+        self._manifest_uploaded_at.pop(session_id)
+        moved_names = self._moved_names.pop(session_id)
+        await asyncio.to_thread(_delete_packs, folder / "segments", moved_names)
+        change = {"moved_at": self.services.clock()}
+        await self.services.database.write(retention.change, session_id, change)
 
 
-def _local_segments(folder: Path, since: int | None, moved: set[str]) -> list[tuple[Path, Record]]:
-    """Lists the segments still on local disk and not `moved`, from manifest line `since` on.
+def _local_segments(folder: Path, since: int | None, moved_names: set[str]) -> list[_LocalSegment]:
+    """Lists the local segments that are not yet moved, from manifest line `since` on.
 
     If `since` is None, lists all of them, including late speech.
     """
-    listed = load_manifest_index(folder).files
-    paths = (
-        (resolve_recording_file(folder, name), entry)
-        for name, entry in listed.items()
-        if name not in moved
-        if since is None or (entry["seq"] >= since and not supplement.is_late(entry))
-    )
-    packed = packs.members(folder / "segments")
-    return [(path, record) for path, record in paths if path.name in packed or path.is_file()]
+    records = load_manifest_index(folder).files
+    packed_names = packs.members(folder / "segments")
+    local_segments = []
+    for name, record in records.items():
+        if name in moved_names:
+            continue
+        if since is not None and (record["seq"] < since or supplement.is_late(record)):
+            continue
+        path = resolve_recording_file(folder, name)
+        if path.name in packed_names or path.is_file():
+            local_segments.append(_LocalSegment(path, record))
+    return local_segments
 
 
 async def _upload_packs(
     bucket: bucket_packs.BucketFolder,
-    left: list[tuple[Path, Record]],
-    moved: set[str],
-    until: float,
+    backlog: list[_LocalSegment],
+    moved_names: set[str],
+    deadline: float,
 ) -> bool:
-    """Moves the intact segments into packs and adds them to `moved`. False if time ran out."""
-    folder = left[0][0].parent
-    records = {path.name: record for path, record in left}
+    """Packs the intact segments and adds them to `moved_names`. Returns False if time ran out."""
+    folder = backlog[0].path.parent
+    records = {path.name: record for path, record in backlog}
 
     def read_intact(names: list[str]) -> dict[str, bytes]:
         files = {}
@@ -161,47 +189,51 @@ async def _upload_packs(
         for name in names:
             (folder / name).unlink(missing_ok=True)
 
-    singles = await bucket.single_names()
+    single_names = await bucket.single_names()
     for batch in bucket_packs.batches({name: row["bytes"] for name, row in records.items()}):
         if files := await asyncio.to_thread(read_intact, batch):
-            await bucket.pack(files, singles)
+            await bucket.pack(files, single_names)
             await asyncio.to_thread(delete, list(files))
-            moved.update(files)
-            if time.monotonic() > until:
+            moved_names.update(files)
+            if time.monotonic() > deadline:
                 return False
     return True
 
 
-async def _segment(store: Blobs, session_id: str, path: Path, record: Record, ended: bool) -> bool:
+async def _upload_segment(
+    store: Blobs, session_id: str, segment: _LocalSegment, has_ended: bool
+) -> bool:
     """Uploads a segment. Returns whether the local copy is no longer needed."""
-    name = f"{session_id}/segments/{path.name}"
-    stored = await _upload(store, name, path, record["sha256"])
-    return stored and ended and await asyncio.to_thread(_delete_local, store, name, path)
+    name = f"{session_id}/segments/{segment.path.name}"
+    is_stored = await _upload(store, name, segment.path, segment.record["sha256"])
+    if not is_stored or not has_ended:
+        return False
+    return await asyncio.to_thread(_delete_local, store, name, segment.path)
 
 
 def _delete_local(store: Blobs, name: str, path: Path) -> bool:
     """Deletes the local file, unless the store is the same folder under another name."""
     if isinstance(store, LocalBlobs):
-        there = store.folder / name
-        for ours, theirs in (
-            (path, there),
-            (path.with_name(packs.FOLDER), there.with_name(packs.FOLDER)),
+        store_path = store.folder / name
+        for local_file, store_file in (
+            (path, store_path),
+            (path.with_name(packs.FOLDER), store_path.with_name(packs.FOLDER)),
         ):
-            if ours.exists() and theirs.exists() and ours.samefile(theirs):
+            if local_file.exists() and store_file.exists() and local_file.samefile(store_file):
                 return False
     path.unlink(missing_ok=True)
     return True
 
 
-def _delete_packs(folder: Path, moved: set[str]) -> None:
+def _delete_packs(folder: Path, moved_names: set[str]) -> None:
     """Deletes the packs whose segments are all in the store."""
     members = packs.members(folder)
-    needed = {member.pack for name, member in members.items() if name not in moved}
-    for pack in {member.pack for member in members.values()} - needed:
+    needed_packs = {member.pack for name, member in members.items() if name not in moved_names}
+    for pack in {member.pack for member in members.values()} - needed_packs:
         pack.unlink()
 
 
-async def _upload(store: Blobs, name: str, path: Path, sha256: str = "") -> bool:
+async def _upload(store: Blobs, name: str, path: Path, sha256: str | None = None) -> bool:
     """Uploads a file, reads it back and returns whether the store has it. Raises Unavailable.
 
     A file whose hash is wrong is not uploaded, so it cannot replace a good copy.
@@ -213,17 +245,25 @@ async def _upload(store: Blobs, name: str, path: Path, sha256: str = "") -> bool
     digest = hashlib.sha256(data).hexdigest()
     try:
         async with asyncio.timeout(UPLOAD_TIMEOUT * max(1, len(data) / TIMEOUT_UNIT)):
-            stored = await _stored(store, name)
-            if stored is not None and hashlib.sha256(stored).hexdigest() == (sha256 or digest):
+            stored_data = await _read_back(store, name)
+            if stored_data is not None and hashlib.sha256(stored_data).hexdigest() == (
+                sha256 or digest
+            ):
                 return True
             if sha256 and digest != sha256:
                 log.error("recording_file_altered", file=name)
                 return False
-            if stored and path.name in (MANIFEST, supplement.NAME) and not data.startswith(stored):
+            if (
+                stored_data
+                and path.name in (MANIFEST, supplement.NAME)
+                and not data.startswith(stored_data)
+            ):
                 # After restoring an older backup, the store may have the only full list.
-                await store.put(f"{name}.{hashlib.sha256(stored).hexdigest()[:16]}", stored)
+                await store.put(
+                    f"{name}.{hashlib.sha256(stored_data).hexdigest()[:16]}", stored_data
+                )
             await store.put(name, data)
-            if await _stored(store, name) == data:
+            if await _read_back(store, name) == data:
                 return True
     except TimeoutError:
         raise Unavailable("storage_away") from None
@@ -231,7 +271,7 @@ async def _upload(store: Blobs, name: str, path: Path, sha256: str = "") -> bool
     raise Unavailable("storage_away")
 
 
-async def _stored(store: Blobs, name: str) -> bytes | None:
+async def _read_back(store: Blobs, name: str) -> bytes | None:
     try:
         return await store.get(name)
     except BlobMissing:

@@ -50,10 +50,13 @@ ENTRY_TYPES = (*supplement.ENTRY_TYPES, "connected", "disconnected")
 LOCK_FILE = "supplement.lock"
 LOCK_ATTEMPTS = 40
 LOCK_PAUSE = 0.05  # seconds
-WRITE_DELAY_MS = 4000  # the recorder waits for lost packets, and writes once a second
-RECORDER_DEAD_MS = 30_000  # without a checkpoint for so long, it holds nothing unwritten
-SHORTEST_HOLE_MS = 300  # less than a word
-SHORTEST_DROP_MS = 1500  # two packets lost in suppressed silence make a hole of 1.2 s
+# Audio reaches the disk this late, as the recorder waits for lost packets and writes once a second.
+WRITE_DELAY_MS = 4000
+# A recorder that has sent no checkpoint for this long is assumed to hold no unwritten audio.
+RECORDER_DEAD_MS = 30_000
+SHORTEST_HOLE_MS = 300  # a shorter hole in the audio holds less than a word
+# A shorter hole is not a dropout: two packets lost during suppressed silence leave a hole of 1.2 s.
+SHORTEST_DROP_MS = 1500
 GAP_DELAY_MS = 1500  # the recorder writes a gap just after the second of media that follows it
 _SEGMENT_FIELDS = "type", "track", "participant", "source", "start_utc_ms", "duration_ms", "closed"
 
@@ -68,32 +71,33 @@ class Coverage:
     written_ms: int  # the recorder has written all that it received until then
     now_ms: int
     disconnected: Mapping[str, Sequence[Span]]  # by person, as the log has it
-    turns: Mapping[str, Sequence[Span]]  # whole: a speaker may unmute after the chair's mute
+    # Each person's speaking turns. A mute by the chair does not end one, as the speaker may unmute.
+    turns: Mapping[str, Sequence[Span]]
 
     def settled_ms(self, person: str) -> int:
         """Returns the time up to which the recorder's data for this person is final."""
-        newest = max((end for _, end in self._recorded(person)), default=0)
-        return min(self.now_ms, max(self.written_ms, round(newest) - GAP_DELAY_MS))
+        newest_end_ms = max((end for _, end in self._recorded_spans(person)), default=0)
+        return min(self.now_ms, max(self.written_ms, round(newest_end_ms) - GAP_DELAY_MS))
 
     def missing(self, person: str) -> list[Span]:
         """Returns the unrecorded spans that the person may still upload, even self-muted ones."""
         if self.rule.is_closed(self.now_ms):
             return []
-        return self._not_supplied(person, self._holes(person))
+        return self._unsupplied_spans(person, self._holes(person))
 
     def drops(self, person: str) -> list[Span]:
         """Returns the person's audio gaps that came from a lost connection rather than muting."""
         holes = self._holes(person)
-        known = (*self.disconnected.get(person, ()), *supplied_times(self.pieces, person))
-        parts = (part for span in known for part in clip_spans(holes, *span))
-        spans = merge_spans([*self._cut_off(person), *parts])
+        dropout_spans = (*self.disconnected.get(person, ()), *supplied_times(self.pieces, person))
+        parts = (part for span in dropout_spans for part in clip_spans(holes, *span))
+        spans = merge_spans([*self._cut_off_spans(person), *parts])
         return [(begin, end) for begin, end in spans if end - begin >= SHORTEST_DROP_MS]
 
-    def _cut_off(self, person: str) -> list[Span]:
+    def _cut_off_spans(self, person: str) -> list[Span]:
         segments = (row for row in self.records.get(person, ()) if row["type"] == "segment")
-        closed = {segment_times(row)[1]: row["closed"] for row in segments}
-        holes = self._unrecorded(person, self.turns.get(person, ()))
-        return cut_off(holes, self._recorded(person), closed)
+        close_reasons = {segment_times(row)[1]: row["closed"] for row in segments}
+        holes = self._unrecorded_spans(person, self.turns.get(person, ()))
+        return cut_off(holes, self._recorded_spans(person), close_reasons)
 
     def expects_more(self) -> bool:
         """Whether a device may yet send speech that was lost in a drop."""
@@ -102,7 +106,9 @@ class Coverage:
         )
 
     def was_recorded(self, person: str, from_ms: int, to_ms: int) -> bool:
-        overlap = sum(b - a for a, b in clip_spans(self._recorded(person), from_ms, to_ms))
+        overlap = sum(
+            end - begin for begin, end in clip_spans(self._recorded_spans(person), from_ms, to_ms)
+        )
         return overlap > min(MAX_OVERLAP_MS, (to_ms - from_ms) / 2)
 
     def _is_expected(self, person: str) -> bool:
@@ -110,23 +116,23 @@ class Coverage:
 
         The whole gap counts, as disconnections are logged late and pieces arrive one by one.
         """
-        signs = merge_spans([*self.drops(person), *supplied_times(self.pieces, person)])
-        holes = [hole for hole in self._holes(person) if clip_spans(signs, *hole)]
-        return bool(self._not_supplied(person, holes))
+        dropout_spans = merge_spans([*self.drops(person), *supplied_times(self.pieces, person)])
+        holes = [hole for hole in self._holes(person) if clip_spans(dropout_spans, *hole)]
+        return bool(self._unsupplied_spans(person, holes))
 
-    def _recorded(self, person: str) -> list[Span]:
+    def _recorded_spans(self, person: str) -> list[Span]:
         return recorded_times(self.records.get(person, ()), person)
 
     def _holes(self, person: str) -> list[Span]:
-        return self._unrecorded(person, self.rule.allowed.get(person, ()))
+        return self._unrecorded_spans(person, self.rule.allowed.get(person, ()))
 
-    def _unrecorded(self, person: str, spans: Sequence[Span]) -> list[Span]:
-        settled = clip_spans(spans, 0, self.settled_ms(person))
-        return subtract_spans(merge_spans(settled), self._recorded(person))
+    def _unrecorded_spans(self, person: str, spans: Sequence[Span]) -> list[Span]:
+        settled_spans = clip_spans(spans, 0, self.settled_ms(person))
+        return subtract_spans(merge_spans(settled_spans), self._recorded_spans(person))
 
-    def _not_supplied(self, person: str, holes: Sequence[Span]) -> list[Span]:
-        left = subtract_spans(holes, supplied_times(self.pieces, person))
-        return [(begin, end) for begin, end in left if end - begin >= SHORTEST_HOLE_MS]
+    def _unsupplied_spans(self, person: str, holes: Sequence[Span]) -> list[Span]:
+        remaining_holes = subtract_spans(holes, supplied_times(self.pieces, person))
+        return [(begin, end) for begin, end in remaining_holes if end - begin >= SHORTEST_HOLE_MS]
 
 
 async def load_coverage(services: CoreServices, state: State, now: datetime) -> Coverage:
@@ -134,52 +140,56 @@ async def load_coverage(services: CoreServices, state: State, now: datetime) -> 
     read = services.database.read
     now_ms = epoch_ms(now)
     checkpoint = await read(sessions.last_checkpoint, state.session)
-    confirmed = epoch_ms(checkpoint.received_at) - WRITE_DELAY_MS if checkpoint else 0
-    written = now_ms if state.recording_finished else max(confirmed, now_ms - RECORDER_DEAD_MS)
+    confirmed_ms = epoch_ms(checkpoint.received_at) - WRITE_DELAY_MS if checkpoint else 0
+    written_ms = (
+        now_ms if state.recording_finished else max(confirmed_ms, now_ms - RECORDER_DEAD_MS)
+    )
     entries = await read(events.entries_of_types, state.session, ENTRY_TYPES)
     directory = recording_directory(services, state.session)
     with translate_os_errors():
-        return await in_thread_pool(_coverage, directory, entries, written, now_ms)
+        return await in_thread_pool(_read_coverage, directory, entries, written_ms, now_ms)
 
 
-def _coverage(directory: Path, entries: Sequence[Entry], written_ms: int, now_ms: int) -> Coverage:
+def _read_coverage(
+    directory: Path, entries: Sequence[Entry], written_ms: int, now_ms: int
+) -> Coverage:
     records = microphone_records(directory)
     by_person = defaultdict[str, list[Record]](list)
     for record in records or ():
         by_person[person_of(record)].append(record)
-    log = [_parsed(entry) for entry in entries]
+    log = [_to_verified_entry(entry) for entry in entries]
     rule = supplement.PieceRule(log)
     if records is None:
         rule.allowed.clear()
     pieces = load_supplement(directory).pieces
     turns = speaking_times([entry for entry in log if entry.type != "muted"])
-    disconnected = _disconnections(log, now_ms)
+    disconnections = _disconnections(log, now_ms)
     return Coverage(
         rule=rule,
         records=by_person,
         pieces=pieces,
         written_ms=written_ms,
         now_ms=now_ms,
-        disconnected=disconnected,
+        disconnected=disconnections,
         turns=turns,
     )
 
 
 def _disconnections(log: Sequence[VerifiedEntry], now_ms: int) -> dict[str, list[Span]]:
     spans = defaultdict[str, list[Span]](list)
-    since = dict[str, int]()
+    disconnected_at = dict[str, int]()
     for entry in log:
         person = str((entry.data or {}).get("person"))
         if entry.type == "disconnected":
-            since.setdefault(person, epoch_ms(entry.time))
-        elif entry.type == "connected" and person in since:
-            spans[person].append((since.pop(person), epoch_ms(entry.time)))
-    for person, begin in since.items():
+            disconnected_at.setdefault(person, epoch_ms(entry.time))
+        elif entry.type == "connected" and person in disconnected_at:
+            spans[person].append((disconnected_at.pop(person), epoch_ms(entry.time)))
+    for person, begin in disconnected_at.items():
         spans[person].append((begin, now_ms))
     return spans
 
 
-def _parsed(row: Entry) -> VerifiedEntry:
+def _to_verified_entry(row: Entry) -> VerifiedEntry:
     data = json.loads(row.body)["data"] if row.body else None
     time = from_text(row.time)
     return VerifiedEntry(
@@ -210,14 +220,16 @@ async def accept_piece(
     }
     line = {"statement": statement, "signature": piece.signature, "time_ms": epoch_ms(now)}
     await session_keys.require_not_destroyed(services, state.session)
-    async with _locked(recording_directory(services, state.session)):
+    async with _recording_lock(recording_directory(services, state.session)):
         coverage = await load_coverage(services, state, now)
-        if all(stored["statement"] != statement for stored in coverage.pieces):
+        if all(stored_piece["statement"] != statement for stored_piece in coverage.pieces):
             await in_thread_pool(_require_acceptable, coverage, line, audio)
-            more = any(a < piece.to_ms < b for a, b in coverage.missing(person))
-            line["closed"] = "cut" if more else "ended"
+            has_missing_sequel = any(
+                begin < piece.to_ms < end for begin, end in coverage.missing(person)
+            )
+            line["closed"] = "cut" if has_missing_sequel else "ended"
             await _append(services, state.session, line, audio)
-    await services.database.write(_pass_on, state.session, now)
+    await services.database.write(_queue_for_transfer, state.session, now)
 
 
 def _audio_of(piece: LatePiece) -> bytes:
@@ -251,20 +263,22 @@ def _require_acceptable(coverage: Coverage, line: Record, audio: bytes) -> None:
 async def _append(services: CoreServices, session_id: str, line: Record, audio: bytes) -> None:
     """Stores encrypted late audio and then lists it, so a crash leaves only an unused file."""
     with translate_os_errors():
-        before = await in_thread_pool(load_supplement, recording_directory(services, session_id))
+        current_list = await in_thread_pool(
+            load_supplement, recording_directory(services, session_id)
+        )
         folder = LocalBlobs(services.config.recording_dir)
-    if before.broken_line:
+    if current_list.broken_line:
         raise Conflict("late_damaged")
-    encrypted = encryptor(await session_keys.recipient_for(services, session_id))(audio)
-    stored = {"sha256": hashlib.sha256(encrypted).hexdigest(), "bytes": len(encrypted)}
-    chain = manifest.Chain(len(before.pieces), before.head)
-    added, _ = chain.line({"type": supplement.TYPE, **line, **stored})
+    ciphertext = encryptor(await session_keys.recipient_for(services, session_id))(audio)
+    file_fields = {"sha256": hashlib.sha256(ciphertext).hexdigest(), "bytes": len(ciphertext)}
+    chain = manifest.Chain(len(current_list.pieces), current_list.head)
+    new_line, _ = chain.line({"type": supplement.TYPE, **line, **file_fields})
     name = supplement.file_name(chain.seq, line["statement"]["format"])
-    await folder.put(f"{session_id}/{name}", encrypted)
-    await folder.put(f"{session_id}/{supplement.NAME}", before.data + added)
+    await folder.put(f"{session_id}/{name}", ciphertext)
+    await folder.put(f"{session_id}/{supplement.NAME}", current_list.data + new_line)
 
 
-def _pass_on(conn: Connection, session_id: str, now: datetime) -> None:
+def _queue_for_transfer(conn: Connection, session_id: str, now: datetime) -> None:
     """Queues a finished recording again for upload to the store and to the committee."""
     recording = status.by_session(conn, session_id)
     if recording and recording.finished_at:
@@ -273,7 +287,7 @@ def _pass_on(conn: Connection, session_id: str, now: datetime) -> None:
 
 
 @asynccontextmanager
-async def _locked(directory: Path) -> AsyncIterator[None]:
+async def _recording_lock(directory: Path) -> AsyncIterator[None]:
     """Locks a recording against concurrent audio uploads from any process. A crash releases it."""
     with translate_os_errors():
         try:
@@ -297,13 +311,14 @@ def microphone_records(directory: Path) -> list[Record] | None:
 
     None if nothing is recorded there, or the manifest is damaged.
     """
-    unfinished = list[Record]()
-    # Journals first: one that is finished meanwhile is in the manifest before it is deleted.
+    open_segments = list[Record]()
+    # The journals are read before the manifest. A segment that is finished in between is not
+    # missed, because the recorder lists it in the manifest before it deletes the journal.
     for path in (directory / "open").glob("*.journal"):
         with suppress(FileNotFoundError):
-            unfinished += _open_segment(path)
+            open_segments += _open_segment(path)
     try:
-        return _tail_of(directory).records() + unfinished
+        return _tail_of(directory).records() + open_segments
     except (FileNotFoundError, ValueError, KeyError):
         return None
 
@@ -311,17 +326,21 @@ def microphone_records(directory: Path) -> list[Record] | None:
 def _open_segment(path: Path) -> list[Record]:
     with path.open("rb") as file:
         head = file.readline() + file.readline()
-        begun = journal.parse(head)
-        is_microphone = begun and begun.head.source == "microphone"
-        whole = journal.parse(head + file.read()) if is_microphone else None
-    if whole is None or not whole.units:
+        journal_start = journal.parse(head)
+        is_microphone = journal_start and journal_start.head.source == "microphone"
+        full_journal = journal.parse(head + file.read()) if is_microphone else None
+    if full_journal is None or not full_journal.units:
         return []
-    ticks = whole.units[-1].ticks - whole.units[0].ticks + last_unit_ticks(whole.head, whole.units)
+    ticks = (
+        full_journal.units[-1].ticks
+        - full_journal.units[0].ticks
+        + last_unit_ticks(full_journal.head, full_journal.units)
+    )
     times = {
-        "start_utc_ms": start_ns(whole) // 1_000_000,
+        "start_utc_ms": start_ns(full_journal) // 1_000_000,
         "duration_ms": ticks * 1000 // RATES["audio"],
     }
-    return [{"type": "segment", "closed": "", **asdict(whole.head), **times}]
+    return [{"type": "segment", "closed": "", **asdict(full_journal.head), **times}]
 
 
 class _ManifestTail:

@@ -1,7 +1,7 @@
 """Capitalises names in a transcript, and learns from users' corrections to them. Pure."""
 
 import string
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from difflib import SequenceMatcher
 from itertools import groupby
 
@@ -9,9 +9,11 @@ from server.base.texts import say
 from server.recordings.transcription.models import Transcript, Utterance
 from server.recordings.transcription.spelling import find_phrase, normalise_syllable, syllables
 
-MAX_NAMES = 300  # of a cell; the oldest go first
+MAX_NAMES = 300  # corrections stored per cell; the oldest are dropped first
 MAX_NAME_SYLLABLES = 5
-_ENDS = (".", "?", "!", "…", ":")
+MIN_MISHEARD_SYLLABLES = 2
+CONTEXT_SYLLABLES = 2  # stored in front of a one-syllable name
+_SENTENCE_ENDS = (".", "?", "!", "…", ":")
 
 
 class Capitaliser:
@@ -20,33 +22,41 @@ class Capitaliser:
     def __init__(self, roster: Iterable[str]) -> None:
         comrade = say("words.comrade")
         forms = (form for name in roster for form in (name, f"{comrade} {name.rpartition(' ')[2]}"))
-        self._written = {syllables(form): form.split() for form in forms if len(form.split()) > 1}
-        self._firsts = {key[0] for key in self._written if key}
+        self._spellings = {syllables(form): form.split() for form in forms if len(form.split()) > 1}
+        self._first_syllables = {key[0] for key in self._spellings if key}
 
     def is_member_name(self, heard: Iterable[str]) -> bool:
         """Whether these syllables name a member."""
-        return tuple(heard) in self._written
+        return tuple(heard) in self._spellings
 
     def __call__(self, text: str) -> str:
         parts = text.split()
         keys = tuple(map(normalise_syllable, parts))
-        for n in (n for n, key in enumerate(keys) if key in self._firsts):
-            for end in range(n + 2, n + MAX_NAME_SYLLABLES + 1):
-                for at, written in enumerate(self._written.get(keys[n:end], ()), n):
-                    if written[0].isupper() and at < len(parts):
-                        parts[at] = _capital(parts[at])
-        return _capital(" ".join(parts))
+        for start, key in enumerate(keys):
+            if key in self._first_syllables:
+                self._capitalise_names_at(start, keys, parts)
+        return _capitalise_first(" ".join(parts))
+
+    def _capitalise_names_at(self, start: int, keys: tuple[str, ...], parts: list[str]) -> None:
+        """Capitalises, in `parts`, each name of two or more syllables that begins at `start`."""
+        for end in range(start + 2, start + MAX_NAME_SYLLABLES + 1):
+            spelling = self._spellings.get(keys[start:end], ())
+            for index, word in enumerate(spelling, start):
+                if word[0].isupper() and index < len(parts):
+                    parts[index] = _capitalise_first(parts[index])
 
 
 def apply_name_corrections(text: str, names: Mapping[str, str]) -> str | None:
     """Applies the learnt name corrections; None if none applies."""
     parts = text.split()
     keys = [normalise_syllable(part) for part in parts]
-    for misheard, written in names.items():
-        wrong = misheard.split()
-        for n in reversed(find_phrase(wrong, keys)):
-            parts[n : n + len(wrong)] = written.split()
-            keys[n : n + len(wrong)] = [""] * len(written.split())  # prevents a second correction
+    for misheard_name, correct_name in names.items():
+        misheard_syllables = misheard_name.split()
+        for start in reversed(find_phrase(misheard_syllables, keys)):
+            parts[start : start + len(misheard_syllables)] = correct_name.split()
+            keys[start : start + len(misheard_syllables)] = [""] * len(
+                correct_name.split()
+            )  # prevents a second correction
     return None if parts == text.split() else " ".join(parts)
 
 
@@ -57,28 +67,36 @@ def apply_correction(text: Transcript, mended: Utterance) -> Transcript:
     """
     recognised_syllables = syllables(mended.text)
     corrected_syllables = syllables(mended.said)
-    still_valid = {
-        wrong: right
-        for wrong, right in text.names.items()
-        if not find_phrase(wrong.split(), recognised_syllables)
-        or find_phrase(syllables(right), corrected_syllables)
+    valid_corrections = {
+        misheard_name: correct_name
+        for misheard_name, correct_name in text.names.items()
+        if not find_phrase(misheard_name.split(), recognised_syllables)
+        or find_phrase(syllables(correct_name), corrected_syllables)
     }
     # One member mistaken for another, once, must not rename them everywhere.
     members = Capitaliser(text.roster)
-    learned = learn_name_corrections(mended.text, mended.said).items()
-    new = {wrong: right for wrong, right in learned if not members.is_member_name(wrong.split())}
-    names = dict(list((still_valid | new).items())[-MAX_NAMES:])
+    corrections = learn_name_corrections(mended.text, mended.said).items()
+    new_corrections = {
+        misheard_name: correct_name
+        for misheard_name, correct_name in corrections
+        if not members.is_member_name(misheard_name.split())
+    }
+    names = dict(list((valid_corrections | new_corrections).items())[-MAX_NAMES:])
 
-    def corrected(line: Utterance) -> Utterance:
+    def correct_line(line: Utterance) -> Utterance:
         if line.id == mended.id:
             return mended
         if line.mended_by or names == text.names:
             return line
         return line.model_copy(update={"mended": apply_name_corrections(line.text, names)})
 
-    utterances = list(map(corrected, text.utterances))
-    changed = {new.id for new, old in zip(utterances, text.utterances, strict=True) if new != old}
-    advice = [entry.without(changed) for entry in text.advice]
+    utterances = list(map(correct_line, text.utterances))
+    changed_ids = {
+        line.id
+        for line, original in zip(utterances, text.utterances, strict=True)
+        if line != original
+    }
+    advice = [entry.without(changed_ids) for entry in text.advice]
     return text.model_copy(update={"names": names, "utterances": utterances, "advice": advice})
 
 
@@ -87,31 +105,60 @@ def learn_name_corrections(heard: str, written: str) -> dict[str, str]:
 
     A one-syllable name includes the two syllables before it, since "xen" alone is also a word.
     """
-    old = syllables(heard)
-    parts = [word for word in written.split() if normalise_syllable(word)]
-    new = [normalise_syllable(word) for word in parts]
-    where: dict[int, int] = {}  # the borders between syllables that both texts have
-    for _, a, b, c, d in SequenceMatcher(None, old, new, autojunk=False).get_opcodes():
-        where |= {c + n: a + n for n in range(d - c + 1)} if b - a == d - c else {c: a, d: b}
+    heard_syllables = syllables(heard)
+    words = [word for word in written.split() if normalise_syllable(word)]
+    borders = _matching_borders(heard_syllables, [normalise_syllable(word) for word in words])
     names = {}
-    for capital, run in groupby(range(len(parts)), lambda n: parts[n][0].isupper()):
-        numbers = list(run)
-        first = numbers[0]
-        end = numbers[-1] + 1
-        if not capital or any(word.endswith(_ENDS) for word in parts[first : end - 1]):
-            continue
-        name = parts[first:end]
+    for start, end in _capitalised_runs(words):
+        name = words[start:end]
+        first = start
         if len(name) == 1:
-            if first == 0 or parts[first - 1].endswith(_ENDS):
+            if start == 0 or words[start - 1].endswith(_SENTENCE_ENDS):
                 continue  # capitalised only as the start of a sentence
-            first = max(0, first - 2)
-            name = [*(word.lower() for word in parts[first : end - 1]), *name]
-        if first in where and end in where and len(name) <= MAX_NAME_SYLLABLES:
-            wrong = old[where[first] : where[end]]
-            if 2 <= len(wrong) <= MAX_NAME_SYLLABLES:
-                names[" ".join(wrong)] = " ".join(word.strip(string.punctuation) for word in name)
+            first = max(0, start - CONTEXT_SYLLABLES)
+            context = [word.lower() for word in words[first:start]]
+            name = context + name
+        if first not in borders or end not in borders or len(name) > MAX_NAME_SYLLABLES:
+            continue
+        misheard_name = heard_syllables[borders[first] : borders[end]]
+        if MIN_MISHEARD_SYLLABLES <= len(misheard_name) <= MAX_NAME_SYLLABLES:
+            bare_words = [word.strip(string.punctuation) for word in name]
+            names[" ".join(misheard_name)] = " ".join(bare_words)
     return names
 
 
-def _capital(text: str) -> str:
+def _matching_borders(
+    heard_syllables: Sequence[str], written_syllables: Sequence[str]
+) -> dict[int, int]:
+    """Maps positions between written syllables to the same positions between heard syllables.
+
+    Where a stretch was replaced by one of another length, only its two ends correspond. If
+    "a b c" was heard and "a x y c" was written, the result is {0: 0, 1: 1, 3: 2, 4: 3}.
+    """
+    matcher = SequenceMatcher(None, heard_syllables, written_syllables, autojunk=False)
+    borders = {}
+    for _, heard_start, heard_end, written_start, written_end in matcher.get_opcodes():
+        length = written_end - written_start
+        if heard_end - heard_start == length:
+            for offset in range(length + 1):
+                borders[written_start + offset] = heard_start + offset
+        else:
+            borders[written_start] = heard_start
+            borders[written_end] = heard_end
+    return borders
+
+
+def _capitalised_runs(words: Sequence[str]) -> Iterator[tuple[int, int]]:
+    """Yields the start and end of each run of capitalised words that lies within one sentence."""
+    for is_capitalised, run in groupby(range(len(words)), lambda index: words[index][0].isupper()):
+        indexes = list(run)
+        start = indexes[0]
+        end = indexes[-1] + 1
+        if is_capitalised and not any(
+            word.endswith(_SENTENCE_ENDS) for word in words[start : end - 1]
+        ):
+            yield start, end
+
+
+def _capitalise_first(text: str) -> str:
     return text[:1].upper() + text[1:]
