@@ -8,16 +8,16 @@ from itertools import groupby
 
 from signaling.sfu.temporal import ALL
 
-DEFAULT_BITRATES = (
-    150_000,
-    500_000,
-    1_700_000,
-)  # bit/s of a layer not measured yet, small to large
+# The bit/s assumed for a layer that has not been measured yet, from small to large.
+DEFAULT_BITRATES = (150_000, 500_000, 1_700_000)
 HEADERS = 1.06  # overhead factor of RTP, SRTP, UDP and IP on a video payload
 # Hysteresis: the current layer may exceed the budget a little, and a new one must fit with room to
 # spare. Bitrates vary from second to second, and video that keeps changing its size is worse.
 KEEP_FACTOR = 0.9
 UPGRADE_FACTOR = 1.1
+# A layer fits a tile if it covers this share of its area. A tile that is a few pixels larger than
+# a layer does not justify the next one.
+MIN_TILE_COVERAGE = 0.9
 OFF = -1  # no layer
 
 
@@ -67,26 +67,27 @@ def options(
     If no layer up to `wanted` is alive, the next one above it is the only option; if none is alive,
     `wanted` itself.
     """
-    usable = usable_layers([layer.alive for layer in layers], wanted)
-    last = min(temporal, len(shares) - 1)
-    return [
-        Option(
-            index,
-            level if level < len(shares) - 1 else ALL,
-            rate(layers[index], index) * shares[level] * HEADERS,
-        )
-        for index in usable
-        for level in range(0 if index == usable[0] else last if guessed else min(1, last), last + 1)
-    ]
+    usable_indexes = usable_layers([layer.alive for layer in layers], wanted)
+    full_level = len(shares) - 1
+    highest_level = min(temporal, full_level)
+    # Only the smallest usable layer is offered at every frame rate.
+    lowest_level_of_larger_layers = highest_level if guessed else min(1, highest_level)
+    choices = []
+    for index in usable_indexes:
+        lowest_level = 0 if index == usable_indexes[0] else lowest_level_of_larger_layers
+        for level in range(lowest_level, highest_level + 1):
+            cost = rate(layers[index], index) * shares[level] * HEADERS
+            choices.append(Option(index, level if level < full_level else ALL, cost))
+    return choices
 
 
 def usable_layers(alive: Sequence[bool], wanted: int) -> list[int]:
     """Returns the layers that can serve a request for `wanted`, small to large; never empty."""
-    top = min(wanted, len(alive) - 1)
-    usable = [index for index in range(top + 1) if alive[index]]
-    if usable:
-        return usable
-    return [next((index for index in range(top + 1, len(alive)) if alive[index]), top)]
+    top_layer = min(wanted, len(alive) - 1)
+    usable_indexes = [index for index in range(top_layer + 1) if alive[index]]
+    if usable_indexes:
+        return usable_indexes
+    return [next((index for index in range(top_layer + 1, len(alive)) if alive[index]), top_layer)]
 
 
 def rate(layer: LayerState, index: int) -> float:
@@ -105,49 +106,58 @@ def allocate(
     """
     if budget is None:
         return {demand.track_sid: len(demand.options) - 1 for demand in demands}
-    left = budget - audio
-    chosen: dict[str, int | None] = {}
-    ordered = sorted(demands, key=lambda d: (d.priority, d.area), reverse=True)
-    groups = [list(group) for _, group in groupby(ordered, key=lambda demand: demand.priority)]
+    spare_bitrate = budget - audio
+    allocation: dict[str, int | None] = {}
+    ranked_demands = sorted(demands, key=lambda d: (d.priority, d.area), reverse=True)
+    groups = [
+        list(group) for _, group in groupby(ranked_demands, key=lambda demand: demand.priority)
+    ]
     for group in groups:
         for demand in group:
-            fits = _needed(demand, 0) <= left
-            chosen[demand.track_sid] = 0 if fits else None
-            left -= demand.options[0].cost if fits else 0
+            if _required_bitrate(demand, 0) <= spare_bitrate:
+                allocation[demand.track_sid] = 0
+                spare_bitrate -= demand.options[0].cost
+            else:
+                allocation[demand.track_sid] = None
         if group is not groups[-1]:
-            left = _upgrade(group, chosen, left, fluent=True)
+            spare_bitrate = _upgrade(group, allocation, spare_bitrate, frame_rate_only=True)
     for group in groups:
-        left = _upgrade(group, chosen, left)
-    return chosen
+        spare_bitrate = _upgrade(group, allocation, spare_bitrate)
+    return allocation
 
 
 def _upgrade(
-    group: Sequence[Demand], chosen: dict[str, int | None], left: float, fluent: bool = False
+    group: Sequence[Demand],
+    allocation: dict[str, int | None],
+    spare_bitrate: float,
+    frame_rate_only: bool = False,
 ) -> float:
-    """Upgrades videos in turn and returns the budget left; `fluent` raises only frame rates."""
-    for demand, index in _steps(group, chosen):
+    """Upgrades the videos in turn, and returns the remaining budget."""
+    for demand, index in _upgrade_steps(group, allocation):
         step = demand.options[index]
-        before = demand.options[index - 1]
-        if fluent and step.layer != before.layer:
+        previous_step = demand.options[index - 1]
+        if frame_rate_only and step.layer != previous_step.layer:
             continue
-        if _needed(demand, index) - before.cost <= left:
-            chosen[demand.track_sid] = index
-            left -= step.cost - before.cost
-    return left
+        if _required_bitrate(demand, index) - previous_step.cost <= spare_bitrate:
+            allocation[demand.track_sid] = index
+            spare_bitrate -= step.cost - previous_step.cost
+    return spare_bitrate
 
 
-def _needed(demand: Demand, index: int) -> float:
+def _required_bitrate(demand: Demand, index: int) -> float:
     """Returns the bitrate that an option requires: less to keep it than to switch to it."""
-    kept = demand.current is not None and index <= demand.current
-    return demand.options[index].cost * (KEEP_FACTOR if kept else UPGRADE_FACTOR)
+    is_already_sent = demand.current is not None and index <= demand.current
+    return demand.options[index].cost * (KEEP_FACTOR if is_already_sent else UPGRADE_FACTOR)
 
 
-def _steps(group: Sequence[Demand], chosen: dict[str, int | None]) -> Iterator[tuple[Demand, int]]:
-    """Yields each video's next upgrade in round robin, while its previous one was chosen."""
+def _upgrade_steps(
+    group: Sequence[Demand], allocation: dict[str, int | None]
+) -> Iterator[tuple[Demand, int]]:
+    """Yields each video's next upgrade in round robin, as long as its previous one was granted."""
     rounds = max(len(demand.options) for demand in group)
     for index in range(1, rounds):
         for demand in group:
-            if index < len(demand.options) and chosen[demand.track_sid] == index - 1:
+            if index < len(demand.options) and allocation[demand.track_sid] == index - 1:
                 yield demand, index
 
 
@@ -170,12 +180,11 @@ class VideoPreference:
         """Returns the index of the simulcast layer that fits this preference, or OFF."""
         if self.disabled:
             return OFF
-        top = layers - 1
+        top_layer = layers - 1
         if self.width and self.height and len(sizes) == layers:
             area = self.width * self.height
             for index, (width, height) in enumerate(sizes):
-                # 0.9: a tile a few pixels larger than a layer does not justify the next one.
-                if width * height >= 0.9 * area:
+                if width * height >= MIN_TILE_COVERAGE * area:
                     return index
-            return top
-        return top if self.quality is None else min(top, self.quality)
+            return top_layer
+        return top_layer if self.quality is None else min(top_layer, self.quality)

@@ -9,9 +9,11 @@ from signaling.errors import MalformedMessage
 
 MAX_SIZE = 512_000  # bytes; a page with a hundred sections needs about half of it
 MAX_SECTIONS = 300
-MAX_LINES = 64  # of one kind in a section, where each costs as much as those before it
+# The most lines of one kind in a section. The cost of parsing each grows with those before it.
+MAX_LINES = 64
 MAX_FEEDBACK = 16  # kinds for one codec; browsers know six
 PAYLOAD_TYPES = range(128)  # RFC 3550, section 5.1: seven bits
+EXTENSION_IDS = range(1, 256)  # RFC 8285, section 5
 # Registered spellings: comparison is case-insensitive, but not every parser knows it.
 SPELLING = {"vp8": "VP8", "vp9": "VP9", "h264": "H264", "av1": "AV1"}
 SPELLING |= {"g722": "G722", "pcma": "PCMA", "pcmu": "PCMU"}
@@ -47,7 +49,7 @@ class Section:
     direction: str = "sendrecv"
     codecs: dict[int, Codec] = field(default_factory=dict)
     extensions: dict[int, str] = field(default_factory=dict)
-    feedback: list[str] = field(default_factory=list)  # of every codec, until they have it
+    feedback: list[str] = field(default_factory=list)  # wildcard a=rtcp-fb values, for all codecs
     ufrag: str = ""
     password: str = ""
     fingerprints: list[tuple[str, str]] = field(default_factory=list)
@@ -104,8 +106,19 @@ def parse(text: str, bounded: bool = True) -> Description:
     """Parses an SDP offer or answer, with size limits if `bounded`. Raises MalformedMessage."""
     if bounded and len(text) > MAX_SIZE:
         raise MalformedMessage("SDP is too long")
-    session = Section("session", "")
-    current = session
+    session = Section("session", "")  # collects the attributes that precede the first m= line
+    description = _parse_lines(text, session, bounded)
+    # Pion gives no mid to a section that it refuses, which is one with port 0.
+    mids = [section.mid for section in description.sections if section.mid or section.port]
+    if len(set(mids)) != len(mids) or "" in mids:
+        raise MalformedMessage("media sections need distinct mids")
+    for section in description.sections:
+        _apply_defaults(section, session)
+    return description
+
+
+def _parse_lines(text: str, session: Section, bounded: bool) -> Description:
+    current_section = session
     description = Description([])
     try:
         for line in text.splitlines():
@@ -113,28 +126,27 @@ def parse(text: str, bounded: bool = True) -> Description:
             if not equals:
                 continue
             if kind == "m":
-                current = _section(value)
-                description.sections.append(current)
+                current_section = _parse_media_line(value)
+                description.sections.append(current_section)
                 if bounded and len(description.sections) > MAX_SECTIONS:
                     raise MalformedMessage("too many media sections")
             elif kind == "a":
-                _attribute(description, current, value)
+                _parse_attribute(description, current_section, value)
     except (ValueError, IndexError) as error:
         raise MalformedMessage(f"bad SDP line: {error}") from None
-    # Pion names no section that it refuses.
-    mids = [section.mid for section in description.sections if section.mid or section.port]
-    if len(set(mids)) != len(mids) or "" in mids:
-        raise MalformedMessage("media sections need distinct mids")
-    for section in description.sections:
-        section.ufrag = section.ufrag or session.ufrag
-        section.password = section.password or session.password
-        section.setup = section.setup or session.setup
-        section.fingerprints = section.fingerprints or session.fingerprints
-        if section.feedback:
-            for number, codec in section.codecs.items():
-                both = (*section.feedback, *codec.feedback)
-                section.codecs[number] = replace(codec, feedback=both)
     return description
+
+
+def _apply_defaults(section: Section, session: Section) -> None:
+    """Copies session-level values into a section, and its wildcard feedback into each codec."""
+    section.ufrag = section.ufrag or session.ufrag
+    section.password = section.password or session.password
+    section.setup = section.setup or session.setup
+    section.fingerprints = section.fingerprints or session.fingerprints
+    if section.feedback:
+        for number, codec in section.codecs.items():
+            feedback = (*section.feedback, *codec.feedback)
+            section.codecs[number] = replace(codec, feedback=feedback)
 
 
 def parse_codecs(section: str) -> list[Codec]:
@@ -144,7 +156,7 @@ def parse_codecs(section: str) -> list[Codec]:
     return list(parse("\n".join([*lines, "a=mid:0"])).sections[0].codecs.values())
 
 
-def _section(value: str) -> Section:
+def _parse_media_line(value: str) -> Section:
     kind, port, _protocol, *formats = value.split()
     section = Section(kind, "", port=int(port.partition("/")[0]))
     if kind in ("audio", "video"):
@@ -155,57 +167,58 @@ def _section(value: str) -> Section:
     return section
 
 
-def _require_few(listed: Sized, limit: int = MAX_LINES) -> None:
-    if len(listed) >= limit:
+def _require_few(values: Sized, limit: int = MAX_LINES) -> None:
+    if len(values) >= limit:
         raise MalformedMessage("too many lines of one kind in a section")
 
 
-def _attribute(description: Description, section: Section, value: str) -> None:
-    name, _, rest = value.partition(":")
+def _parse_attribute(description: Description, section: Section, value: str) -> None:
+    name, _, arguments = value.partition(":")
     match name:
         case "mid":
-            section.mid = rest.strip()
+            section.mid = arguments.strip()
         case "ice-lite":
             description.ice_lite = True
-        case "group" if rest.startswith("BUNDLE"):
-            description.bundle = rest.split()[1:]
+        case "group" if arguments.startswith("BUNDLE"):
+            description.bundle = arguments.split()[1:]
         case "ice-ufrag":
-            section.ufrag = rest.strip()
+            section.ufrag = arguments.strip()
         case "ice-pwd":
-            section.password = rest.strip()
+            section.password = arguments.strip()
         case "fingerprint":
             _require_few(section.fingerprints)
-            algorithm, digest = rest.split()[:2]
+            algorithm, digest = arguments.split()[:2]
             section.fingerprints = [*section.fingerprints, (algorithm.lower(), digest)]
         case "setup":
-            section.setup = rest.strip()
+            section.setup = arguments.strip()
         case "sctp-port":
-            section.sctp_port = int(rest)
+            section.sctp_port = int(arguments)
         case "bundle-only":
             section.bundle_only = True
         case "extmap":
-            number, uri = rest.split()[:2]
-            if 0 < (extension := int(number.partition("/")[0])) < 256:  # RFC 8285 §5
+            number, uri = arguments.split()[:2]
+            extension = int(number.partition("/")[0])
+            if extension in EXTENSION_IDS:
                 section.extensions[extension] = uri
         case "rtpmap" | "fmtp" | "rtcp-fb":
-            _codec_line(section, name, rest)
+            _parse_codec_line(section, name, arguments)
         case "msid":
-            words = rest.split()
+            words = arguments.split()
             section.stream = words[0] if words[0] != "-" else ""
             section.track = words[1] if len(words) > 1 else ""
         case "ssrc":
-            _ssrc(section, rest)
+            _parse_ssrc(section, arguments)
         case "ssrc-group":
-            words = rest.split()
+            words = arguments.split()
             if words[0] == "FID" and len(words) == 3:
                 section.repairs[_uint32(words[2])] = _uint32(words[1])
         case "rid":
             _require_few(section.rids)
-            words = rest.split()
+            words = arguments.split()
             section.rids.append(words[0])
             section.rid_direction = words[1]
         case "candidate":
-            section.candidates.append(rest)
+            section.candidates.append(arguments)
         case _ if value in DIRECTIONS:
             section.direction = value
         case _:
@@ -219,17 +232,17 @@ def _uint32(text: str) -> int:
     return number
 
 
-def _ssrc(section: Section, rest: str) -> None:
-    number, _, attribute = rest.partition(" ")
+def _parse_ssrc(section: Section, arguments: str) -> None:
+    number, _, attribute = arguments.partition(" ")
     if _uint32(number) not in section.ssrcs:
         _require_few(section.ssrcs)
         section.ssrcs.append(int(number))
     if attribute.startswith("cname:"):
-        section.cname = attribute[6:]
+        section.cname = attribute.removeprefix("cname:")
 
 
-def _codec_line(section: Section, name: str, rest: str) -> None:
-    number, _, text = rest.partition(" ")
+def _parse_codec_line(section: Section, name: str, arguments: str) -> None:
+    number, _, text = arguments.partition(" ")
     if number == "*" and name == "rtcp-fb":
         _require_few(section.feedback, MAX_FEEDBACK)
         section.feedback.append(text.strip())
@@ -240,18 +253,18 @@ def _codec_line(section: Section, name: str, rest: str) -> None:
     match name:
         case "rtpmap":
             encoding, clock, *channels = text.split("/")
-            changed = replace(
+            updated_codec = replace(
                 codec,
                 name=encoding.strip().lower(),
                 clock=_uint32(clock),
                 channels=int(channels[0]) if channels else 1,
             )
         case "fmtp":
-            changed = replace(codec, fmtp=text.strip())
+            updated_codec = replace(codec, fmtp=text.strip())
         case _:
             _require_few(codec.feedback, MAX_FEEDBACK)
-            changed = replace(codec, feedback=(*codec.feedback, text.strip()))
-    section.codecs[codec.payload_type] = changed
+            updated_codec = replace(codec, feedback=(*codec.feedback, text.strip()))
+    section.codecs[codec.payload_type] = updated_codec
 
 
 def codec_lines(codec: Codec) -> Iterable[str]:
@@ -278,11 +291,34 @@ def _media_lines(section: Section) -> Iterable[str]:
         yield f"a=simulcast:{section.rid_direction} {';'.join(section.rids)}"
     if section.stream and section.ssrcs:
         yield f"a=msid:{section.stream} {section.track}"
-        for repair, repaired in section.repairs.items():
-            yield f"a=ssrc-group:FID {repaired} {repair}"
+        for repair_ssrc, media_ssrc in section.repairs.items():
+            yield f"a=ssrc-group:FID {media_ssrc} {repair_ssrc}"
         for ssrc in section.ssrcs:
             yield f"a=ssrc:{ssrc} cname:{section.cname}"
             yield f"a=ssrc:{ssrc} msid:{section.stream} {section.track}"
+
+
+def _section_lines(section: Section) -> Iterable[str]:
+    if section.kind == "application":
+        yield f"m=application {section.port} UDP/DTLS/SCTP webrtc-datachannel"
+    else:
+        formats = " ".join(str(number) for number in section.codecs) or "0"
+        yield f"m={section.kind} {section.port} UDP/TLS/RTP/SAVPF {formats}"
+    yield "c=IN IP4 0.0.0.0"
+    if section.mid:
+        yield f"a=mid:{section.mid}"
+    if section.ufrag:
+        yield f"a=ice-ufrag:{section.ufrag}"
+        yield f"a=ice-pwd:{section.password}"
+    for algorithm, digest in section.fingerprints:
+        yield f"a=fingerprint:{algorithm} {digest}"
+    if section.setup:
+        yield f"a=setup:{section.setup}"
+    if section.kind == "application":
+        yield "a=sctp-port:5000"
+        yield "a=max-message-size:65536"
+    else:
+        yield from _media_lines(section)
 
 
 def write(description: Description, session: int, version: int, candidates: Iterable[str]) -> str:
@@ -294,26 +330,7 @@ def write(description: Description, session: int, version: int, candidates: Iter
     lines.append("a=msid-semantic: WMS *")
     lines.append("a=extmap-allow-mixed")
     for section in description.sections:
-        if section.kind == "application":
-            lines.append(f"m=application {section.port} UDP/DTLS/SCTP webrtc-datachannel")
-        else:
-            formats = " ".join(str(number) for number in section.codecs) or "0"
-            lines.append(f"m={section.kind} {section.port} UDP/TLS/RTP/SAVPF {formats}")
-        lines.append("c=IN IP4 0.0.0.0")
-        if section.mid:
-            lines.append(f"a=mid:{section.mid}")
-        if section.ufrag:
-            lines.append(f"a=ice-ufrag:{section.ufrag}")
-            lines.append(f"a=ice-pwd:{section.password}")
-        for algorithm, digest in section.fingerprints:
-            lines.append(f"a=fingerprint:{algorithm} {digest}")
-        if section.setup:
-            lines.append(f"a=setup:{section.setup}")
-        if section.kind == "application":
-            lines.append("a=sctp-port:5000")
-            lines.append("a=max-message-size:65536")
-        else:
-            lines.extend(_media_lines(section))
+        lines.extend(_section_lines(section))
         if description.bundle and section.mid == description.bundle[0]:
             lines.extend(f"a=candidate:{candidate}" for candidate in candidates)
             lines.append("a=end-of-candidates")

@@ -21,7 +21,7 @@ from signaling.workers.worker_handle import WorkerHandle
 log = logging.getLogger(__name__)
 
 IDEMPOTENT = ("CreateRoom", "ListParticipants", "GetParticipant")
-RETRY_DELAY = 0.05  # seconds in which the end of a worker is noticed and another has its place
+RETRY_DELAY = 0.05  # seconds for the pool to notice that a worker has died and to replace it
 
 
 class RoomService:
@@ -45,19 +45,15 @@ class RoomService:
             if isinstance(call, pb.ListRoomsRequest):
                 reply: Message = await self._list_rooms(call, bearer)
             else:
-                try:
-                    answer = await self._at_worker(name, call, bearer)
-                except OSError:
-                    if name not in IDEMPOTENT:
-                        raise
-                    await asyncio.sleep(RETRY_DELAY)
-                    answer = await self._at_worker(name, call, bearer)
+                answer = await self._forward_with_retry(name, call, bearer)
                 if name == "RemoveParticipant" and answer.status == 404:
-                    self._note(name, call, None)  # an absent participant's token is revoked too
+                    self._store_effect(
+                        name, call, None
+                    )  # an absent participant's token is revoked too
                 if answer.status != 200:
                     return answer
                 reply = method.answer.FromString(answer.body)
-                self._note(name, call, reply)
+                self._store_effect(name, call, reply)
             body, content_type = twirp.serialised(reply, is_json)
             return Response(200, body, content_type)
         except CallFailed as error:
@@ -68,10 +64,20 @@ class RoomService:
             text = "the worker with this room cannot be reached"
         return Response(twirp.STATUS[code], twirp.error_body(code, text), twirp.JSON)
 
-    async def _at_worker(self, name: str, call: Any, bearer: str) -> Response:
+    async def _forward_with_retry(self, name: str, call: Any, bearer: str) -> Response:
+        """Forwards a call, and repeats an idempotent one once if its worker is unreachable."""
+        try:
+            return await self._forward_to_worker(name, call, bearer)
+        except OSError:
+            if name not in IDEMPOTENT:
+                raise
+            await asyncio.sleep(RETRY_DELAY)
+            return await self._forward_to_worker(name, call, bearer)
+
+    async def _forward_to_worker(self, name: str, call: Any, bearer: str) -> Response:
         if isinstance(call, pb.CreateRoomRequest):
-            fits = 0 < len(call.name) <= twirp.MAX_NAME
-            worker = self._pool.place(call.name) if fits else self._pool.of_room("")
+            is_name_valid = 0 < len(call.name) <= twirp.MAX_NAME
+            worker = self._pool.place(call.name) if is_name_valid else self._pool.of_room("")
         else:
             worker = self._pool.of_room(call.room)
         if worker is None:
@@ -91,17 +97,17 @@ class RoomService:
             *(self._ask(worker, "ListRooms", call, bearer) for worker in workers),
             return_exceptions=True,
         )
-        merged = pb.ListRoomsResponse()
+        all_rooms = pb.ListRoomsResponse()
         for answer in answers:
             if isinstance(answer, OSError | TimeoutError):
                 continue  # it has just died; its rooms are gone with it
             if isinstance(answer, BaseException):
                 raise answer
             if answer.status == 200:
-                merged.MergeFromString(answer.body)
-        return merged
+                all_rooms.MergeFromString(answer.body)
+        return all_rooms
 
-    def _note(self, name: str, call: Any, reply: Any) -> None:
+    def _store_effect(self, name: str, call: Any, reply: Any) -> None:
         """Stores a call's lasting effect, so that another worker can restore the room."""
         store = self._pool.store
         if name in ("CreateRoom", "UpdateRoomMetadata"):
