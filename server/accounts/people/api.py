@@ -52,9 +52,11 @@ def _cells(conn: Connection, principal: Principal, today: date) -> models.Cells:
             bodies = tree_on(conn, today).subtree(tops)
             placed = placed_cells(conn, today).items()
             only |= {key[1] for key, cell in placed if not key[0] and cell.body_id in bodies}
-    ordered = sorted(store.cells(conn, only), key=lambda row: title_order(row.name))
+    sorted_cells = sorted(store.cells(conn, only), key=lambda row: title_order(row.name))
     return models.Cells(
-        cells=[_cell(row, placements.body_of(("", row.id)), placements.root) for row in ordered]
+        cells=[
+            _cell(row, placements.body_of(("", row.id)), placements.root) for row in sorted_cells
+        ]
     )
 
 
@@ -63,14 +65,14 @@ async def create_cell(call: Call[models.CellBody]) -> models.Cell:
     new = call.body
 
     def create(conn: Connection) -> models.Cell:
-        managed = locked_tree(conn, actor)
-        if not new.body_id and len(managed.tops) != 1:
+        managed_tree = locked_tree(conn, actor)
+        if not new.body_id and len(managed_tree.tops) != 1:
             raise BadInput("body_needed")
-        body_id = new.body_id or managed.tops[0]
+        body_id = new.body_id or managed_tree.tops[0]
         cell_id = cells.create_cell(
-            conn, actor, body_id, new.name, new.code, new.committee, managed
+            conn, actor, body_id, new.name, new.code, new.committee, managed_tree
         )
-        return _cell(members.locked_cell(conn, cell_id), body_id, managed.tree.root)
+        return _cell(members.locked_cell(conn, cell_id), body_id, managed_tree.tree.root)
 
     return await call.services.database.write(create)
 
@@ -87,8 +89,8 @@ async def change_cell(call: Call[models.CellBody]) -> models.Cell:
         require_revision(new.revision, _cell_revision(members.locked_cell(conn, cell_id)))
         if new.body_id not in ("", body_id):
             raise BadInput("tree_cell_not_moved")
-        typed = new.name, new.code, new.committee
-        values = cells.cell_values(conn, actor, tree, body_id, cell_id, *typed)
+        typed_fields = new.name, new.code, new.committee
+        values = cells.cell_values(conn, actor, tree, body_id, cell_id, *typed_fields)
         store.change_cell(conn, cell_id, values)
         actor.audit(conn, "cell.change", values["name"])
         return _cell(members.locked_cell(conn, cell_id), body_id, tree.root)
@@ -114,9 +116,9 @@ async def delete_cell(call: Call) -> Done:
 async def list_members(call: Call) -> models.Members:
     """Lists a cell's current members in roster order, then its former members."""
     rows, roles = await call.services.database.read(_roster, call.path["cell_id"])
-    ordered = sorted(in_roster_order(rows, roles), key=lambda row: row.left_at is not None)
-    listed = [_member(call, row, roles) for row in ordered]
-    return models.Members(members=listed, sessions_touched=await _affected_summonses(call))
+    sorted_rows = sorted(in_roster_order(rows, roles), key=lambda row: row.left_at is not None)
+    member_views = [_member(call, row, roles) for row in sorted_rows]
+    return models.Members(members=member_views, sessions_touched=await _affected_summonses(call))
 
 
 async def _affected_summonses(call: Call) -> list[models.SummonedOtherwise]:
@@ -156,9 +158,9 @@ async def delete_member(call: Call) -> Done:
 
 async def change_roles(call: Call[models.RolesBody]) -> models.Member:
     member_id = call.path["member_id"]
-    wanted = set(call.body.roles)
+    requested_roles = set(call.body.roles)
     waiting = await call.services.database.write(
-        members.change_roles, call.actor, member_id, wanted, call.body.revision
+        members.change_roles, call.actor, member_id, requested_roles, call.body.revision
     )
     return (await _member_view(call, member_id)).model_copy(update={"roles_waiting": waiting})
 
@@ -175,9 +177,9 @@ async def list_authorisations(call: Call) -> models.Authorisations:
     def read(conn: Connection) -> models.Authorisations:
         authorisations = []
         for row in store.authorisations(conn, call.path["cell_id"]):
-            revoked = permits.revocation_of(conn, row.cell_id, row.number)
+            revocation = permits.revocation_of(conn, row.cell_id, row.number)
             authorisations.append(
-                models.Authorisation.from_row(row, revoked_at=revoked and revoked.at)
+                models.Authorisation.from_row(row, revoked_at=revocation and revocation.at)
             )
         return models.Authorisations(authorisations=authorisations)
 

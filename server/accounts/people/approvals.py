@@ -60,7 +60,7 @@ async def list_approvals(call: Call) -> Approvals:
 
 
 def _approvals(conn: Connection, actor: Actor) -> Approvals:
-    shown = []
+    approval_views = []
     for row in queries.waiting_near(conn, actor.required_account_id, MOST_OWN):
         approvers = _deciders(conn, row, actor)
         if actor.account_id in {row.asked_by, *approvers} and not has_lapsed(conn, row, actor.now):
@@ -74,8 +74,8 @@ def _approvals(conn: Connection, actor: Actor) -> Approvals:
                 may_decide=actor.account_id in approvers,
                 deciders=sorted(accounts.name_of(conn, approver) for approver in approvers),
             )
-            shown.append(view)
-    return Approvals(approvals=shown)
+            approval_views.append(view)
+    return Approvals(approvals=approval_views)
 
 
 def _deciders(conn: Connection, row: ApprovalRow, actor: Actor) -> set[str]:
@@ -96,10 +96,10 @@ def _may_still_ask(conn: Connection, row: ApprovalRow, today: date) -> bool:
         return True
     if row.kind == "office":
         return row.asked_by in accounts.leaders_of(conn, row.cell_id)
-    managed = managed_by(conn, row.asked_by, today)
-    if not managed.bodies:
+    managed_tree = managed_by(conn, row.asked_by, today)
+    if not managed_tree.bodies:
         return False
-    return not row.cell_id or body_of_cell(conn, ("", row.cell_id), today) in managed
+    return not row.cell_id or body_of_cell(conn, ("", row.cell_id), today) in managed_tree
 
 
 async def decide(call: Call[ApprovalBody]) -> Approvals:

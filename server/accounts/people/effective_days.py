@@ -79,15 +79,15 @@ def correct_day(conn: Connection, actor: Actor, member: MemberRow, body: Effecti
         return
     timeline = history.stored(field)
     if body.day:
-        later = [day for day in timeline.days if day > (body.before or date.min)]
+        later_days = [day for day in timeline.days if day > (body.before or date.min)]
         left_at = history.member.left_at if field == "membership" else None
-        require_between(body.day, change.previous, min([*later, left_at or actor.today]))
+        require_between(body.day, change.previous, min([*later_days, left_at or actor.today]))
     elif change.previous:
         raise BadInput("effective_day_early", first=f"{change.previous:%d/%m/%Y}")
     if body.before is None:
         timeline = Timeline((Period(_INITIAL[field], date.min), *timeline.ended), timeline.current)
-    moved = timeline.moved(body.before or date.min, body.day)
-    member_periods.put_timeline(conn, member.id, field, moved)
+    moved_timeline = timeline.moved(body.before or date.min, body.day)
+    member_periods.put_timeline(conn, member.id, field, moved_timeline)
     people.record_suspensions(conn, member.id, [field], actor.now)
     days = " → ".join(audited_day(day, asdict(member)) for day in (body.before, body.day))
     cell = accounts.cell_name(conn, member.cell_id)

@@ -17,8 +17,8 @@ from server.store.database import Connection
 def unanswered(conn: Connection, day: date, body_id: str) -> RulesInForce:
     """Returns the questions on which neither this body nor one above has ruled, and their rules."""
     in_force = rules_in_force(conn, day, body_id)
-    asked = {question.key for question in in_force.questions}
-    rules = [rule for rule in in_force.rules if rule.key in asked and not rule.rulings]
+    question_keys = {question.key for question in in_force.questions}
+    rules = [rule for rule in in_force.rules if rule.key in question_keys and not rule.rulings]
     keys = {rule.key for rule in rules}
     questions = tuple(question for question in in_force.questions if question.key in keys)
     return in_force.model_copy(update={"rules": rules, "questions": questions})
@@ -38,8 +38,8 @@ def record(
     for setting in answers.settings:
         if setting.key not in choices:
             raise Conflict("question_not_open")
-        offered = {choice.value for choice in choices.pop(setting.key)}
-        if setting.key not in lists and setting.value not in offered:
+        offered_values = {choice.value for choice in choices.pop(setting.key)}
+        if setting.key not in lists and setting.value not in offered_values:
             raise BadInput("rule_value_unfit")
     ruling = RulingBody(**dict(answers), issuer=issuer, binding=True)
     rulings.record(conn, actor, tree, body_id, ruling)

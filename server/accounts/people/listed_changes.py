@@ -38,8 +38,8 @@ def apply_listed_change(conn: Connection, actor: Actor, change: ListedChange) ->
     if change.what == "entry":
         assert change.person is not None
         member_id = members.create_member(conn, actor, change.cell_id, change.person, approved=True)
-        entered = people.member_by_id(conn, member_id)
-        if change.office and entered and entered.account_id:  # else the next list proposes it
+        member_row = people.member_by_id(conn, member_id)
+        if change.office and member_row and member_row.account_id:  # else the next list proposes it
             _set_office(conn, actor, member_id, change.office)
         return
     member = people.member_by_id(conn, change.member_id)

@@ -84,15 +84,15 @@ def create_member(
     cell = locked_cell(conn, cell_id)
     values = _validated_values(actor, body, "")
     values["phone"] = values["phone"] or _generate_sign_in_number(conn, actor)
-    known = store.member_by_phone(conn, cell_id, values["phone"])
-    if known is not None:
-        if known.left_at is None or not same_name(known.name, values["name"]):
-            raise Conflict("phone_in_cell", name=known.name)
+    existing_member = store.member_by_phone(conn, cell_id, values["phone"])
+    if existing_member is not None:
+        if existing_member.left_at is None or not same_name(existing_member.name, values["name"]):
+            raise Conflict("phone_in_cell", name=existing_member.name)
         # A new entry's empty dates must not erase those of the earlier stay.
         empty = {name for name in RECORD_FIELDS if not getattr(body, name)}
-        stated = MemberBody.model_validate(body.model_dump(exclude_unset=True, exclude=empty))
-        change_member(conn, actor, known.id, stated, approved=approved)
-        return str(known.id)
+        stated_body = MemberBody.model_validate(body.model_dump(exclude_unset=True, exclude=empty))
+        change_member(conn, actor, existing_member.id, stated_body, approved=approved)
+        return str(existing_member.id)
     values |= record_values(body, None, actor.today, may_empty=True)
     if body.effective_on:
         effective_days.require_between(body.effective_on, None, body.left_at or actor.today)
@@ -131,6 +131,18 @@ def _asking_for(account_id: str) -> dict[str, str | None]:
     return {"account_id": None, "waiting_account_id": account_id, "control": "asked"}
 
 
+def _require_phone_free(
+    conn: Connection, member: MemberRow, phone: str, *, switches_account: bool
+) -> None:
+    """Raises Conflict if another member of the cell, or another account, has this number."""
+    phone_holder = store.member_by_phone(conn, member.cell_id, phone)
+    if phone_holder is not None and phone_holder.id != member.id:
+        raise Conflict("phone_in_cell", name=phone_holder.name)
+    owner = store.account_by_phone(conn, phone)
+    if owner is not None and owner.id != member.named_account and not switches_account:
+        raise Conflict("phone_of_another", phone=phone)
+
+
 def change_member(
     conn: Connection, actor: Actor, member_id: str, body: MemberBody, *, approved: bool = False
 ) -> bool:
@@ -138,69 +150,77 @@ def change_member(
     before, cell = locked_member(conn, actor, member_id, body.revision)
     values = _validated_values(actor, body, before.phone)
     values |= record_values(body, before, actor.today, may_empty=is_leader(conn, actor, cell.id))
-    if not values["phone"]:
-        generated = is_generated_number(before.phone)
-        values["phone"] = before.phone if generated else _generate_sign_in_number(conn, actor)
-    changed = {name: value for name, value in values.items() if getattr(before, name) != value}
-    if not changed:
+    if not values["phone"] and is_generated_number(before.phone):
+        values["phone"] = before.phone
+    elif not values["phone"]:
+        values["phone"] = _generate_sign_in_number(conn, actor)
+    changed_values = {
+        name: value for name, value in values.items() if getattr(before, name) != value
+    }
+    if not changed_values:
         return False
     if body.effective_on:
-        effective_days.require_after_last_change(conn, actor, member_id, changed, body.effective_on)
+        effective_days.require_after_last_change(
+            conn, actor, member_id, changed_values, body.effective_on
+        )
     offices = [r for r in roles_of(conn, before) if r.cell_id == before.cell_id]
-    leaves = values["left_at"] is not None
-    if offices and not leaves and not may_lead(replace(before, **values)):
+    is_leaving = values["left_at"] is not None
+    if offices and not is_leaving and not may_lead(replace(before, **values)):
         raise Conflict("leader_must_be_official", name=before.name)
     # Leaving ends access at once, and the session's log would show only a lost connection.
-    if leaves and not before.left_at and (title := convening.running_session_of(conn, member_id)):
+    if (
+        is_leaving
+        and not before.left_at
+        and (title := convening.running_session_of(conn, member_id))
+    ):
         raise Conflict("leaves_during_session", name=before.name, title=title)
-    switches = "phone" in changed and _switches_account(conn, actor, before, values)
-    if "phone" in changed:
-        other = store.member_by_phone(conn, before.cell_id, values["phone"])
-        if other is not None and other.id != member_id:
-            raise Conflict("phone_in_cell", name=other.name)
-        owner = store.account_by_phone(conn, values["phone"])
-        if owner is not None and owner.id != before.named_account and not switches:
-            raise Conflict("phone_of_another", phone=values["phone"])
+    switches_account = "phone" in changed_values and _switches_account(conn, actor, before, values)
+    if "phone" in changed_values:
+        _require_phone_free(conn, before, values["phone"], switches_account=switches_account)
     account_id = before.named_account
-    returns = before.left_at is not None and not leaves
-    if returns and account_id and not approved:
+    is_returning = before.left_at is not None and not is_leaving
+    if is_returning and account_id and not approved:
         _require_may_return(conn, actor, account_id, cell.id)
     link: dict[str, Any] = {}
-    if switches:
+    if switches_account:
         link = _account_for(conn, actor, cell, values, approved=approved)
         account_id = ""
         _leave_account(conn, actor, before)
-    elif account_id and ("phone" in changed or "name" in changed):
+    elif account_id and ("phone" in changed_values or "name" in changed_values):
         _rename_account(conn, actor, before, values["phone"], values["name"])
-    if account_id and "email" in changed:
+    if account_id and "email" in changed_values:
         _prepare_new_address(conn, actor, before, account_id)
-    if returns and account_id:
+    if is_returning and account_id:
         _prepare_access_grant(conn, access_grants.RETURN, actor, account_id, cell=cell.name)
         _tell_of_own_entry(conn, actor, account_id, cell.id)
-    if leaves and account_id:
+    if is_leaving and account_id:
         second_person.withdraw(conn, account_id, "role", actor.now, member_id=member_id)
         second_person.withdraw(conn, account_id, "office", actor.now, member_id=member_id)
-    if leaves or returns:
+    if is_leaving or is_returning:
         for role in offices:
             end_role(conn, actor, role, before.name, cell.name)
     undoes_departure = before.control == "manages" and before.account_id is not None
-    if returns and account_id and not undoes_departure:
+    if is_returning and account_id and not undoes_departure:
         link = _asking_for(account_id)
-    since = {"created_at": actor.now} if returns else {}
-    store.change_member(conn, member_id, changed | link | since, body.effective_on or actor.today)
-    store.record_suspensions(conn, member_id, changed, actor.now)
-    if leaves and not before.left_at:
+    rejoining_values = {"created_at": actor.now} if is_returning else {}
+    store.change_member(
+        conn, member_id, changed_values | link | rejoining_values, body.effective_on or actor.today
+    )
+    store.record_suspensions(conn, member_id, changed_values, actor.now)
+    if is_leaving and not before.left_at:
         store.record_departure(conn, member_id, actor.now)
     if link.get("waiting_account_id"):
         consent.enter(conn, actor, member_id, approved_return=approved)
-    elif returns and accounts.was_reset(conn, account_id):  # perhaps as staff, without the cell
+    elif is_returning and accounts.was_reset(
+        conn, account_id
+    ):  # perhaps as staff, without the cell
         accounts.end_links(conn, account_id, actor.now)
-    elif leaves and not before.left_at:
+    elif is_leaving and not before.left_at:
         consent.after_departure(conn, actor, before)
     for field, way in (("email", "email"), ("phone", "sms")):
-        if field in changed:
+        if field in changed_values:
             resend_to_new_address(conn, actor, member_id, way)
-    subject = f"{values['name']} ({cell.name}): {describe_changes(before, changed)}"
+    subject = f"{values['name']} ({cell.name}): {describe_changes(before, changed_values)}"
     about = link.get("account_id") or link.get("waiting_account_id") or before.named_account
     actor.audit(conn, "member.change", subject + _since(body, values), about)
     return True
@@ -287,8 +307,8 @@ def change_roles(
         if request.change["member_id"] == member_id and request.change["role"] not in waiting:
             approvals.settle(conn, request.id, "replaced", None, actor.now)
     # A deputy stays one until the appointment as secretary is approved, and the other way round.
-    retained = set(LEADERS) if set(waiting) & set(LEADERS) else set()
-    for ended in sorted(set(current) - wanted - retained):
+    retained_roles = set(LEADERS) if set(waiting) & set(LEADERS) else set()
+    for ended in sorted(set(current) - wanted - retained_roles):
         if ended == "administrator" and len(store.holders(conn, ended, None)) < 2:
             raise Conflict("last_administrator")
         end_role(conn, actor, current[ended], member.name, cell.name)
@@ -328,15 +348,15 @@ def _grant(
 ) -> None:
     account_id = member.account_id or ""
     role = say(f"role.{name}")
-    others = set(accounts.administrator_ids(conn))
+    administrator_ids = set(accounts.administrator_ids(conn))
     if name in LEADERS:
         if sessions := approvals.count_sessions(conn, cell.id):
             words = {"role": role, "sessions": str(sessions)}
             second_person.tell_leaders(conn, actor, cell.id, "leader_added", account_id, **words)
         else:
-            others |= set(accounts.leaders_of(conn, cell.id))
+            administrator_ids |= set(accounts.leaders_of(conn, cell.id))
     access_grants.prepare_grant(
-        conn, access_grants.ROLE, actor, account_id, others, role=role, cell=cell.name
+        conn, access_grants.ROLE, actor, account_id, administrator_ids, role=role, cell=cell.name
     )
     if name not in LEADERS:
         consent.before_staff_role(conn, account_id, actor.now)
@@ -382,17 +402,17 @@ def locked_member(
     conn: Connection, actor: Actor, member_id: str, revision: str | None
 ) -> tuple[MemberRow, CountedCell]:
     """Locks the member's cell and returns member and cell. Raises Conflict if stale."""
-    unlocked = store.member_by_id(conn, member_id)
-    if unlocked is None:
+    unlocked_row = store.member_by_id(conn, member_id)
+    if unlocked_row is None:
         raise NotFound()
-    cell = locked_cell(conn, unlocked.cell_id)
+    cell = locked_cell(conn, unlocked_row.cell_id)
     member = store.member_by_id(conn, member_id)
     if member is None:
         raise NotFound()
     if revision is not None:  # an import sends none, and is spared a query for each line
         roles = roles_of(conn, member)
-        whole = is_leader(conn, actor, cell.id)
-        require_revision(revision, member_revision(member, roles, with_record=whole))
+        is_cell_leader = is_leader(conn, actor, cell.id)
+        require_revision(revision, member_revision(member, roles, with_record=is_cell_leader))
     return member, cell
 
 
@@ -412,8 +432,8 @@ def locked_cell(conn: Connection, cell_id: str) -> CountedCell:
 def _generate_sign_in_number(conn: Connection, actor: Actor) -> str:
     """Generates an unused six-digit sign-in number for a member without a phone."""
     while True:
-        drawn = int.from_bytes(sha256(actor.new_id().encode()).digest())
-        number = str(100_000 + drawn % 900_000)
+        random_number = int.from_bytes(sha256(actor.new_id().encode()).digest())
+        number = str(100_000 + random_number % 900_000)
         if store.account_by_phone(conn, number) is None:
             return number
 
@@ -469,8 +489,8 @@ def _prepare_new_address(
         return
     if account.password_hash:
         words = {"by": accounts.name_of(conn, actor.account_id)}
-        others = {account_id} - {actor.account_id}
-        access_grants.notify_accounts(conn, "changed_email", others, words, actor.now)
+        recipients = {account_id} - {actor.account_id}
+        access_grants.notify_accounts(conn, "changed_email", recipients, words, actor.now)
     elif member.control == "manages":
         control.require(conn, actor.account_id, "contact", account_id, actor.today)
         invitations.end_links_sent_to(conn, account_id, member.email, actor.now)
@@ -493,11 +513,13 @@ def roles_of(conn: Connection, member: MemberRow) -> list[RoleRow]:
 
 def end_role(conn: Connection, actor: Actor, row: RoleRow, name: str, cell: str) -> None:
     """Ends a role and notifies its holder and the cell's leaders, so that they can object."""
-    to = {row.account_id, *(accounts.leaders_of(conn, row.cell_id) if row.cell_id else ())}
-    by = accounts.name_of(conn, actor.account_id)
+    recipients = {row.account_id, *(accounts.leaders_of(conn, row.cell_id) if row.cell_id else ())}
+    actor_name = accounts.name_of(conn, actor.account_id)
     role = say(f"role.{row.role}")
-    words = {"by": by, "name": name, "role": role, "cell": cell}
-    access_grants.notify_accounts(conn, "role_ended", to - {actor.account_id}, words, actor.now)
+    words = {"by": actor_name, "name": name, "role": role, "cell": cell}
+    access_grants.notify_accounts(
+        conn, "role_ended", recipients - {actor.account_id}, words, actor.now
+    )
     store.end_role(conn, row.id, actor.now)
     actor.audit(conn, "role.end", _role_subject(row.role, name, cell), row.account_id)
 
@@ -520,12 +542,12 @@ def describe_changes(before: MemberRow, changed: Mapping[str, Any]) -> str:
     parts = []
     for name, value in changed.items():
         label = say(f"member_field.{name}")
-        shown = (
+        value_texts = (
             [_format_value(name, v) for v in (getattr(before, name), value)]
             if name in (*_AUDITED, "left_reason")
             else []
         )
-        parts.append(f"{label} {' → '.join(shown)}".strip())
+        parts.append(f"{label} {' → '.join(value_texts)}".strip())
     return "; ".join(parts)
 
 

@@ -35,7 +35,8 @@ def next_anniversary(member: MemberRow, today: date) -> tuple[date, int] | None:
     if member.kind != "official" or member.admitted_on is None:
         return None
     years = max(1, today.year - member.admitted_on.year)
-    years += months_after(member.admitted_on, 12 * years) < today
+    if months_after(member.admitted_on, 12 * years) < today:
+        years += 1
     return months_after(member.admitted_on, 12 * years), years
 
 
@@ -47,6 +48,24 @@ def record_values(
     Omitted fields stay unchanged. Without `may_empty` the caller cannot see the stored values, so
     empty fields stay unchanged too, and no error depends on a stored date, which would reveal it.
     """
+    values = _merge_with_stored(body, before, may_empty=may_empty)
+    admitted_on = values["admitted_on"]
+    official_on = values["official_on"]
+    if any(day and not PARTY_FOUNDED <= day <= today for day in (admitted_on, official_on)):
+        raise BadInput("party_date_unfit")
+    if admitted_on and official_on and official_on < admitted_on:
+        if may_empty or before is None or (body.admitted_on and body.official_on):
+            raise BadInput("official_before_admitted")
+        values |= {"admitted_on": before.admitted_on, "official_on": before.official_on}
+    if len(values["transferred_to"]) > MAX_DESTINATION:
+        raise BadInput("destination_too_long", most=MAX_DESTINATION)
+    return values
+
+
+def _merge_with_stored(
+    body: MemberBody, before: MemberRow | None, *, may_empty: bool
+) -> dict[str, Any]:
+    """Applies the request to the stored values, and clears those that no longer apply."""
     values = {name: getattr(before or body, name) for name in RECORD_FIELDS}
     for name in body.model_fields_set & values.keys():
         if may_empty or getattr(body, name):
@@ -54,16 +73,6 @@ def record_values(
     if body.kind != "official" and may_empty:
         values["official_on"] = None
     reason = body.left_reason or (before.left_reason if before else "transferred")
-    transferred = body.left_at is not None and reason == "transferred"
-    values["transferred_to"] = one_line(values["transferred_to"]) if transferred else ""
-    admitted = values["admitted_on"]
-    official = values["official_on"]
-    if any(day and not PARTY_FOUNDED <= day <= today for day in (admitted, official)):
-        raise BadInput("party_date_unfit")
-    if admitted and official and official < admitted:
-        if may_empty or before is None or (body.admitted_on and body.official_on):
-            raise BadInput("official_before_admitted")
-        values |= {"admitted_on": before.admitted_on, "official_on": before.official_on}
-    if len(values["transferred_to"]) > MAX_DESTINATION:
-        raise BadInput("destination_too_long", most=MAX_DESTINATION)
+    is_transferred = body.left_at is not None and reason == "transferred"
+    values["transferred_to"] = one_line(values["transferred_to"]) if is_transferred else ""
     return values

@@ -58,9 +58,9 @@ def cell_eligibility(rows: Iterable[MemberRow], rules: RuleSet, day: date) -> El
 def eligibility_view(rows: Sequence[MemberRow], rules: RuleSet, day: date) -> EligibilityView:
     """Returns the cell's eligibility to meet online for display, with a line per member."""
     outcome = cell_eligibility(rows, rules, day)
-    excluded = dict(outcome.excluded)
+    exclusions = dict(outcome.excluded)
     cannot = set(outcome.cannot_meet_members)
-    count = Counter(excluded.values())
+    count = Counter(exclusions.values())
     # People whom the rule does not regard as members of this cell are left out of the total.
     outside = count[NotCounted.TEMPORARY_HERE] + count[NotCounted.PROBATIONARY]
     return EligibilityView(
@@ -76,10 +76,10 @@ def eligibility_view(rows: Sequence[MemberRow], rules: RuleSet, day: date) -> El
             EligibilityRow(
                 member_id=row.id,
                 name=row.name,
-                counted=row.id not in excluded,
+                counted=row.id not in exclusions,
                 cannot_meet=row.id in cannot,
                 circumstance=Circumstance(row.circumstance),
-                excluded_why=excluded.get(row.id),
+                excluded_why=exclusions.get(row.id),
             )
             for row in rows
         ],

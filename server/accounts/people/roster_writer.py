@@ -37,7 +37,9 @@ class RosterWriter:
         self._actor = actor
         self._cell_id = cell_id
         self._matched: set[str] = set()  # members that a line was about
-        self._without = {canonical_spelling(member.name) for member in listed if not member.phone}
+        self._names_without_phone = {
+            canonical_spelling(member.name) for member in listed if not member.phone
+        }
         self._phones = {member.phone for member in listed}
 
     def namesake_with_other_number(self, conn: Connection, body: MemberBody) -> bool:
@@ -45,8 +47,10 @@ class RosterWriter:
 
         Only a person can tell a changed number from a newcomer of the same name.
         """
-        known = store.member_by_phone(conn, self._cell_id, body.phone) if body.phone else None
-        if known and same_name(known.name, body.name):
+        existing_member = (
+            store.member_by_phone(conn, self._cell_id, body.phone) if body.phone else None
+        )
+        if existing_member and same_name(existing_member.name, body.name):
             return False
         return any(
             canonical_spelling(member.name) == canonical_spelling(body.name)
@@ -60,32 +64,45 @@ class RosterWriter:
 
         `shares_phone` says that an earlier line has the same number.
         """
-        known = store.member_by_phone(conn, self._cell_id, body.phone) if body.phone else None
+        existing_member = (
+            store.member_by_phone(conn, self._cell_id, body.phone) if body.phone else None
+        )
         notes: tuple[str, ...] = ()
-        if shares_phone and known and not same_name(known.name, body.name):
-            notes = (say("csv.phone_shared", name=known.name),)
+        if shares_phone and existing_member and not same_name(existing_member.name, body.name):
+            notes = (say("csv.phone_shared", name=existing_member.name),)
             body = body.model_copy(update={"phone": ""})
-            known = None
+            existing_member = None
         elif not body.phone:
             notes = (say("csv.no_phone"),)
-        if known is None and (known := self._without_phone(conn, body)) is not None:
-            self._matched.add(known.id)
-            notes = (say("csv.phone_new", name=known.name),) if body.phone else ()
-            body = body.model_copy(update={"phone": body.phone or known.phone})
-        elif known is None or known.left_at or not same_name(known.name, body.name):
-            former = known or self._former(conn, body)
+        if (
+            existing_member is None
+            and (existing_member := self._without_phone(conn, body)) is not None
+        ):
+            self._matched.add(existing_member.id)
+            notes = (say("csv.phone_new", name=existing_member.name),) if body.phone else ()
+            body = body.model_copy(update={"phone": body.phone or existing_member.phone})
+        elif (
+            existing_member is None
+            or existing_member.left_at
+            or not same_name(existing_member.name, body.name)
+        ):
+            former = existing_member or self._former(conn, body)
             self._matched.add(create_member(conn, self._actor, self._cell_id, body))
             return Written("added", notes + _reversals(former, body))
         # Fields without a column in the file stay unchanged.
-        unchanged = {
-            field: getattr(known, field) for field in KEPT if field not in body.model_fields_set
+        unchanged_values = {
+            field: getattr(existing_member, field)
+            for field in KEPT
+            if field not in body.model_fields_set
         }
-        stated = body.model_dump(exclude_unset=True)
-        merged = MemberBody.model_validate({**stated, **unchanged, "name": known.name})
-        notes += _reversals(known, body)
-        if not change_member(conn, self._actor, known.id, merged):
+        stated_values = body.model_dump(exclude_unset=True)
+        merged_body = MemberBody.model_validate(
+            {**stated_values, **unchanged_values, "name": existing_member.name}
+        )
+        notes += _reversals(existing_member, body)
+        if not change_member(conn, self._actor, existing_member.id, merged_body):
             return Written("unchanged", notes)
-        return Written("changed", notes, _changes(conn, known))
+        return Written("changed", notes, _changes(conn, existing_member))
 
     def _former(self, conn: Connection, body: MemberBody) -> MemberRow | None:
         """Finds a former member of that name, for a line that has no phone to match by."""
@@ -105,7 +122,7 @@ class RosterWriter:
             and canonical_spelling(member.name) == name
             and member.id not in self._matched
         ]
-        if body.phone and (len(alike) > 1 or name in self._without):
+        if body.phone and (len(alike) > 1 or name in self._names_without_phone):
             return None  # two namesakes: the phone could go to the wrong member
         return alike[0] if alike else None
 
@@ -113,12 +130,12 @@ class RosterWriter:
 def _changes(conn: Connection, before: MemberRow) -> str:
     after = store.member_by_id(conn, before.id)
     fields = [name for name in MemberBody.model_fields if hasattr(before, name)]
-    changed = {
+    changed_values = {
         name: getattr(after, name)
         for name in fields
         if getattr(after, name) != getattr(before, name)
     }
-    return describe_changes(before, changed)
+    return describe_changes(before, changed_values)
 
 
 def _reversals(known: MemberRow | None, body: MemberBody) -> tuple[str, ...]:

@@ -45,23 +45,27 @@ def rules_in_force(conn: Connection, day: date, body_id: str | None = None) -> R
     """Lists the rules and rulings in force on a day for a body, by default the root."""
     levels = RuleBook(conn).levels(body_id, day)
     tree = tree_on(conn, day)
-    resolved = resolve_levels(levels, day)
-    above = resolve_levels(levels[:-1], day)
-    own = levels[-1].body_id
+    resolution = resolve_levels(levels, day)
+    upper_resolution = resolve_levels(levels[:-1], day)
+    own_body_id = levels[-1].body_id
     names = [row.name or tree.bodies[row.body_id].name for row in levels] if levels[1:] else [""]
-    built_in = {rule.key: rule for rule in rules_at(day).entries}
-    rulings = _list_rulings(levels, names, resolved, day)
+    built_in_rules = {rule.key: rule for rule in rules_at(day).entries}
+    rulings = _list_rulings(levels, names, resolution, day)
     may_replace = may_replace_guidance(conn, tree)
-    replaced = replaced_keys(resolved.rules)
+    replaced_rule_keys = replaced_keys(resolution.rules)
 
-    def listed(rule: Rule) -> RuleListed:
-        holding = resolved.holding.get(rule.key)
-        limit = above.limits.get(rule.key)
-        open_to = _open_to(built_in[rule.key])
-        if rule.key in replaced or (rule.key in OF_INSTALLATION and own != tree.root):
+    def describe_rule(rule: Rule) -> RuleListed:
+        holding = resolution.holding.get(rule.key)
+        limit = upper_resolution.limits.get(rule.key)
+        open_to = _open_to(built_in_rules[rule.key])
+        if rule.key in replaced_rule_keys or (
+            rule.key in OF_INSTALLATION and own_body_id != tree.root
+        ):
             open_to["open_to"] = None
-        to_withdraw = (r.key for r in levels[-1].rulings.values() if r.changes_guidance)
-        replaceable = rule.key in REPLACEABLE and (may_replace or rule.key in to_withdraw)
+        withdrawable_keys = (
+            ruling.key for ruling in levels[-1].rulings.values() if ruling.changes_guidance
+        )
+        is_replaceable = rule.key in REPLACEABLE and (may_replace or rule.key in withdrawable_keys)
         return RuleListed(
             key=rule.key,
             value=serialise_value(rule.value),
@@ -75,21 +79,25 @@ def rules_in_force(conn: Connection, day: date, body_id: str | None = None) -> R
             body_name=names[holding.level] if holding else "",
             binding=bool(holding and holding.ruling.binding),
             limit=_limit(limit.ruling, names[limit.level]) if limit else None,
-            replacement=_replacement(built_in[rule.key], rule.value) if replaceable else None,
+            replacement=_replacement(built_in_rules[rule.key], rule.value)
+            if is_replaceable
+            else None,
             technical=rule.key in TECHNICAL,
             unconfirmed=rule.to_be_confirmed and rule.key not in TECHNICAL,
-            retention_warning=_retention_warning(built_in[rule.key], day),
+            retention_warning=_retention_warning(built_in_rules[rule.key], day),
         )
 
-    below = tree.children(own) or any(
-        peer.kind != "committee" and not peer.removed_at and (peer.body_id or tree.root) == own
+    lower_levels = tree.children(own_body_id) or any(
+        peer.kind != "committee"
+        and not peer.removed_at
+        and (peer.body_id or tree.root) == own_body_id
         for peer in peers.peers(conn)
     )
-    rules = [listed(rule) for rule in resolved.rules.entries]
+    rules = [describe_rule(rule) for rule in resolution.rules.entries]
     return RulesInForce(
-        version=resolved.rules.version,
+        version=resolution.rules.version,
         rules=rules,
-        can_bind=bool(below) or own != tree.root,
+        can_bind=bool(lower_levels) or own_body_id != tree.root,
         questions=tuple(_questions(rules)),
     )
 
@@ -98,8 +106,12 @@ def may_replace_guidance(conn: Connection, tree: Tree) -> bool:
     """Whether this installation is above its cells: others report to it, or it has several bodies
     and reports to nobody. Any other receives the later guidance from its committee.
     """
-    paired = [peer for peer in peers.peers(conn) if not peer.removed_at]
-    return any(peer.kind != "committee" for peer in paired) if paired else len(tree.bodies) > 1
+    paired_peers = [peer for peer in peers.peers(conn) if not peer.removed_at]
+    return (
+        any(peer.kind != "committee" for peer in paired_peers)
+        if paired_peers
+        else len(tree.bodies) > 1
+    )
 
 
 def _retention_warning(built_in: Rule, day: date) -> RetentionWarning | None:
@@ -145,11 +157,11 @@ def _list_rulings(
     """Groups Party bodies' decisions by the rule they set, omitting higher bodies' decisions that
     this release cannot apply.
     """
-    listed = defaultdict[str, list[RulingListed]](list)
+    ruling_lists = defaultdict[str, list[RulingListed]](list)
     for n, level in enumerate(levels):
         for ruling_id, ruling in level.rulings.items():
             if level is levels[-1] or is_applicable(ruling):
-                listed[ruling.key].append(
+                ruling_lists[ruling.key].append(
                     RulingListed(
                         id=ruling_id,
                         words=format_value(ruling.key, ruling.value),
@@ -162,7 +174,7 @@ def _list_rulings(
                         coming=ruling.effective_from > day,
                     )
                 )
-    return listed
+    return ruling_lists
 
 
 def is_applicable(ruling: Ruling) -> bool:

@@ -31,9 +31,9 @@ def notify_of_document(
 
 
 def _summary(notices: Sequence[RuleNotice]) -> dict[str, Any]:
-    changed = [notice.words for notice in notices if "before" in notice.words]
-    shared = {name: notices[0].words.get(name, "") for name in ("document", "day", "reason")}
-    return shared | {
-        "changes": [{name: row[name] for name in ("key", "rule", "value")} for row in changed],
+    change_words = [notice.words for notice in notices if "before" in notice.words]
+    shared_words = {name: notices[0].words.get(name, "") for name in ("document", "day", "reason")}
+    return shared_words | {
+        "changes": [{name: row[name] for name in ("key", "rule", "value")} for row in change_words],
         "link": RULES_PAGE,
     }

@@ -45,10 +45,12 @@ def record(conn: Connection, actor: Actor, tree: Tree, body_id: str, body: Rulin
     since = body.effective_from
     if since < body.date:
         raise BadInput("ruling_backwards", day=f"{body.date:%d/%m/%Y}")
-    decided = [_parse_ruling(setting, rules_at(since), body.binding) for setting in body.settings]
-    _require_open(conn, tree, body_id, max(since, actor.today), decided)
+    new_rulings = [
+        _parse_ruling(setting, rules_at(since), body.binding) for setting in body.settings
+    ]
+    _require_open(conn, tree, body_id, max(since, actor.today), new_rulings)
     notices = []
-    for rule, value in decided:
+    for rule, value in new_rulings:
         row = RulingRow(
             id=actor.new_id(),
             key=rule.key,
@@ -67,8 +69,10 @@ def record(conn: Connection, actor: Actor, tree: Tree, body_id: str, body: Rulin
 
 
 def _locked_body(conn: Connection, actor: Actor, body_id: str | None) -> tuple[Tree, str]:
-    managed = locked_tree(conn, actor)
-    return managed.tree, existing_body(managed, body_id).id if body_id else managed.tree.root
+    managed_tree = locked_tree(conn, actor)
+    return managed_tree.tree, existing_body(
+        managed_tree, body_id
+    ).id if body_id else managed_tree.tree.root
 
 
 def _require_open(
@@ -130,13 +134,13 @@ def withdraw(
     words = {**_notice_params(rule, row), "reason": reason}
     subject = _audit_subject(tree, row, say("people.ruling_withdrawn_audit", **words))
     actor.audit(conn, "rule.withdraw", subject)
-    to = _recipients(conn, actor, tree, body_id)
+    recipients = _recipients(conn, actor, tree, body_id)
     if (now := _value_on(conn, actor, row)) != before:
         day = f"{_first_effective_day(actor, row):%d/%m/%Y}"
         words |= {"day": day, "value": format_value(rule.key, now)}
-        notify_accounts(conn, "rule_restored", to, words, actor.now)
+        notify_accounts(conn, "rule_restored", recipients, words, actor.now)
     elif row.binding:
-        notify_accounts(conn, "ruling_lifted", to, words, actor.now)
+        notify_accounts(conn, "ruling_lifted", recipients, words, actor.now)
 
 
 def _parse_ruling(setting: RuleSetting, rules: RuleSet, binding: bool) -> tuple[Rule, RuleValue]:
@@ -148,8 +152,12 @@ def _parse_ruling(setting: RuleSetting, rules: RuleSet, binding: bool) -> tuple[
     if binding and rule.key in REPLACEABLE:
         return rule, _parse_replacement(rule, setting.value.strip())
     if not rule.adjustable and not rule.to_be_confirmed:
-        fixed = Conflict("rule_fixed", source=rule.source)
-        raise fixed.with_message("guidance_from_above") if rule.key in REPLACEABLE else fixed
+        fixed_rule_error = Conflict("rule_fixed", source=rule.source)
+        raise (
+            fixed_rule_error.with_message("guidance_from_above")
+            if rule.key in REPLACEABLE
+            else fixed_rule_error
+        )
     if not rule.adjustable and setting.value != serialise_value(rule.value):
         words = format_value(rule.key, rule.value)
         raise Conflict("rule_value_changed", rule=rule_words(rule.note_vi), value=words)
@@ -196,5 +204,5 @@ def _audit_subject(tree: Tree, row: RulingRow, subject: str) -> str:
 
 def _recipients(conn: Connection, actor: Actor, tree: Tree, body_id: str) -> set[str]:
     """Returns the leaders and administrators at and below the body, except the actor."""
-    to = leaders_and_administrators(conn, tree.subtree([body_id]), actor.today)
-    return set(to) - {actor.account_id}
+    recipients = leaders_and_administrators(conn, tree.subtree([body_id]), actor.today)
+    return set(recipients) - {actor.account_id}

@@ -56,10 +56,10 @@ def is_lossy(texts: Iterable[str]) -> bool:
 def _unmarked_utf16(data: bytes) -> str:
     """Detects UTF-16 without a BOM by its many zero bytes. Returns the encoding, or ""."""
     head = data[:2000]
-    low, high = head[0::2].count(0), head[1::2].count(0)
-    if max(low, high) * 4 < len(head):
+    even_zero_bytes, odd_zero_bytes = head[0::2].count(0), head[1::2].count(0)
+    if max(even_zero_bytes, odd_zero_bytes) * 4 < len(head):
         return ""
-    return "utf-16-le" if high > low else "utf-16-be"
+    return "utf-16-le" if odd_zero_bytes > even_zero_bytes else "utf-16-be"
 
 
 def _decode_code_page(data: bytes, page: str) -> str:
@@ -80,9 +80,9 @@ def _bytes_of(page: str) -> dict[str, int]:
 
 def _page_bytes(text: str, page: str) -> bytes:
     """Encodes the text in a code page. Raises UnicodeError for a character that it lacks."""
-    known = _bytes_of(page)
+    page_bytes = _bytes_of(page)
     try:
-        return bytes(known[char] for char in text)
+        return bytes(page_bytes[char] for char in text)
     except KeyError as error:
         raise UnicodeError(str(error)) from None
 

@@ -72,12 +72,14 @@ CONVERT: Mapping[Font, Callable[[str], str]] = {"TCVN3": from_tcvn3, "VNI": from
 def detect_font(texts: Iterable[str]) -> Font | None:
     """Returns the legacy font encoding that turns these garbled texts into Vietnamese, if any."""
     suspects = [text for text in texts if _could_be_old(text)][:200]
-    garbled = _count_garbled(suspects)
-    if not garbled:
+    garbled_count = _count_garbled(suspects)
+    if not garbled_count:
         return None
-    left = {font: _count_garbled(map(convert, suspects)) for font, convert in CONVERT.items()}
-    font = min(left, key=lambda name: left[name])
-    return font if left[font] * 4 <= garbled else None
+    garbled_by_font = {
+        font: _count_garbled(map(convert, suspects)) for font, convert in CONVERT.items()
+    }
+    font = min(garbled_by_font, key=lambda name: garbled_by_font[name])
+    return font if garbled_by_font[font] * 4 <= garbled_count else None
 
 
 def to_unicode(text: str, font: Font, *, names: bool = True) -> str:
@@ -90,8 +92,8 @@ def to_unicode(text: str, font: Font, *, names: bool = True) -> str:
 
 def is_mostly_unicode(texts: Sequence[str]) -> bool:
     """Returns whether most non-ASCII texts are Unicode rather than in a legacy font encoding."""
-    marked = [text for text in texts if not text.isascii()]
-    return 2 * sum(map(_could_be_old, marked)) < len(marked)
+    non_ascii_texts = [text for text in texts if not text.isascii()]
+    return 2 * sum(map(_could_be_old, non_ascii_texts)) < len(non_ascii_texts)
 
 
 def is_strange(text: str) -> bool:

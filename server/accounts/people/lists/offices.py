@@ -33,8 +33,10 @@ _SEPARATOR = re.compile(
 @lru_cache(1024)
 def offices_in(text: str) -> frozenset[Office]:
     """Parses Party offices: one in “Bí thư chi bộ, trưởng bản”, none in “Nguyên bí thư”."""
-    plain = re.sub(r"[^\W\d_]+", lambda word: fold_for_matching(word[0]), normalized("NFC", text))
-    titles = map(fold_for_matching, _SEPARATOR.sub(";", plain).split(";"))
+    folded_text = re.sub(
+        r"[^\W\d_]+", lambda word: fold_for_matching(word[0]), normalized("NFC", text)
+    )
+    titles = map(fold_for_matching, _SEPARATOR.sub(";", folded_text).split(";"))
     return frozenset(office for title in titles if (office := _office(title)))
 
 

@@ -19,8 +19,15 @@ from server.accounts.people.lists.places import (
     normalise_code,
 )
 from server.accounts.people.lists.rows import TableReader, is_person, section_after, with_name
-from server.accounts.people.lists.sheets import MB, Limits, Sheet, UnreadableSheet, sheets_of_file
-from server.accounts.people.lists.table import Row, Table, find_table
+from server.accounts.people.lists.sheets import (
+    MB,
+    Limits,
+    Sheet,
+    UnreadableSheet,
+    opening_texts,
+    sheets_of_file,
+)
+from server.accounts.people.lists.table import MAX_TEXT_LENGTH, Row, Table, find_table
 from server.accounts.people.lists.titles import field_of
 from server.accounts.people.models import MemberKind
 from server.base.names import fold_for_matching
@@ -98,48 +105,53 @@ def read_organisation(
     Members whose rows name no cell belong to `cell_name`, if it is given.
     """
     try:
-        tables, unread = _tables(sheets_of_file(data, LIMITS))
+        tables, unread_sheets = _tables(sheets_of_file(data, LIMITS))
     except UnreadableSheet as error:
-        return _refused(str(error))
+        return _refusal(str(error))
     reading = _Reading(today, kind, officers, answers or {}, cell_name)
     sheets_are_units = sum(party_cells.may_name_a_cell(table.sheet) for table in tables) > 1
     for table in tables:
         reading.read(table, PlaceTracker(table, sheets_are_units=sheets_are_units))
-    parsed = reading.listing
-    if reading.has_row_without_cell and not any(place.cell for place in parsed.places):
-        return replace(_refused("names_no_cell"), asks_cell=True)
-    if unread:
-        parsed.notes.append(say("list.sheets_passed", sheets=shorten(", ".join(unread), 300)))
-    parsed.notes = list(dict.fromkeys(parsed.notes))[:20]
-    for place, n in Counter(person.place for person in parsed.people if not officers).items():
-        if n > MAX_CELL:
-            reading.refuse(parsed.places[place], "cell_too_large", place=str(place), most=MAX_CELL)
-    return parsed if parsed.places or parsed.people or parsed.findings else _refused("empty")
+    listing = reading.listing
+    if reading.has_row_without_cell and not any(place.cell for place in listing.places):
+        return replace(_refusal("names_no_cell"), asks_cell=True)
+    if unread_sheets:
+        listing.notes.append(
+            say("list.sheets_passed", sheets=shorten(", ".join(unread_sheets), 300))
+        )
+    listing.notes = list(dict.fromkeys(listing.notes))[:20]
+    for place, member_count in Counter(
+        person.place for person in listing.people if not officers
+    ).items():
+        if member_count > MAX_CELL:
+            reading.refuse(listing.places[place], "cell_too_large", place=str(place), most=MAX_CELL)
+    return listing if listing.places or listing.people or listing.findings else _refusal("empty")
 
 
 def _tables(sheets: list[Sheet]) -> tuple[list[Table], list[str]]:
     """Returns the member tables and the names of the other sheets. Raises UnreadableSheet."""
     sizes = [len(sheet.rows) for sheet in sheets] or [0]
-    delimited = any(sheet.delimited for sheet in sheets)
-    if len(sheets) > MAX_SHEETS or (max(sizes) if delimited else sum(sizes)) > MAX_ROWS:
+    is_delimited = any(sheet.delimited for sheet in sheets)
+    row_count = max(sizes) if is_delimited else sum(sizes)
+    if len(sheets) > MAX_SHEETS or row_count > MAX_ROWS:
         raise UnreadableSheet("too_large")
     pairs = [(sheet, find_table(sheet, organisation=True)) for sheet in sheets]
     tables = [table for _, table in pairs if table is not None]
     if not tables:
-        first = (text for sheet in sheets for _, row in sheet.rows[:20] for text in row[:50])
-        code = "letters_lost" if is_lossy(first) else "no_header" if any(sizes) else "empty"
-        raise UnreadableSheet(code)
-    if delimited:
+        if is_lossy(opening_texts(sheets)):
+            raise UnreadableSheet("letters_lost")
+        raise UnreadableSheet("no_header" if any(sizes) else "empty")
+    if is_delimited:
         return [max(tables, key=lambda table: (len(table.fields), len(table.rows)))], []
     return tables, [
         sheet.name for sheet, table in pairs if table is None and sheet.rows and sheet.name
     ]
 
 
-def _refused(code: str) -> Organisation:
+def _refusal(code: str) -> Organisation:
     limits = {"mb": MAX_FILE // MB, "sheets": MAX_SHEETS, "rows": f"{MAX_ROWS:,}".replace(",", ".")}
-    own = code in ("too_large", "no_header", "not_a_table", "names_no_cell")
-    text = say(f"list.{code}", **limits) if own else say(f"csv.{code}")
+    has_own_text = code in ("too_large", "no_header", "not_a_table", "names_no_cell")
+    text = say(f"list.{code}", **limits) if has_own_text else say(f"csv.{code}")
     return Organisation(findings=[Finding("error", Source(), text)])
 
 
@@ -163,11 +175,11 @@ class _Reading:
         self._first: dict[Place, Place] = {}  # as it was first written
 
     def read(self, table: Table, tracker: PlaceTracker) -> None:
-        parsed = self.listing
+        listing = self.listing
         sheet = shorten(table.sheet, 40)
         if table.twice:
             text = say("csv.column_twice", column=shorten(table.twice, 40))
-            parsed.findings.append(Finding("error", Source(sheet), text))
+            listing.findings.append(Finding("error", Source(sheet), text))
             return
         reader = TableReader(table, [], self._today, self._kind)
         section: MemberKind | None = None
@@ -188,9 +200,9 @@ class _Reading:
                 text = " ".join(" ".join((*row.cells.values(), *row.others)).split())
                 section = section_after(row, section)
                 text = say("list.row_passed", text=shorten(text, 60))
-                parsed.findings.append(Finding("note", replace(source, name=""), text))
-        parsed.notes += [*reader.guesses(), *reader.passed_over()]
-        parsed.asks_kind |= reader.asks_kind
+                listing.findings.append(Finding("note", replace(source, name=""), text))
+        listing.notes += [*reader.guesses(), *reader.passed_over()]
+        listing.asks_kind |= reader.asks_kind
 
     def refuse(self, source: Source, code: str, /, **words: object) -> None:
         self.listing.findings.append(Finding("error", source, say(f"list.{code}", **words)))
@@ -200,20 +212,26 @@ class _Reading:
         base = Place(place.commune, place.base)
         for level in (commune, base, place):
             if level not in self.listing.places and level != Place():
-                self.listing.places[level] = replace(source, name="")
-                if is_lossy([str(level)]):
-                    self.listing.findings.append(Finding("error", source, say("csv.letters_lost")))
-                unit = level.cell or level.base or level.commune
-                if unit and _FORMULA_ERROR.search(unit.name):
-                    self.refuse(source, "formula_error", value=shorten(unit.name, 40))
-        first = self._first.setdefault(place, place)
-        if are_namesakes(first.cell, place.cell) or are_namesakes(first.commune, place.commune):
-            self.refuse(source, "alike", one=str(first), other=str(place))
+                self._add_level(level, source)
+        first_spelling = self._first.setdefault(place, place)
+        if are_namesakes(first_spelling.cell, place.cell) or are_namesakes(
+            first_spelling.commune, place.commune
+        ):
+            self.refuse(source, "alike", one=str(first_spelling), other=str(place))
         for column, level in (("commune_code", commune), ("base_code", base), ("code", place)):
             text = row.cells.get(column, "")
-            named = place.base if column == "base_code" else level != Place()
-            if named and text and text != self.listing.codes.get(level) and text != "nt":
+            is_level_named = place.base if column == "base_code" else level != Place()
+            if is_level_named and text and text != self.listing.codes.get(level) and text != "nt":
                 self._add_code(level, text, source)
+
+    def _add_level(self, level: Place, source: Source) -> None:
+        """Records a commune, committee or cell when it first occurs, and checks its name."""
+        self.listing.places[level] = replace(source, name="")
+        if is_lossy([str(level)]):
+            self.listing.findings.append(Finding("error", source, say("csv.letters_lost")))
+        unit = level.cell or level.base or level.commune
+        if unit and _FORMULA_ERROR.search(unit.name):
+            self.refuse(source, "formula_error", value=shorten(unit.name, 40))
 
     def _add_code(self, place: Place, text: str, source: Source) -> None:
         if lists_cells.has_no_phone(text):
@@ -229,20 +247,23 @@ class _Reading:
         self, reader: TableReader, row: Row, source: Source, place: Place, kind: MemberKind | None
     ) -> None:
         listing = self.listing
-        written = row.cells.get("office", "")[:300]
-        offices = offices_in(written)
-        in_no_cell = place.cell is None or not row.cells.get("party_cell", "x")
-        only_officer = in_no_cell if "officer" in offices else bool(written) and not place.cell
+        office_text = row.cells.get("office", "")[:MAX_TEXT_LENGTH]
+        offices = offices_in(office_text)
+        is_in_no_cell = place.cell is None or not row.cells.get("party_cell", "x")
+        if "officer" in offices:
+            is_only_officer = is_in_no_cell
+        else:
+            is_only_officer = bool(office_text) and not place.cell
         has_left = not lists_cells.has_no_phone(row.cells.get("left", ""))
         if place.cell is None and not self._officers and "officer" not in offices:
             self.has_row_without_cell = True
         if self._officers:
-            if has_left or not (only_officer or "officer" in offices):
+            if has_left or not (is_only_officer or "officer" in offices):
                 listing.passed += 1
                 return
             place = Place(place.commune, place.base)
             offices = frozenset(["officer"])
-        elif only_officer:
+        elif is_only_officer:
             listing.passed += 1
             return
         elif place.cell is None:
@@ -251,23 +272,25 @@ class _Reading:
         if self._officers or has_left:  # their standing does not matter
             cells = {key: row.cells.get(key, "") for key in ("name", "phone", "email")}
             row = Row(row.line, cells | {"kind": "ct"}, (), row.beyond)
-        parsed = reader.line(row, kind, {})
-        errors = [say("csv.letters_lost")] if is_lossy([source.name]) else parsed.errors
+        parsed_line = reader.line(row, kind, {})
+        errors = [say("csv.letters_lost")] if is_lossy([source.name]) else parsed_line.errors
         listing.findings += [Finding("error", source, text) for text in errors]
         listing.findings += [
-            Finding("note", source, note) for note in (*parsed.notes, *parsed.told)
+            Finding("note", source, note) for note in (*parsed_line.notes, *parsed_line.told)
         ]
-        if (member := parsed.member) is None:
+        if (member := parsed_line.member) is None:
             return
         details = member.model_dump(
             mode="python", exclude_unset=True, exclude={"name", "phone", "email"}
         )
         if "circumstance" in details:
             details["circumstance"] = member.circumstance.value
-        relevant: tuple[Office, ...] = ("officer",) if self._officers else ("secretary", "deputy")
-        office: Office = next((name for name in relevant if name in offices), "")
+        relevant_offices: tuple[Office, ...] = (
+            ("officer",) if self._officers else ("secretary", "deputy")
+        )
+        office: Office = next((name for name in relevant_offices if name in offices), "")
         if "unclear" in offices and office != "secretary" and not has_left:
-            office = self._answered(one_line(written), source)
+            office = self._answer_for(one_line(office_text), source)
         person = Person(
             source=source,
             place=place,
@@ -280,7 +303,7 @@ class _Reading:
         )
         listing.people.append(person)
 
-    def _answered(self, title: str, source: Source) -> Office:
+    def _answer_for(self, title: str, source: Source) -> Office:
         """Returns the importer's answer for an unclear title; without one, records the question."""
         if answer := self._answers.get(title):
             return "" if answer == "none" else answer
@@ -296,7 +319,7 @@ def _is_person(row: Row, table: Table) -> bool:
     if not lists_cells.phones(row.cells.get("phone", "")):
         if not name or _names_a_body(name):
             return fold_for_matching(row.cells.get("kind", "")) in lists_cells.KINDS
-        if offices_in(row.cells.get("office", "")[:300]) - {"unclear"}:
+        if offices_in(row.cells.get("office", "")[:MAX_TEXT_LENGTH]) - {"unclear"}:
             row = replace(row, cells={**row.cells, "office": "x"})
     return is_person(row, table)
 
@@ -304,11 +327,11 @@ def _is_person(row: Row, table: Table) -> bool:
 def _repeats_header(row: Row) -> bool:
     """Returns whether the row repeats the header, as in lists that were pasted together."""
     titled = any(row.cells.get(column) for column in ("commune", "base", "party_cell"))
-    return titled and field_of(row.cells["name"][:300]) in ("name", "family", "given")
+    return titled and field_of(row.cells["name"][:MAX_TEXT_LENGTH]) in ("name", "family", "given")
 
 
 def _names_a_body(name: str) -> bool:
     """Returns whether the name is that of a body or cell. “Xa” without diacritics is a surname."""
-    folded = fold_for_matching(name[:300])
-    committee = re.match(r"(\w{1,4} )?(dang (bo|uy)|(cac |khoi )?chi bo) ", folded)
+    folded_name = fold_for_matching(name[:MAX_TEXT_LENGTH])
+    committee = re.match(r"(\w{1,4} )?(dang (bo|uy)|(cac |khoi )?chi bo) ", folded_name)
     return bool(committee or re.match(r"(\S{1,5} )?(xã|phường|đặc khu) ", name[:20], re.I))

@@ -39,8 +39,8 @@ def last_named_in(texts: Iterable[str]) -> str:
 
 def is_column_of_cells(title: str, values: Sequence[str]) -> bool:
     """Returns whether a column with a title such as “Đơn vị” gives each member's present cell."""
-    named = sum(1 for value in values if named_in(value))
-    return named * 2 > len(values) and not _OTHER_COLUMN.search(fold_for_matching(title))
+    cell_name_count = sum(1 for value in values if named_in(value))
+    return cell_name_count * 2 > len(values) and not _OTHER_COLUMN.search(fold_for_matching(title))
 
 
 def may_name_a_cell(sheet_name: str) -> bool:

@@ -10,7 +10,7 @@ from functools import lru_cache
 from itertools import pairwise
 
 from server.accounts.people.lists import cells, party_cells
-from server.accounts.people.lists.table import Row, Table
+from server.accounts.people.lists.table import MAX_TEXT_LENGTH, Row, Table
 from server.base.names import canonical_spelling, fold_for_matching, normalized
 from server.base.user_text import one_line
 
@@ -92,30 +92,41 @@ class PlaceTracker:
         self._columns = {level for level in _LEVELS if level in table.fields}
         for title in table.titles_above:
             for line in title.splitlines():
-                self._heading(line)
-        titled = self.place
+                self._follow_heading_text(line)
+        title_place = self.place
         name = table.sheet
         self.place = Place()
-        if not self._heading(name) and sheets_are_units and party_cells.may_name_a_cell(name):
-            has_cells = "party_cell" in table.fields or titled.cell or _has_cell_headings(table)
+        if (
+            not self._follow_heading_text(name)
+            and sheets_are_units
+            and party_cells.may_name_a_cell(name)
+        ):
+            has_cells = (
+                "party_cell" in table.fields or title_place.cell or _has_cell_headings(table)
+            )
             self.place = Place(commune=_body(name)) if has_cells else Place(cell=_cell(name))
-        commune = titled.commune or self.place.commune
+        commune = title_place.commune or self.place.commune
         # Without a commune, the committee in the titles is whoever made the list.
-        base = (titled.base if commune else None) or self.place.base
-        self.place = Place(commune, base, titled.cell or self.place.cell)
+        base = (title_place.base if commune else None) or self.place.base
+        self.place = Place(commune, base, title_place.cell or self.place.cell)
 
     def follow_heading(self, row: Row) -> bool:
         """Updates the current commune, committee and cell from a heading; False if it has none."""
         if any(row.cells.get(level) for level in _LEVELS):
-            alone = [value for level in _LEVELS if (value := row.cells.get(level))]
-            if len(alone) == 1 and self._heading(alone[0]):
+            level_values = [value for level in _LEVELS if (value := row.cells.get(level))]
+            if len(level_values) == 1 and self._follow_heading_text(level_values[0]):
                 return True
-            if any(_SUM_OR_SIGNATURE.match(normalized("NFC", text[:300])) for text in alone):
+            if any(
+                _SUM_OR_SIGNATURE.match(normalized("NFC", text[:MAX_TEXT_LENGTH]))
+                for text in level_values
+            ):
                 return False
             self._follow_columns(row, literal=False)
             return True
         texts = (*row.cells.values(), *row.others)
-        return sum(self._heading(line) for text in texts for line in text.splitlines()) > 0
+        return (
+            sum(self._follow_heading_text(line) for text in texts for line in text.splitlines()) > 0
+        )
 
     def follow_person(self, row: Row) -> Place:
         self._follow_columns(row, literal=True)
@@ -126,35 +137,43 @@ class PlaceTracker:
 
         If `literal`, a blank in a normally filled column means "none" rather than "as above".
         """
-        was = self.place
-        texts = {level: row.cells.get(level, "")[:300] for level in _LEVELS}
+        previous_place = self.place
+        texts = {level: row.cells.get(level, "")[:MAX_TEXT_LENGTH] for level in _LEVELS}
         if "commune" not in self._columns and _COMMUNE.fullmatch(texts["base"]):
             texts["commune"] = texts["base"]
             texts["base"] = ""
-        dittos = {level for level, text in texts.items() if text.casefold() in _DITTO}
-        written = {level for level, text in texts.items() if text} - dittos
-        blank = {level for level in self._columns if not texts[level]}
-        none = blank & self._in_every_row if literal else set()
-        cell = _cell(texts["party_cell"]) if "party_cell" in written else None
-        new_cell = cell is not None and cell != was.cell
+        ditto_levels = {level for level, text in texts.items() if text.casefold() in _DITTO}
+        filled_levels = {level for level, text in texts.items() if text} - ditto_levels
+        blank_levels = {level for level in self._columns if not texts[level]}
+        cleared_levels = blank_levels & self._in_every_row if literal else set()
+        cell = _cell(texts["party_cell"]) if "party_cell" in filled_levels else None
+        is_new_cell = cell is not None and cell != previous_place.cell
 
-        commune = _body(texts["commune"]) if "commune" in written else was.commune
-        if "commune" in none and (new_cell or "party_cell" in none):
+        commune = _body(texts["commune"]) if "commune" in filled_levels else previous_place.commune
+        if "commune" in cleared_levels and (is_new_cell or "party_cell" in cleared_levels):
             commune = None
-        base = was.base if commune == was.commune else None
-        if "base" in written:
+        base = previous_place.base if commune == previous_place.commune else None
+        if "base" in filled_levels:
             base = _body(texts["base"])
-        elif "base" in none or ("base" in blank and "commune" in written and new_cell):
+        elif "base" in cleared_levels or (
+            "base" in blank_levels and "commune" in filled_levels and is_new_cell
+        ):
             base = None
         if base == commune:
             base = None
-        if "party_cell" not in written | none and (commune, base) == (was.commune, was.base):
-            cell = was.cell
-        if str(now := Place(commune, base, cell)) != str(was):  # else rows share one object
-            self.place = now
+        if "party_cell" not in filled_levels | cleared_levels and (commune, base) == (
+            previous_place.commune,
+            previous_place.base,
+        ):
+            cell = previous_place.cell
+        new_place = Place(commune, base, cell)
+        # Rows of the same place share one object.
+        if str(new_place) != str(previous_place):
+            self.place = new_place
 
-    def _heading(self, text: str) -> bool:
-        text = " ".join(normalized("NFC", text[:300]).split())
+    def _follow_heading_text(self, text: str) -> bool:
+        """Moves to the commune, committee or cell that a text names; False if it names none."""
+        text = " ".join(normalized("NFC", text[:MAX_TEXT_LENGTH]).split())
         if match := _COMMUNE.fullmatch(text):
             self.place = Place(_body(_TAIL.sub("", match[1])))
         elif _DIRECT.fullmatch(fold_for_matching(text)):
@@ -173,8 +192,13 @@ def _is_in_every_row(table: Table, column: str) -> bool:
     if column in table.merged:
         return True
     values = [row.cells.get(column, "") for row in table.rows]
-    written = [pair for pair in pairwise(values) if pair[0] and pair[0].casefold() not in _DITTO]
-    return bool(written) and 2 * sum(a == b for a, b in written) >= len(written)
+    filled_pairs = [
+        (upper, lower)
+        for upper, lower in pairwise(values)
+        if upper and upper.casefold() not in _DITTO
+    ]
+    repeat_count = sum(upper == lower for upper, lower in filled_pairs)
+    return bool(filled_pairs) and 2 * repeat_count >= len(filled_pairs)
 
 
 def _has_cell_headings(table: Table) -> bool:

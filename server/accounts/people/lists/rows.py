@@ -10,7 +10,13 @@ from typing import TypeVar
 from server.accounts.people.lists import cells as lists_cells
 from server.accounts.people.lists import party_cells
 from server.accounts.people.lists.decoding import is_lossy
-from server.accounts.people.lists.sheets import UnreadableSheet, sheets_of_file, sheets_of_text
+from server.accounts.people.lists.sheets import (
+    Sheet,
+    UnreadableSheet,
+    opening_texts,
+    sheets_of_file,
+    sheets_of_text,
+)
 from server.accounts.people.lists.standing import (
     MemberKindResolver,
     month_first_date,
@@ -101,91 +107,122 @@ def read_list(
     try:
         sheets = sheets_of_text(source) if isinstance(source, str) else sheets_of_file(source)
     except UnreadableSheet as error:
-        return _refused(1, str(error))
+        return _refusal(1, str(error))
     if not any(sheet.rows for sheet in sheets):
-        return _refused(1, "empty")
+        return _refusal(1, "empty")
     tables = [table for sheet in sheets if (table := find_table(sheet)) is not None]
     if not tables:
-        line, first = next(sheet.rows[0] for sheet in sheets if sheet.rows)
-        if is_lossy(cell for sheet in sheets for _, row in sheet.rows[:20] for cell in row[:50]):
-            return _refused(line, "letters_lost")
-        if len(first) > MAX_COLUMNS:
-            return _refused(line, "too_many_columns", most=MAX_COLUMNS)
-        return _refused(line, "no_header")
-    by_cell = _split_by_cell(tables, open_cell)
-    names = list(by_cell)
-    own = party_cells.key_of(open_cell)
-    foreign = bool(open_cell) and any(name and party_cells.key_of(name) != own for name in names)
-    if len(names) < 2 and not foreign:
+        return _refusal_without_table(sheets)
+    tables_by_cell = _split_by_cell(tables, open_cell)
+    names = list(tables_by_cell)
+    open_cell_key = party_cells.key_of(open_cell)
+    names_other_cell = bool(open_cell) and any(
+        name and party_cells.key_of(name) != open_cell_key for name in names
+    )
+    if len(names) < 2 and not names_other_cell:
         return _read_largest(tables, today, kind)
-    choices = {name or say("csv.no_cell"): parts for name, parts in by_cell.items()}
+    choices = {name or say("csv.no_cell"): parts for name, parts in tables_by_cell.items()}
     if only_cell in choices:
         reading = _read_largest(choices[only_cell], today, kind)
         reading.notes.insert(0, say("csv.only_cell", cell=only_cell, open=open_cell))
     else:
-        listed = ", ".join(f"“{name}”" for name in list(choices)[:NAMED_CELLS])
-        listed += "…" * (len(names) > NAMED_CELLS)
+        cell_names = ", ".join(f"“{name}”" for name in list(choices)[:NAMED_CELLS])
+        cell_names += "…" * (len(names) > NAMED_CELLS)
         code = "several_cells" if len(names) > 1 else "other_cell"
-        reading = _refused(1, code, n=len(names), cells=listed, open=open_cell)
+        reading = _refusal(1, code, n=len(names), cells=cell_names, open=open_cell)
     return replace(reading, party_cells=list(choices))
+
+
+def _refusal_without_table(sheets: list[Sheet]) -> ParsedList:
+    """Explains why no header was found in sheets of which at least one has rows."""
+    line, first_row = next(sheet.rows[0] for sheet in sheets if sheet.rows)
+    if is_lossy(opening_texts(sheets)):
+        return _refusal(line, "letters_lost")
+    if len(first_row) > MAX_COLUMNS:
+        return _refusal(line, "too_many_columns", most=MAX_COLUMNS)
+    return _refusal(line, "no_header")
 
 
 def _read_largest(tables: list[Table], today: date, kind: MemberKind | None) -> ParsedList:
     table = max(tables, key=lambda candidate: (len(candidate.fields), len(candidate.rows)))
-    others = [other for other in tables if other is not table and other.rows]
-    return TableReader(table, others, today, kind).read()
+    other_tables = [other for other in tables if other is not table and other.rows]
+    return TableReader(table, other_tables, today, kind).read()
 
 
 def _split_by_cell(tables: list[Table], open_cell: str) -> dict[str, list[Table]]:
     """Splits the tables by Party cell name. Rows without a cell go under ""."""
-    own = party_cells.key_of(open_cell)
+    open_cell_key = party_cells.key_of(open_cell)
     sheets_are_cells = sum(party_cells.may_name_a_cell(table.sheet) for table in tables) > 1
     names: dict[str, str] = {}  # as first written, by key
-    by_cell: dict[str, list[Table]] = {}
+    tables_by_cell: dict[str, list[Table]] = {}
     for table in tables:
         cell_name = party_cells.named_in(table.sheet) or table.party_cell
         if not cell_name and sheets_are_cells and party_cells.may_name_a_cell(table.sheet):
             cell_name = table.sheet
         for name, rows in _rows_by_cell(table, cell_name, names).items():
-            by_cell.setdefault(name, []).append(replace(table, rows=rows))
-    if own and by_cell.keys() == {"", names.get(own)}:
+            tables_by_cell.setdefault(name, []).append(replace(table, rows=rows))
+    if open_cell_key and tables_by_cell.keys() == {"", names.get(open_cell_key)}:
         return {"": tables}  # nobody is said to be of another cell
-    return by_cell
+    return tables_by_cell
 
 
-def _rows_by_cell(table: Table, current: str, names: dict[str, str]) -> dict[str, list[Row]]:
+def _rows_by_cell(table: Table, cell_name: str, names: dict[str, str]) -> dict[str, list[Row]]:
     """Groups rows by Party cell. A heading or merged cell applies until the next one."""
-    by_cell: dict[str, list[Row]] = {}
-    between: list[Row] = []
+    rows_by_cell: dict[str, list[Row]] = {}
+    pending_rows: list[Row] = []
     for row in table.rows:
-        between.append(row)
-        written = row.cells.get("party_cell", "")
+        pending_rows.append(row)
+        cell_text = row.cells.get("party_cell", "")
         if is_person(with_name(row), table):
-            current = current if lists_cells.has_no_phone(written) or written == "nt" else written
-            current = " ".join(normalized("NFC", current).split())[:120]
-            name = names.setdefault(party_cells.key_of(current), current)
-            by_cell.setdefault(name, []).extend(between)
-            between = []
+            # "nt" (như trên) means "as above".
+            if not (lists_cells.has_no_phone(cell_text) or cell_text == "nt"):
+                cell_name = cell_text
+            cell_name = " ".join(normalized("NFC", cell_name).split())[:120]
+            name = names.setdefault(party_cells.key_of(cell_name), cell_name)
+            rows_by_cell.setdefault(name, []).extend(pending_rows)
+            pending_rows = []
         else:
             texts = (*row.cells.values(), *row.others)
-            alone = written if not any(text for text in texts if text != written) else ""
-            current = party_cells.last_named_in(texts) or alone or current
-    return by_cell
+            only_text = cell_text if not any(text for text in texts if text != cell_text) else ""
+            cell_name = party_cells.last_named_in(texts) or only_text or cell_name
+    return rows_by_cell
+
+
+def _read_standings(row: Row, cells: dict[str, str], notes: list[str], hints: list[str]) -> None:
+    """Marks in `cells` each standing that the row's remarks state, and adds a note about it.
+
+    Adds a hint for a standing that has its own column, and for a remark that was not understood.
+    """
+    for flag, pattern in lists_cells.STANDINGS.items():
+        if not cells.get(flag) and any(
+            pattern.fullmatch(fold_for_matching(text)) for text in row.others
+        ):
+            cells[flag] = "x"
+            notes.append(say(f"csv.{flag}"))
+        elif lists_cells.FLAGS.get(fold_for_matching(cells.get(flag, ""))):
+            hints.append(say(f"csv.{flag}"))
+    for remark in row.others:
+        folded_remark = fold_for_matching(remark)
+        is_understood = any(
+            pattern.fullmatch(folded_remark) for pattern in lists_cells.STANDINGS.values()
+        )
+        if lists_cells.REMARK.search(folded_remark) and not is_understood:
+            hints.append(say("csv.remark", remark=shorten(" ".join(remark.split()), 40)))
 
 
 def is_person(row: Row, table: Table) -> bool:
     name = row.cells.get("name", "")
     phone = row.cells.get("phone", "")
-    numbered = any(char.isdigit() for char in row.cells.get("number", ""))
-    known = (
+    is_numbered = any(char.isdigit() for char in row.cells.get("number", ""))
+    has_member_data = (
         bool(lists_cells.phones(phone))
         or fold_for_matching(row.cells.get("kind", "")) in lists_cells.KINDS
     )
     if _SUM.match(name) or _SUM.match(row.cells.get("number", "")):
         return False
-    if not known and (party_cells.named_in(name) or _is_header(row)):
+    if not has_member_data and (party_cells.named_in(name) or _is_header(row)):
         return False
-    if known or (numbered and name and not _names_standing(name)):
+    if has_member_data or (is_numbered and name and not _names_standing(name)):
         return True
     words = [value for value in row.cells.values() if value]
     if not name or _names_standing(name) or any(_SIGNED.search(value) for value in words):
@@ -203,25 +240,25 @@ class TableReader:
         self, table: Table, others: list[Table], today: date, kind: MemberKind | None
     ) -> None:
         self._table = table
-        self._others = others  # lists on other sheets of the file
+        self._other_tables = others  # lists on other sheets of the file
         self._standing = MemberKindResolver(table, today, kind)
         self._today = today
         self._month_first = month_first_date(table)
         self._undated: list[str] = []
-        self._left: list[str] = []
-        self._passed: list[str] = []
+        self._former_members: list[str] = []
+        self._skipped_rows: list[str] = []
 
     def read(self) -> ParsedList:
         table = self._table
         if table.twice:
-            return _refused(1, "column_twice", column=shorten(" ".join(table.twice.split()), 40))
+            return _refusal(1, "column_twice", column=shorten(" ".join(table.twice.split()), 40))
         people = list(self._people())
         if not people:
-            return _refused(1, "empty")
+            return _refusal(1, "empty")
         if len(people) > MAX_LINES:
-            return _refused(1, "too_many_lines", most=MAX_LINES)
+            return _refusal(1, "too_many_lines", most=MAX_LINES)
         if is_lossy(row.cells.get("name", "") for row, _ in people):
-            return _refused(people[0][0].line, "letters_lost")
+            return _refusal(people[0][0].line, "letters_lost")
         first_lines: dict[str, tuple[int, str]] = {}
         lines = [self.line(row, section, first_lines) for row, section in people]
         return ParsedList(lines, self._notes(lines), self.guesses(), self.asks_kind)
@@ -236,10 +273,10 @@ class TableReader:
         for row in map(with_name, self._table.rows):
             if not is_person(row, self._table):
                 text = " ".join((*row.cells.values(), *row.others)).strip()
-                self._passed.append(shorten(" ".join(text.split()), 60))
+                self._skipped_rows.append(shorten(" ".join(text.split()), 60))
                 section = section_after(row, section)
             elif not lists_cells.has_no_phone(row.cells.get("left", "")):
-                self._left.append(shorten(row.cells["name"], 60))
+                self._former_members.append(shorten(row.cells["name"], 60))
             else:
                 yield row, section
 
@@ -252,66 +289,58 @@ class TableReader:
         hints: list[str] = []
         cells = dict(row.cells)
 
-        def judged(code: str, field: str, value: T | None) -> T | None:
+        def require_value(code: str, field: str, value: T | None) -> T | None:
             if value is None:
                 errors.append(say(f"csv.{code}", value=shorten(cells.get(field, ""), 40)))
             return value
 
-        def word(code: str, field: str, words: Mapping[str, T]) -> T | None:
-            return judged(code, field, words.get(fold_for_matching(cells.get(field, ""))))
+        def look_up_word(code: str, field: str, words: Mapping[str, T]) -> T | None:
+            return require_value(code, field, words.get(fold_for_matching(cells.get(field, ""))))
 
         if row.beyond:
             errors.append(say("csv.too_many_values"))
-        missing = "bad_name" if cells.get("name") else "name_missing"
-        name = judged(missing, "name", normalise_name(cells.get("name", "")))
+        name_error_code = "bad_name" if cells.get("name") else "name_missing"
+        name = require_value(name_error_code, "name", normalise_name(cells.get("name", "")))
         phone = self._phone(cells.get("phone", ""), errors, notes)
         kind = self._standing.resolve(row, section, errors)
-        for flag, pattern in lists_cells.STANDINGS.items():
-            if not cells.get(flag) and any(
-                pattern.fullmatch(fold_for_matching(text)) for text in row.others
-            ):
-                cells[flag] = "x"
-                notes.append(say(f"csv.{flag}"))
-            elif lists_cells.FLAGS.get(fold_for_matching(cells.get(flag, ""))):
-                hints.append(say(f"csv.{flag}"))
-        for remark in row.others:
-            words = fold_for_matching(remark)
-            understood = any(pattern.fullmatch(words) for pattern in lists_cells.STANDINGS.values())
-            if lists_cells.REMARK.search(words) and not understood:
-                hints.append(say("csv.remark", remark=shorten(" ".join(remark.split()), 40)))
+        _read_standings(row, cells, notes, hints)
         values = {
             "name": name,
             "phone": phone,
             "email": mail_address(pasted_mail_address(cells.get("email", ""))),
             "kind": kind,
-            "exempt": word("bad_flag", "exempt", lists_cells.FLAGS),
-            "suspended": word("bad_flag", "suspended", lists_cells.FLAGS),
-            "temporary": word("bad_place", "temporary", lists_cells.TEMPORARY),
-            "circumstance": word("bad_circumstance", "circumstance", lists_cells.CIRCUMSTANCES),
+            "exempt": look_up_word("bad_flag", "exempt", lists_cells.FLAGS),
+            "suspended": look_up_word("bad_flag", "suspended", lists_cells.FLAGS),
+            "temporary": look_up_word("bad_place", "temporary", lists_cells.TEMPORARY),
+            "circumstance": look_up_word(
+                "bad_circumstance", "circumstance", lists_cells.CIRCUMSTANCES
+            ),
         }
         shares_with = None
         if phone:
-            first, owner = first_lines.setdefault(phone, (row.line, name or ""))
-            if first != row.line:
-                if name is None or same_name(owner, name):
-                    errors.append(say("csv.phone_twice", line=first))
+            first_line, owner_name = first_lines.setdefault(phone, (row.line, name or ""))
+            if first_line != row.line:
+                if name is None or same_name(owner_name, name):
+                    errors.append(say("csv.phone_twice", line=first_line))
                 else:
-                    shares_with = first
-        shown = {
+                    shares_with = first_line
+        display_values = {
             "name": name or cells.get("name", ""),
             "phone": phone or cells.get("phone", ""),
             "kind": say(f"kind.{kind}") if kind else cells.get("kind", ""),
         }
         if errors:
-            return ParsedLine(row.line, shown, tuple(errors), None, tuple(notes))
-        stated = {field: value for field, value in values.items() if self._tells(field, cells)}
+            return ParsedLine(row.line, display_values, tuple(errors), None, tuple(notes))
+        stated_values = {
+            field: value for field, value in values.items() if self._tells(field, cells)
+        }
         dates = {} if self._month_first else party_dates(row, self._today)
         if dates is None:
-            self._undated.append(shown["name"])
-        member = MemberBody.model_validate(stated | (dates or {}))
+            self._undated.append(display_values["name"])
+        member = MemberBody.model_validate(stated_values | (dates or {}))
         return ParsedLine(
             line=row.line,
-            cells=shown,
+            cells=display_values,
             errors=(),
             member=member,
             notes=tuple(notes),
@@ -340,17 +369,19 @@ class TableReader:
 
     def _notes(self, lines: list[ParsedLine]) -> list[str]:
         table = self._table
-        where = say("csv.in_sheet", sheet=shorten(table.sheet, 40)) if table.sheet else ""
-        notes = [say("csv.found", people=len(lines), where=where, first=lines[0].line)]
-        notes += [say("csv.other_sheet", sheet=shorten(tab.sheet, 40)) for tab in self._others[:10]]
+        sheet_note = say("csv.in_sheet", sheet=shorten(table.sheet, 40)) if table.sheet else ""
+        notes = [say("csv.found", people=len(lines), where=sheet_note, first=lines[0].line)]
+        notes += [
+            say("csv.other_sheet", sheet=shorten(tab.sheet, 40)) for tab in self._other_tables[:10]
+        ]
         if self._standing.by_date:
             notes.append(say("csv.kind_by_date"))
         notes += self.passed_over()
-        if self._left:
-            notes.append(say("csv.left_passed", names=", ".join(self._left[:30])))
-        if self._passed:
-            rows = ", ".join(f"“{text}”" for text in self._passed[:10])
-            notes.append(say("csv.rows_passed", n=len(self._passed), rows=rows))
+        if self._former_members:
+            notes.append(say("csv.left_passed", names=", ".join(self._former_members[:30])))
+        if self._skipped_rows:
+            rows = ", ".join(f"“{text}”" for text in self._skipped_rows[:10])
+            notes.append(say("csv.rows_passed", n=len(self._skipped_rows), rows=rows))
         return notes
 
     def passed_over(self) -> list[str]:
@@ -375,17 +406,17 @@ class TableReader:
         guesses = []
         if self._table.font:
             samples = self._table.samples[:SHOWN]
-            shown = "; ".join(
+            sample_text = "; ".join(
                 f"“{shorten(old, 40)}” → “{shorten(new, 40)}”" for old, new in samples
             )
-            guesses.append(say("csv.old_font", font=self._table.font, samples=shown))
+            guesses.append(say("csv.old_font", font=self._table.font, samples=sample_text))
         elif self._table.guessed:
             people = (
                 row for row in map(with_name, self._table.rows) if is_person(row, self._table)
             )
             names = (row.cells["name"] for row in people if not row.cells["name"].isascii())
-            shown = ", ".join(f"“{shorten(name, 40)}”" for name in islice(names, SHOWN))
-            guesses.append(say("csv.old_encoding", samples=shown))
+            sample_text = ", ".join(f"“{shorten(name, 40)}”" for name in islice(names, SHOWN))
+            guesses.append(say("csv.old_encoding", samples=sample_text))
         if serial := serial_date(self._table):
             day = f"{lists_cells.serial_day(serial):%d/%m/%Y}"
             guesses.append(say("csv.serial_dates", value=shorten(serial, 20), day=day))
@@ -395,8 +426,8 @@ class TableReader:
 def with_name(row: Row) -> Row:
     """Returns the row with a single name value, joining family and given name if separate."""
     family = row.cells.get("family", "")
-    given = row.cells.get("given", "")
-    name = lists_cells.name_in(row.cells.get("name", "") or f"{family} {given}".strip())
+    given_name = row.cells.get("given", "")
+    name = lists_cells.name_in(row.cells.get("name", "") or f"{family} {given_name}".strip())
     return replace(row, cells={**row.cells, "name": name})
 
 
@@ -418,5 +449,5 @@ def section_after(row: Row, section: MemberKind | None) -> MemberKind | None:
     return None if unclear else section
 
 
-def _refused(line: int, code: str, **params: int | str) -> ParsedList:
+def _refusal(line: int, code: str, **params: int | str) -> ParsedList:
     return ParsedList([ParsedLine(line, {}, (say(f"csv.{code}", **params),))])

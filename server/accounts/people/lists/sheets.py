@@ -18,6 +18,8 @@ MB = 1024 * 1024
 SAMPLE = 100_000  # characters from which the separator of a large text is chosen
 SEPARATORS = ";\t,|"
 _WORKBOOKS = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")  # XLSX and ODS; XLS
+SAMPLE_ROWS = 20
+SAMPLE_COLUMNS = 50
 
 
 class UnreadableSheet(Exception):
@@ -61,8 +63,15 @@ def sheets_of_file(data: bytes, limits: Limits = OF_A_CELL) -> list[Sheet]:
         return _workbook(data, limits)
     if data.startswith((b"%PDF", b"\xff\xd8\xff", b"\x89PNG")):
         raise UnreadableSheet("not_a_table")
-    text, guessed = decode(data)
-    return sheets_of_text(text, guessed, limits)
+    text, is_encoding_guessed = decode(data)
+    return sheets_of_text(text, is_encoding_guessed, limits)
+
+
+def opening_texts(sheets: list[Sheet]) -> Iterator[str]:
+    """Yields the texts in the top left corner of each sheet, as a sample of the file."""
+    for sheet in sheets:
+        for _, row in sheet.rows[:SAMPLE_ROWS]:
+            yield from row[:SAMPLE_COLUMNS]
 
 
 def sheets_of_text(text: str, guessed: bool = False, limits: Limits = OF_A_CELL) -> list[Sheet]:
@@ -75,15 +84,19 @@ def sheets_of_text(text: str, guessed: bool = False, limits: Limits = OF_A_CELL)
         page = _TableParser(limits.rows)
         page.feed(text)
         return [_sheet(enumerate(rows, 1), limits, guessed) for rows in page.tables]
-    declared = re.match(r"sep=(.)\r?\n", text, re.I)
-    separators = declared[1] if declared else [char for char in SEPARATORS if char in text] or ";"
+    separator_declaration = re.match(r"sep=(.)\r?\n", text, re.I)
+    separators = (
+        separator_declaration[1]
+        if separator_declaration
+        else [char for char in SEPARATORS if char in text] or ";"
+    )
     if len(text) > OF_A_CELL.text:  # too large to try every separator
         separators = max(separators, key=text[:SAMPLE].count)
     sheets = []
     for separator in separators:
         try:
             sheets.append(
-                replace(_sheet(_separated(text, separator), limits, guessed), delimited=True)
+                replace(_sheet(_split_rows(text, separator), limits, guessed), delimited=True)
             )
         except csv.Error:
             continue
@@ -95,10 +108,12 @@ def sheets_of_text(text: str, guessed: bool = False, limits: Limits = OF_A_CELL)
 def _workbook(data: bytes, limits: Limits) -> list[Sheet]:
     """Reads a workbook in a resource-limited process, as a small file may unpack to any size."""
     command = [workbook.__name__, str(limits.sheets), str(limits.rows), str(limits.memory)]
-    allowed = runner.Limits(limits.seconds, 2 * limits.seconds, limits.memory, limits.memory // 4)
+    job_limits = runner.Limits(
+        limits.seconds, 2 * limits.seconds, limits.memory, limits.memory // 4
+    )
     try:
-        finished = runner.run_blocking(runner.Job(command, allowed, data, background=False))
-        answer = _ANSWER.validate_json(finished.output)
+        job_result = runner.run_blocking(runner.Job(command, job_limits, data, background=False))
+        answer = _ANSWER.validate_json(job_result.output)
     except (runner.LimitExceeded, ValidationError):
         raise UnreadableSheet("too_large") from None
     if isinstance(answer, str):
@@ -115,13 +130,13 @@ def _sheet(rows: Iterable[tuple[int, list[str]]], limits: Limits, guessed: bool)
         if len(filled) == limits.rows:
             break  # far more rows than can be imported
         if any(value.strip() for value in row):
-            repaired = [fix_mojibake(value) for value in row]
-            guessed = guessed or repaired != row
-            filled.append((line, repaired))
+            repaired_row = [fix_mojibake(value) for value in row]
+            guessed = guessed or repaired_row != row
+            filled.append((line, repaired_row))
     return Sheet(filled, guessed=guessed)
 
 
-def _separated(text: str, separator: str) -> Iterator[tuple[int, list[str]]]:
+def _split_rows(text: str, separator: str) -> Iterator[tuple[int, list[str]]]:
     reader = csv.reader(io.StringIO(text, newline=""), delimiter=separator, strict=True)
     begins = 1
     for row in reader:

@@ -23,24 +23,25 @@ _DATE_COLUMNS = {
 class MemberKindResolver:
     def __init__(self, table: Table, today: date, unsaid: MemberKind | None) -> None:
         self._today = today
-        self._unsaid = unsaid
+        self._default_kind = unsaid
         self._fields = table.fields
         self.asked = False  # somebody's kind is not in the list
 
-        def holds(field: str, least: int = 1) -> bool:
+        def has_dates(field: str, min_dates: int = 1) -> bool:
             # An entirely empty column says nothing about anybody's membership.
             values = [row.cells.get(field, "") for row in table.rows]
             return any(
-                len(lists_cells.days(v)) >= least or (least == 1 and lists_cells.is_mark(v))
-                for v in values
+                len(lists_cells.days(value)) >= min_dates
+                or (min_dates == 1 and lists_cells.is_mark(value))
+                for value in values
             )
 
-        self._official = holds("official")
-        self._both = holds("dates", 2)
-        self._marked = any(
+        self._has_official_dates = has_dates("official")
+        self._has_date_pairs = has_dates("dates", 2)
+        self._has_probation_marks = any(
             lists_cells.is_mark(row.cells.get("probationary", "")) for row in table.rows
         )
-        self.by_date = self._official or self._both
+        self.by_date = self._has_official_dates or self._has_date_pairs
 
     def resolve(self, row: Row, section: MemberKind | None, errors: list[str]) -> MemberKind | None:
         """Returns whether the person is official or probationary; if unclear, None and an error."""
@@ -49,37 +50,37 @@ class MemberKindResolver:
             if (kind := lists_cells.KINDS.get(fold_for_matching(kind_text))) is None:
                 errors.append(say("csv.bad_kind", value=shorten(kind_text, 40)))
             return kind
-        kind = self._inferred(row, section, errors)
+        kind = self._infer_kind(row, section, errors)
         if kind and _stated_kinds(row, section) - {kind}:
             errors.append(say("csv.kind_unclear"))
             return None
         return kind
 
-    def _inferred(
+    def _infer_kind(
         self, row: Row, section: MemberKind | None, errors: list[str]
     ) -> MemberKind | None:
-        official, admitted = self._days(row)
+        official_on, admitted_on = self._days(row)
         if lists_cells.is_mark(row.cells.get("official", "")) or (
-            official and official <= self._today
+            official_on and official_on <= self._today
         ):
             return "official"
-        if lists_cells.is_mark(row.cells.get("probationary", "")) or official:
+        if lists_cells.is_mark(row.cells.get("probationary", "")) or official_on:
             return "probationary"
-        if (self.by_date or not (section or self._marked or self._unsaid)) and (
-            unread := _unread_date(row)
+        if (self.by_date or not (section or self._has_probation_marks or self._default_kind)) and (
+            unreadable_date := _unread_date(row)
         ):
             self.asked |= not self.by_date
-            errors.append(say("csv.bad_date", value=shorten(unread, 40)))
+            errors.append(say("csv.bad_date", value=shorten(unreadable_date, 40)))
             return None
-        if self.by_date and admitted:
-            if self._today - admitted > PROBATION:
-                errors.append(say("csv.official_day_missing", day=f"{admitted:%d/%m/%Y}"))
+        if self.by_date and admitted_on:
+            if self._today - admitted_on > PROBATION:
+                errors.append(say("csv.official_day_missing", day=f"{admitted_on:%d/%m/%Y}"))
                 return None
             return "probationary"
         if self.by_date and not {"probationary", "dates"} & self._fields:
             return "probationary"
-        stated = next(iter(_stated_kinds(row, section)), None)
-        kind = stated or ("official" if self._marked else self._unsaid)
+        stated_kind = next(iter(_stated_kinds(row, section)), None)
+        kind = stated_kind or ("official" if self._has_probation_marks else self._default_kind)
         if kind is None:
             self.asked = True
             errors.append(say("csv.kind_missing"))
@@ -87,20 +88,20 @@ class MemberKindResolver:
 
     def _days(self, row: Row) -> tuple[date | None, date | None]:
         """Returns the row's dates of official membership and of admission."""
-        both = lists_cells.days(row.cells.get("dates", ""))
-        official = lists_cells.days(row.cells.get("official", "")) or both[1:2]
-        admitted = lists_cells.days(row.cells.get("probationary", "")) or both[:1]
-        return next(iter(official), None), next(iter(admitted), None)
+        combined_dates = lists_cells.days(row.cells.get("dates", ""))
+        official_days = lists_cells.days(row.cells.get("official", "")) or combined_dates[1:2]
+        admission_days = lists_cells.days(row.cells.get("probationary", "")) or combined_dates[:1]
+        return next(iter(official_days), None), next(iter(admission_days), None)
 
 
 def _stated_kinds(row: Row, section: MemberKind | None) -> set[MemberKind]:
     """Returns what a row's section, mark and remarks say about its membership kind."""
-    stated = {section} if section else set()
+    stated_kinds = {section} if section else set()
     remarks = set(map(fold_for_matching, row.others))
-    marked = lists_cells.is_mark(row.cells.get("probationary", ""))
-    if marked or remarks & {"du bi", "dang vien du bi", "dv du bi"}:
-        stated.add("probationary")
-    return stated
+    is_marked_probationary = lists_cells.is_mark(row.cells.get("probationary", ""))
+    if is_marked_probationary or remarks & {"du bi", "dang vien du bi", "dv du bi"}:
+        stated_kinds.add("probationary")
+    return stated_kinds
 
 
 def _date_cells(*rows: Row) -> Iterator[str]:
@@ -109,8 +110,8 @@ def _date_cells(*rows: Row) -> Iterator[str]:
 
 def _unread_date(row: Row) -> str:
     """Returns a value of the row that looks like a date and cannot be read as one, or ""."""
-    written = filter(lists_cells.written_dates, _date_cells(row))
-    return next((text for text in written if not lists_cells.days(text)), "")
+    date_texts = filter(lists_cells.written_dates, _date_cells(row))
+    return next((text for text in date_texts if not lists_cells.days(text)), "")
 
 
 def serial_date(table: Table) -> str:
@@ -135,9 +136,13 @@ def party_dates(row: Row, today: date) -> dict[str, date] | None:
         if len(days) < lists_cells.written_dates(text):
             return None
         dates |= dict(zip(names, days, strict=False))
-    admitted = dates.get("admitted_on")
-    official = dates.get("official_on")
-    if official and official > today:  # the day on which probation will end
+    admitted_on = dates.get("admitted_on")
+    official_on = dates.get("official_on")
+    if official_on and official_on > today:  # the day on which probation will end
         del dates["official_on"]
-    in_order = not (admitted and official and official < admitted)
-    return dates if in_order and all(PARTY_FOUNDED <= d <= today for d in dates.values()) else None
+    is_in_order = not (admitted_on and official_on and official_on < admitted_on)
+    return (
+        dates
+        if is_in_order and all(PARTY_FOUNDED <= day <= today for day in dates.values())
+        else None
+    )

@@ -30,5 +30,5 @@ def is_syllable(word: str) -> bool:
     rime = letters[initial.end() if initial else 0 :]
     if rime not in _KNOWN_RIMES and letters not in ("gi", "gin", "gi\u00eang"):
         return False
-    stopped = rime.endswith(("c", "ch", "p", "t"))
-    return not stopped or (bool(tones) and tones[0] in _STOPPED)
+    ends_in_stop = rime.endswith(("c", "ch", "p", "t"))
+    return not ends_in_stop or (bool(tones) and tones[0] in _STOPPED)

@@ -8,6 +8,7 @@ from bisect import bisect_left, bisect_right
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from itertools import islice
+from typing import NamedTuple
 
 from server.accounts.people.lists import cells as lists_cells
 from server.accounts.people.lists import party_cells
@@ -23,12 +24,31 @@ from server.accounts.people.lists.sheets import Sheet
 from server.accounts.people.lists.titles import PLACE_FIELDS, Field, field_of, organisation_field_of
 from server.base.names import fold_for_matching, normalise_name
 
-SEARCHED = 60  # rows in which the header is looked for
-SAMPLED = 50  # values by which a column is judged
+HEADER_SEARCH_ROWS = 60  # rows in which the header is looked for
+SAMPLE_SIZE = 50  # values by which a column is judged
 MAX_COLUMNS = 100
-_HEADING = re.compile(r"\(?(\d{1,2}|[a-hA-H])\)?")  # the numbers or letters below a header
+MAX_TEXT_LENGTH = 300  # characters of a spreadsheet cell that are examined
+_COLUMN_NUMBER = re.compile(r"\(?(\d{1,2}|[a-hA-H])\)?")  # the numbers or letters below a header
 _DIGITS = re.compile(r"\d")
 _MEMBERSHIP = re.compile(r"\b(dang vien|dv|dang tich)\b")
+# Each of these fields is read from one column only, even if several titles suggest it.
+_SINGLE_COLUMN_FIELDS: tuple[Field, ...] = (
+    *PLACE_FIELDS,
+    "name",
+    "phone",
+    "email",
+    "kind",
+    "official",
+    "probationary",
+    "dates",
+)
+
+NumberedRows = list[tuple[int, list[str]]]  # each row's line number and its values
+
+
+class _Header(NamedTuple):
+    titles: list[str]
+    first_data_index: int
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,10 +65,10 @@ class Table:
     fields: frozenset[Field]
     rows: list[Row]
     passed: list[str]  # titles of the columns that are not needed
-    guessed: bool = False  # as in Sheet
-    twice: str = ""  # a title that two columns have
+    guessed: bool = False  # the file's encoding had to be guessed
+    twice: str = ""  # the name column's title if two columns have it, otherwise empty
     font: Font | None = None
-    samples: list[tuple[str, str]] = field(default_factory=list)  # names before and after
+    samples: list[tuple[str, str]] = field(default_factory=list)  # (original, converted) names
     party_cell: str = ""  # the Party cell named in the titles above the header
     titles_above: tuple[str, ...] = ()
     merged: frozenset[Field] = frozenset()  # columns whose merged cells were written into each row
@@ -60,194 +80,235 @@ def find_table(sheet: Sheet, *, organisation: bool = False) -> Table | None:
     With `organisation`, the columns of bodies, codes and offices are read too.
     """
     rows = sheet.rows
-    for at in range(min(SEARCHED, len(rows))):
+    for index in range(min(HEADER_SEARCH_ROWS, len(rows))):
         for font in (None, *CONVERT):
-            if (header := _header(rows, at, font, organisation)) is not None:
-                titles, below = header
-                above = tuple(
-                    _read(text, font) for _, row in rows[:at] for text in row[:MAX_COLUMNS]
-                )
-                table = _table(sheet, titles, rows[below:], font, organisation)
-                return replace(
-                    table, party_cell=party_cells.last_named_in(above), titles_above=above
-                )
+            header = _header_at(rows, index, font, organisation)
+            if header is None:
+                continue
+            titles_above = tuple(
+                _decode_text(text, font) for _, row in rows[:index] for text in row[:MAX_COLUMNS]
+            )
+            data_rows = rows[header.first_data_index :]
+            table = _read_table(sheet, header.titles, data_rows, font, organisation)
+            party_cell = party_cells.last_named_in(titles_above)
+            return replace(table, party_cell=party_cell, titles_above=titles_above)
     return None
 
 
-def _header(
-    rows: list[tuple[int, list[str]]], at: int, font: Font | None, organisation: bool
-) -> tuple[list[str], int] | None:
+def _header_at(
+    rows: NumberedRows, index: int, font: Font | None, organisation: bool
+) -> _Header | None:
     """Returns the column titles and first data row's index if row `at` is a header, else None."""
-    titles = [_read(title, font) for title in rows[at][1][:MAX_COLUMNS]]
+    titles = [_decode_text(title, font) for title in rows[index][1][:MAX_COLUMNS]]
     if not any(titles):
         return None
-    below = at + 1
-    for least, (_, row) in enumerate(rows[below : below + 2], 1):
-        lower = [_read(title, font) for title in row[:MAX_COLUMNS]]
+    next_index = index + 1
+    # The second row of a header needs at least one title, and the third at least two.
+    for min_titles, (_, row) in enumerate(rows[next_index : next_index + 2], 1):
+        lower_titles = [_decode_text(title, font) for title in row[:MAX_COLUMNS]]
         # Some programs write a merged title into each of its rows.
-        lower = ["" if [title] == titles[n : n + 1] else title for n, title in enumerate(lower)]
-        if sum(map(bool, lower)) < least or not _continues_header(titles, lower):
+        lower_titles = [
+            "" if [title] == titles[n : n + 1] else title for n, title in enumerate(lower_titles)
+        ]
+        if sum(map(bool, lower_titles)) < min_titles or not _continues_header(titles, lower_titles):
             break
-        titles = _joined(titles, lower)
-        below = below + 1
+        titles = _join_header_rows(titles, lower_titles)
+        next_index = next_index + 1
     fields = {_field_of(title, organisation) for title in titles} - {None}
     has_name = "name" in fields or "given" in fields
     if not has_name or len(fields) < 2:
         return None
-    return titles, below
+    return _Header(titles, next_index)
 
 
 def _field_of(title: str, organisation: bool) -> Field | None:
     return (organisation_field_of(title) if organisation else None) or field_of(title)
 
 
-def _read(text: str, font: Font | None) -> str:
-    text = text[:300].strip()
+def _decode_text(text: str, font: Font | None) -> str:
+    text = text[:MAX_TEXT_LENGTH].strip()
     return CONVERT[font](text) if font and not text.isascii() else text
 
 
-def _continues_header(titles: list[str], lower: list[str]) -> bool:
-    """Returns whether `lower` is a further row of the header rather than a person."""
-    own = [(titles[n] if n < len(titles) else "", text) for n, text in enumerate(lower) if text]
-    if any(field_of(above) in ("name", "number") for above, _ in own):
+def _continues_header(titles: list[str], lower_row: list[str]) -> bool:
+    """Returns whether `lower_row` is a further row of the header rather than a person."""
+    title_pairs = [
+        (titles[n] if n < len(titles) else "", text) for n, text in enumerate(lower_row) if text
+    ]
+    if any(field_of(upper_title) in ("name", "number") for upper_title, _ in title_pairs):
         return False
-    figures = [(above, text) for above, text in own if _DIGITS.search(text)]
-    if figures and not any(field_of(title) in ("name", "given") for title in titles):
+    pairs_with_digits = [
+        (upper_title, text) for upper_title, text in title_pairs if _DIGITS.search(text)
+    ]
+    if pairs_with_digits and not any(field_of(title) in ("name", "given") for title in titles):
         return False
     # “Dưới 30” or “2025” is a title, unless it stands where a member's value belongs.
-    if any(field_of(above) and not field_of(text) for above, text in figures):
+    if any(field_of(upper_title) and not field_of(text) for upper_title, text in pairs_with_digits):
         return False
-    return any(not above or field_of(text) for above, text in own)
+    return any(not upper_title or field_of(text) for upper_title, text in title_pairs)
 
 
-def _joined(titles: list[str], second: list[str]) -> list[str]:
+def _join_header_rows(titles: list[str], subtitles: list[str]) -> list[str]:
     """Joins a two-row header into one, repeating a merged title over its sub-columns."""
-    wide = max(len(titles), len(second))
-    titles = titles + [""] * (wide - len(titles))
-    second = second + [""] * (wide - len(second))
-    above = ""
-    joined = []
-    for title, own in zip(titles, second, strict=True):
-        above = title or (above if own else "")
-        joined.append(f"{above} {own}".strip())
-    return joined
+    width = max(len(titles), len(subtitles))
+    titles = titles + [""] * (width - len(titles))
+    subtitles = subtitles + [""] * (width - len(subtitles))
+    parent_title = ""
+    joined_titles = []
+    for title, subtitle in zip(titles, subtitles, strict=True):
+        parent_title = title or (parent_title if subtitle else "")
+        joined_titles.append(f"{parent_title} {subtitle}".strip())
+    return joined_titles
 
 
-def _table(
+def _read_table(
     sheet: Sheet,
     titles: list[str],
-    rows: list[tuple[int, list[str]]],
+    rows: NumberedRows,
     font: Font | None,
     organisation: bool,
 ) -> Table:
-    while rows and all(_HEADING.fullmatch(cell.strip()) for cell in rows[0][1] if cell.strip()):
+    while rows and all(
+        _COLUMN_NUMBER.fullmatch(cell.strip()) for cell in rows[0][1] if cell.strip()
+    ):
         rows = rows[1:]
-    fields, twice = _fields(titles, rows, font, organisation)
-    merged = _fill_merged(sheet, fields, rows) if organisation else frozenset()
-    passed = [
+    fields, repeated_title = _fields(titles, rows, font, organisation)
+    merged_fields = _fill_merged(sheet, fields, rows) if organisation else frozenset()
+    ignored_titles = [
         " ".join(title.split())
         for title, column in zip(titles, fields, strict=True)
         if title and column is None
     ]
-    names = [n for n, column in enumerate(fields) if column in ("name", "family", "given")]
-    written = [row[n] for _, row in rows for n in names if n < len(row)]
-    font = font or detect_font(written)
-    mixed = font is not None and is_mostly_unicode(written)
+    name_columns = [n for n, column in enumerate(fields) if column in ("name", "family", "given")]
+    name_values = [row[n] for _, row in rows for n in name_columns if n < len(row)]
+    font = font or detect_font(name_values)
+    has_mixed_fonts = font is not None and is_mostly_unicode(name_values)
     samples: list[tuple[str, str]] = []
-    read = [
-        _row(line, row, fields, None if mixed and not any(map(is_strange, row)) else font, samples)
-        for line, row in rows
-    ]
-    known = frozenset(column for column in fields if column is not None)
+    table_rows = []
+    for line, row in rows:
+        # In a list that is mostly Unicode, only the rows with garbled text are converted.
+        is_unicode_row = has_mixed_fonts and not any(map(is_strange, row))
+        row_font = None if is_unicode_row else font
+        table_rows.append(_read_row(line, row, fields, row_font, samples))
+    found_fields = frozenset(column for column in fields if column is not None)
     return Table(
         sheet.name,
-        known,
-        read,
-        passed,
+        found_fields,
+        table_rows,
+        ignored_titles,
         guessed=sheet.guessed,
-        twice=twice,
+        twice=repeated_title,
         font=font if samples else None,
         samples=samples,
-        merged=merged,
+        merged=merged_fields,
     )
 
 
-def _fill_merged(
-    sheet: Sheet, fields: list[Field | None], rows: list[tuple[int, list[str]]]
-) -> frozenset[Field]:
+def _fill_merged(sheet: Sheet, fields: list[Field | None], rows: NumberedRows) -> frozenset[Field]:
     """Copies the values of merged spreadsheet cells into every row they span, in the columns for
     Party bodies, cells and codes.
 
     Returns the columns filled.
     """
     lines = [line for line, _ in rows]
-    filled = set[Field]()
-    ends: dict[int, int] = {}  # by column; a crafted file may have ranges that overlap
+    filled_fields = set[Field]()
+    last_lines: dict[int, int] = {}  # by column; a crafted file may have ranges that overlap
     for column, first, last in sorted(sheet.merged):
         name = fields[column] if column < len(fields) else None
-        if name is None or name not in PLACE_FIELDS or first <= ends.get(column, 0):
+        if name is None or name not in PLACE_FIELDS or first <= last_lines.get(column, 0):
             continue
-        ends[column] = last
-        covered = rows[bisect_left(lines, first) : bisect_right(lines, last)]
-        if covered and covered[0][0] == first and all(column < len(row) for _, row in covered):
-            filled.add(name)
-            for _, row in covered:
-                row[column] = covered[0][1][column]
-    return frozenset(filled)
+        last_lines[column] = last
+        spanned_rows = rows[bisect_left(lines, first) : bisect_right(lines, last)]
+        if not spanned_rows:
+            continue
+        top_line, top_row = spanned_rows[0]
+        if top_line == first and all(column < len(row) for _, row in spanned_rows):
+            filled_fields.add(name)
+            for _, row in spanned_rows:
+                row[column] = top_row[column]
+    return frozenset(filled_fields)
 
 
 def _fields(
-    titles: list[str], rows: list[tuple[int, list[str]]], font: Font | None, organisation: bool
+    titles: list[str], rows: NumberedRows, font: Font | None, organisation: bool
 ) -> tuple[list[Field | None], str]:
     """Maps a member list's columns to fields, by their titles and the values beneath them.
 
-    Also returns the name column's title if it occurs twice.
+    Also returns the name column's title if it occurs twice, and otherwise an empty string.
     """
     fields = [_field_of(title, organisation) for title in titles]
-    twice = ""
+    _correct_by_values(fields, titles, rows, font)
+    repeated_title = _drop_duplicate_columns(fields, titles, rows, font)
+    return _settle_name_columns(fields, titles, rows), repeated_title
 
-    def holds(n: int, column: Field) -> bool:
-        filled = (row[n] for _, row in rows if n < len(row) and row[n].strip())
-        fitting = [_fits(column, _read(value, font)) for value in islice(filled, SAMPLED)]
-        return sum(fitting) * 2 > len(fitting)
 
-    for n, title in enumerate(titles):
-        of_membership = _MEMBERSHIP.search(fold_for_matching(title))
-        if (of_membership or fields[n] in ("official", "probationary")) and holds(n, "kind"):
-            fields[n] = "kind"
-        elif of_membership and fields[n] == "name" and "given" in fields and not holds(n, "name"):
-            fields[n] = None
-        if "party_cell" not in fields and fields[n] in (None, "temporary") and title:
-            values = [row[n] for _, row in rows if n < len(row) and row[n].strip()]
+def _column_holds(rows: NumberedRows, index: int, column: Field, font: Font | None) -> bool:
+    """Returns whether most of the first values in the column at `index` fit the field."""
+    values = (row[index] for _, row in rows if index < len(row) and row[index].strip())
+    matches = [_fits(column, _decode_text(value, font)) for value in islice(values, SAMPLE_SIZE)]
+    return sum(matches) * 2 > len(matches)
+
+
+def _correct_by_values(
+    fields: list[Field | None], titles: list[str], rows: NumberedRows, font: Font | None
+) -> None:
+    """Changes `fields` in place where a column's values show that its title was misread."""
+    for index, title in enumerate(titles):
+        mentions_membership = _MEMBERSHIP.search(fold_for_matching(title))
+        may_hold_kind = mentions_membership or fields[index] in ("official", "probationary")
+        is_doubtful_name = mentions_membership and fields[index] == "name" and "given" in fields
+        if may_hold_kind and _column_holds(rows, index, "kind", font):
+            fields[index] = "kind"
+        elif is_doubtful_name and not _column_holds(rows, index, "name", font):
+            fields[index] = None
+        if "party_cell" not in fields and fields[index] in (None, "temporary") and title:
+            values = [row[index] for _, row in rows if index < len(row) and row[index].strip()]
             if party_cells.is_column_of_cells(title, values):
-                fields[n] = "party_cell"
-    for column in (
-        *PLACE_FIELDS,
-        "name",
-        "phone",
-        "email",
-        "kind",
-        "official",
-        "probationary",
-        "dates",
-    ):
-        same = [n for n, other in enumerate(fields) if other == column]
-        same.sort(key=lambda n: (not holds(n, column), _rank(titles[n]), len(titles[n])))
-        for n in same[1:]:
-            if column == "name" and fold_for_matching(titles[n]) == fold_for_matching(
-                titles[same[0]]
-            ):
-                twice = titles[n]
-            fields[n] = None
+                fields[index] = "party_cell"
+
+
+def _drop_duplicate_columns(
+    fields: list[Field | None], titles: list[str], rows: NumberedRows, font: Font | None
+) -> str:
+    """Keeps only the best column of each single-column field, changing `fields` in place.
+
+    Returns the name column's title if a dropped column has it too, and otherwise an empty string.
+    """
+    repeated_title = ""
+    for column in _SINGLE_COLUMN_FIELDS:
+        indexes = [index for index, candidate in enumerate(fields) if candidate == column]
+        indexes.sort(
+            key=lambda n: (
+                not _column_holds(rows, n, column, font),
+                _rank(titles[n]),
+                len(titles[n]),
+            )
+        )
+        for index in indexes[1:]:
+            best_title = fold_for_matching(titles[indexes[0]])
+            if column == "name" and fold_for_matching(titles[index]) == best_title:
+                repeated_title = titles[index]
+            fields[index] = None
+    return repeated_title
+
+
+def _settle_name_columns(
+    fields: list[Field | None], titles: list[str], rows: NumberedRows
+) -> list[Field | None]:
+    """Decides whether names are read from one column, or from a family and a given name."""
     if "name" not in fields and "given" in fields and "family" not in fields:
         fields[fields.index("given")] = "name"
     if "name" in fields:
         fields = [None if column in ("family", "given") else column for column in fields]
-        at = fields.index("name")
-        # “Họ và tên” merged over two columns, the given name in the second.
-        if at + 1 < len(titles) and not titles[at + 1] and _holds_given_names(rows, at + 1):
-            fields[at : at + 2] = ["family", "given"]
-    return fields, twice
+        index = fields.index("name")
+        # The title “Họ và tên” may be merged over two columns, with the given name in the second.
+        if (
+            index + 1 < len(titles)
+            and not titles[index + 1]
+            and _holds_given_names(rows, index + 1)
+        ):
+            fields[index : index + 2] = ["family", "given"]
+    return fields
 
 
 def _fits(column: Field, value: str) -> bool:
@@ -275,13 +336,14 @@ def _rank(title: str) -> int:
     return 0 if re.search(r"\b(di dong|dtdd|mobile)\b", words) else 1
 
 
-def _holds_given_names(rows: list[tuple[int, list[str]]], at: int) -> bool:
-    values = [row[at].strip() for _, row in rows if at < len(row) and row[at].strip()]
+def _holds_given_names(rows: NumberedRows, index: int) -> bool:
+    """Returns whether at least a third of the rows have a single word in this column."""
+    values = [row[index].strip() for _, row in rows if index < len(row) and row[index].strip()]
     words = sum(1 for value in values if value.isalpha())
     return words > 0 and words * 3 >= len(rows)
 
 
-def _row(
+def _read_row(
     line: int,
     row: list[str],
     fields: list[Field | None],
@@ -289,20 +351,20 @@ def _row(
     samples: list[tuple[str, str]],
 ) -> Row:
     cells: dict[str, str] = {}
-    others = []
+    other_values = []
     for column, value in zip(fields, row, strict=False):
-        before = value.strip()
-        value = to_unicode(before, font) if font else before
+        original_value = value.strip()
+        value = to_unicode(original_value, font) if font else original_value
         if column is None:
-            others.append(value)
+            other_values.append(value)
         elif column == "left":
             cells[column] = cells.get(column, "") or value
-        elif column == "office":  # it may be given in several columns, and may tell a standing
+        elif column == "office":  # may fill several columns, and may state a member's standing
             cells[column] = "\n".join(filter(None, (cells.get(column), value)))
-            others.append(value)
+            other_values.append(value)
         else:
             cells[column] = value
-            if value != before and column in ("name", "family", "given"):
-                samples.append((before, value))
-    beyond = any(value.strip() for value in row[len(fields) :])
-    return Row(line, cells, tuple(value for value in others if value), beyond)
+            if value != original_value and column in ("name", "family", "given"):
+                samples.append((original_value, value))
+    has_extra_values = any(value.strip() for value in row[len(fields) :])
+    return Row(line, cells, tuple(value for value in other_values if value), has_extra_values)

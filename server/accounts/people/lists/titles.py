@@ -97,8 +97,15 @@ def _names_both_days(title: str) -> bool:
     """Returns whether a title names two dates, as “Ngày vào Đảng, ngày chính thức” does."""
     for separator, day in ((r"[,;/&+]", ""), (r"\n", "ngay")):
         parts = [fold_for_matching(part) for part in re.split(separator, title)]
-        admitted = [n for n, part in enumerate(parts) if re.search(_ADMITTED, part) and day in part]
+        admission_indexes = [
+            n for n, part in enumerate(parts) if re.search(_ADMITTED, part) and day in part
+        ]
         official = [n for n, part in enumerate(parts) if "chinh thuc" in part and day in part]
-        if admitted and official and admitted != official and "ngay" in fold_for_matching(title):
+        if (
+            admission_indexes
+            and official
+            and admission_indexes != official
+            and "ngay" in fold_for_matching(title)
+        ):
             return True
     return False

@@ -31,27 +31,34 @@ def format_cell(value: object) -> str:
 
 def sheets(data: bytes, max_sheets: int, max_rows: int) -> list[dict[str, object]]:
     book = python_calamine.load_workbook(io.BytesIO(data))
-    visible: list[dict[str, object]] = []
+    visible_sheets: list[dict[str, object]] = []
     for metadata in book.sheets_metadata:
-        if len(visible) == max_sheets:
+        if len(visible_sheets) == max_sheets:
             break
         if metadata.visible != python_calamine.SheetVisibleEnum.Visible:
             continue
         if metadata.typ != python_calamine.SheetTypeEnum.WorkSheet:
             continue
         sheet = book.get_sheet_by_name(metadata.name)
-        rows = sheet.to_python(skip_empty_area=False)
-        filled = ((line, row[:MAX_WIDTH]) for line, row in enumerate(rows, 1) if any(row))
-        cells = [
-            (line, [format_cell(value) for value in row]) for line, row in islice(filled, max_rows)
-        ]
-        merged = [
-            (left, top + 1, bottom + 1)
-            for (top, left), (bottom, _) in (sheet.merged_cell_ranges or [])
-            if bottom > top
-        ]
-        visible.append({"name": metadata.name, "rows": cells, "merged": merged})
-    return visible
+        visible_sheets.append(_read_sheet(sheet, metadata.name, max_rows))
+    return visible_sheets
+
+
+def _read_sheet(
+    sheet: python_calamine.CalamineSheet, name: str, max_rows: int
+) -> dict[str, object]:
+    """Returns a sheet's non-empty rows and the cells merged across rows. Lines count from 1."""
+    rows = sheet.to_python(skip_empty_area=False)
+    filled_rows = ((line, row[:MAX_WIDTH]) for line, row in enumerate(rows, 1) if any(row))
+    cells = [
+        (line, [format_cell(value) for value in row]) for line, row in islice(filled_rows, max_rows)
+    ]
+    merged_ranges = [
+        (left, top + 1, bottom + 1)
+        for (top, left), (bottom, _) in (sheet.merged_cell_ranges or [])
+        if bottom > top
+    ]
+    return {"name": name, "rows": cells, "merged": merged_ranges}
 
 
 def _fits(data: bytes, max_unpacked: int) -> bool:
