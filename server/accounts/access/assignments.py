@@ -51,17 +51,19 @@ def _followers(conn: Connection, actor: Actor) -> Followers:
 
     def followed(cell: Cell, name: str) -> CellFollowed:
         body_id = scope.placements.body_of(cell)
-        assigned = scope.assigned.get(cell, {})
+        cell_assignments = scope.assigned.get(cell, {})
         return CellFollowed(
             peer_id=cell[0],
             cell_id=cell[1],
             name=name,
             body_id=body_id,
             body_name=tree.bodies[body_id].name if body_id in tree.bodies else "",
-            revision=_followers_revision(assigned),
+            revision=_followers_revision(cell_assignments),
             officers=[
                 OfficerListed(account_id=id_, name=who, officer=id_ in staff.get(body_id, {}))
-                for id_, who in sorted(assigned.items(), key=lambda pair: name_order(pair[1]))
+                for id_, who in sorted(
+                    cell_assignments.items(), key=lambda pair: name_order(pair[1])
+                )
             ],
         )
 
@@ -87,7 +89,7 @@ def _followers_revision(officers: Collection[str]) -> str:
 async def assign_followers(call: Call[FollowersBody]) -> Followers:
     """Assigns officers to a cell. An empty list gives access to all officers of its body."""
     cell = (call.body.peer_id, call.body.cell_id)
-    chosen = call.body.officers
+    chosen_officers = call.body.officers
     actor = call.actor
 
     def write(conn: Connection) -> Followers:
@@ -96,23 +98,25 @@ async def assign_followers(call: Call[FollowersBody]) -> Followers:
         if name is None or not scope.oversees(cell):
             raise NotFound
         body_id = scope.placements.body_of(cell)
-        known = store.officers_of(conn, body_id, actor.today)
+        officer_names = store.officers_of(conn, body_id, actor.today)
         lock_peer(conn, call.body.peer_id)
-        assigned = store.assigned(conn, actor.today, cell).get(cell, {})
-        current = _followers_revision(assigned)
+        cell_assignments = store.assigned(conn, actor.today, cell).get(cell, {})
+        current = _followers_revision(cell_assignments)
         require_revision(call.body.revision, current)
-        if set(chosen) - known.keys():
+        if set(chosen_officers) - officer_names.keys():
             raise BadInput("not_an_officer")
-        change = {"cell": list(cell), "officers": chosen, "revision": current}
-        gaining = set(chosen or known) - (assigned or known).keys()
+        change = {"cell": list(cell), "officers": chosen_officers, "revision": current}
+        gaining = set(chosen_officers or officer_names) - (cell_assignments or officer_names).keys()
         behind_actor = second_person.people_behind(conn, actor.required_account_id)
         own = min(gaining & behind_actor, default="")
         if own and second_person.deciders(conn, "", actor.account_id, own, body_id=body_id):
-            names = ", ".join(known[officer] for officer in chosen) or say("approval.everybody")
+            names = ", ".join(officer_names[officer] for officer in chosen_officers) or say(
+                "approval.everybody"
+            )
             subject = say("approval.assignment", cell=name, names=names)
             second_person.ask(conn, actor, "assignment", own, "", change, subject, body_id)
             return _followers(conn, actor).model_copy(update={"awaits_approval": True})
-        apply_assignment(conn, actor, list(cell), chosen, current)
+        apply_assignment(conn, actor, list(cell), chosen_officers, current)
         return _followers(conn, actor)
 
     return await call.services.database.write(write)
@@ -123,16 +127,16 @@ def apply_assignment(
 ) -> None:
     """Stores a cell's officers. Raises Conflict if they have changed since `revision`."""
     key = cell[0], cell[1]
-    known = store.officers_of(conn, body_of_cell(conn, key, actor.today), actor.today)
+    officer_names = store.officers_of(conn, body_of_cell(conn, key, actor.today), actor.today)
     lock_peer(conn, key[0])
     before = store.assigned(conn, actor.today, key).get(key, {})
-    if _followers_revision(before) != revision or set(officers) - known.keys():
+    if _followers_revision(before) != revision or set(officers) - officer_names.keys():
         raise Conflict("approval_outdated")
     store.assign(conn, key, officers, actor.now)
     name = store.cell_name(conn, key) or ""
-    who = ", ".join(known[id_] for id_ in officers)
+    name_list = ", ".join(officer_names[id_] for id_ in officers)
     for about in sorted(set(before) ^ set(officers)) or [""]:
-        actor.audit(conn, "followers.assign", f"{name}: {who}" if who else name, about)
+        actor.audit(conn, "followers.assign", f"{name}: {name_list}" if name_list else name, about)
 
 
 async def list_grants(call: Call) -> Grants:
@@ -149,7 +153,7 @@ def _grants(conn: Connection, call: Call) -> Grants:
     tree = tree_on(conn, today)
     names = store.cell_names(conn, {(row.peer_id, row.cell_id) for row in rows})
     staff = store.officers_by_body(conn, tree)
-    shown = []
+    grant_views = []
     for row in rows:
         cell = (row.peer_id, row.cell_id)
         mine = row.account_id == me
@@ -161,8 +165,8 @@ def _grants(conn: Connection, call: Call) -> Grants:
                 grant = grant.model_copy(update={"from_body": tree.bodies[bodies[0]].name})
         elif grant.state == "running" and not officer.covers_session(cell, row.session_id):
             grant = grant.model_copy(update={"state": "ended"})  # it lapsed with a move
-        shown.append(grant)
-    return Grants(grants=shown, most_days=_max_grant_days(conn, today))
+        grant_views.append(grant)
+    return Grants(grants=grant_views, most_days=_max_grant_days(conn, today))
 
 
 def _max_grant_days(conn: Connection, today: date) -> int:
@@ -204,7 +208,7 @@ async def request_grant(call: Call[AskBody]) -> Grants:
     me = actor.required_account_id
 
     def write(conn: Connection) -> Grants:
-        cell, starts_at = _requested(conn, body)
+        cell, starts_at = _load_request_target(conn, body)
         scope = store.access_scope(conn, me, actor.today, cell)
         name = store.cell_name(conn, cell)
         known = scope.knows_session(cell, starts_at) if starts_at else scope.oversees(cell)
@@ -223,7 +227,7 @@ async def request_grant(call: Call[AskBody]) -> Grants:
     return await call.services.database.write(write)
 
 
-def _requested(conn: Connection, body: AskBody) -> tuple[Cell, datetime | None]:
+def _load_request_target(conn: Connection, body: AskBody) -> tuple[Cell, datetime | None]:
     """Returns the requested cell and the session's start time, if any. Raises NotFound."""
     if not body.session_id:
         return (body.peer_id, body.cell_id), None

@@ -112,8 +112,8 @@ async def _write_with_retry(call: Call, write: Callable[[Connection], bool]) -> 
 
 async def log_access_once(call: Call, act: AccessAction, **more: str) -> None:
     """Logs an access once per stretch of activity, since players request hundreds of files."""
-    here = call.services.config.instance
-    key = (here, call.path["session_id"], call.principal.sign_in_id, act, *more.values())
+    this_instance = call.services.config.instance
+    key = (this_instance, call.path["session_id"], call.principal.sign_in_id, act, *more.values())
     now = time.monotonic()
     async with _locks.setdefault(key, asyncio.Lock()):  # the first requests are concurrent
         if now - _sittings.get(key, -DEDUPLICATION_SECONDS) >= DEDUPLICATION_SECONDS:
@@ -125,8 +125,13 @@ async def log_access_once(call: Call, act: AccessAction, **more: str) -> None:
 
 
 def _hash(line: AccessLineRow) -> str:
-    covered = {"session_id": line.session_id, "seq": line.seq, "prev": line.prev, "body": line.body}
-    return hashlib.sha256(canonical_bytes(covered)).hexdigest()
+    covered_fields = {
+        "session_id": line.session_id,
+        "seq": line.seq,
+        "prev": line.prev,
+        "body": line.body,
+    }
+    return hashlib.sha256(canonical_bytes(covered_fields)).hexdigest()
 
 
 def build_access_log(rows: Sequence[AccessLineRow]) -> ReadingRecord:
@@ -139,6 +144,6 @@ def build_access_log(rows: Sequence[AccessLineRow]) -> ReadingRecord:
         prev = row.hash
         record = json.loads(row.body)
         at: datetime = from_text(record["time"])
-        more = {name: record[name] for name in ("about", "purpose") if name in record}
-        lines.append(Reading(at=at, name=record["name"], act=record["act"], **more))
+        optional_fields = {name: record[name] for name in ("about", "purpose") if name in record}
+        lines.append(Reading(at=at, name=record["name"], act=record["act"], **optional_fields))
     return ReadingRecord(lines=lines, intact=intact)

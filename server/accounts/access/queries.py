@@ -73,8 +73,8 @@ def advance_access_head(conn: Connection, line: AccessLineRow) -> None:
     """
     this = {"session_id": line.session_id}
     values: dict[str, Any] = {"seq": line.seq, "head": line.hash}
-    moved = access_head.update().filter_by(**this, head=line.prev).values(**values)
-    if not conn.execute(moved).rowcount:
+    head_update = access_head.update().filter_by(**this, head=line.prev).values(**values)
+    if not conn.execute(head_update).rowcount:
         insert_if_absent(conn, access_head, {**this, **values})
 
 

@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Iterator
+from typing import Literal
 
 from server.accounts.bodies import editing, models, queries, reorganising, rules, staff
 from server.accounts.bodies.queries import placed_cells
@@ -25,24 +26,26 @@ async def list_bodies(call: Call) -> models.ManagedBodies:
 
 
 def _bodies(conn: Connection, actor: Actor) -> models.ManagedBodies:
-    managed = administration.managed_by(conn, actor.account_id, actor.today)
-    tree = managed.tree
+    managed_tree = administration.managed_by(conn, actor.account_id, actor.today)
+    tree = managed_tree.tree
     parents = administration.last_parents(conn) | dict(tree.parents)
     counts = Counter(cell.body_id for cell in placed_cells(conn, actor.today).values())
     renamings = queries.renamings(conn)
-    ended = sorted(managed.ended, key=lambda body_id: title_order(tree.bodies[body_id].name))
-    listed = [
+    ended_ids = sorted(
+        managed_tree.ended, key=lambda body_id: title_order(tree.bodies[body_id].name)
+    )
+    body_views = [
         models.ManagedBody.from_row(
             body,
-            parent_id=parent if (parent := parents.get(body.id, "")) in managed else "",
+            parent_id=parent if (parent := parents.get(body.id, "")) in managed_tree else "",
             former_names=[change.former_name for change in renamings if change.body_id == body.id],
             since=None if body.since == ALWAYS else body.since,
             cells=counts[body.id],
             revision=editing.body_revision(body),
         )
-        for body in map(tree.bodies.__getitem__, [*_in_order(tree, managed.tops), *ended])
+        for body in map(tree.bodies.__getitem__, [*_in_order(tree, managed_tree.tops), *ended_ids])
     ]
-    return models.ManagedBodies(root=tree.root, bodies=listed)
+    return models.ManagedBodies(root=tree.root, bodies=body_views)
 
 
 def _in_order(tree: Tree, bodies: list[str]) -> Iterator[str]:
@@ -56,10 +59,10 @@ async def show_body(call: Call) -> models.BodyDetail:
 
 
 def _detail(conn: Connection, actor: Actor, body_id: str) -> models.BodyDetail:
-    placed = placed_cells(conn, actor.today)
-    here = sorted(
-        (key for key, cell in placed.items() if cell.body_id == body_id),
-        key=lambda key: title_order(placed[key].name),
+    placements = placed_cells(conn, actor.today)
+    cell_keys = sorted(
+        (key for key, cell in placements.items() if cell.body_id == body_id),
+        key=lambda key: title_order(placements[key].name),
     )
     changes = queries.changes_of_body(conn, body_id)
     moves = queries.cell_moves(conn)
@@ -72,17 +75,25 @@ def _detail(conn: Connection, actor: Actor, body_id: str) -> models.BodyDetail:
         )
 
     def cell(key: Cell) -> models.CellOfBody:
-        own = [shown(move) for move in moves.get(key, ())]
-        return models.CellOfBody(peer_id=key[0], cell_id=key[1], name=placed[key].name, history=own)
+        cell_moves = [shown(move) for move in moves.get(key, ())]
+        return models.CellOfBody(
+            peer_id=key[0], cell_id=key[1], name=placements[key].name, history=cell_moves
+        )
 
     return models.BodyDetail(
-        cells=[cell(key) for key in here], history=[shown(entry) for entry in changes]
+        cells=[cell(key) for key in cell_keys], history=[shown(entry) for entry in changes]
     )
 
 
 async def create_body(call: Call[models.NewBodyBody]) -> models.BodyCreated:
-    new = call.body
-    values = call.path["body_id"], new.level, new.name, new.code, _decision(call)
+    body_request = call.body
+    values = (
+        call.path["body_id"],
+        body_request.level,
+        body_request.name,
+        body_request.code,
+        _decision(call),
+    )
     body_id = await call.services.database.write(editing.create_body, call.actor, *values)
     return models.BodyCreated(id=body_id)
 
@@ -118,24 +129,24 @@ async def list_staff(call: Call) -> models.Staff:
 
 
 def _staff(conn: Connection, actor: Actor) -> models.Staff:
-    managed = administration.managed_by(conn, actor.account_id, actor.today)
+    managed_tree = administration.managed_by(conn, actor.account_id, actor.today)
     placements = placements_on(conn, actor.today)
     by_account: dict[str, list[administration.StaffRoleHeld]] = {}
-    for role in administration.staff_in(conn, managed.bodies | managed.ended):
+    for role in administration.staff_in(conn, managed_tree.bodies | managed_tree.ended):
         by_account.setdefault(role.account_id, []).append(role)
 
     def person(roles: list[administration.StaffRoleHeld]) -> models.StaffPerson:
         first = roles[0]
-        bodies = managed.tree.bodies
-        in_roster = first.cell_id and placements.body_of(("", first.cell_id)) in managed
+        bodies = managed_tree.tree.bodies
+        in_roster = first.cell_id and placements.body_of(("", first.cell_id)) in managed_tree
         return models.StaffPerson.from_row(
             first,
             roles=[
                 models.StaffRoleShown.from_row(r, body_name=bodies[r.body_id].name) for r in roles
             ],
-            state="active" if first.has_password else "reset" if first.was_reset else "new",
+            state=_account_state(first),
             cell_id=first.cell_id if in_roster else None,
-            managed=control.administers(conn, managed, first.account_id, actor.today),
+            managed=control.administers(conn, managed_tree, first.account_id, actor.today),
             dormant=staff.is_dormant(first, actor.now),
             revision=staff.person_revision(first.name, first.phone),
         )
@@ -179,3 +190,9 @@ async def request_reset(call: Call[ResetBody]) -> Done:
     values = call.path["account_id"], call.body.reason
     await call.services.database.write(staff.request_reset, call.actor, *values)
     return Done()
+
+
+def _account_state(role: administration.StaffRoleHeld) -> Literal["active", "reset", "new"]:
+    if role.has_password:
+        return "active"
+    return "reset" if role.was_reset else "new"

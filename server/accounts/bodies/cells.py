@@ -72,10 +72,10 @@ def cells_to_move(
 
     Raises NotFound for a cell that the actor does not administer.
     """
-    known = queries.placed_cells(conn, actor.today)
-    if any(key not in known or known[key].body_id not in managed for key in cells):
+    placements = queries.placed_cells(conn, actor.today)
+    if any(key not in placements or placements[key].body_id not in managed for key in cells):
         raise NotFound("tree_cell_not_found")
-    return {key: known[key] for key in cells if known[key].body_id != body_id}
+    return {key: placements[key] for key in cells if placements[key].body_id != body_id}
 
 
 def transfer_cells(
@@ -91,7 +91,7 @@ def transfer_cells(
     The caller has settled whether it needs a second person: see `reorganising.request_change`.
     """
     rules.require_not_before(decision, target.since, target.name)
-    by = accounts.name_of(conn, actor.account_id)
+    actor_name = accounts.name_of(conn, actor.account_id)
     left: dict[str, list[str]] = {}
     for key, cell in sorted(cells.items(), key=lambda pair: title_order(pair[1].name)):
         source = tree.bodies[cell.body_id]
@@ -106,21 +106,23 @@ def transfer_cells(
         ids = {"other_id": source.id, "peer_id": key[0], "cell_id": key[1]}
         rules.record(conn, actor, "cell_moved", decision, target.id, subject, **ids)
         if not key[0]:
-            words = {"by": by, "subject": rules.with_decision(subject, decision)}
+            words = {"by": actor_name, "subject": rules.with_decision(subject, decision)}
             notify_accounts(
                 conn, "tree_changed", accounts.leaders_of(conn, key[1]), words, actor.now
             )
         left.setdefault(source.id, []).append(cell.name)
     queries.set_committee(conn, cells, target.name)
     for source_id, names in left.items():
-        listed = shorten(", ".join(names), 300)
+        name_list = shorten(", ".join(names), 300)
         source = tree.bodies[source_id]
-        subject = say("tree.cell_moved", cells=listed, source=source.name, target=target.name)
+        subject = say("tree.cell_moved", cells=name_list, source=source.name, target=target.name)
         tell_staff(conn, actor, (source_id, target.id), rules.with_decision(subject, decision))
 
 
 def tell_staff(conn: Connection, actor: Actor, bodies: Collection[str], subject: str) -> None:
     """Notifies the officers and administrators of these bodies and of the installation."""
-    to = {*staff_of(conn, STAFF, bodies), *accounts.administrator_ids(conn)} - {actor.account_id}
+    recipients = {*staff_of(conn, STAFF, bodies), *accounts.administrator_ids(conn)} - {
+        actor.account_id
+    }
     words = {"by": accounts.name_of(conn, actor.account_id), "subject": subject}
-    notify_accounts(conn, "tree_changed", to, words, actor.now)
+    notify_accounts(conn, "tree_changed", recipients, words, actor.now)

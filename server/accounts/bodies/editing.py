@@ -25,9 +25,9 @@ def create_body(
 
     It exists from the day of the founding `decision`, or else from its parent's start date.
     """
-    managed = rules.locked_tree(conn, actor)
-    parent = rules.existing_body(managed, parent_id)
-    name, code = rules.valid_name(managed.tree, "", parent_id, name, code)
+    managed_tree = rules.locked_tree(conn, actor)
+    parent = rules.existing_body(managed_tree, parent_id)
+    name, code = rules.valid_name(managed_tree.tree, "", parent_id, name, code)
     rules.require_below(name, level, parent.name, parent.level)
     if decision.document:
         rules.require_not_before(decision, parent.since, parent.name)
@@ -65,9 +65,9 @@ def rename_body(
 
     The former name is recorded only if an official `decision` is cited.
     """
-    managed = rules.locked_tree(conn, actor)
-    tree = managed.tree
-    body = rules.existing_body(managed, body_id)
+    managed_tree = rules.locked_tree(conn, actor)
+    tree = managed_tree.tree
+    body = rules.existing_body(managed_tree, body_id)
     require_revision(revision, body_revision(body))
     parent_id = tree.parents.get(body_id, "")
     name, code = rules.valid_name(tree, body_id, parent_id, name, code)
@@ -75,7 +75,7 @@ def rename_body(
         return
     if parent_id:
         if (level, code) != (body.level, body.code):
-            rules.require_parent_managed(managed, body)
+            rules.require_parent_managed(managed_tree, body)
         rules.require_below(name, level, tree.bodies[parent_id].name, tree.bodies[parent_id].level)
     for child in tree.children(body_id):
         rules.require_below(tree.bodies[child].name, tree.bodies[child].level, name, level)
@@ -83,10 +83,10 @@ def rename_body(
         rules.require_latest(conn, decision, body)
     store.change_body(conn, body_id, {"level": level, "name": name, "code": code})
     if name != body.name and body_id != tree.root:
-        placed = store.placements_on(conn, actor.today).placed
-        queries.set_committee(conn, [key for key in placed if placed[key] == body_id], name)
-    before = _described(body.name, body.level, body.code)
-    after = _described(name, level, code)
+        placements = store.placements_on(conn, actor.today).placed
+        queries.set_committee(conn, [key for key in placements if placements[key] == body_id], name)
+    before = _describe_body(body.name, body.level, body.code)
+    after = _describe_body(name, level, code)
     subject = say("tree.renamed", before=before, after=after)
     if decision.document:
         former = body.name if name != body.name else ""
@@ -95,7 +95,7 @@ def rename_body(
         actor.audit(conn, "tree.renamed", subject)
 
 
-def _described(name: str, level: Level, code: str) -> str:
+def _describe_body(name: str, level: Level, code: str) -> str:
     return f"{name} ({', '.join(filter(None, (say(f'body_level.{level}'), code)))})"
 
 

@@ -27,22 +27,22 @@ class PlacedCell:
 
 
 def placed_cells(conn: Connection, day: date) -> dict[Cell, PlacedCell]:
-    own = {("", row.id): row.name for row in conn.execute(select(*cell.c["id", "name"]))}
+    own_cell_names = {("", row.id): row.name for row in conn.execute(select(*cell.c["id", "name"]))}
     placements = placements_on(conn, day)
-    names = assignments.cells(conn) | own
+    names = assignments.cells(conn) | own_cell_names
     return {key: PlacedCell(name, placements.body_of(key)) for key, name in names.items()}
 
 
 def own_cell_named(conn: Connection, body_id: str, name: str, day: date) -> set[str]:
     """Returns the local cells with this name in the given body."""
-    placed = and_(
+    placement_condition = and_(
         cell_body.c.peer_id == "",
         cell_body.c.cell_id == cell.c.id,
         on_day(cell_body, day),
     )
     query = (
         select(cell.c.id)
-        .outerjoin(cell_body, placed)
+        .outerjoin(cell_body, placement_condition)
         .where(cell.c.name == name, func.coalesce(cell_body.c.body_id, OWN_BODY) == body_id)
     )
     return set(conn.scalars(query))
@@ -56,8 +56,8 @@ def cells_without_committee(conn: Connection) -> list[str]:
 
 def set_committee(conn: Connection, cells: Collection[Cell], name: str) -> None:
     """Sets the committee name that these local cells print on their documents."""
-    own = [cell_id for peer_id, cell_id in cells if not peer_id]
-    conn.execute(update(cell).where(cell.c.id.in_(own)).values(committee=name))
+    own_cell_ids = [cell_id for peer_id, cell_id in cells if not peer_id]
+    conn.execute(update(cell).where(cell.c.id.in_(own_cell_ids)).values(committee=name))
 
 
 def forget_cell(conn: Connection, cell_id: str) -> None:
@@ -70,14 +70,16 @@ def leaders_and_administrators(conn: Connection, bodies: Collection[str], day: d
     """Returns the accounts that lead these Party bodies' cells, administer these bodies, or
     administer the whole installation.
     """
-    placed = select(cell_body.c.body_id).filter_by(peer_id="", cell_id=role.c.cell_id)
-    body_id = func.coalesce(placed.where(on_day(cell_body, day)).scalar_subquery(), OWN_BODY)
-    concerned = (
+    body_of_role_cell = select(cell_body.c.body_id).filter_by(peer_id="", cell_id=role.c.cell_id)
+    body_id = func.coalesce(
+        body_of_role_cell.where(on_day(cell_body, day)).scalar_subquery(), OWN_BODY
+    )
+    role_condition = (
         (role.c.role.in_(("secretary", "deputy")) & body_id.in_(bodies))
         | ((role.c.role == BODY_ADMINISTRATOR) & role.c.body_id.in_(bodies))
         | (role.c.role == "administrator")
     )
-    query = select(role.c.account_id).where(concerned, role.c.ended_at.is_(None)).distinct()
+    query = select(role.c.account_id).where(role_condition, role.c.ended_at.is_(None)).distinct()
     return list(conn.scalars(query.order_by(role.c.account_id)))
 
 
@@ -102,7 +104,7 @@ def record(conn: Connection, change: TreeChange) -> None:
 
 def changes_of_body(conn: Connection, body_id: str) -> list[TreeChange]:
     """Returns a body's history, including moves of cells in and out, newest first."""
-    return _changes(conn, _about(body_id))
+    return _changes(conn, _concerns_body(body_id))
 
 
 def cell_moves(conn: Connection) -> dict[Cell, list[TreeChange]]:
@@ -121,7 +123,7 @@ def authors(conn: Connection) -> dict[str | None, str]:
     return {row.id: row.name for row in conn.execute(query)}
 
 
-def _about(body_id: str) -> ColumnElement[bool]:
+def _concerns_body(body_id: str) -> ColumnElement[bool]:
     return (tree_change.c.body_id == body_id) | (tree_change.c.other_id == body_id)
 
 
@@ -145,7 +147,7 @@ def last_change_of_body(conn: Connection, body_id: str) -> date:
     """Returns the last day on which a body changed, or a cell or body joined or left it."""
     links = (body_parent.c.body_id == body_id) | (body_parent.c.parent_id == body_id)
     queries = (
-        select(func.max(tree_change.c.day)).where(_about(body_id)),
+        select(func.max(tree_change.c.day)).where(_concerns_body(body_id)),
         select(func.max(body_parent.c.since)).where(links),
         select(func.max(body_parent.c.until)).where(links),
         select(func.max(cell_body.c.since)).where(cell_body.c.body_id == body_id),

@@ -116,9 +116,12 @@ def _own_gaining_account(conn: Connection, actor: Actor, gaining: Collection[str
     """
     if not approvals.has_reports(conn):
         return ""
-    behind = second_person.people_behind(conn, actor.required_account_id)
-    ordered = sorted(gaining, key=lambda id_: (id_ != actor.account_id, id_))
-    return next((id_ for id_ in ordered if behind & second_person.people_behind(conn, id_)), "")
+    people_behind_actor = second_person.people_behind(conn, actor.required_account_id)
+    sorted_ids = sorted(gaining, key=lambda id_: (id_ != actor.account_id, id_))
+    return next(
+        (id_ for id_ in sorted_ids if people_behind_actor & second_person.people_behind(conn, id_)),
+        "",
+    )
 
 
 def apply_approved(conn: Connection, actor: Actor, request: dict[str, Any]) -> None:
@@ -131,24 +134,24 @@ def _common_ancestor(tree: Tree, bodies: Collection[str]) -> str:
 
 
 def _apply(conn: Connection, actor: Actor, body_id: str, change: Change) -> _Effect:
-    managed = rules.locked_tree(conn, actor)
-    body = rules.existing_body(managed, body_id)
+    managed_tree = rules.locked_tree(conn, actor)
+    body = rules.existing_body(managed_tree, body_id)
     decision = rules.valid_decision(change.day, change.document, actor.today)
     if isinstance(change, MoveCells):
-        return _move_cells(conn, actor, managed, body, _keys(change.cells), decision)
-    rules.require_parent_managed(managed, body)
+        return _move_cells(conn, actor, managed_tree, body, _keys(change.cells), decision)
+    rules.require_parent_managed(managed_tree, body)
     rules.require_latest(conn, decision, body)
     match change:
         case MoveBody():
-            parent = rules.existing_body(managed, change.parent_id)
+            parent = rules.existing_body(managed_tree, change.parent_id)
             return _move_body(conn, actor, body, parent, decision)
         case MergeBody():
-            successor = rules.existing_body(managed, change.successor_id)
-            return _merge(conn, actor, managed.tree, body, successor, decision)
+            successor = rules.existing_body(managed_tree, change.successor_id)
+            return _merge(conn, actor, managed_tree.tree, body, successor, decision)
         case SplitBody():
-            return _split(conn, actor, managed.tree, body, change, decision)
+            return _split(conn, actor, managed_tree.tree, body, change, decision)
         case EndBody():
-            return _end(conn, actor, managed.tree, body, decision)
+            return _end(conn, actor, managed_tree.tree, body, decision)
 
 
 def _keys(listed: list[CellKey]) -> set[Cell]:
@@ -189,8 +192,8 @@ def _move_body(
     store.set_parent(conn, body.id, parent.id, decision.day)
     subject = say("tree.moved", name=body.name, source=former.name, target=parent.name)
     rules.record(conn, actor, "moved", decision, body.id, subject, other_id=parent.id)
-    affected = body.id, former.id, parent.id
-    cells.tell_staff(conn, actor, affected, rules.with_decision(subject, decision))
+    affected_ids = body.id, former.id, parent.id
+    cells.tell_staff(conn, actor, affected_ids, rules.with_decision(subject, decision))
     return _Effect(subject)
 
 
@@ -200,13 +203,13 @@ def _merge(
     if tree.within(successor.id, body.id) or successor.level != body.level:
         raise Conflict("body_merge_unfit", name=body.name)
     rules.require_not_before(decision, successor.since, successor.name)
-    both = body.id, successor.id
-    officers = [_officers(conn, tree, body_id) for body_id in both]
+    affected_ids = body.id, successor.id
+    officers = [_officers(conn, tree, body_id) for body_id in affected_ids]
     subject = say("tree.merged", name=body.name, target=successor.name)
     for child in tree.children(body.id):
         _move_body(conn, actor, tree.bodies[child], successor, decision)
     cells.transfer_cells(conn, actor, tree, _cells_in(conn, actor, body), successor, decision)
-    cells.tell_staff(conn, actor, both, rules.with_decision(subject, decision))
+    cells.tell_staff(conn, actor, affected_ids, rules.with_decision(subject, decision))
     for role in people.roles_in_body(conn, body.id):
         if (role.role, successor.id) in administration.staff_roles(conn, role.account_id):
             people.end_role(conn, role.id, actor.now)
@@ -215,17 +218,17 @@ def _merge(
     administration.pass_peers_on(conn, body.id, successor.id)
     store.change_body(conn, body.id, {"until": decision.day, "successor_id": successor.id})
     rules.record(conn, actor, "merged", decision, body.id, subject, other_id=successor.id)
-    return _Effect(rules.with_decision(subject, decision), officers[0] ^ officers[1], both)
+    return _Effect(rules.with_decision(subject, decision), officers[0] ^ officers[1], affected_ids)
 
 
 def _split(
     conn: Connection, actor: Actor, tree: Tree, body: Body, change: SplitBody, decision: Decision
 ) -> _Effect:
-    own = _cells_in(conn, actor, body)
+    own_cells = _cells_in(conn, actor, body)
     keys = _keys(change.cells)
     if not (keys or change.bodies):
         raise BadInput("body_split_empty")
-    if keys - own.keys() or set(change.bodies) - set(tree.children(body.id)):
+    if keys - own_cells.keys() or set(change.bodies) - set(tree.children(body.id)):
         raise Conflict("body_split_foreign", name=body.name)
     parent_id = tree.parents[body.id]
     new_id = editing.create_body(
@@ -233,12 +236,14 @@ def _split(
     )
     if administration.is_committee_above(conn, body.peer_id):  # the cells go on reporting there
         store.change_body(conn, new_id, {"peer_id": body.peer_id})
-    new = store.tree_on(conn, actor.today).bodies[new_id]
-    subject = say("tree.split", name=new.name, source=body.name)
+    new_body = store.tree_on(conn, actor.today).bodies[new_id]
+    subject = say("tree.split", name=new_body.name, source=body.name)
     rules.record(conn, actor, "split", decision, body.id, subject, other_id=new_id)
     for child in sorted(set(change.bodies)):
-        _move_body(conn, actor, tree.bodies[child], new, decision)
-    cells.transfer_cells(conn, actor, tree, {key: own[key] for key in keys}, new, decision)
+        _move_body(conn, actor, tree.bodies[child], new_body, decision)
+    cells.transfer_cells(
+        conn, actor, tree, {key: own_cells[key] for key in keys}, new_body, decision
+    )
     return _Effect(subject)
 
 
@@ -256,10 +261,10 @@ def _end(conn: Connection, actor: Actor, tree: Tree, body: Body, decision: Decis
 
 def _officers(conn: Connection, tree: Tree, body_id: str) -> set[str]:
     """Returns a body's officers, including those of bodies reported as merged into it."""
-    inherited = [former for former in tree.bodies if tree.heir(former) == body_id]
-    return administration.staff_of(conn, ["officer"], inherited)
+    predecessors = [former for former in tree.bodies if tree.heir(former) == body_id]
+    return administration.staff_of(conn, ["officer"], predecessors)
 
 
 def _cells_in(conn: Connection, actor: Actor, body: Body) -> dict[Cell, PlacedCell]:
-    placed = queries.placed_cells(conn, actor.today)
-    return {key: cell for key, cell in placed.items() if cell.body_id == body.id}
+    placements = queries.placed_cells(conn, actor.today)
+    return {key: cell for key, cell in placements.items() if cell.body_id == body.id}

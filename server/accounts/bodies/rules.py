@@ -70,8 +70,8 @@ def valid_name(tree: Tree, body_id: str, parent_id: str, name: str, code: str) -
     siblings = (tree.bodies[child] for child in tree.children(parent_id) if child != body_id)
     if canonical_spelling(name) in {canonical_spelling(sibling.name) for sibling in siblings}:
         raise Conflict("body_name_taken", name=name)
-    others = tree.subtree([tree.root]) - {body_id}
-    if code and any(tree.bodies[other].code == code for other in others):
+    other_body_ids = tree.subtree([tree.root]) - {body_id}
+    if code and any(tree.bodies[other].code == code for other in other_body_ids):
         raise Conflict("body_code_taken", taken=code)
     return name, code
 
@@ -112,7 +112,7 @@ def record(
     **more: str,
 ) -> None:
     """Writes the change to the history and to the audit log."""
-    who = actor.account_id
+    actor_id = actor.account_id
     now = actor.now
     change = queries.TreeChange(
         kind=kind,
@@ -120,7 +120,7 @@ def record(
         document=decision.document,
         body_id=body_id,
         subject=subject,
-        entered_by=who,
+        entered_by=actor_id,
         entered_at=now,
         **more,
     )

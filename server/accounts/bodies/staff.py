@@ -31,8 +31,8 @@ def add_staff(
 
     Returns the account's id and whether a second person must still approve. Raises Refused.
     """
-    managed = rules.locked_tree(conn, actor)
-    body = _require_may_give(managed, body_id, role)
+    managed_tree = rules.locked_tree(conn, actor)
+    body = _require_may_give(managed_tree, body_id, role)
     name, phone = _valid_person(name, phone, "")
     account = people.account_by_phone(conn, phone)
     if account is not None and not same_name(account.name, name):
@@ -42,9 +42,9 @@ def add_staff(
         people.create_account(conn, account_id, phone, name, actor.now)
     elif (role, body_id) in store.staff_roles(conn, account_id):
         return account_id, False
-    elif not managed.whole and _belongs_outside(conn, actor, managed, account_id):
+    elif not managed_tree.whole and _belongs_outside(conn, actor, managed_tree, account_id):
         raise _elsewhere(
-            conn, actor, account_id, store.administrators_over(conn, managed.tree, body_id)
+            conn, actor, account_id, store.administrators_over(conn, managed_tree.tree, body_id)
         )
     if second_person.role_needs_approval(conn, actor, account_id, ""):
         access_grants.require_recent_factor(conn, actor)
@@ -52,7 +52,7 @@ def add_staff(
         change = {"account_id": account_id, "body_id": body_id, "role": role}
         second_person.ask(conn, actor, "staff", account_id, "", change, subject, body_id)
         return account_id, True
-    _grant(conn, actor, managed, account_id, body, role)
+    _grant(conn, actor, managed_tree, account_id, body, role)
     return account_id, False
 
 
@@ -60,10 +60,10 @@ def apply_staff_role(
     conn: Connection, actor: Actor, account_id: str, body_id: str, role: StaffRole
 ) -> None:
     """Grants a role that a second person has approved. Raises Refused if it no longer fits."""
-    managed = rules.locked_tree(conn, actor)
-    body = _require_may_give(managed, body_id, role)
+    managed_tree = rules.locked_tree(conn, actor)
+    body = _require_may_give(managed_tree, body_id, role)
     if (role, body_id) not in store.staff_roles(conn, account_id):
-        _grant(conn, actor, managed, account_id, body, role)
+        _grant(conn, actor, managed_tree, account_id, body, role)
 
 
 def _require_may_give(managed: Managed, body_id: str, role: str) -> Body:
@@ -84,9 +84,11 @@ def _belongs_outside(conn: Connection, actor: Actor, managed: Managed, account_i
 def _grant(
     conn: Connection, actor: Actor, managed: Managed, account_id: str, body: Body, role: StaffRole
 ) -> None:
-    others = store.administrators_over(conn, managed.tree, body.id)
+    administrators = store.administrators_over(conn, managed.tree, body.id)
     words = {"role": say(f"role.{role}"), "cell": body.name}
-    access_grants.prepare_grant(conn, access_grants.STAFF_ROLE, actor, account_id, others, **words)
+    access_grants.prepare_grant(
+        conn, access_grants.STAFF_ROLE, actor, account_id, administrators, **words
+    )
     consent.before_staff_role(conn, account_id, actor.now)
     write_role(conn, actor, account_id, role, None if body.id == managed.tree.root else body.id)
     actor.audit(conn, "role.grant", _subject(conn, account_id, body, role), account_id)
@@ -105,22 +107,24 @@ def end_staff_role(conn: Connection, actor: Actor, account_id: str, role_id: str
     roles = {row.id: row for row in people.roles_of(conn, [account_id]) if row.role in store.STAFF}
     if role_id not in roles:
         raise NotFound
-    ended = roles[role_id]
-    body = managed.tree.bodies[ended.body_id or managed.tree.root]
+    ended_role = roles[role_id]
+    body = managed.tree.bodies[ended_role.body_id or managed.tree.root]
     if body.id not in managed:
         raise NotFound
-    if ended.role == "administrator":
-        _require_may_give(managed, body.id, ended.role)
-        others = store.staff_of(conn, ["administrator"], [body.id], active=True) - {account_id}
-        if not others:
+    if ended_role.role == "administrator":
+        _require_may_give(managed, body.id, ended_role.role)
+        other_administrators = store.staff_of(conn, ["administrator"], [body.id], active=True) - {
+            account_id
+        }
+        if not other_administrators:
             raise Conflict("last_administrator")
-    end_role(conn, actor, ended, body)
+    end_role(conn, actor, ended_role, body)
 
 
 def end_role(conn: Connection, actor: Actor, role: RoleRow, body: Body) -> None:
-    by = accounts.name_of(conn, actor.account_id)
+    actor_name = accounts.name_of(conn, actor.account_id)
     name = accounts.name_of(conn, role.account_id)
-    words = {"by": by, "name": name, "role": say(f"role.{role.role}"), "cell": body.name}
+    words = {"by": actor_name, "name": name, "role": say(f"role.{role.role}"), "cell": body.name}
     recipients = {role.account_id} - {actor.account_id}
     access_grants.notify_accounts(conn, "role_ended", recipients, words, actor.now)
     people.end_role(conn, role.id, actor.now)

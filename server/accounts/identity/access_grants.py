@@ -216,8 +216,8 @@ def notify_administrators(
 ) -> None:
     """Notifies the other administrators of access granted to a system rather than a person."""
     params = {"by": accounts.name_of(conn, giver.account_id) or say("pair.command_line"), **words}
-    others = set(accounts.administrator_ids(conn)) - {giver.account_id}
-    notify_accounts(conn, f"others_{grant.name}", others, params, giver.now)
+    other_administrators = set(accounts.administrator_ids(conn)) - {giver.account_id}
+    notify_accounts(conn, f"others_{grant.name}", other_administrators, params, giver.now)
 
 
 def require_recent_factor(conn: Connection, giver: Grantor) -> None:

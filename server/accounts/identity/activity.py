@@ -32,10 +32,12 @@ async def report_activity(call: Call[ActivityBody]) -> IdleState:
     if principal.locked:
         return IdleState(seconds_left=0)
     if principal.active_at and call.body.idle_seconds is not None:
-        reported = call.now - timedelta(seconds=call.body.idle_seconds)
-        principal = await _record(call, max(principal.active_at, reported))
-    due = idle_lock.deadline(services.config, principal)
-    return IdleState(seconds_left=(due - call.now).total_seconds() if due else None)
+        last_active_at = call.now - timedelta(seconds=call.body.idle_seconds)
+        principal = await _record(call, max(principal.active_at, last_active_at))
+    lock_deadline = idle_lock.deadline(services.config, principal)
+    return IdleState(
+        seconds_left=(lock_deadline - call.now).total_seconds() if lock_deadline else None
+    )
 
 
 async def _record(call: Call, at: datetime) -> Principal:

@@ -47,14 +47,16 @@ async def installation(call: Call) -> models.Installation:
     is_id = session_id.isascii() and session_id.isalnum()
     arguments = call.actor.today, call.principal.cell_id, session_id if is_id else ""
     witness = await call.services.database.read(countersigner_of, *arguments)
-    alone = await call.services.database.read(rulings.is_allowed_anywhere, sign_in.PASSKEY_ALONE)
-    described = describe_installation(call.services, witness, alone)
-    if alone or call.principal.complete:
-        return described
+    allows_passkey_alone = await call.services.database.read(
+        rulings.is_allowed_anywhere, sign_in.PASSKEY_ALONE
+    )
+    description = describe_installation(call.services, witness, allows_passkey_alone)
+    if allows_passkey_alone or call.principal.complete:
+        return description
     lacking = await call.services.database.read(
         accounts.any_with_password_hash, passwords.NO_PASSWORD
     )
-    return described.model_copy(update={"passwords_to_choose": lacking})
+    return description.model_copy(update={"passwords_to_choose": lacking})
 
 
 async def give_password(call: Call[models.PasswordBody]) -> Annotated[Response, models.FactorStep]:
@@ -78,11 +80,13 @@ async def give_password(call: Call[models.PasswordBody]) -> Annotated[Response, 
         raise NotSignedIn("wrong_password")
     await database.write(throttling.record_success, tries, call.now)
     token = keys.token()
-    new = sign_in.NewSignIn(new_id(), account.id, token_hash(token), describe_device(call.request))
+    new_sign_in = sign_in.NewSignIn(
+        new_id(), account.id, token_hash(token), describe_device(call.request)
+    )
 
     def begin(conn: Connection) -> None:
-        sign_in.begin(conn, new, call.principal.sign_in_id, call.now)
-        call.acting_as(new.account_id).audit(conn, "sign_in.password")
+        sign_in.begin(conn, new_sign_in, call.principal.sign_in_id, call.now)
+        call.acting_as(new_sign_in.account_id).audit(conn, "sign_in.password")
 
     await database.write(begin)
     step = await database.read(sign_in.next_step, account.id)
@@ -200,8 +204,8 @@ async def change_password(call: Call[models.NewPasswordBody]) -> Done:
     elif not await passwords.verify_password(account.password_hash, body.old_password):
         raise Forbidden("wrong_old_password")
     passwords.check_password_policy(body.new_password, account.phone)
-    hashed = await passwords.hash_password(body.new_password)
-    await database.write(accounts.change_password, account_id, hashed, call.now)
+    new_hash = await passwords.hash_password(body.new_password)
+    await database.write(accounts.change_password, account_id, new_hash, call.now)
     await database.write(throttling.record_success, tries, call.now)
     await _end_other_devices(call)
     await database.write(call.actor.audit, "password.change")
@@ -211,9 +215,11 @@ async def change_password(call: Call[models.NewPasswordBody]) -> Done:
 async def _end_other_devices(call: Call) -> None:
     """Revokes the account's other sign-ins, which a holder of the old secret may be using."""
     account_id = account_of(call)
-    here = call.principal.sign_in_id
-    await call.services.database.write(sign_ins.revoke_all, account_id, call.now, here)
-    await revoke_device_keys(call.services, account_id, "member", call.now, but=here)
+    current_sign_in_id = call.principal.sign_in_id
+    await call.services.database.write(
+        sign_ins.revoke_all, account_id, call.now, current_sign_in_id
+    )
+    await revoke_device_keys(call.services, account_id, "member", call.now, but=current_sign_in_id)
 
 
 async def list_sign_ins(call: Call) -> models.SignIns:
@@ -240,8 +246,8 @@ async def revoke_sign_in(call: Call) -> Done:
         call.actor.audit(conn, "sign_in.revoke")
 
     await call.services.database.write(write)
-    ended = {"sign_in_id": call.path["sign_in_id"]}
-    await revoke_device_keys(call.services, account_of(call), "member", call.now, **ended)
+    sign_in_fields = {"sign_in_id": call.path["sign_in_id"]}
+    await revoke_device_keys(call.services, account_of(call), "member", call.now, **sign_in_fields)
     return Done()
 
 
@@ -257,8 +263,8 @@ async def _check_code(call: Call[models.CodeBody]) -> None:
     )
     if not valid:
         # A failed step-up does not end the sign-in.
-        refused = (Forbidden if call.principal.complete else NotSignedIn)("wrong_code")
-        raise refused.with_message(await _wrong_code_reason(call))
+        refusal = (Forbidden if call.principal.complete else NotSignedIn)("wrong_code")
+        raise refusal.with_message(await _wrong_code_reason(call))
     await database.write(throttling.record_success, tries, call.now)
 
 
@@ -277,21 +283,21 @@ async def list_factors(call: Call) -> models.Factors:
 
 
 def _factors_held(conn: Connection, account_id: str) -> models.Factors:
-    held = []
+    factor_views = []
     for row in factors.confirmed(conn, account_id):
         codes_left = factors.recovery_codes_left(conn, row.id) if row.kind == "recovery" else None
-        held.append(models.FactorHeld.from_row(row, recovery_codes_left=codes_left))
-    return models.Factors(factors=held)
+        factor_views.append(models.FactorHeld.from_row(row, recovery_codes_left=codes_left))
+    return models.Factors(factors=factor_views)
 
 
 async def rename_factor(call: Call[models.FactorLabel]) -> Done:
     label = one_line(call.body.label)
     if not 1 <= len(label) <= LONGEST_LABEL:
         raise BadInput("label_length", most=LONGEST_LABEL)
-    renamed = await call.services.database.write(
+    was_renamed = await call.services.database.write(
         factors.rename, account_of(call), call.path["factor_id"], label
     )
-    if not renamed:
+    if not was_renamed:
         raise NotFound
     return Done()
 
@@ -312,15 +318,17 @@ def _remove(conn: Connection, call: Call) -> str:
     """Revokes the factor in the URL, and returns its kind."""
     account_id = account_of(call)
     factor_id = call.path["factor_id"]
-    confirmed = factors.confirmed(conn, account_id)
-    row = next((factor for factor in confirmed if factor.id == factor_id), None)
+    confirmed_factors = factors.confirmed(conn, account_id)
+    row = next((factor for factor in confirmed_factors if factor.id == factor_id), None)
     if row is None:
         raise NotFound
-    others = {one.kind for one in sign_in.usable_factors(conn, account_id) if one.id != factor_id}
-    if row.kind != "recovery" and not others - {"recovery"}:
+    other_kinds = {
+        one.kind for one in sign_in.usable_factors(conn, account_id) if one.id != factor_id
+    }
+    if row.kind != "recovery" and not other_kinds - {"recovery"}:
         raise Conflict("last_way_in")
     account = accounts.by_id(conn, account_id)
-    if account and account.password_hash == passwords.NO_PASSWORD and "passkey" not in others:
+    if account and account.password_hash == passwords.NO_PASSWORD and "passkey" not in other_kinds:
         raise Conflict("last_way_in").with_message("last_passkey")
     factors.revoke_one(conn, factor_id, call.now)
     if row.kind == "recovery":

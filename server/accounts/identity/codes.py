@@ -37,8 +37,8 @@ def totp_counter(secret: str, code: str, now: datetime, used: int) -> int | None
 def clock_is_off(secret: str, code: str, now: datetime, used: int) -> bool:
     """Returns whether a refused code matches a nearby time, indicating a wrong clock."""
     step = totp_step(now)
-    near = _find(secret, code, range(step - CLOCK_STEPS, step + CLOCK_STEPS + 1))
-    return near is not None and near != used
+    matching_step = _find(secret, code, range(step - CLOCK_STEPS, step + CLOCK_STEPS + 1))
+    return matching_step is not None and matching_step != used
 
 
 def card_counter(secret: str, code: str, used: int) -> int | None:

@@ -30,8 +30,8 @@ STEPS: tuple[Step, ...] = ("consent", "confirm")
 def deciders(conn: Connection, step: str, account_id: str, cell_id: str, day: date) -> list[str]:
     """Returns who may approve this step of linking an existing account to a cell's roster."""
     if step == "consent":
-        own = [account_id] if _has_password(conn, account_id) else []
-        return [*own, *control.holders(conn, "consent", account_id, day)]
+        own_account = [account_id] if _has_password(conn, account_id) else []
+        return [*own_account, *control.holders(conn, "consent", account_id, day)]
     if in_cell := second_person.deciders(conn, cell_id, account_id):
         return sorted(in_cell)
     tree = tree_on(conn, day)
@@ -41,15 +41,17 @@ def deciders(conn: Connection, step: str, account_id: str, cell_id: str, day: da
 
 def enter(conn: Connection, actor: Actor, member_id: str, *, approved_return: bool = False) -> None:
     """Links a new or returning member's roster entry to their account, or requests consent to."""
-    member = _locked(conn, member_id)
+    member = _lock_member(conn, member_id)
     account_id = member.named_account
     account = control.load(conn, account_id)
     # A guest's cell manages the account only if no other cell does.
     manage = member.temporary != "here" or not account.cells
     asker = actor.account_id
     # A cell that never got consent must ask again, even after the member's next transfer.
-    earlier = approvals.find(conn, kind="consent", account_id=account_id, cell_id=member.cell_id)
-    in_vain = bool(earlier) and not any(row.state == "approved" for row in earlier)
+    earlier_request = approvals.find(
+        conn, kind="consent", account_id=account_id, cell_id=member.cell_id
+    )
+    in_vain = bool(earlier_request) and not any(row.state == "approved" for row in earlier_request)
     if (
         (account.is_released and not in_vain)
         or control.allows(conn, asker, "consent", account_id, actor.today)
@@ -65,7 +67,7 @@ def ask_again(conn: Connection, actor: Actor, member_id: str) -> None:
 
     If it is already linked, asks that the entry's cell take over managing the account.
     """
-    member = _locked(conn, member_id)
+    member = _lock_member(conn, member_id)
     if member.left_at or not member.named_account:
         raise NotFound
     if member.control == "asked":
@@ -77,7 +79,7 @@ def ask_again(conn: Connection, actor: Actor, member_id: str) -> None:
 
 
 def apply(conn: Connection, asker: Actor, row: ApprovalRow) -> None:
-    member = _locked(conn, row.change["member_id"])
+    member = _lock_member(conn, row.change["member_id"])
     if member.named_account != row.account_id:
         raise Conflict("approval_over")
     if row.kind == "consent":
@@ -100,8 +102,8 @@ def after_departure(conn: Connection, actor: Actor, member: MemberRow) -> None:
     withdraw(conn, member, actor.now)
     account_id = member.named_account
     for row in approvals.find(conn, kind="consent", account_id=account_id, state="waiting"):
-        released = control.load(conn, account_id).is_released
-        if released and control.allows(conn, row.asked_by, "consent", account_id, actor.today):
+        is_released = control.load(conn, account_id).is_released
+        if is_released and control.allows(conn, row.asked_by, "consent", account_id, actor.today):
             apply(conn, replace(actor, account_id=row.asked_by), row)
 
 
@@ -193,16 +195,16 @@ def _needs_confirming(conn: Connection, actor: Actor, member: MemberRow) -> bool
     cell_id = member.cell_id
     if actor.account_id == account_id or not _has_password(conn, account_id):
         return False
-    trusted = set(accounts.leaders_of(conn, cell_id))
+    trusted_ids = set(accounts.leaders_of(conn, cell_id))
     if not second_person.deciders(conn, cell_id, account_id):
-        trusted |= set(deciders(conn, "confirm", account_id, cell_id, actor.today))
-    return not control.link_givers(conn, account_id) <= trusted
+        trusted_ids |= set(deciders(conn, "confirm", account_id, cell_id, actor.today))
+    return not control.link_givers(conn, account_id) <= trusted_ids
 
 
 def _join(conn: Connection, member: MemberRow, now: datetime) -> None:
     withdraw(conn, member, now)
-    joined = {"account_id": member.named_account, "waiting_account_id": None}
-    people.change_member(conn, member.id, joined)
+    link_values = {"account_id": member.named_account, "waiting_account_id": None}
+    people.change_member(conn, member.id, link_values)
 
 
 def _close(conn: Connection, giver: Actor, member: MemberRow) -> None:
@@ -225,18 +227,23 @@ def _ask(
     if any((row.change, row.asked_by) == (change, actor.account_id) for row in waiting):
         return
     withdraw(conn, member, actor.now)
-    text = f"{step}_manage" if manage else f"{step}_former" if member.left_at else step
+    if manage:
+        text_code = f"{step}_manage"
+    elif member.left_at:
+        text_code = f"{step}_former"
+    else:
+        text_code = step
     cell = people.cell_by_id(conn, cell_id)
     assert cell is not None
-    subject = say(f"approval.{text}", name=member.name, cell=cell.name, body=cell.committee)
-    to = deciders(conn, step, account_id, cell_id, actor.today)
-    second_person.ask(conn, actor, step, account_id, cell_id, change, subject, to=to)
+    subject = say(f"approval.{text_code}", name=member.name, cell=cell.name, body=cell.committee)
+    recipients = deciders(conn, step, account_id, cell_id, actor.today)
+    second_person.ask(conn, actor, step, account_id, cell_id, change, subject, to=recipients)
     if step == "confirm" and not member.left_at:
-        words = {"cell": cell.name, "names": control.names(conn, to)}
+        words = {"cell": cell.name, "names": control.names(conn, recipients)}
         access_grants.notify_accounts(conn, "account_unconfirmed", [account_id], words, actor.now)
 
 
-def _locked(conn: Connection, member_id: str) -> MemberRow:
+def _lock_member(conn: Connection, member_id: str) -> MemberRow:
     if unlocked := people.member_by_id(conn, member_id):
         control.lock(conn, unlocked.named_account)
     member = people.member_by_id(conn, member_id)

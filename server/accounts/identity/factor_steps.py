@@ -40,8 +40,8 @@ def throttle_keys(call: Call) -> list[throttling.Key]:
 
 async def require_may_add_factor(call: Call) -> None:
     """Raises Forbidden without a recent step-up. Only the first factor needs just the password."""
-    confirmed = await call.services.database.read(factors.confirmed, account_of(call))
-    if not confirmed and not call.principal.sso_issuer:
+    confirmed_factors = await call.services.database.read(factors.confirmed, account_of(call))
+    if not confirmed_factors and not call.principal.sso_issuer:
         return
     if not call.principal.complete:
         raise Forbidden("step_up_needed")
@@ -60,8 +60,12 @@ async def complete_sign_in(call: Call, factor: str, answer: Model | None = None)
         )
 
     await call.services.database.write(write)
-    whole = replace(call.principal, complete=True, factor_at=call.now, stepped_up_at=call.now)
-    return with_cookie(call, answer or await build_me(call.services, whole, call.now), token)
+    complete_principal = replace(
+        call.principal, complete=True, factor_at=call.now, stepped_up_at=call.now
+    )
+    return with_cookie(
+        call, answer or await build_me(call.services, complete_principal, call.now), token
+    )
 
 
 async def complete_step_up(call: Call) -> models.Me:

@@ -45,10 +45,10 @@ def reset_administrator(
     expires_at = host.now + recovery.RESET_LINK_LASTS
     recovery.write_link(conn, host, account.id, recovery.HOST_RESET, token, expires_at)
     host.audit(conn, "reset.host", account.name, account.id)
-    others = {holder.id for holder in accounts.role_holders(conn)} - {account.id}
+    other_role_holders = {holder.id for holder in accounts.role_holders(conn)} - {account.id}
     words = {"name": account.name}
     access_grants.notify_accounts(conn, "given_host_reset", [account.id], {}, host.now)
-    access_grants.notify_accounts(conn, "others_host_reset", others, words, host.now)
+    access_grants.notify_accounts(conn, "others_host_reset", other_role_holders, words, host.now)
     return IssuedLink(account, one_time_link_url(config, token), expires_at)
 
 

@@ -84,29 +84,31 @@ def countersigner_of(
 
     Given neither, returns the first paired committee.
     """
-    paired = peers.committees(conn)
+    paired_committees = peers.committees(conn)
     known_session = bool(session_id) and sessions.stage(conn, session_id) is not None
-    if not paired:
+    if not paired_committees:
         return Countersigner()
     if known_session:
         committee = routing.committee_of_session(conn, session_id, today)
     else:
-        committee = routing.committee_of_cell(conn, cell_id, today) if cell_id else paired[0]
+        committee = (
+            routing.committee_of_cell(conn, cell_id, today) if cell_id else paired_committees[0]
+        )
     if committee is None:
-        return Countersigner(count=len(paired))
-    others = peer_keys.ids_of_other_committees(conn, committee.id) if known_session else ()
+        return Countersigner(count=len(paired_committees))
+    other_key_ids = peer_keys.ids_of_other_committees(conn, committee.id) if known_session else ()
     name = committee.name if known_session else ""
-    return Countersigner(_key_of(conn, committee), name, len(paired), others)
+    return Countersigner(_key_of(conn, committee), name, len(paired_committees), other_key_ids)
 
 
 def _key_of(conn: Connection, committee: PeerRow) -> models.SigningKey:
     changes = peer_keys.rotations(conn, committee.id)
-    accepted = peer_keys.acceptances(conn, committee.id)
+    acceptances = peer_keys.acceptances(conn, committee.id)
     return models.SigningKey(
         key_id=committee.key_id,
         spki=committee.spki,
         rotations=[models.KeyRotation.model_validate_json(text) for text in changes],
-        acceptances=[models.KeyAcceptance.model_validate_json(text) for text in accepted],
+        acceptances=[models.KeyAcceptance.model_validate_json(text) for text in acceptances],
     )
 
 

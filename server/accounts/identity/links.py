@@ -94,10 +94,10 @@ async def use_one_time_link(call: Call[models.OneTimeLinkBody]) -> Done:
     tries = [throttling.key(call.services.keys, throttling.LINK, client_address(call.request))]
     await database.write(throttling.count_attempt, tries, call.now)
     link = await database.read(_usable_link, call.body.token, call.now)
-    chosen = await _chosen(call, link, call.body)
+    chosen_credentials = await _read_credentials(call, link, call.body)
     # This route cannot take a card's code, so an invitation's card stays as the second factor.
     keeps_card = link.purpose == INVITATION
-    account_id = await database.write(_spend, call, call.body.token, chosen, keeps_card)
+    account_id = await database.write(_spend, call, call.body.token, chosen_credentials, keeps_card)
     await _after_use(call, link, account_id, tries)
     return Done()
 
@@ -114,30 +114,32 @@ async def sign_in_by_link(
     keys = call.services.keys
     link = await database.read(_usable_link, body.token, call.now)
     passkey = _new_passkey(call, link)
-    chosen = await _chosen(call, link, body)
+    chosen_credentials = await _read_credentials(call, link, body)
     if body.card_code is not None:
         guesses = [throttling.key(keys, throttling.FACTOR, link.account_id or "")]
         await database.write(throttling.count_attempt, guesses, call.now)
     cookie = keys.token()
 
     def write(conn: Connection) -> tuple[str, models.FactorStep | None]:
-        account_id = _spend(conn, call, body.token, chosen, keeps_card=body.card_code is not None)
+        account_id = _spend(
+            conn, call, body.token, chosen_credentials, keeps_card=body.card_code is not None
+        )
         alone = body.new_password is None
         if alone and not (
             passkey and sign_in.may_lack_password(conn, account_id, call.actor.today)
         ):
             raise BadInput("password_needed")
         device = describe_device(call.request)
-        new = sign_in.NewSignIn(
+        new_sign_in = sign_in.NewSignIn(
             new_id(), account_id, token_hash(cookie), device, passkey_alone=alone
         )
-        sign_in.begin(conn, new, call.principal.sign_in_id, call.now)
+        sign_in.begin(conn, new_sign_in, call.principal.sign_in_id, call.now)
         factor = _take_factor(conn, call, account_id, passkey)
         owner = call.acting_as(account_id)
         if factor is None:
             owner.audit(conn, "sign_in.password")
             return account_id, sign_in.next_step(conn, account_id)
-        sign_in.complete(conn, new.id, new.token_hash, call.now)
+        sign_in.complete(conn, new_sign_in.id, new_sign_in.token_hash, call.now)
         owner.audit(conn, "sign_in.passkey_alone" if alone else f"sign_in.{factor}")
         return account_id, None
 
@@ -182,7 +184,7 @@ def _new_passkey(
     return passkeys.checked_creation(call, call.body.credential, _challenge(call, link))
 
 
-async def _chosen(
+async def _read_credentials(
     call: Call, link: OneTimeLinkRow, body: models.OneTimeLinkBody | models.LinkSignInBody
 ) -> _Chosen:
     name = normalise_name(body.name or "") or ""
@@ -226,9 +228,9 @@ def _end_doubtful_cards(conn: Connection, link: OneTimeLinkRow, now: datetime) -
 
 
 def _administrator(conn: Connection, name: str, phone: str, now: datetime) -> str:
-    known = people.account_by_phone(conn, phone)
-    account_id = str(known.id) if known else new_id()
-    if known is None:
+    phone_holder = people.account_by_phone(conn, phone)
+    account_id = str(phone_holder.id) if phone_holder else new_id()
+    if phone_holder is None:
         people.create_account(conn, account_id, phone, name, now)
     if ("administrator", None) not in permissions.roles_held(conn, account_id):
         values = {"id": new_id(), "account_id": account_id, "role": "administrator"}
@@ -270,9 +272,9 @@ async def _after_use(
     source = client_address(call.request)
     account = await call.services.database.read(accounts.by_id, account_id)
     assert account is not None
-    failed = [
+    throttle_keys = [
         throttling.key(keys, throttling.SOURCE_ACCOUNT, source, account.phone),
         throttling.key(keys, throttling.SOURCE_ACCOUNT, source, account_id),
         throttling.key(keys, throttling.FACTOR, account_id),
     ]
-    await call.services.database.write(throttling.record_success, tries + failed, call.now)
+    await call.services.database.write(throttling.record_success, tries + throttle_keys, call.now)

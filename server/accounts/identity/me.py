@@ -53,10 +53,10 @@ def load_account_facts(conn: Connection, principal: Principal, now: datetime) ->
     account = accounts.by_id(conn, principal.required_account_id)
     if account is None:
         raise NotSignedIn
-    wanted = {cell_id for _, cell_id in principal.roles if cell_id}
+    cell_ids = {cell_id for _, cell_id in principal.roles if cell_id}
     if principal.cell_id:
-        wanted.add(principal.cell_id)
-    cells = {c: name for c in wanted if (name := accounts.cell_name(conn, c)) is not None}
+        cell_ids.add(principal.cell_id)
+    cells = {c: name for c in cell_ids if (name := accounts.cell_name(conn, c)) is not None}
     cell_name = cells.get(principal.cell_id) if principal.cell_id else None
     staff_roles = _staff_roles(conn, principal, now)
     allowed_anywhere = rulings.is_allowed_anywhere(conn, PASSKEY_ALONE)

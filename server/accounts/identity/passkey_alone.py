@@ -54,8 +54,8 @@ class PasskeyAloneRule(Model):
 async def show_rule(call: Call[RememberedAccount]) -> PasskeyAloneRule:
     """Says whether the rules now let the member whom a device remembers do without a password."""
     read = call.services.database.read
-    allowed = await read(sign_in.may_unlock_alone, call.body.account_id, call.actor.today)
-    return PasskeyAloneRule(allowed=allowed)
+    is_allowed = await read(sign_in.may_unlock_alone, call.body.account_id, call.actor.today)
+    return PasskeyAloneRule(allowed=is_allowed)
 
 
 async def authentication_options(call: Call) -> PasskeyAloneQuestion:
@@ -89,19 +89,19 @@ async def enter(call: Call[PasskeyAloneAnswer]) -> Annotated[Response, Done]:
     first_password = await _first_password(call, row.account_id)
     token = keys.token()
     device = describe_device(call.request)
-    new = sign_in.NewSignIn(
+    new_sign_in = sign_in.NewSignIn(
         sign_in_id, row.account_id, token_hash(token), device, passkey_alone=not first_password
     )
 
     def create(conn: Connection) -> bool:
         control.lock(conn, row.account_id)
-        if sign_ins.exists(conn, new.id) or not _usable_passkey(conn, row.credential_id):
+        if sign_ins.exists(conn, new_sign_in.id) or not _usable_passkey(conn, row.credential_id):
             raise Conflict("passkey_late")
         _require_allowed(conn, call, row.account_id)
         if not advance_counter(conn, row, counter, call):
             return False  # commits the warning to the owner
-        sign_in.begin(conn, new, call.principal.sign_in_id, call.now)
-        sign_in.complete(conn, new.id, new.token_hash, call.now)
+        sign_in.begin(conn, new_sign_in, call.principal.sign_in_id, call.now)
+        sign_in.complete(conn, new_sign_in.id, new_sign_in.token_hash, call.now)
         owner = call.acting_as(row.account_id)
         owner.audit(conn, "sign_in.passkey_alone")
         if first_password:
@@ -152,8 +152,10 @@ def _sign_in_id(call: Call[PasskeyAloneAnswer]) -> str:
     """Returns the id in the challenge. Raises Conflict if the challenge is foreign or expired."""
     text = call.body.challenge.rpartition(".")[0]
     sign_in_id, _, expires = text.partition(".")
-    ours = hmac.compare_digest(_with_mac(call, text).encode(), call.body.challenge.encode())
-    if not ours or int(expires) < call.now.timestamp():
+    is_our_challenge = hmac.compare_digest(
+        _with_mac(call, text).encode(), call.body.challenge.encode()
+    )
+    if not is_our_challenge or int(expires) < call.now.timestamp():
         raise Conflict("passkey_late")
     return sign_in_id
 
@@ -165,5 +167,5 @@ def _usable_passkey(conn: Connection, credential_id: str) -> AccountPasskey | No
     # Resets and restores withdraw access by clearing the password.
     if account is None or account.disabled or account.password_hash is None:
         return None
-    held = factors.passkeys(conn, account.id)
-    return next((row for row in held if row.credential_id == credential_id), None)
+    account_passkeys = factors.passkeys(conn, account.id)
+    return next((row for row in account_passkeys if row.credential_id == credential_id), None)

@@ -124,15 +124,15 @@ async def _check(call: Call[models.PasskeyAnswer]) -> None:
     await database.write(throttling.count_attempt, tries, call.now)
     passkeys = await database.read(factors.passkeys, account_of(call))
     row = next((key for key in passkeys if key.credential_id == assertion.get("id")), None)
-    refused = Forbidden if call.principal.complete else NotSignedIn
+    error_type = Forbidden if call.principal.complete else NotSignedIn
     if row is None:
-        raise refused("passkey_wrong").with_message("passkey_removed")
+        raise error_type("passkey_wrong").with_message("passkey_removed")
     origin = page_origin(call)
     counter = passkey_checks.check_assertion(assertion, challenge, origin, row.host, row.public_key)
     if counter is None:
-        raise refused("passkey_wrong")
+        raise error_type("passkey_wrong")
     if not await database.write(advance_counter, row, counter, call):
-        raise refused("passkey_copied")
+        raise error_type("passkey_copied")
     await database.write(throttling.record_success, tries, call.now)
 
 

@@ -52,11 +52,11 @@ def normalise_password(password: str) -> str:
 
 
 def _keyboard_neutral(password: str) -> str:
-    typed = "".join(" " if unicodedata.category(c) == "Zs" else c for c in password)
-    composed = normalized("NFC", typed)
+    with_plain_spaces = "".join(" " if unicodedata.category(c) == "Zs" else c for c in password)
+    composed_password = normalized("NFC", with_plain_spaces)
     for old, new in _TONE_PLACES.items():
-        composed = composed.replace(old, new)
-    return composed
+        composed_password = composed_password.replace(old, new)
+    return composed_password
 
 
 def _forms(password: str) -> list[str]:
@@ -65,16 +65,16 @@ def _forms(password: str) -> list[str]:
     These are: with surrounding spaces, composed, with separate tone marks (Windows' Vietnamese
     keyboard), and fully decomposed.
     """
-    composed = normalized("NFC", password)
+    composed_password = normalized("NFC", password)
     toneless = [
         normalized("NFC", "".join(mark for mark in normalized("NFD", char) if mark not in _TONES))
         + "".join(mark for mark in normalized("NFD", char) if mark in _TONES)
-        for char in composed
+        for char in composed_password
     ]
     forms = [
         normalise_password(password),
         _keyboard_neutral(password),
-        composed,
+        composed_password,
         "".join(toneless),
         normalized("NFD", password),
         password,
@@ -122,9 +122,9 @@ async def verify_password(password_hash: str | None, password: str) -> bool:
     if len(normalized("NFC", password)) > LONGEST:
         return False
     loop = asyncio.get_running_loop()
-    stored = None if password_hash == NO_PASSWORD else password_hash
-    valid = await loop.run_in_executor(_hashing_pool, _verify, stored or _DUMMY_HASH, password)
-    return valid and stored is not None
+    stored_hash = None if password_hash == NO_PASSWORD else password_hash
+    valid = await loop.run_in_executor(_hashing_pool, _verify, stored_hash or _DUMMY_HASH, password)
+    return valid and stored_hash is not None
 
 
 def _verify(password_hash: str, password: str) -> bool:

@@ -55,8 +55,8 @@ def _invite(
 ) -> bool:
     """Stores an invitation link. Returns whether it needs a second person's approval."""
     control.require(conn, giver.account_id, "link", account.id, giver.today)
-    known = accounts.by_id(conn, account.id)
-    if known is None or known.password_hash or accounts.was_reset(conn, account.id):
+    account_row = accounts.by_id(conn, account.id)
+    if account_row is None or account_row.password_hash or accounts.was_reset(conn, account.id):
         helpers = control.holders(conn, "vouch", account.id, giver.today)
         if giver.account_id in helpers:
             raise Conflict("has_password")
@@ -118,8 +118,8 @@ async def request_reset(call: Call[models.ResetBody]) -> models.Reset:
         reset_id = vouch_for_reset(conn, actor, account.id, reason)
         actor.audit(conn, "reset.request", account.name, account.id)
         words = {"name": account.name, "link": "/quan-tri?phan=resets", "request": reset_id}
-        to = approvers - {actor.account_id}
-        access_grants.notify_accounts(conn, "reset_waits", to, words, actor.now)
+        recipients = approvers - {actor.account_id}
+        access_grants.notify_accounts(conn, "reset_waits", recipients, words, actor.now)
         return reset_id
 
     return await _reset(call.services, await database.write(ask))
@@ -144,11 +144,13 @@ async def list_resets(call: Call) -> models.Resets:
 
 
 def _resets_managed(conn: Connection, actor: Actor, only: str | None = None) -> list[NamedReset]:
-    managed = administration.managed_by(conn, actor.account_id, actor.today)
+    managed_tree = administration.managed_by(conn, actor.account_id, actor.today)
     today = actor.today
-    among = None if managed.whole else administration.accounts_within(managed.bodies, today)
-    rows = accounts.resets(conn, only, among)
-    rows = [row for row in rows if control.administers(conn, managed, row.account_id, today)]
+    account_filter = (
+        None if managed_tree.whole else administration.accounts_within(managed_tree.bodies, today)
+    )
+    rows = accounts.resets(conn, only, account_filter)
+    rows = [row for row in rows if control.administers(conn, managed_tree, row.account_id, today)]
     return [row for row in rows if only or not _is_outdated(conn, row, actor)]
 
 

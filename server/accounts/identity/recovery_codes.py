@@ -42,12 +42,12 @@ def are_due(conn: Connection, account_id: str) -> bool:
 
     A refusal from before the account's oldest second factor no longer counts, as after a reset.
     """
-    confirmed = factors.confirmed(conn, account_id)
+    confirmed_factors = factors.confirmed(conn, account_id)
     usable_kinds = {factor.kind for factor in sign_in.usable_factors(conn, account_id)}
-    if not confirmed or "recovery" in usable_kinds:
+    if not confirmed_factors or "recovery" in usable_kinds:
         return False
-    declined = key_values.get(conn, DECLINED + account_id)
-    if declined is None:
+    decline_record = key_values.get(conn, DECLINED + account_id)
+    if decline_record is None:
         return True
-    _, declined_at = declined
-    return declined_at < confirmed[0].created_at
+    _, declined_at = decline_record
+    return declined_at < confirmed_factors[0].created_at

@@ -46,12 +46,18 @@ def _approvers(conn: Connection, verifier_id: str | None, account_id: str, day: 
     administrators = []
     if verifier_id in leaders:
         administrators = control.holders(conn, "administer", account_id, day)
-    others = [person for person in (*leaders, *administrators) if person != verifier_id]
-    independent = [one for one in others if are_two_people(conn, one, verifier_id or "", day)]
-    asked = [leader for leader in leaders if leader in independent]
+    other_people = [person for person in (*leaders, *administrators) if person != verifier_id]
+    independent = [one for one in other_people if are_two_people(conn, one, verifier_id or "", day)]
+    asked_leaders = [leader for leader in leaders if leader in independent]
     reserves = [person for person in independent if person not in leaders]
-    dependent = [leader for leader in leaders if leader in others and leader not in independent]
-    return Approvers(asked, reserves, dependent) if asked else Approvers(reserves, [], dependent)
+    dependent = [
+        leader for leader in leaders if leader in other_people and leader not in independent
+    ]
+    return (
+        Approvers(asked_leaders, reserves, dependent)
+        if asked_leaders
+        else Approvers(reserves, [], dependent)
+    )
 
 
 def _require_may_start(conn: Connection, actor: Actor, account_id: str) -> None:
@@ -97,7 +103,7 @@ def _facts(
     account = accounts.by_id(conn, account_id)
     assert account is not None
     approvers = _approvers(conn, verifier_id, account_id, reader.today)
-    connected = recoveries.in_session(conn, [account_id, *approvers.asked])
+    connected_accounts = recoveries.in_session(conn, [account_id, *approvers.asked])
     change = recoveries.last_number_change(conn, account_id, reader.now - NUMBER_WATCHED)
     makes_dependent = would_make_dependent(conn, verifier_id or "", account_id, reader.today)
     better = (
@@ -106,10 +112,12 @@ def _facts(
     return models.RecoveryFacts(
         name=_namesake_label(conn, account_id) or account.name,
         phone=None if is_generated_number(account.phone) else account.phone,
-        in_session=account_id in connected,
+        in_session=account_id in connected_accounts,
         number_change=models.NumberChange(at=change[0], by=change[1]) if change else None,
         approvers=[
-            models.RecoveryApprover(name=accounts.name_of(conn, id_), in_session=id_ in connected)
+            models.RecoveryApprover(
+                name=accounts.name_of(conn, id_), in_session=id_ in connected_accounts
+            )
             for id_ in approvers.asked
         ],
         reserves=[accounts.name_of(conn, id_) for id_ in approvers.reserves],
@@ -186,8 +194,8 @@ def _start(
         raise _code_refusal(recoveries.find(conn, id=row.id), account.id, now)
     words = {"by": accounts.name_of(conn, actor.account_id), "name": account.name}
     words |= {"link": second_person.PAGE, "request": row.id}
-    asked = _approvers(conn, actor.account_id, account.id, actor.today).asked
-    access_grants.notify_accounts(conn, "recovery_waits", asked, words, now)
+    asked_approvers = _approvers(conn, actor.account_id, account.id, actor.today).asked
+    access_grants.notify_accounts(conn, "recovery_waits", asked_approvers, words, now)
     # The approval will end the old devices' subscriptions, so they are told now.
     enqueue_push(conn, "recovery", _home_entries(conn, account.id), now)
     actor.audit(conn, "recovery.start", account.name, account.id)
@@ -210,12 +218,12 @@ async def list_recoveries(call: Call) -> models.Recoveries:
 
 
 def _recoveries(conn: Connection, actor: Actor) -> models.Recoveries:
-    shown = [
+    request_views = [
         _view(conn, actor, row)
         for row in recoveries.typed(conn, actor.now)
         if _is_own(conn, actor, row) or (row.state == "verified" and _may_decide(conn, actor, row))
     ]
-    return models.Recoveries(recoveries=shown)
+    return models.Recoveries(recoveries=request_views)
 
 
 def _is_own(conn: Connection, actor: Actor, row: RecoveryRequestRow) -> bool:
@@ -294,8 +302,8 @@ def _refuse(conn: Connection, actor: Actor, request_id: str) -> None:
         raise Conflict("approval_over")
     name = accounts.name_of(conn, row.account_id)
     words = {"by": accounts.name_of(conn, actor.account_id), "name": name}
-    told = {row.verifier_id or "", row.account_id or ""} - {actor.account_id}
-    access_grants.notify_accounts(conn, "recovery_refused", told, words, actor.now)
+    recipients = {row.verifier_id or "", row.account_id or ""} - {actor.account_id}
+    access_grants.notify_accounts(conn, "recovery_refused", recipients, words, actor.now)
     actor.audit(conn, "recovery.refuse", name, row.account_id)
 
 
@@ -314,9 +322,11 @@ def _approve(
     if not recoveries.advance(conn, row, "approved", expires_at=expires_at):
         raise Conflict("approval_over")
     accounts.close_request_notices(conn, "recovery_waits", row.id, now)
-    told = {*chairs, *recovery.leaders_over(conn, account_id), row.verifier_id or ""}
+    recipients = {*chairs, *recovery.leaders_over(conn, account_id), row.verifier_id or ""}
     asker = accounts.name_of(conn, row.verifier_id)
-    access_grants.prepare_grant(conn, access_grants.RECOVERY, actor, account_id, told, asker=asker)
+    access_grants.prepare_grant(
+        conn, access_grants.RECOVERY, actor, account_id, recipients, asker=asker
+    )
     enqueue_news(conn, "recovered", _home_entries(conn, account_id), now, now)
     _record_reset(conn, actor, row)
     # The verifier is the issuer, because using the link checks the issuer's rights again.

@@ -33,8 +33,10 @@ def deciders(conn: Connection, cell_id: str, *concerned: str | None, body_id: st
     """
     if not cell_id:
         tree = tree_on(conn, date.max)
-        near = staff_of(conn, STAFF, tree.chain(body_id or tree.root), active=True) - set(concerned)
-        return near or approvals.active_holders(conn, STAFF, None) - set(concerned)
+        nearby_staff = staff_of(conn, STAFF, tree.chain(body_id or tree.root), active=True) - set(
+            concerned
+        )
+        return nearby_staff or approvals.active_holders(conn, STAFF, None) - set(concerned)
     leaders = approvals.active_holders(conn, permissions.LEADERS, cell_id) - set(concerned)
     return leaders or approvals.active_members(conn, cell_id) - set(concerned)
 
@@ -113,7 +115,7 @@ def ask(
     for earlier in approvals.find(conn, kind=kind, account_id=account_id, state="waiting"):
         if earlier.change == change:
             approvals.settle(conn, earlier.id, "replaced", None, actor.now)
-    by = actor.required_account_id
+    actor_id = actor.required_account_id
     row = ApprovalRow(
         id=actor.new_id(),
         kind=kind,
@@ -121,13 +123,13 @@ def ask(
         cell_id=cell_id,
         change=change,
         subject=subject,
-        asked_by=by,
+        asked_by=actor_id,
         asked_at=actor.now,
         body_id=body_id,
     )
     approvals.create(conn, row)
-    words = {"by": accounts.name_of(conn, by), "subject": subject, "link": PAGE}
-    to = to or deciders(conn, cell_id, by, account_id, body_id=body_id)
+    words = {"by": accounts.name_of(conn, actor_id), "subject": subject, "link": PAGE}
+    to = to or deciders(conn, cell_id, actor_id, account_id, body_id=body_id)
     notify_accounts(conn, "approval_asked", to, words | {"request": row.id}, actor.now)
     actor.audit(conn, "approval.ask", subject, account_id)
 
@@ -153,8 +155,8 @@ def ask_about_invitation(conn: Connection, actor: Actor, account_id: str, link_i
     opened += [
         ("", body_id, say(f"role.{role}")) for role, body_id in staff_roles(conn, account_id)
     ]
-    recorded = approvals.cells_with_private_entries(conn, account_id=account_id)
-    for cell_id in sorted(recorded - {held_in for _, held_in in roles}):
+    cells_with_entries = approvals.cells_with_private_entries(conn, account_id=account_id)
+    for cell_id in sorted(cells_with_entries - {held_in for _, held_in in roles}):
         opened.append((cell_id, "", say("approval.has_record")))
     waits = False
     for cell_id, body_id, role in opened:
@@ -173,8 +175,8 @@ def ask_about_reset(conn: Connection, actor: Actor, account_id: str, link_id: st
     account = control.load(conn, account_id)
     name = accounts.name_of(conn, account_id)
     for role, cell_id in sorted(account.offices):
-        others = deciders(conn, cell_id, account_id)
-        if cell_id != account.managing_cell and others and actor.account_id not in others:
+        decider_ids = deciders(conn, cell_id, account_id)
+        if cell_id != account.managing_cell and decider_ids and actor.account_id not in decider_ids:
             subject = say("approval.invitation", name=name, role=say(f"role.{role}"))
             change = {"link_id": link_id, "cell_id": cell_id, "body_id": ""}
             ask(conn, actor, "invitation", account_id, cell_id, change, subject)
@@ -194,7 +196,7 @@ def tell_leaders(
     conn: Connection, actor: Actor, cell_id: str, code: str, about: str, **words: str
 ) -> None:
     """Notifies the cell's leaders, except the actor and the account that it is `about`."""
-    to = set(accounts.leaders_of(conn, cell_id)) - {actor.account_id, about}
+    recipients = set(accounts.leaders_of(conn, cell_id)) - {actor.account_id, about}
     words |= {"by": accounts.name_of(conn, actor.account_id), "name": accounts.name_of(conn, about)}
     words["cell"] = accounts.cell_name(conn, cell_id) or ""
-    notify_accounts(conn, code, to, words, actor.now)
+    notify_accounts(conn, code, recipients, words, actor.now)

@@ -107,8 +107,8 @@ def use_code(
 def _use(conn: Connection, keys: Keyring, row: FactorRow, code: str, now: datetime) -> bool:
     match row.kind:
         case "recovery":
-            hashed = recovery_hash(keys, row.id, code)
-            return factors.use_recovery_code(conn, row.id, hashed, now)
+            code_hash = recovery_hash(keys, row.id, code)
+            return factors.use_recovery_code(conn, row.id, code_hash, now)
         case "totp":
             counter = codes.totp_counter(secret_of(keys, row), code, now, row.counter)
         case "card":

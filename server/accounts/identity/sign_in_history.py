@@ -30,12 +30,16 @@ def attempts_of(conn: Connection, account_id: str, most: int = MOST) -> list[Sig
         *history.newest(conn, "about_id", account_id, _FAILURES, most),
     ]
     attempts = []
-    completed = dict[str, datetime]()
+    completion_times = dict[str, datetime]()
     for row in sorted(rows, key=lambda row: (row.at, row.n), reverse=True):
         if row.action in _SECOND_STEPS:
-            completed[row.address] = row.at
-        later = completed.get(row.address)
-        if not (row.action in _FIRST_STEPS and later and later - row.at <= PENDING_SIGN_IN_LASTS):
+            completion_times[row.address] = row.at
+        later_completion = completion_times.get(row.address)
+        if not (
+            row.action in _FIRST_STEPS
+            and later_completion
+            and later_completion - row.at <= PENDING_SIGN_IN_LASTS
+        ):
             attempts.append(
                 SignInAttempt.from_row(row, outcome=(_SUCCESSES | _FAILURES)[row.action])
             )

@@ -89,12 +89,14 @@ async def finish_sign_in(call: Call[SsoCallbackBody]) -> Annotated[Response, Sso
         if account is None or account.disabled:
             raise NotSignedIn("sso_not_linked", label=settings.label)
         device = describe_device(call.request)
-        new = sign_in.NewSignIn(new_id(), account.id, token_hash(token), device, settings.issuer)
-        sign_in.begin(conn, new, call.principal.sign_in_id, call.now)
+        new_sign_in = sign_in.NewSignIn(
+            new_id(), account.id, token_hash(token), device, settings.issuer
+        )
+        sign_in.begin(conn, new_sign_in, call.principal.sign_in_id, call.now)
         action = "sign_in.sso_with_factor" if factor_at else "sign_in.sso"
         call.acting_as(account.id).audit(conn, action)
         if factor_at is not None:
-            sign_ins.complete_by_provider(conn, new.id, factor_at, call.now)
+            sign_ins.complete_by_provider(conn, new_sign_in.id, factor_at, call.now)
             return None
         return sign_in.next_step(conn, account.id, by_provider=True)
 
@@ -150,9 +152,13 @@ async def remove_link(call: Call) -> Done:
             raise NotFound
         access_grants.notify_accounts(conn, "removed_outside_identity", [account_id], {}, call.now)
         call.actor.audit(conn, "sso.unlink", "")
-        others = set(outside_identities.sign_ins_through(conn, account_id))
-        others.discard(call.sign_in_id)
-        return [other for other in others if sign_ins.revoke(conn, account_id, other, call.now)]
+        provider_sign_ins = set(outside_identities.sign_ins_through(conn, account_id))
+        provider_sign_ins.discard(call.sign_in_id)
+        return [
+            other
+            for other in provider_sign_ins
+            if sign_ins.revoke(conn, account_id, other, call.now)
+        ]
 
     for ended in await call.services.database.write(unlink):
         await revoke_device_keys(call.services, account_id, "member", call.now, sign_in_id=ended)
@@ -245,9 +251,11 @@ def _set_attempt_cookie(call: Call, response: Response, attempt: flow.Attempt | 
 
 
 def _read_attempt_cookie(call: Call) -> flow.Attempt | None:
-    sealed = cookie(call.request, f"{cookie_name(call.services.config)}-sso")
+    encrypted_attempt = cookie(call.request, f"{cookie_name(call.services.config)}-sso")
     try:
-        plain = call.services.keys.decrypt(bytes.fromhex(sealed), "sso-attempt")
-        return _ATTEMPT.validate_json(plain)
+        decrypted_attempt = call.services.keys.decrypt(
+            bytes.fromhex(encrypted_attempt), "sso-attempt"
+        )
+        return _ATTEMPT.validate_json(decrypted_attempt)
     except (KeysUnusable, ValueError):
         return None

@@ -48,15 +48,19 @@ def key(keys: Keyring, limit: Limit, *parts: str) -> Key:
 def count_attempt(conn: Connection, keys: list[Key], now: datetime) -> None:
     """Counts an attempt against each throttle key, or raises TooMany if any key is blocked."""
     rows = [(key, throttle.lock_row(conn, key.hash, now)) for key in sorted(keys, key=_lock_order)]
-    blocked = [(row.blocked_until, key.limit) for key, row in rows if row.blocked_until]
-    until, longest = max(blocked, key=lambda pair: pair[0], default=(now, SOURCE))
+    blocks = [(row.blocked_until, key.limit) for key, row in rows if row.blocked_until]
+    until, longest = max(blocks, key=lambda pair: pair[0], default=(now, SOURCE))
     if until > now:
         wait = max(1, round((until - now).total_seconds()))
         raise TooMany("too_many_tries", retry_after=wait).with_message(longest.text)
     for key, row in rows:
         count = 1 if now - row.last_at > FORGET_AFTER else row.failures + 1
-        over = count - key.limit.free
-        retry_at = now + min(LONGEST, key.limit.first * 2 ** min(over, 10)) if over > 0 else None
+        excess_failures = count - key.limit.free
+        retry_at = (
+            now + min(LONGEST, key.limit.first * 2 ** min(excess_failures, 10))
+            if excess_failures > 0
+            else None
+        )
         throttle.record(conn, key.hash, count, now, retry_at)
 
 

@@ -52,8 +52,10 @@ class Unconfirmed(NotSent):
 
 
 def note_failure(conn: Connection, way: str, error: NotSent, now: datetime) -> None:
-    stored = key_values.get(conn, _key(way))
-    before = stored[0]["failures"] if stored and now - stored[1] < REMEMBERED else 0
+    stored_value = key_values.get(conn, _key(way))
+    before = (
+        stored_value[0]["failures"] if stored_value and now - stored_value[1] < REMEMBERED else 0
+    )
     key_values.put(conn, _key(way), {"failures": before + 1, "problem": error.with_remedy()}, now)
 
 
@@ -65,9 +67,13 @@ def failing_channels(conn: Connection, now: datetime) -> dict[str, str]:
     """Returns the last error and its remedy for each channel that keeps failing."""
     problems = {}
     for way in (*CHANNELS, PUSH):
-        stored = key_values.get(conn, _key(way))
-        if stored and stored[0]["failures"] >= FAILURES_FOR_ALARM and now - stored[1] < REMEMBERED:
-            problems[way] = stored[0]["problem"]
+        stored_value = key_values.get(conn, _key(way))
+        if (
+            stored_value
+            and stored_value[0]["failures"] >= FAILURES_FOR_ALARM
+            and now - stored_value[1] < REMEMBERED
+        ):
+            problems[way] = stored_value[0]["problem"]
     return problems
 
 

@@ -135,8 +135,8 @@ class SmtpConnection:
                 self.close()
                 at = f"{self.server.host}:{self.server.port}"
                 raise Unconfirmed("mail_unconfirmed", at=at) from error
-            refused = isinstance(error, smtplib.SMTPRecipientsRefused)
-            if not refused or self.smtp is None or self.smtp.sock is None:
+            is_recipient_refused = isinstance(error, smtplib.SMTPRecipientsRefused)
+            if not is_recipient_refused or self.smtp is None or self.smtp.sock is None:
                 self.close()
             raise _classify_error(error, self.server) from error
 
@@ -171,9 +171,9 @@ def _log_in(smtp: smtplib.SMTP, user: str, password: str) -> None:
         smtp.login(user, password)
         return
     smtp.ehlo_or_helo_if_needed()
-    offered = smtp.esmtp_features.get("auth", "").upper().split()
+    auth_methods = smtp.esmtp_features.get("auth", "").upper().split()
     mechanisms = {"PLAIN": [f"\0{user}\0{password}"], "LOGIN": [user, password]}
-    mechanism = next((name for name in mechanisms if name in offered), None)
+    mechanism = next((name for name in mechanisms if name in auth_methods), None)
     if mechanism is None:
         raise smtplib.SMTPNotSupportedError("AUTH PLAIN, AUTH LOGIN")
     status, words = smtp.docmd("AUTH", mechanism)

@@ -71,10 +71,10 @@ def enqueue_news(
     if now - at >= NEWS_LIFETIME:
         return
     messages.drop_news(conn, kind, member_ids)
-    same = {"session_id": None, "kind": kind, "state": "waiting"}
+    match_columns = {"session_id": None, "kind": kind, "state": "waiting"}
     times = {"starts_at": at, "due_at": now, "next_try_at": now}
     rows = [
-        {"id": new_id(), "member_id": member_id, "way": way, **same, **times}
+        {"id": new_id(), "member_id": member_id, "way": way, **match_columns, **times}
         for member_id in member_ids
         for way in CHANNELS
     ]

@@ -33,7 +33,7 @@ BATCH_SIZE = 200  # messages looked up together
 CLAIM_TIMEOUT = timedelta(minutes=5)  # longer than any server takes for one message
 REST = timedelta(minutes=1)  # backoff after a mail server or gateway has failed
 AFTER_FAULT = timedelta(minutes=5)  # at most, so that a corrected setting soon takes effect
-USUAL = 120  # default session length in minutes, if the agenda gives none
+DEFAULT_SESSION_MINUTES = 120  # used if the agenda gives no length
 log = structlog.get_logger()
 
 
@@ -42,13 +42,13 @@ async def send_due(services: CoreServices, way: str) -> datetime | None:
     config = services.config
     database = services.database
     clock = services.clock
-    due = await database.read(messages.due, way, clock(), BATCH_SIZE)
-    invited = 0
+    due_messages = await database.read(messages.due, way, clock(), BATCH_SIZE)
+    invitation_count = 0
     async with AsyncExitStack() as stack:
-        mails = config.mail if due and way == "email" else None
-        connection = stack.enter_context(SmtpConnection(mails)) if mails else None
+        mail_settings = config.mail if due_messages and way == "email" else None
+        connection = stack.enter_context(SmtpConnection(mail_settings)) if mail_settings else None
         pushes = await stack.enter_async_context(PushConnections(services))
-        for message_id in due:
+        for message_id in due_messages:
             message = await database.write(claim, message_id, clock())
             if message is None:
                 continue
@@ -65,8 +65,8 @@ async def send_due(services: CoreServices, way: str) -> datetime | None:
                     break
             else:
                 await database.write(record_success, message, clock())
-            invited += isinstance(message, InvitationMessage)
-            if invited == invitations.AT_A_TIME:  # a summons may have come meanwhile
+            invitation_count += isinstance(message, InvitationMessage)
+            if invitation_count == invitations.AT_A_TIME:  # a summons may have come meanwhile
                 break
     await invitations.release_next(services, way)
     return await database.read(messages.next_due_at, way)
@@ -109,21 +109,21 @@ def _member_mail(config: Config, message: AddressedMessage) -> Mail:
     assert config.mail is not None
     kind = message.kind
     starts_at = message.starts_at
-    to = address(message)
+    recipient_address = address(message)
     link = link_to(config.public_url, message)
     appointment = Appointment(
         session_id=message.session_id,
         starts_at=starts_at,
-        lasts=timedelta(minutes=message.minutes or USUAL),
+        lasts=timedelta(minutes=message.minutes or DEFAULT_SESSION_MINUTES),
         link=link,
         organizer=config.mail.sender,
-        guest=to,
+        guest=recipient_address,
         changed_at=message.due_at,
         cancelled=kind == "cancelled",
         relocated=kind in ("relocated", "moved_both"),
     )
     return Mail(
-        to=to,
+        to=recipient_address,
         subject=wording.subject_line(kind, starts_at),
         text=wording.email_body(kind, starts_at, link),
         message_id=f"<{message.id}@{config.mail.domain}>",
@@ -181,14 +181,14 @@ def _skip_or_postpone(
     if not isinstance(message, AddressedMessage):
         return direct.skip_or_postpone(message, now)
     starts_at = message.starts_at
-    to = address(message)
+    recipient = address(message)
     if is_too_late(message.kind, starts_at, now):
         return {"state": "failed", "error": message.error or say("outgoing.error.late")}
-    if not to:
+    if not recipient:
         return {"state": "failed", "error": say(f"outgoing.error.no_{message.way}")}
     if (later := defer_past_quiet_hours(now, _needed_by(conn, message, now))) > now:
         return {"next_try_at": later, "error": say("outgoing.error.night")}
-    if message.way == "email" and messages.already_sent_to(conn, message, to):
+    if message.way == "email" and messages.already_sent_to(conn, message, recipient):
         return {"state": "sent", "sent_at": now, "error": ""}
     return None
 
@@ -244,7 +244,12 @@ def record_failure(conn: Connection, message: MessageRow, error: NotSent, now: d
         failures.note_failure(conn, message.way, error, now)
     if error.code == "mail_relay":
         retry_at = min(retry_at, now + AFTER_FAULT)
-    state = "unknown" if isinstance(error, Unconfirmed) else "failed" if error.final else "waiting"
+    if isinstance(error, Unconfirmed):
+        state = "unknown"
+    elif error.final:
+        state = "failed"
+    else:
+        state = "waiting"
     messages.change(
         conn, message.id, {"state": state, "next_try_at": retry_at, "error": str(error)}
     )

@@ -102,13 +102,13 @@ async def send(gateway: Gateway, number: str, text: str) -> str:
     at = urlsplit(url).hostname or ""
     answer = bytearray()
     timeout = httpx.Timeout(None, connect=SECONDS * CONNECT_SHARE)
-    trusted = client_context()
+    tls_context = client_context()
     # The errors of httpx hold the URL with its secrets, so none is chained.
     try:
         # Proxies and redirects are off, so that phone numbers reach only the gateway.
         async with (
             asyncio.timeout(SECONDS),
-            httpx.AsyncClient(trust_env=False, verify=trusted, timeout=timeout) as client,
+            httpx.AsyncClient(trust_env=False, verify=tls_context, timeout=timeout) as client,
             client.stream(
                 "POST" if body else "GET",
                 url,

@@ -15,8 +15,8 @@ NEWS_LIFETIME = timedelta(days=3)  # of a message that a notice or an answer wai
 
 def reminders(starts_at: datetime, now: datetime) -> dict[str, datetime]:
     """Returns when each kind of reminder is due for a session that is announced now."""
-    due = {"day": starts_at - timedelta(days=1), "soon": starts_at - SOON}
-    return {kind: time for kind, time in due.items() if time - now >= RECENTLY_NOTIFIED}
+    due_times = {"day": starts_at - timedelta(days=1), "soon": starts_at - SOON}
+    return {kind: time for kind, time in due_times.items() if time - now >= RECENTLY_NOTIFIED}
 
 
 def defer_past_quiet_hours(time: datetime, starts_at: datetime) -> datetime:

@@ -43,14 +43,23 @@ def waiting_near(conn: Connection, account_id: str, most_own: int) -> list[Appro
     """
     waiting = select(approval).filter_by(state="waiting")
     cells = select(member.c.cell_id).where(member.c.account_id == account_id)
-    own = waiting.filter_by(asked_by=account_id).order_by(approval.c.asked_at.desc(), approval.c.id)
-    linked = func.coalesce(member.c.account_id, member.c.waiting_account_id)
-    of_cells = approval.c.account_id.in_(select(linked).where(member.c.cell_id.in_(cells)))
+    own_requests = waiting.filter_by(asked_by=account_id).order_by(
+        approval.c.asked_at.desc(), approval.c.id
+    )
+    linked_account_id = func.coalesce(member.c.account_id, member.c.waiting_account_id)
+    of_cells = approval.c.account_id.in_(
+        select(linked_account_id).where(member.c.cell_id.in_(cells))
+    )
     administers = exists().where(role.c.account_id == account_id, role.c.role.in_(ADMINISTRATORS))
     concerns = or_(of_cells, administers, approval.c.account_id == account_id)
     joining = approval.c.kind.in_(("consent", "confirm")) & concerns
-    near = waiting.where((approval.c.cell_id == "") | approval.c.cell_id.in_(cells) | joining)
-    rows = [*fetch_all(conn, ApprovalRow, near), *fetch_all(conn, ApprovalRow, own.limit(most_own))]
+    nearby_requests = waiting.where(
+        (approval.c.cell_id == "") | approval.c.cell_id.in_(cells) | joining
+    )
+    rows = [
+        *fetch_all(conn, ApprovalRow, nearby_requests),
+        *fetch_all(conn, ApprovalRow, own_requests.limit(most_own)),
+    ]
     return sorted({row.id: row for row in rows}.values(), key=lambda row: row.asked_at)
 
 
@@ -71,17 +80,19 @@ def _with_password(conn: Connection, account_ids: Select[Any]) -> set[str]:
 
 def active_holders(conn: Connection, roles: Collection[str], cell_id: str | None) -> set[str]:
     """Returns the enabled accounts with a password that hold one of the roles in the cell."""
-    held = role.c.role.in_(roles), role.c.ended_at.is_(None), role.c.cell_id == cell_id
-    return _with_password(conn, select(role.c.account_id).where(*held))
+    role_conditions = role.c.role.in_(roles), role.c.ended_at.is_(None), role.c.cell_id == cell_id
+    return _with_password(conn, select(role.c.account_id).where(*role_conditions))
 
 
 def active_members(conn: Connection, cell_id: str) -> set[str]:
     """Returns the accounts of a cell's members who have a password and were ever sent a session's
     summons.
     """
-    summoned = exists().where(summons.c.member_id == member.c.id, summons.c.sent_at.is_not(None))
-    here = member.c.cell_id == cell_id, member.c.left_at.is_(None), summoned
-    return _with_password(conn, select(member.c.account_id).where(*here))
+    was_summoned = exists().where(
+        summons.c.member_id == member.c.id, summons.c.sent_at.is_not(None)
+    )
+    member_conditions = member.c.cell_id == cell_id, member.c.left_at.is_(None), was_summoned
+    return _with_password(conn, select(member.c.account_id).where(*member_conditions))
 
 
 def link_giver_ids(account_ids: Collection[str]) -> CompoundSelect[Any]:
@@ -90,8 +101,8 @@ def link_giver_ids(account_ids: Collection[str]) -> CompoundSelect[Any]:
     The code of a recovery may have come from a browser of either person, so its approver counts.
     """
     issuers = select(one_time_link.c.given_by).where(one_time_link.c.account_id.in_(account_ids))
-    recovered = reset.c.account_id.in_(account_ids), reset.c.verified_by != ""
-    return issuers.union(select(reset.c.administrator_id).where(*recovered))
+    recovery_conditions = reset.c.account_id.in_(account_ids), reset.c.verified_by != ""
+    return issuers.union(select(reset.c.administrator_id).where(*recovery_conditions))
 
 
 def link_issuers(conn: Connection, account_ids: Collection[str], cell_id: str) -> dict[str, bool]:
@@ -134,23 +145,23 @@ def reset_was_requested(conn: Connection, account_id: str) -> bool:
 
 def count_sessions(conn: Connection, cell_id: str) -> int:
     """Counts a cell's convened sessions, excluding drafts and rehearsals."""
-    convened = session.c.cell_id == cell_id, session.c.stage.not_in(("draft", REHEARSAL))
-    return conn.execute(select(func.count()).where(*convened)).scalar_one()
+    convened_conditions = session.c.cell_id == cell_id, session.c.stage.not_in(("draft", REHEARSAL))
+    return conn.execute(select(func.count()).where(*convened_conditions)).scalar_one()
 
 
 def cells_with_private_entries(conn: Connection, **members_having: str) -> set[str]:
     """Returns the cells where a matching member, even a former one, has private records."""
-    entered = or_(
+    has_private_entries = or_(
         *(exists().where(table.c.member_id == member.c.id) for table in tables_tagged("private"))
     )
-    query = select(member.c.cell_id).filter_by(**members_having).where(entered)
+    query = select(member.c.cell_id).filter_by(**members_having).where(has_private_entries)
     return set(conn.execute(query.distinct()).scalars())
 
 
 def cells_with_content(conn: Connection) -> set[str]:
     """Returns the ids of cells that have a convened session or members' private records."""
-    convened = select(session.c.cell_id).where(session.c.stage.not_in(("draft", REHEARSAL)))
-    return {*conn.scalars(convened.distinct()), *cells_with_private_entries(conn)}
+    convened_cells = select(session.c.cell_id).where(session.c.stage.not_in(("draft", REHEARSAL)))
+    return {*conn.scalars(convened_cells.distinct()), *cells_with_private_entries(conn)}
 
 
 def has_content(conn: Connection, cell_id: str) -> bool:

@@ -30,8 +30,10 @@ def lock(conn: Connection, account_id: str) -> None:
 
 def entries_of(conn: Connection, account_id: str) -> list[MemberRow]:
     """Returns all roster entries of an account, including former and pending ones."""
-    named = (member.c.account_id == account_id) | (member.c.waiting_account_id == account_id)
-    return fetch_all(conn, MemberRow, select(member).where(named).order_by(member.c.id))
+    names_account = (member.c.account_id == account_id) | (
+        member.c.waiting_account_id == account_id
+    )
+    return fetch_all(conn, MemberRow, select(member).where(names_account).order_by(member.c.id))
 
 
 def as_entries(rows: Iterable[MemberRow]) -> tuple[Entry, ...]:
@@ -63,9 +65,13 @@ def _home_leaders(conn: Connection, account: Account) -> set[str]:
 
 def _administrator(conn: Connection, managed: Managed, account: Account, day: date) -> Giver:
     cells = {entry.cell_id for entry in account.entries}
-    within = frozenset(cell for cell in cells if body_of_cell(conn, ("", cell), day) in managed)
+    managed_cells = frozenset(
+        cell for cell in cells if body_of_cell(conn, ("", cell), day) in managed
+    )
     bodies = managed.bodies | managed.ended
-    return Giver("", is_staff=True, administers_all=managed.whole, cells=within, bodies=bodies)
+    return Giver(
+        "", is_staff=True, administers_all=managed.whole, cells=managed_cells, bodies=bodies
+    )
 
 
 def _giver(conn: Connection, giver_id: str, account: Account, day: date) -> Giver:
@@ -107,13 +113,17 @@ def holders(conn: Connection, power: Power, account_id: str, day: date) -> list[
     places |= {tree.root, *(body_id for _, body_id in account.staff_roles)}
     above = {body_id for place in places for body_id in tree.chain(tree.heir(place))}
     staff = administration.staff_of(conn, administration.ADMINISTRATORS, above, active=True)
-    near = dict.fromkeys([*sorted(_home_leaders(conn, account)), *sorted(staff - {account_id})])
-    return [person for person in near if may(_giver(conn, person, account, day), power, account)]
+    nearby_ids = dict.fromkeys(
+        [*sorted(_home_leaders(conn, account)), *sorted(staff - {account_id})]
+    )
+    return [
+        person for person in nearby_ids if may(_giver(conn, person, account, day), power, account)
+    ]
 
 
 def names(conn: Connection, account_ids: Iterable[str]) -> str:
-    named = [accounts.name_of(conn, person) for person in list(account_ids)[:MOST_NAMED]]
-    return join(named, say("control.or")) or say("control.administrator")
+    account_names = [accounts.name_of(conn, person) for person in list(account_ids)[:MOST_NAMED]]
+    return join(account_names, say("control.or")) or say("control.administrator")
 
 
 def refusal(conn: Connection, power: Power, account_id: str, day: date) -> Refused:

@@ -50,22 +50,22 @@ def create(conn: Connection, values: dict[str, Any]) -> None:
 
 def confirm(conn: Connection, factor_id: str, counter: int, now: datetime) -> bool:
     """Makes a pending factor usable; False when another request did it first."""
-    done = conn.execute(
+    update_result = conn.execute(
         update(factor)
         .where(factor.c.id == factor_id, factor.c.confirmed_at.is_(None))
         .values(confirmed_at=now, counter=counter)
     )
-    return done.rowcount == 1
+    return update_result.rowcount == 1
 
 
 def use_counter(conn: Connection, factor_id: str, counter: int) -> bool:
     """Marks this one-time code and all earlier ones as used. Returns False if it already was."""
-    done = conn.execute(
+    update_result = conn.execute(
         update(factor)
         .where(factor.c.id == factor_id, factor.c.counter < counter, factor.c.revoked_at.is_(None))
         .values(counter=counter)
     )
-    return done.rowcount == 1
+    return update_result.rowcount == 1
 
 
 def revoke(conn: Connection, account_id: str, now: datetime, kind: str | None = None) -> None:
@@ -99,8 +99,8 @@ def add_recovery_codes(conn: Connection, factor_id: str, codes: list[tuple[str, 
 def use_recovery_code(conn: Connection, factor_id: str, code_hash: str, now: datetime) -> bool:
     # Two statements, because SQLite before 3.35 has no RETURNING.
     code = {"factor_id": factor_id, "code_hash": code_hash}
-    unused = update(recovery_code).filter_by(**code, used_at=None)
-    if not conn.execute(unused.values(used_at=now)).rowcount:
+    unused_code_update = update(recovery_code).filter_by(**code, used_at=None)
+    if not conn.execute(unused_code_update.values(used_at=now)).rowcount:
         return False
     for code_id in conn.scalars(select(recovery_code.c.id).filter_by(**code)).all():
         revocations.record(conn, "recovery_code", code_id, now)
@@ -144,9 +144,11 @@ def create_passkey(conn: Connection, values: dict[str, Any]) -> None:
 
 def advance_passkey_counter(conn: Connection, factor_id: str, counter: int) -> bool:
     """Advances a passkey's counter; False suggests a clone. Synced passkeys always send 0."""
-    moved = passkey.c.counter < counter if counter else passkey.c.counter == 0
+    is_counter_valid = passkey.c.counter < counter if counter else passkey.c.counter == 0
     done = conn.execute(
-        update(passkey).where(passkey.c.factor_id == factor_id, moved).values(counter=counter)
+        update(passkey)
+        .where(passkey.c.factor_id == factor_id, is_counter_valid)
+        .values(counter=counter)
     )
     return done.rowcount == 1
 

@@ -28,15 +28,18 @@ def find(conn: Connection, **having: str) -> RecoveryRequestRow | None:
 
 def typed(conn: Connection, now: datetime, **having: str) -> list[RecoveryRequestRow]:
     """Returns the unexpired requests whose code somebody has typed, oldest first."""
-    unexpired = recovery_request.c.verified_at.is_not(None), recovery_request.c.expires_at > now
-    query = select(recovery_request).filter_by(**having).where(*unexpired)
+    validity_conditions = (
+        recovery_request.c.verified_at.is_not(None),
+        recovery_request.c.expires_at > now,
+    )
+    query = select(recovery_request).filter_by(**having).where(*validity_conditions)
     return fetch_all(conn, RecoveryRequestRow, query.order_by(recovery_request.c.verified_at))
 
 
 def advance(conn: Connection, row: RecoveryRequestRow, to: RecoveryState, **values: object) -> bool:
     """Moves a request to its next state. Returns False if somebody else has moved it."""
-    unchanged = update(recovery_request).filter_by(id=row.id, state=row.state)
-    return conn.execute(unchanged.values(state=to, **values)).rowcount == 1
+    guarded_update = update(recovery_request).filter_by(id=row.id, state=row.state)
+    return conn.execute(guarded_update.values(state=to, **values)).rowcount == 1
 
 
 def forget_expired(conn: Connection, before: datetime) -> None:
@@ -70,8 +73,8 @@ def in_session(conn: Connection, account_ids: Collection[str]) -> set[str | None
     """Returns those of the accounts that have a device connected to a session."""
     seats = seats_of(conn, account_ids)
     devices = presence.devices(conn, {seat.session_id for seat in seats})
-    connected = {(device.session, device.person) for device in devices}
-    return {seat.account_id for seat in seats if (seat.session_id, seat.person) in connected}
+    connected_people = {(device.session, device.person) for device in devices}
+    return {seat.account_id for seat in seats if (seat.session_id, seat.person) in connected_people}
 
 
 def last_number_change(

@@ -32,8 +32,8 @@ def forget(conn: Connection, keys: list[str]) -> None:
 
 
 def refund_attempt(conn: Connection, keys: list[str]) -> None:
-    counted = throttle.c.key.in_(keys) & (throttle.c.failures > 0)
-    conn.execute(update(throttle).where(counted).values(failures=throttle.c.failures - 1))
+    has_failures = throttle.c.key.in_(keys) & (throttle.c.failures > 0)
+    conn.execute(update(throttle).where(has_failures).values(failures=throttle.c.failures - 1))
 
 
 def any_above(conn: Connection, prefix: str, failures: int, since: datetime) -> bool:

@@ -103,7 +103,7 @@ def _has_lost_issuer() -> Any:
 
 
 def _people(bodies: Collection[str], today: date, now: datetime) -> Subquery:
-    placed = (cell_body.c.cell_id == cell.c.id) & (cell_body.c.peer_id == "")
+    is_placement_of_cell = (cell_body.c.cell_id == cell.c.id) & (cell_body.c.peer_id == "")
     stays = member.c.left_at.is_(None), member.c.temporary != "here"
     members = (
         select(
@@ -115,7 +115,7 @@ def _people(bodies: Collection[str], today: date, now: datetime) -> Subquery:
             func.coalesce(cell_body.c.body_id, OWN_BODY).label("body_id"),
         )
         .join_from(member, cell)
-        .outerjoin(cell_body, placed & on_day(cell_body, today))
+        .outerjoin(cell_body, is_placement_of_cell & on_day(cell_body, today))
         .where(*stays)
     )
     active = role.c.ended_at.is_(None)
@@ -135,7 +135,7 @@ def _people(bodies: Collection[str], today: date, now: datetime) -> Subquery:
     )
     placed_people = members.union_all(staff).subquery()
     link = one_time_link
-    live = (link.c.account_id == account.c.id) & link.c.used_at.is_(None)
+    is_unused_link = (link.c.account_id == account.c.id) & link.c.used_at.is_(None)
     usable = factor.c.confirmed_at.is_not(None), factor.c.revoked_at.is_(None)
     has_factor = exists().where(factor.c.account_id == account.c.id, *usable)
     was_reset = exists().where(reset.c.account_id == account.c.id, reset.c.approved_at.is_not(None))
@@ -162,7 +162,7 @@ def _people(bodies: Collection[str], today: date, now: datetime) -> Subquery:
             link.c.expires_at,
         )
         .join_from(placed_people, account, account.c.id == placed_people.c.account_id)
-        .outerjoin(link, live)
+        .outerjoin(link, is_unused_link)
         .outerjoin(message, message.c.id == link.c.id)
         .where(placed_people.c.body_id.in_(bodies), account.c.disabled.is_(False))
         .subquery()
@@ -233,8 +233,10 @@ def to_invite(
 ) -> list[Invitee]:
     """Returns people not invited since `before`: leaders first, or by cell for printed cards."""
     people = _people(bodies, today, now)
-    earlier = people.c.invited_at.is_(None) | (people.c.invited_at < before)
-    query = select(people).where(people.c.stage.in_(stages), _reachable(people, way), earlier)
+    is_not_recently_invited = people.c.invited_at.is_(None) | (people.c.invited_at < before)
+    query = select(people).where(
+        people.c.stage.in_(stages), _reachable(people, way), is_not_recently_invited
+    )
     query = query.where(people.c.leads) if leaders_only else query
     query = query if way == "card" else query.order_by(people.c.leads.desc())
     order = people.c["body_id", "cell_name", "cell_id", "account_id"]
@@ -266,11 +268,13 @@ def replace_links(
     conn: Connection, links: Sequence[Values], messages: Sequence[Values], now: datetime
 ) -> None:
     """Stores new invitation links and messages, cancelling these accounts' earlier ones."""
-    owned = one_time_link.c.account_id.in_([link["account_id"] for link in links])
-    earlier: Select[Any] = select(one_time_link.c.id).where(owned)
+    belongs_to_accounts = one_time_link.c.account_id.in_([link["account_id"] for link in links])
+    earlier: Select[Any] = select(one_time_link.c.id).where(belongs_to_accounts)
     conn.execute(delete(message).where(message.c.id.in_(earlier), _INVITES))
     conn.execute(
-        update(one_time_link).where(owned, one_time_link.c.used_at.is_(None)).values(used_at=now)
+        update(one_time_link)
+        .where(belongs_to_accounts, one_time_link.c.used_at.is_(None))
+        .values(used_at=now)
     )
     conn.execute(insert(one_time_link), [dict(link) for link in links])
     conn.execute(insert(message), [dict(row) for row in messages])
@@ -294,15 +298,20 @@ def cells_of(conn: Connection, account_ids: Collection[str]) -> dict[str, set[st
 
 def shared_among(conn: Connection, account_ids: Collection[str]) -> set[str]:
     """Returns the given accounts that are on the roster of a cell that does not manage them."""
-    shared = member.c.account_id.in_(account_ids), member.c.control != "manages"
-    return set(conn.scalars(select(member.c.account_id).where(*shared)))
+    not_managed_conditions = member.c.account_id.in_(account_ids), member.c.control != "manages"
+    return set(conn.scalars(select(member.c.account_id).where(*not_managed_conditions)))
 
 
 def count_awaiting_approval(conn: Connection, giver: str, since: datetime) -> int:
-    asked = approval.c.kind == "invitation", approval.c.state == "waiting"
-    own = approval.c.asked_by == giver, approval.c.asked_at > since
+    waiting_conditions = approval.c.kind == "invitation", approval.c.state == "waiting"
+    giver_conditions = approval.c.asked_by == giver, approval.c.asked_at > since
     return (
-        conn.scalar(select(func.count(approval.c.account_id.distinct())).where(*asked, *own)) or 0
+        conn.scalar(
+            select(func.count(approval.c.account_id.distinct())).where(
+                *waiting_conditions, *giver_conditions
+            )
+        )
+        or 0
     )
 
 
@@ -332,10 +341,10 @@ def end_link(conn: Connection, link_id: str, now: datetime) -> None:
 
 def end_links_sent_to(conn: Connection, account_id: str, email: str, now: datetime) -> None:
     """Invalidates the account's one-time links that were sent or queued to this address."""
-    mailed = message.c.id == one_time_link.c.id, message.c.way == "email"
+    email_conditions = message.c.id == one_time_link.c.id, message.c.way == "email"
     query = update(one_time_link).filter_by(account_id=account_id, used_at=None)
-    sent = exists().where(*mailed, message.c.recipient == email)
-    conn.execute(query.where(sent).values(used_at=now))
+    was_mailed = exists().where(*email_conditions, message.c.recipient == email)
+    conn.execute(query.where(was_mailed).values(used_at=now))
 
 
 def set_expiry(conn: Connection, link_id: str, expires_at: datetime) -> None:
@@ -343,8 +352,8 @@ def set_expiry(conn: Connection, link_id: str, expires_at: datetime) -> None:
 
 
 def has_held(conn: Connection, way: str) -> bool:
-    held = select(message.c.id).where(message.c.state == "held", message.c.way == way)
-    return conn.scalar(held.limit(1)) is not None
+    held_ids = select(message.c.id).where(message.c.state == "held", message.c.way == way)
+    return conn.scalar(held_ids.limit(1)) is not None
 
 
 def release(conn: Connection, way: str, now: datetime, *, most: int, most_pending: int) -> None:
@@ -357,10 +366,10 @@ def release(conn: Connection, way: str, now: datetime, *, most: int, most_pendin
         return
     if (conn.scalar(count.where(_INVITES)) or 0) >= most_pending:
         return
-    held = select(message.c.id).where(message.c.state == "held", message.c.way == way)
-    ids = conn.scalars(held.order_by(message.c.next_try_at).limit(most)).all()
-    released = update(message).where(message.c.id.in_(ids), message.c.state == "held")
-    conn.execute(released.values(state="waiting", due_at=now, next_try_at=now))
+    held_ids = select(message.c.id).where(message.c.state == "held", message.c.way == way)
+    ids = conn.scalars(held_ids.order_by(message.c.next_try_at).limit(most)).all()
+    release_statement = update(message).where(message.c.id.in_(ids), message.c.state == "held")
+    conn.execute(release_statement.values(state="waiting", due_at=now, next_try_at=now))
 
 
 def staff_among(conn: Connection, account_ids: Collection[str]) -> set[str]:

@@ -54,7 +54,9 @@ def due(conn: Connection, way: str, now: datetime, most: int) -> Sequence[str]:
 
     This includes messages that a worker claimed and never finished.
     """
-    query = select(message.c.id).where(*_due(way, now)).order_by(message.c.kind == "invite")
+    query = (
+        select(message.c.id).where(*_due_conditions(way, now)).order_by(message.c.kind == "invite")
+    )
     return conn.execute(query.order_by(message.c.next_try_at).limit(most)).scalars().all()
 
 
@@ -68,10 +70,12 @@ def postpone_channel(
     conn: Connection, way: str, now: datetime, until: datetime, error: str
 ) -> None:
     """Postpones every message that is due on this channel."""
-    conn.execute(update(message).where(*_due(way, now)).values(next_try_at=until, error=error))
+    conn.execute(
+        update(message).where(*_due_conditions(way, now)).values(next_try_at=until, error=error)
+    )
 
 
-def _due(way: str, now: datetime) -> tuple[Any, ...]:
+def _due_conditions(way: str, now: datetime) -> tuple[Any, ...]:
     pending = message.c.state.in_(("waiting", "sending"))
     return (pending, message.c.way == way, message.c.next_try_at <= now)
 
@@ -94,8 +98,8 @@ class NewsMessage(MessageRow):
 
 def get_news(conn: Connection, message_id: str) -> NewsMessage | None:
     """Locks and returns a message to a member that is not about a session."""
-    received = select(notice_recipient).filter_by(member_id=message.c.member_id, read_at=None)
-    unread = received.join(cell_notice).where(cell_notice.c.withdrawn_at.is_(None)).exists()
+    unread_notices = select(notice_recipient).filter_by(member_id=message.c.member_id, read_at=None)
+    unread = unread_notices.join(cell_notice).where(cell_notice.c.withdrawn_at.is_(None)).exists()
     query = (
         select(message, *member.c["phone", "email", "left_at"], unread.label("has_unread"))
         .join(member, member.c.id == message.c.member_id)
