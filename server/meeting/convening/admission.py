@@ -50,7 +50,7 @@ def alternative_start_times(
 ) -> list[datetime]:
     """The nearest start times with free capacity, in chronological order."""
     times: list[datetime] = []
-    for at in _around(starts_at):
+    for at in _times_around(starts_at):
         if (
             now < at
             and at.astimezone(VIETNAM).hour in START_HOURS
@@ -62,7 +62,7 @@ def alternative_start_times(
     return sorted(times)
 
 
-def _around(starts_at: datetime) -> Iterator[datetime]:
+def _times_around(starts_at: datetime) -> Iterator[datetime]:
     """Yields times alternately before and after `starts_at`, nearest first."""
     for steps in range(1, SEARCH_RANGE // STEP + 1):
         yield starts_at - steps * STEP

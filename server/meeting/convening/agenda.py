@@ -8,7 +8,7 @@ from server.base.errors import BadInput, Conflict
 from server.base.months import fitting_month, month_of, month_vi
 from server.base.texts import say
 from server.base.user_text import one_line, paragraphs, without_number
-from server.meeting.convening.models import SessionBody
+from server.meeting.convening.models import AgendaItemBody, SessionBody
 from server.store.tables.meeting import AgendaItemRow
 from voting.decision import Content, DecisionKind, OnlineBar, bars_in
 from voting.errors import RuleMissing
@@ -20,10 +20,18 @@ from voting.translatable import join
 MAX_ITEMS = 40
 YEARS = range(2023, 2101)  # online sessions begin with 03-HD/TW; a later year is a typo
 MAX_MINUTES = 600
+# Lengths in characters.
+MIN_TEXT_LENGTH = 3  # of a title or a motion
+MAX_SESSION_TITLE = 200
+MAX_ITEM_TITLE = 300
+MAX_MOTION = 2000
+MIN_PLACE = 2
+MAX_PLACE = 200
 
 
 def validate_title(text: str) -> str:
-    if not 3 <= len(title := one_line(text)) <= 200:
+    title = one_line(text)
+    if not MIN_TEXT_LENGTH <= len(title) <= MAX_SESSION_TITLE:
         raise BadInput("bad_title")
     return title
 
@@ -37,7 +45,8 @@ def validate_month(month: str | None, starts_at: datetime) -> str:
 
 def validate_place_and_start(text: str, starts_at: datetime) -> str:
     """Returns the place as one line. Raises BadInput."""
-    if not 2 <= len(place := one_line(text)) <= 200:
+    place = one_line(text)
+    if not MIN_PLACE <= len(place) <= MAX_PLACE:
         raise BadInput("bad_place")
     if starts_at.tzinfo is None or starts_at.year not in YEARS:
         raise BadInput("bad_start")
@@ -68,28 +77,16 @@ def validate_items(
     if len(draft.items) > MAX_ITEMS:
         raise BadInput("too_many_items", most=MAX_ITEMS)
     presenters = {row.id: row.presenter_id for row in known}
-    left = set(presenters)
+    unused_ids = set(presenters)
     items = []
     for number, body in enumerate(draft.items, 1):
-        title = without_number(one_line(body.title))
-        motion = paragraphs(body.motion or "")
-        if Content.STATE_SECRET in body.contents:  # whatever was sent, none of it is stored
-            title = say("course.secret.title")
-            motion = say("course.secret.words")
-            if body.kind == "vote" and body.decision not in ("ordinary", "resolution"):
-                raise Conflict("secret_about_people", number=number)
-        if not 3 <= len(title) <= 300:
-            raise BadInput("bad_item_title", number=number)
-        if not 1 <= body.minutes <= MAX_MINUTES:
-            raise BadInput("bad_item_minutes", number=number, most=MAX_MINUTES)
-        if body.kind == "vote" and not 3 <= len(motion) <= 2000:
-            raise BadInput("motion_missing", number=number)
-        if body.id is not None and body.id not in left:
+        title, motion = _validate_item_texts(body, number)
+        if body.id is not None and body.id not in unused_ids:
             raise BadInput("item_unknown", number=number)
-        left.discard(body.id or "")
+        unused_ids.discard(body.id or "")
         decision = body.decision if body.kind == "vote" else "ordinary"
         contents = sorted(set(body.contents))
-        chosen = "presenter_id" in body.model_fields_set
+        sets_presenter = "presenter_id" in body.model_fields_set
         item = {
             "id": body.id or new_id(),
             "number": number,
@@ -99,15 +96,47 @@ def validate_items(
             "motion": motion if body.kind == "vote" else None,
             "decision": decision,
             "contents": contents,
-            "presenter_id": body.presenter_id if chosen else presenters.get(body.id or ""),
+            "presenter_id": body.presenter_id if sets_presenter else presenters.get(body.id or ""),
         }
-        if bars := item_bars(decision, contents, draft.mode, rules):
-            raise Conflict("item_barred", number=number, why=bars[0])
-        for_round = draft.kind == "group" and not draft.participants and decision == "resolution"
-        if body.kind == "vote" and not (for_round or may_decide(draft.kind, decision, rules)):
-            raise Conflict("item_for_the_cell", number=number)
+        _require_item_allowed(draft, body, number, decision, contents, rules)
         items.append(item)
     return items
+
+
+def _validate_item_texts(body: AgendaItemBody, number: int) -> tuple[str, str]:
+    """Checks an item's texts and duration, and returns the title and the motion to store."""
+    title = without_number(one_line(body.title))
+    motion = paragraphs(body.motion or "")
+    if Content.STATE_SECRET in body.contents:  # whatever was sent, none of it is stored
+        title = say("course.secret.title")
+        motion = say("course.secret.words")
+        if body.kind == "vote" and body.decision not in ("ordinary", "resolution"):
+            raise Conflict("secret_about_people", number=number)
+    if not MIN_TEXT_LENGTH <= len(title) <= MAX_ITEM_TITLE:
+        raise BadInput("bad_item_title", number=number)
+    if not 1 <= body.minutes <= MAX_MINUTES:
+        raise BadInput("bad_item_minutes", number=number, most=MAX_MINUTES)
+    if body.kind == "vote" and not MIN_TEXT_LENGTH <= len(motion) <= MAX_MOTION:
+        raise BadInput("motion_missing", number=number)
+    return title, motion
+
+
+def _require_item_allowed(
+    draft: SessionBody,
+    body: AgendaItemBody,
+    number: int,
+    decision: str,
+    contents: Sequence[str],
+    rules: RuleSet,
+) -> None:
+    """Raises Conflict if the session's mode or kind does not allow this item."""
+    if bars := item_bars(decision, contents, draft.mode, rules):
+        raise Conflict("item_barred", number=number, why=bars[0])
+    is_round_resolution = (
+        draft.kind == "group" and not draft.participants and decision == "resolution"
+    )
+    if body.kind == "vote" and not (is_round_resolution or may_decide(draft.kind, decision, rules)):
+        raise Conflict("item_for_the_cell", number=number)
 
 
 def item_bars(decision: str, contents: Sequence[str], mode: str, rules: RuleSet) -> list[str]:
@@ -125,8 +154,8 @@ def item_bars(decision: str, contents: Sequence[str], mode: str, rules: RuleSet)
 def _source(bar: OnlineBar, kind: DecisionKind, rules: RuleSet) -> str:
     if bar is OnlineBar.SECRET_BALLOT:
         ballot = rules.rule(f"decision.{kind.value}.ballot").source
-        allowed = rules.rule("online.secret_ballot_allowed").source
-        return join(map(rule_words, (ballot, allowed)), "; ")
-    by_law = bar.value in rules.names("online.barred_by_law")
-    key = "online.barred_by_law" if by_law else "online.barred_contents"
+        rule_source = rules.rule("online.secret_ballot_allowed").source
+        return join(map(rule_words, (ballot, rule_source)), "; ")
+    is_barred_by_law = bar.value in rules.names("online.barred_by_law")
+    key = "online.barred_by_law" if is_barred_by_law else "online.barred_contents"
     return rule_words(rules.rule(key).source)

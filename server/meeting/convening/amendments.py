@@ -49,8 +49,8 @@ def preparation_of(conn: Connection, state: State, roster: Roster | None = None)
 
 def pending_amendment(prepared: Preparation, state: State) -> PendingAmendment:
     event = _amendment(prepared, state, "?")
-    convened = state.convened
-    changes = amendment_changes(convened.roster, convened.chair, event)
+    convening_event = state.convened
+    changes = amendment_changes(convening_event.roster, convening_event.chair, event)
     if not changes:
         return PendingAmendment([])
     try:
@@ -65,13 +65,13 @@ async def amend(
 ) -> State:
     """Updates a session's summons to the current roster, on behalf of member `by`. Idempotent."""
     before = await sessions.state(session_id)
-    prepared = await database.read(preparation_of, before)
-    author = _pseudonyms(prepared, before).get(by, events.CONVENER)
+    preparation = await database.read(preparation_of, before)
+    author = _pseudonyms(preparation, before).get(by, events.CONVENER)
 
     def decided(state: State, _person: str) -> Events:
-        if state.amendments != before.amendments:  # `prepared` may be older than that one
+        if state.amendments != before.amendments:  # `preparation` may be older than that one
             raise Conflict("amended_meanwhile")
-        return _decide(prepared, state, author, reason)
+        return _decide(preparation, state, author, reason)
 
     def beside(conn: Connection, state: State) -> None:
         _update_summonses(conn, actor, state)
@@ -103,13 +103,15 @@ async def log_lost_withdrawals(
     sessions: Sessions, database: Database, actor: Actor, state: State
 ) -> None:
     """Logs, in the chair's name, the withdrawals of attachments whose entries a restore lost."""
-    logged = [line.id for line in state.documents]
+    logged_ids = [line.id for line in state.documents]
     chair = state.members[state.chair].line.member_id
-    for id_ in await database.read(store.withdrawn_documents, state.session, logged):
-        decided = partial(
+    for id_ in await database.read(store.withdrawn_documents, state.session, logged_ids):
+        decide_withdrawal = partial(
             withdraw_document, document_id=id_, reason=say("convening.lost_withdrawal")
         )
-        await sessions.change_convened(state.session, chair, actor.now, decided, lambda *_: None)
+        await sessions.change_convened(
+            state.session, chair, actor.now, decide_withdrawal, lambda *_: None
+        )
 
 
 def _decide(prepared: Preparation, state: State, author: str, reason: str) -> Events:
@@ -122,44 +124,50 @@ def _decide(prepared: Preparation, state: State, author: str, reason: str) -> Ev
 def _amendment(prepared: Preparation, state: State, reason: str) -> events.SummonsAmended:
     """Builds the SummonsAmended event; its `chair` is empty if nobody can preside."""
     people = _pseudonyms(prepared, state)
-    noted = with_noted_standings(prepared, state)
-    summoned = {line.id: line for line in state.convened.roster}
+    current_preparation = with_noted_standings(prepared, state)
+    roster_lines = {line.id: line for line in state.convened.roster}
     lines = []
     for row in prepared.members:
         line = roster_line(prepared, row, people[row.id])
-        if line.id in summoned and state.members[line.id].noted:  # the log has it already
-            was = summoned[line.id]
+        if line.id in roster_lines and state.members[line.id].noted:  # the log has it already
+            was = roster_lines[line.id]
             line = replace(line, suspended=was.suspended, prosecuted=was.prosecuted)
         lines.append(line)
-    chair, *others = [people[row.id] for row in noted.presiding] or [""]
+    chair, *others = [people[row.id] for row in current_preparation.presiding] or [""]
     return events.SummonsAmended(
         reason=reason,
         roster=tuple(lines),
         chair=chair,
         deputy=others[0] if others else None,
-        eligibility=eligibility_sum(noted),
+        eligibility=eligibility_sum(current_preparation),
         cell_members=prepared.cell_members,
     )
 
 
 def _pseudonyms(prepared: Preparation, state: State) -> dict[str, str]:
     """Maps member ids to pseudonyms: the existing one, or the next unused for a new member."""
-    known = {member.line.member_id: p for p, member in {**state.former, **state.members}.items()}
+    person_ids = {
+        member.line.member_id: p for p, member in {**state.former, **state.members}.items()
+    }
     width = len(state.convened.chair) - 1
-    unused = (p for n in count(len(known) + 1) if (p := f"p{n:0{width}d}") not in known.values())
-    return {row.id: known.get(row.id) or next(unused) for row in prepared.members}
+    unused_ids = (
+        p for n in count(len(person_ids) + 1) if (p := f"p{n:0{width}d}") not in person_ids.values()
+    )
+    return {row.id: person_ids.get(row.id) or next(unused_ids) for row in prepared.members}
 
 
 def _update_summonses(conn: Connection, actor: Actor, state: State) -> None:
     """Adds and removes summonses to match the roster; the others keep their replies."""
-    wanted = {
+    wanted_people = {
         line.member_id: line.id
         for line in state.convened.roster
         if barred_from_attending(standing(line), state.rules) is None
     }
     had = {row.member_id for row in store.summonses(conn, state.session)}
-    added = {member_id: person for member_id, person in wanted.items() if member_id not in had}
-    messages.drop_for_members(conn, state.session, had - wanted.keys())
-    summonses.remove(conn, state.session, had - wanted.keys())
-    summonses.add(conn, state.session, added, actor.now)
-    enqueue_summons(conn, actor, state.session, state.starts_at, list(added))
+    added_people = {
+        member_id: person for member_id, person in wanted_people.items() if member_id not in had
+    }
+    messages.drop_for_members(conn, state.session, had - wanted_people.keys())
+    summonses.remove(conn, state.session, had - wanted_people.keys())
+    summonses.add(conn, state.session, added_people, actor.now)
+    enqueue_summons(conn, actor, state.session, state.starts_at, list(added_people))

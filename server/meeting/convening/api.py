@@ -66,22 +66,24 @@ async def list_sessions(call: Call) -> models.Sessions:
     led = [cell for _, cell in viewer.roles if cell is not None and leads(viewer, cell)]
     rows = await database.read(store.sessions_for, call.account_id, led)
     receipts = await database.read(store.receipts, [row.id for row in rows])
-    shown = [
+    list_items = [
         session_list_item(row, receipts.get(row.id, ("", None)), viewer, call.now) for row in rows
     ]
-    current = [item.id for item in shown if item.stage in GATHERING | RUNNING]
-    removed = await database.read(permissions.removed_from, current, call.account_id)
-    shown = [item.model_copy(update={"removed": item.id in removed}) for item in shown]
-    over = [s for s in shown if s.stage in ("closed", "adjourned", "abandoned")]
-    coming = [s for s in reversed(shown) if s not in over]
-    own = await database.read(store.summonses_of, call.account_id, [s.id for s in coming])
+    current = [item.id for item in list_items if item.stage in GATHERING | RUNNING]
+    removed_from_ids = await database.read(permissions.removed_from, current, call.account_id)
+    list_items = [
+        item.model_copy(update={"removed": item.id in removed_from_ids}) for item in list_items
+    ]
+    ended_sessions = [s for s in list_items if s.stage in ("closed", "adjourned", "abandoned")]
+    coming = [s for s in reversed(list_items) if s not in ended_sessions]
+    own_summonses = await database.read(store.summonses_of, call.account_id, [s.id for s in coming])
     replies = {
         row.session_id: {"reply": row.reply, "reply_reason": row.reason, "reply_answer": row.answer}
-        for row in own
+        for row in own_summonses
     }
     coming = [item.model_copy(update=replies.get(item.id)) for item in coming]
-    latest = await database.read(latest_signed_resolution, over)
-    return models.Sessions(sessions=[*coming, *over], latest_resolution=latest)
+    latest = await database.read(latest_signed_resolution, ended_sessions)
+    return models.Sessions(sessions=[*coming, *ended_sessions], latest_resolution=latest)
 
 
 async def create_session(call: Call[models.SessionBody]) -> models.SessionDetail:
@@ -114,16 +116,16 @@ async def change_session(call: Call[models.SessionBody]) -> models.SessionDetail
         attachments.require_draft(store.lock_session(conn, session_id))
         require_session_revision(conn, session_id, body.revision)
         before = store.session_by_id(conn, session_id)
-        known = store.agenda(conn, session_id)
+        stored_agenda = store.agenda(conn, session_id)
         if before and before.round:
             raise Conflict("round_fixed")
         rules = rules_of_session(conn, session_id, day)
-        items = validate_items(body, known, rules, call.services.new_id)
+        items = validate_items(body, stored_agenda, rules, call.services.new_id)
         attachments.require_none_secret(conn, session_id, items)
         values["participants"] = validate_participants(conn, call.cell_id, body)
         store.change_session(conn, session_id, values)
         store.put_agenda(conn, session_id, items)
-        require_fit_choices(conn, session_id, before, known)
+        require_fit_choices(conn, session_id, before, stored_agenda)
         follow_agenda(conn, session_id)
         call.actor.audit(conn, "session.change", values["title"])
 
@@ -169,19 +171,21 @@ async def upload_document(call: Call) -> Document:
     session_id = call.path["session_id"]
     read = call.services.database.read
     async with attachments.parse_upload(call.request) as upload:
-        replaced = await read(store.document_by_id, session_id, upload.replaces or "")
+        replaced_document = await read(store.document_by_id, session_id, upload.replaces or "")
         document_id = await attachments.store_attachment(call, upload)
     rows = await read(store.documents, session_id, call.principal.member_id)
-    added = next(row for row in rows if row.id == document_id)
-    if replaced:
-        await round_papers.withdraw_from_other_groups(call, replaced, upload.reason)
-    await round_papers.add_to_other_groups(call, added)
-    return Document.from_row(added)
+    added_document = next(row for row in rows if row.id == document_id)
+    if replaced_document:
+        await round_papers.withdraw_from_other_groups(call, replaced_document, upload.reason)
+    await round_papers.add_to_other_groups(call, added_document)
+    return Document.from_row(added_document)
 
 
 async def delete_document(call: Call) -> Done:
-    deleted = await attachments.delete_attachment(call)
-    await round_papers.withdraw_from_other_groups(call, deleted, say("round.paper_removed"))
+    deleted_document = await attachments.delete_attachment(call)
+    await round_papers.withdraw_from_other_groups(
+        call, deleted_document, say("round.paper_removed")
+    )
     return Done()
 
 
@@ -231,8 +235,8 @@ async def choose_group_time(call: Call[models.GroupTimeBody]) -> models.SessionD
     if session.stage in BROKEN_OFF:
         session_id = await round_drafts.draft_again(call, session, body.starts_at, place)
     elif session.stage == "draft":
-        moved = replace(session, starts_at=body.starts_at, place=place)
-        await database.write(round_drafts.move_draft, call, moved)
+        moved_session = replace(session, starts_at=body.starts_at, place=place)
+        await database.write(round_drafts.move_draft, call, moved_session)
     else:
         move = models.RescheduleBody.from_row(body, reason=say("round.time_chosen"))
         return await move_session(call, move)
@@ -243,20 +247,20 @@ async def choose_group_time(call: Call[models.GroupTimeBody]) -> models.SessionD
 async def _convene(call: Call) -> None:
     services = call.services
     session_id = call.path["session_id"]
-    prepared = await services.database.write(_begin_convening, call)
-    if prepared is not None:
-        first = convened_event(prepared, services.keys, services.web_bundle)
-        actor = prepared.pseudonyms.get(call.member_id, CONVENER)
+    preparation = await services.database.write(_begin_convening, call)
+    if preparation is not None:
+        first = convened_event(preparation, services.keys, services.web_bundle)
+        actor = preparation.pseudonyms.get(call.member_id, CONVENER)
 
         def beside(conn: Connection, state: State) -> None:
             reserve_capacity(
-                conn, prepared, call.now, services.config.sessions_at_once, "cannot_convene"
+                conn, preparation, call.now, services.config.sessions_at_once, "cannot_convene"
             )
-            drop_circulated_rows(conn, prepared)
+            drop_circulated_rows(conn, preparation)
             drop_lapsed_chair(conn, state)
 
         try:
-            then = partial(first_versions, prepared, actor)
+            then = partial(first_versions, preparation, actor)
             await services.session.convene(session_id, first, actor, call.now, beside, then)
         except Conflict as refusal:
             if refusal.code == "cannot_convene":
@@ -295,18 +299,18 @@ def _begin_convening(conn: Connection, call: Call) -> Preparation | None:
         raise Conflict("already_convened")
     if session.head_seq > 0:
         return None
-    prepared = load_preparation(conn, session)
+    preparation = load_preparation(conn, session)
     if obstacles := convening_obstacles(
-        conn, prepared, call.now, call.services.config.sessions_at_once
+        conn, preparation, call.now, call.services.config.sessions_at_once
     ):
         raise Conflict("cannot_convene", why=join(obstacles))
-    names = prepared.pseudonyms
+    names = preparation.pseudonyms
     rows = [
         {"member_id": row.id, "person": names[row.id], "sent_at": call.now}
-        for row in prepared.summoned
+        for row in preparation.summoned
     ]
     store.put_summonses(conn, session_id, rows)
-    return with_open_work(conn, prepared)
+    return with_open_work(conn, preparation)
 
 
 def _finish_convening(conn: Connection, call: Call) -> None:

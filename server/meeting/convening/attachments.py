@@ -100,8 +100,8 @@ def _validate_form(form: FormData) -> Upload:
         raise BadInput("bad_upload")
     if options.content == "state_secret":
         raise Conflict("secret_paper")
-    late = one_line(options.late_reason or "")
-    if late and not 3 <= len(late) <= 500:
+    late_reason = one_line(options.late_reason or "")
+    if late_reason and not 3 <= len(late_reason) <= 500:
         raise BadInput("bad_late_reason")
     reason = one_line(options.reason or "")
     if options.replaces and not 3 <= len(reason) <= 500:
@@ -114,7 +114,7 @@ def _validate_form(form: FormData) -> Upload:
         files=files,
         preview=options.preview,
         item_id=options.item_id,
-        late_reason=late or None,
+        late_reason=late_reason or None,
         replaces=options.replaces,
         reason=reason,
         contents=[options.content] if options.content else [],
@@ -154,14 +154,14 @@ async def store_attachment(call: Call, upload: Upload) -> str:
     database = services.database
     await database.read(_check_upload, session_id, upload, call)
     document_id = services.new_id()
-    name, stored = await store_upload(call, upload, document_id)
+    name, stored_upload = await store_upload(call, upload, document_id)
     upload = replace(upload, name=name)
     row = DocumentRow(
         id=document_id,
         session_id=session_id,
         item_id=upload.item_id,
         name=upload.name,
-        **stored,
+        **stored_upload,
         uploaded_at=call.now,
         uploaded_by=call.account_id,
         late_reason=upload.late_reason,
@@ -183,8 +183,8 @@ async def store_attachment(call: Call, upload: Upload) -> str:
             return False
         if upload.replaces:
             raise Conflict("not_convened")
-        taken = [other.name for other in store.documents(conn, session_id, None)]
-        add(conn, distinct_name(upload.name, taken, MAX_NAME))
+        taken_names = [other.name for other in store.documents(conn, session_id, None)]
+        add(conn, distinct_name(upload.name, taken_names, MAX_NAME))
         return True
 
     try:
@@ -223,30 +223,38 @@ async def _add_to_convened(
 ) -> None:
     """Adds or replaces an attachment of a convened session, together with its log entry."""
     session_id = call.path["session_id"]
-    old = None
+    replaced_document = None
     if upload.replaces:
-        old = await call.services.database.read(store.document_by_id, session_id, upload.replaces)
-        if old is None:
+        replaced_document = await call.services.database.read(
+            store.document_by_id, session_id, upload.replaces
+        )
+        if replaced_document is None:
             raise NotFound()
 
     def decided(state: State, actor: str) -> Events:
         nonlocal line
-        taken = [doc.name for doc in state.documents if doc.id not in (line.id, upload.replaces)]
-        line = replace(line, name=distinct_name(upload.name, taken, MAX_NAME))
+        taken_names = [
+            doc.name for doc in state.documents if doc.id not in (line.id, upload.replaces)
+        ]
+        line = replace(line, name=distinct_name(upload.name, taken_names, MAX_NAME))
         return add_document(state, actor, line, upload.replaces, upload.reason)
 
     def beside(conn: Connection, state: State) -> None:
-        if old is not None:
-            store.withdraw_document(conn, old, call.now)
-            words = {"title": state.convened.title, "name": old.name, "reason": upload.reason}
+        if replaced_document is not None:
+            store.withdraw_document(conn, replaced_document, call.now)
+            words = {
+                "title": state.convened.title,
+                "name": replaced_document.name,
+                "reason": upload.reason,
+            }
             notice = SessionNotice("document_replaced", words)
             notify_summoned(conn, call.actor, session_id, notice)
         add(conn, line.name)
 
     member_id = call.principal.member_id
     await call.services.session.change_convened(session_id, member_id, call.now, decided, beside)
-    if old is not None:
-        await delete_blobs(call.services, old.id)
+    if replaced_document is not None:
+        await delete_blobs(call.services, replaced_document.id)
 
 
 async def delete_attachment(call: Call) -> DocumentRow:
@@ -263,9 +271,9 @@ async def delete_attachment(call: Call) -> DocumentRow:
         call.actor.audit(conn, "document.delete", session.title if session else "")
         return document
 
-    deleted = await call.services.database.write(drop)
+    deleted_document = await call.services.database.write(drop)
     await delete_blobs(call.services, document_id)
-    return deleted
+    return deleted_document
 
 
 async def page_response(call: Call) -> Response:
@@ -322,8 +330,8 @@ async def find_attachment(call: Call) -> DocumentRow:
     document_id = call.path["document_id"]
     document = await call.services.database.read(store.document_by_id, session_id, document_id)
     if document is None:
-        destroyed = await call.services.database.read(disposals.destroyed, session_id, "papers")
-        raise NotFound("disposal_done" if destroyed else "not_found")
+        destruction = await call.services.database.read(disposals.destroyed, session_id, "papers")
+        raise NotFound("disposal_done" if destruction else "not_found")
     return document
 
 
@@ -358,10 +366,10 @@ def _check_upload(conn: Connection, session_id: str, upload: Upload, call: Call)
     assert session is not None
     if len(store.documents(conn, session_id, None)) >= MAX_DOCUMENTS + bool(upload.replaces):
         raise Conflict("too_many_documents", most=MAX_DOCUMENTS)
-    declared = {item.id: item.contents for item in store.agenda(conn, session_id)}
-    if Content.STATE_SECRET in declared.get(upload.item_id or "", ()):
+    declared_contents = {item.id: item.contents for item in store.agenda(conn, session_id)}
+    if Content.STATE_SECRET in declared_contents.get(upload.item_id or "", ()):
         raise Conflict("secret_paper")
-    if upload.item_id and upload.item_id not in declared:
+    if upload.item_id and upload.item_id not in declared_contents:
         raise BadInput("item_unknown", number=0)
     rules = rules_of_cell(conn, session.cell_id, vietnamese_day(session.starts_at))
     if bars := content_bars(session.mode, upload.contents, rules):
@@ -380,14 +388,16 @@ async def _blob(services: Services, name: str) -> bytes:
 
 async def copy_blobs(services: Services, old_id: str, new_id: str, pages: int) -> None:
     """Copies an attachment's blobs to a new id. Raises NotFound if its file or a page is gone."""
-    old = attachment_folder(old_id)
-    new = attachment_folder(new_id)
-    needed = {file_blob(old_id), *(page_blob(old_id, page) for page in range(1, pages + 1))}
-    for name in sorted(needed.union(await services.blobs.list_folder(old))):
+    old_folder = attachment_folder(old_id)
+    new_folder = attachment_folder(new_id)
+    needed_blobs = {file_blob(old_id), *(page_blob(old_id, page) for page in range(1, pages + 1))}
+    for name in sorted(needed_blobs.union(await services.blobs.list_folder(old_folder))):
         try:
-            await services.blobs.put(new + name.removeprefix(old), await services.blobs.get(name))
+            await services.blobs.put(
+                new_folder + name.removeprefix(old_folder), await services.blobs.get(name)
+            )
         except BlobMissing:
-            if name in needed:
+            if name in needed_blobs:
                 raise NotFound() from None
 
 

@@ -64,30 +64,32 @@ async def move_session(call: Call, body: RescheduleBody) -> SessionDetail:
     await call.services.database.write(require_session_revision, session_id, body.revision)
     # A session convened without a month is for that of its day.
     implied = before.convened.month or month_of(body.starts_at)
-    wanted = fitting_month(implied, body.starts_at) if body.month is None else body.month
-    month = validate_month(wanted, body.starts_at)
+    target_month = fitting_month(implied, body.starts_at) if body.month is None else body.month
+    month = validate_month(target_month, body.starts_at)
     if before.convened.round and month != implied:
         raise BadInput("round_month", month=month_vi(implied))
     title = None if body.title is None else validate_title(body.title)
     roster = await call.services.database.read(_preparation_at, session_id, body.starts_at, month)
-    prepared = with_noted_standings(roster, before)
+    preparation = with_noted_standings(roster, before)
     ahead = before.stage is Stage.CONVENED  # otherwise the law says what is wrong
     keeps_hour = body.starts_at == before.starts_at  # its capacity is already reserved
     at_once = 0 if keeps_hour else call.services.config.sessions_at_once
-    crowded = await call.services.database.read(capacity_obstacles, prepared, call.now, at_once)
-    if ahead and (obstacles := [*crowded, *reschedule_obstacles(prepared, before)]):
+    capacity_problems = await call.services.database.read(
+        capacity_obstacles, preparation, call.now, at_once
+    )
+    if ahead and (obstacles := [*capacity_problems, *reschedule_obstacles(preparation, before)]):
         raise Conflict("cannot_reschedule", why=join(obstacles))
 
     def event_of(state: State) -> Rescheduled:
         if body.revision is not None:  # nor may another move have come since the check above
             require_revision(len(before.moves), len(state.moves))
-        rules = prepared.rules if prepared.rules.version != state.rules.version else None
+        rules = preparation.rules if preparation.rules.version != state.rules.version else None
         return Rescheduled(
             starts_at=to_text(body.starts_at),
             place=place,
             reason=reason,
-            authorisation=authorisation_line(prepared.authorisation),
-            eligibility=eligibility_sum(prepared),
+            authorisation=authorisation_line(preparation.authorisation),
+            eligibility=eligibility_sum(preparation),
             rule_version=rules.version if rules else "",
             rules=rules.to_data() if rules else None,
             month=None if month == implied else month,
@@ -113,7 +115,7 @@ async def move_session(call: Call, body: RescheduleBody) -> SessionDetail:
         )
 
     def beside(conn: Connection, state: State) -> None:
-        reserve_capacity(conn, prepared, call.now, at_once, "cannot_reschedule")
+        reserve_capacity(conn, preparation, call.now, at_once, "cannot_reschedule")
         move = state.moves[-1]
         heading = {"title": state.convened.title, "for_month": state.convened.month}
         store.change_session(conn, session_id, heading)
@@ -164,9 +166,9 @@ async def amend(call: Call[ReasonBody]) -> SessionDetail:
     reason = validate_reason(call.body.reason)
     services = call.services
     session_id = (await _state(call)).session
-    by = call.member_id
+    member_id = call.member_id
     state = await amendments.amend(
-        services.session, services.database, call.actor, session_id, by, reason
+        services.session, services.database, call.actor, session_id, member_id, reason
     )
     return await session_detail(call, session_id, state)
 

@@ -32,20 +32,27 @@ async def copy_session(call: Call[CopyBody]) -> SessionDetail:
     services = call.services
     old_id = call.path["session_id"]
     body = call.body
-    old, agenda, documents = await services.database.read(_load_called_off, old_id)
+    old_session, agenda, documents = await services.database.read(_load_called_off, old_id)
     state = await services.session.state(old_id)
     agenda = remaining_agenda(state, agenda)
     kept = {row.id for row in agenda}
     texts = {item: text for item, text in logged_texts(state).items() if item in kept}
     documents = [row for row in documents if row.item_id is None or row.item_id in kept]
-    draft = _as_body(old, agenda, body)
-    values = validate_session(draft) | {"participants": old.participants}
-    values["for_month"] = fitting_month(old.month, body.starts_at)
-    rules = await services.database.read(rules_of_cell, old.cell_id, vietnamese_day(body.starts_at))
-    late = _late_reason(body, documents, rules, call)
+    draft = _as_body(old_session, agenda, body)
+    values = validate_session(draft) | {"participants": old_session.participants}
+    values["for_month"] = fitting_month(old_session.month, body.starts_at)
+    rules = await services.database.read(
+        rules_of_cell, old_session.cell_id, vietnamese_day(body.starts_at)
+    )
+    late_reason = _late_reason(body, documents, rules, call)
     items = validate_items(draft, (), rules, services.new_id)
     new_id = services.new_id()
-    values |= {"id": new_id, "cell_id": old.cell_id, "stage": "draft", "created_at": call.now}
+    values |= {
+        "id": new_id,
+        "cell_id": old_session.cell_id,
+        "stage": "draft",
+        "created_at": call.now,
+    }
     item_ids = {row.id: item["id"] for row, item in zip(agenda, items, strict=True)}
     copies = [
         replace(
@@ -55,7 +62,7 @@ async def copy_session(call: Call[CopyBody]) -> SessionDetail:
             item_id=item_ids.get(row.item_id or ""),
             uploaded_at=call.now,
             uploaded_by=call.account_id,
-            late_reason=late,
+            late_reason=late_reason,
         )
         for row in documents
     ]
@@ -100,8 +107,8 @@ def _is_decided(state: State, item: Item) -> bool:
         return any(motion.result for motion in motions)
     if draft := state.draft_of(item.line.id):
         return draft.adopted_by is not None
-    passed = [bool(m.result and m.result.passed and m.matter is None) for m in motions]
-    return item.line.kind == "vote" and bool(passed) and all(passed)
+    motion_outcomes = [bool(m.result and m.result.passed and m.matter is None) for m in motions]
+    return item.line.kind == "vote" and bool(motion_outcomes) and all(motion_outcomes)
 
 
 def _load_called_off(
@@ -139,11 +146,11 @@ def _late_reason(
 
     Raises Conflict if they are late and no reason was given.
     """
-    late = one_line(body.late_reason or "")
-    if late and not 3 <= len(late) <= 500:
+    late_reason = one_line(body.late_reason or "")
+    if late_reason and not 3 <= len(late_reason) <= 500:
         raise BadInput("bad_late_reason")
     if not documents or not needs_late_reason(rules, body.starts_at, call.now):
         return None
-    if not late:
+    if not late_reason:
         raise Conflict("late_reason_needed", days=rules.number("materials.lead_days"))
-    return late
+    return late_reason

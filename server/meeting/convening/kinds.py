@@ -44,18 +44,18 @@ def participating_members(
         and grant.role in ("secretary", "deputy")
         and grant.cell_id == session.cell_id
     }
-    named = session.participants
-    return [row for row in members if row.id in named or row.account_id in leading]
+    participants = session.participants
+    return [row for row in members if row.id in participants or row.account_id in leading]
 
 
 def group_months(conn: Connection, session: CellSession) -> frozenset[int]:
     """Returns the other months of that year in which the cell meets in party groups."""
     if session.kind != "group":
         return frozenset()
-    own = month_number(session.month)
-    others = store.other_sessions(conn, session, ["group"])
-    months = {month_number(other.month) for other in others} - {own}
-    return frozenset(month % 12 + 1 for month in months if month // 12 == own // 12)
+    session_month = month_number(session.month)
+    group_sessions = store.other_sessions(conn, session, ["group"])
+    months = {month_number(other.month) for other in group_sessions} - {session_month}
+    return frozenset(month % 12 + 1 for month in months if month // 12 == session_month // 12)
 
 
 def group_rule_violations(members: int, months: frozenset[int], rules: RuleSet) -> list[str]:

@@ -105,17 +105,17 @@ def effects_of(
 def _members_after(
     members: Sequence[MemberWithFactor], member: MemberWithFactor | None, body: MemberBody
 ) -> list[MemberWithFactor]:
-    others = [row for row in members if member is None or row.id != member.id]
+    other_members = [row for row in members if member is None or row.id != member.id]
     if body.left_at is not None or not members:
-        return others
-    changed = replace(
+        return other_members
+    changed_member = replace(
         member or replace(members[0], id="new", account_id=None),
         name=normalise_name(body.name) or one_line(body.name)[:80],
         honour=one_line(body.honour),
         circumstance=body.circumstance.value,
         **{field: getattr(body, field) for field in _COPIED},
     )
-    return [*others, changed]
+    return [*other_members, changed_member]
 
 
 def _roles_after(
@@ -126,9 +126,9 @@ def _roles_after(
     cell = member.cell_id
     if account is None:
         return roles
-    others = [row for row in roles if (row.account_id, row.cell_id) != (account, cell)]
+    other_roles = [row for row in roles if (row.account_id, row.cell_id) != (account, cell)]
     leading = [role for role in wanted if role in LEADERS]
-    return others + [
+    return other_roles + [
         RoleRow(
             id="new",
             account_id=account,

@@ -61,22 +61,31 @@ def month_changes(
 ) -> Iterator[MonthChange]:
     """Yields the changed months of each title and motion that otherwise repeats an earlier one."""
     for field in ("title", "motion"):
-        unpaired = [getattr(item, field) or "" for item in earlier]
+        unpaired_texts = [getattr(item, field) or "" for item in earlier]
         for item in agenda:
             text = getattr(item, field) or ""
-            if (source := _same_but_for_months(text, unpaired)) is None:
+            if (source := _same_but_for_months(text, unpaired_texts)) is None:
                 continue
-            unpaired.remove(source)
-            for old, new in zip(_MONTH.finditer(source), _MONTH.finditer(text), strict=True):
-                if old[0] != new[0]:
+            unpaired_texts.remove(source)
+            for old_month, new_month in zip(
+                _MONTH.finditer(source), _MONTH.finditer(text), strict=True
+            ):
+                if old_month[0] != new_month[0]:
                     yield MonthChange(
-                        item_id=item.id, field=field, start=new.start(), text=new[0], was=old[0]
+                        item_id=item.id,
+                        field=field,
+                        start=new_month.start(),
+                        text=new_month[0],
+                        was=old_month[0],
                     )
 
 
-def _same_but_for_months(text: str, others: Iterable[str]) -> str | None:
-    def between_months(of: str) -> list[str]:
-        return _MONTH.split(of)[:: _MONTH.groups + 1]
+def _same_but_for_months(text: str, candidates: Iterable[str]) -> str | None:
+    def between_months(wording: str) -> list[str]:
+        # `split` also returns the groups of each match, which the step skips.
+        return _MONTH.split(wording)[:: _MONTH.groups + 1]
 
-    wanted = between_months(text)
-    return next((other for other in others if between_months(other) == wanted), None)
+    text_parts = between_months(text)
+    return next(
+        (candidate for candidate in candidates if between_months(candidate) == text_parts), None
+    )

@@ -108,12 +108,12 @@ def notify_session_ending(conn: Connection, actor: Actor, state: State) -> None:
 
 def notify_committee(conn: Connection, actor: Actor, state: State) -> None:
     """Queues a message to the upper committee with the session's start time or cancellation."""
-    convened = state.convened
+    convening_event = state.convened
     message = ScheduleBody(
         session_id=state.session,
-        cell_id=convened.cell_id,
-        cell_name=convened.cell_name,
-        title=convened.title,
+        cell_id=convening_event.cell_id,
+        cell_name=convening_event.cell_name,
+        title=convening_event.title,
         starts_at=state.starts_at,
         stage=state.stage.value if state.stage in ENDED else "convened",
         seq=state.seq,

@@ -45,9 +45,9 @@ def pictures_to_pdf(files: list[bytes]) -> bytes:
                 if len(pdf) == MAX_PAGES or size > MAX_PDF:
                     raise RejectedFile("pictures_too_long")
                 pdf.import_pages(pypdfium2.PdfDocument(page))
-    out = io.BytesIO()
-    pdf.save(out)
-    return out.getvalue()
+    buffer = io.BytesIO()
+    pdf.save(buffer)
+    return buffer.getvalue()
 
 
 @contextmanager
@@ -114,24 +114,26 @@ def _pages(frame: Image.Image) -> Iterator[bytes]:
         image = image.resize(_square_size(image.size, aspect))
     upright = image.height > image.width
     for part in _parts(image):
-        page = _to_srgb(_reduced(part), profile)
-        out = io.BytesIO()
+        page = _to_srgb(_downscale(part), profile)
+        buffer = io.BytesIO()
         quality = {} if page.mode == "1" else {"quality": 80}
-        page.save(out, "PDF", resolution=72 * page.width / A4[0 if upright else 1], **quality)
-        yield out.getvalue()
+        page.save(buffer, "PDF", resolution=72 * page.width / A4[0 if upright else 1], **quality)
+        yield buffer.getvalue()
 
 
 def _pixel_aspect(frame: Image.Image) -> float:
     """Returns a pixel's height-to-width ratio along the axes of `frame.size`; about 2 for a fax."""
     if tags := getattr(frame, "tag_v2", None):
-        across = tags.get(_TAG.XResolution)
-        down = tags.get(_TAG.YResolution)
+        x_resolution = tags.get(_TAG.XResolution)
+        y_resolution = tags.get(_TAG.YResolution)
         if tags.get(_TAG.Orientation) in (5, 6, 7, 8):  # Pillow reports a TIFF's upright size
-            across, down = down, across
+            x_resolution, y_resolution = y_resolution, x_resolution
     else:
         info = frame.info
-        across, down = info.get("jfif_density") or info.get("dpi") or info.get("aspect") or (1, 1)
-    aspect = float(across) / float(down) if across and down else 1
+        x_resolution, y_resolution = (
+            info.get("jfif_density") or info.get("dpi") or info.get("aspect") or (1, 1)
+        )
+    aspect = float(x_resolution) / float(y_resolution) if x_resolution and y_resolution else 1
     return aspect if 1.01 < aspect < 5 or 0.2 < aspect < 0.99 else 1  # beyond: a wrong header
 
 
@@ -151,11 +153,11 @@ def _to_8_bits(frame: Image.Image) -> Image.Image:
             greys[frame.info.pop("transparency")] = 255
         image = frame.convert("I").point(greys, "L")
     else:  # floats and 32-bit integers have no fixed range
-        low, high = frame.getextrema()
-        assert not isinstance(low, tuple)
-        assert not isinstance(high, tuple)
-        black = min(low, 0)
-        span = max(high, 1) - min(low, 0)
+        min_value, max_value = frame.getextrema()
+        assert not isinstance(min_value, tuple)
+        assert not isinstance(max_value, tuple)
+        black = min(min_value, 0)
+        span = max(max_value, 1) - min(min_value, 0)
         image = frame.convert("F").point(lambda value: (value - black) * (255 / span)).convert("L")
     white_is_zero = tags.get(_TAG.PhotometricInterpretation) == 0
     return ImageChops.invert(image) if white_is_zero else image
@@ -176,14 +178,14 @@ def _to_srgb(image: Image.Image, profile: bytes | None) -> Image.Image:
     if profile and image.mode != "1":
         with suppress(ImageCms.PyCMSError):  # viewers also ignore a profile that does not fit
             srgb = ImageCms.createProfile("sRGB")
-            converted = ImageCms.profileToProfile(
+            srgb_image = ImageCms.profileToProfile(
                 image, io.BytesIO(profile), srgb, outputMode="RGB"
             )
-            return converted or image
+            return srgb_image or image
     return image.convert("RGB") if image.mode == "CMYK" else image
 
 
-def _reduced(image: Image.Image) -> Image.Image:
+def _downscale(image: Image.Image) -> Image.Image:
     """Downscales an image to page size. A 1-bit scan compresses well and keeps its resolution."""
     area = 1 if image.mode == "1" else math.prod(PAGE_PIXELS) / math.prod(image.size)
     scale = min(math.sqrt(area), MAX_SIDE / max(image.size))
@@ -195,10 +197,10 @@ def _reduced(image: Image.Image) -> Image.Image:
 
 def _cut_length(width: int, height: int) -> int:
     """How much of the longer side goes on one page, in pixels."""
-    short, long = sorted((width, height))
-    if long <= LONG * short or height < width <= max(PAGE_PIXELS):
-        return long
-    return max(round(short * A4[1] / A4[0]), MIN_CUT_LENGTH)
+    short_side, long_side = sorted((width, height))
+    if long_side <= LONG * short_side or height < width <= max(PAGE_PIXELS):
+        return long_side
+    return max(round(short_side * A4[1] / A4[0]), MIN_CUT_LENGTH)
 
 
 def _parts(image: Image.Image) -> Iterator[Image.Image]:

@@ -21,7 +21,7 @@ Choice = tuple[str, str]  # a role or an item's id, and the member chosen for it
 def lapsed_choices(prepared: Preparation) -> dict[Choice, str]:
     """Returns the draft's choices that cannot be followed, each with a sentence."""
     session = prepared.session
-    lapsed = {
+    lapsed_roles = {
         (role, chosen): say(f"convening.unfit_{role}")
         for role, chosen, actual in (
             ("chair", session.chair_id, prepared.chair_id),
@@ -29,7 +29,7 @@ def lapsed_choices(prepared: Preparation) -> dict[Choice, str]:
         )
         if chosen is not None and chosen != actual
     }
-    return lapsed | {
+    return lapsed_roles | {
         (item.id, item.presenter_id): say("convening.unfit_presenter", number=item.number)
         for item in prepared.items
         if item.presenter_id is not None and not prepared.if_summoned(item.presenter_id)
@@ -43,13 +43,13 @@ def require_fit_choices(
     items_before: Sequence[AgendaItemRow] = (),
 ) -> None:
     """Raises BadInput if a choice that has just been stored is both new and unfit."""
-    known = {item.id: item.presenter_id for item in items_before}
+    previous_presenters = {item.id: item.presenter_id for item in items_before}
     if before:
-        known |= {"chair": before.chair_id, "minute_taker": before.minute_taker_id}
+        previous_presenters |= {"chair": before.chair_id, "minute_taker": before.minute_taker_id}
     session = store.session_by_id(conn, session_id)
     assert session is not None
     for (role, chosen), why in lapsed_choices(load_preparation(conn, session)).items():
-        if known.get(role) != chosen:
+        if previous_presenters.get(role) != chosen:
             raise BadInput("role_unfit", why=why)
 
 

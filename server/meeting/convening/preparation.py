@@ -152,8 +152,8 @@ class Preparation:
 
     @property
     def minute_taker_id(self) -> str | None:
-        planned = self.if_summoned(self.session.minute_taker_id)
-        return None if planned == self.chair_id else planned
+        planned_minute_taker = self.if_summoned(self.session.minute_taker_id)
+        return None if planned_minute_taker == self.chair_id else planned_minute_taker
 
     def barred(self, row: MemberRow) -> Exclusion | None:
         return barred_from_attending(standing_of(row), self.rules)
@@ -232,10 +232,10 @@ def convening_obstacles(
     for document in prepared.documents:
         if prepared.is_late(document) and not document.late_reason:
             obstacles.append(say("convening.document_late", name=document.name))
-    summoned = {row.id for row in prepared.summoned}
+    summoned_ids = {row.id for row in prepared.summoned}
     for text in prepared.drafts.values():
         obstacles += [
-            say("convening.draft_task_person", number=n) for n in stray_tasks(text, summoned)
+            say("convening.draft_task_person", number=n) for n in stray_tasks(text, summoned_ids)
         ]
     return obstacles
 
@@ -252,16 +252,16 @@ def group_preparations(conn: Connection, prepared: Preparation, at_once: int) ->
     roster = current_roster(conn, draft.cell_id)
     groups = current_groups(conn, draft.cell_id, roster.members)
     texts = {item: shared_text(text, roster.members) for item, text in prepared.drafts.items()}
-    near = store.sessions_near(conn, draft.starts_at, timedelta(days=31), draft.id)
-    booked = [CapacitySlot.for_session(*row) for row in near]
+    nearby_sessions = store.sessions_near(conn, draft.starts_at, timedelta(days=31), draft.id)
+    booked_slots = [CapacitySlot.for_session(*row) for row in nearby_sessions]
     starts_at = draft.starts_at
     result = []
     for group in groups:
         while at_once and not (
-            prepared.one_room or has_capacity(booked, starts_at, minutes, at_once)
+            prepared.one_room or has_capacity(booked_slots, starts_at, minutes, at_once)
         ):
             starts_at += timedelta(days=1)
-        booked.append(CapacitySlot.for_session(starts_at, minutes))
+        booked_slots.append(CapacitySlot.for_session(starts_at, minutes))
         session = replace(
             draft,
             title=say(
@@ -287,14 +287,14 @@ def _round_obstacles(
             *group_rule_violations(prepared.cell_members, prepared.group_months, prepared.rules),
             *undivided,
         ]
-    each = [
+    obstacle_lists = [
         convening_obstacles(conn, own, now, at_once)
         for own in group_preparations(conn, prepared, at_once)
     ]
-    common = [why for why in each[0] if all(why in own for own in each)]
+    common = [why for why in obstacle_lists[0] if all(why in own for own in obstacle_lists)]
     return common + [
         say("round.of_group", group=group.name, why=why)
-        for group, own in zip(groups, each, strict=True)
+        for group, own in zip(groups, obstacle_lists, strict=True)
         for why in own
         if why not in common
     ]
@@ -315,14 +315,14 @@ def capacity_obstacles(
     session = prepared.session
     minutes = sum(item.minutes for item in prepared.items)
     starts_at = session.starts_at
-    others = [
+    other_slots = [
         CapacitySlot.for_session(*booking)
         for booking in store.sessions_near(conn, starts_at, 2 * SEARCH_RANGE, session.id)
     ]
-    if has_capacity(others, starts_at, minutes, at_once):
+    if has_capacity(other_slots, starts_at, minutes, at_once):
         return []
     alternatives = "; ".join(
-        map(hour_vi, alternative_start_times(others, starts_at, minutes, at_once, now))
+        map(hour_vi, alternative_start_times(other_slots, starts_at, minutes, at_once, now))
     )
     return [
         say(
@@ -382,10 +382,10 @@ def rule_violations(prepared: Preparation) -> list[str]:
         violations.append(say("convening.not_authorised", day=f"{prepared.day:%d/%m/%Y}"))
     standings = [standing_of(row) for row in prepared.members]
     if not can_decide(standings, rules):
-        needed = rules.number("cell.min_official_members")
+        min_official_members = rules.number("cell.min_official_members")
         official = official_members(standings, rules)
         key = "course.part_too_few" if kind in PARTIAL else "convening.too_few"
-        violations.append(say(key, official=official, needed=needed))
+        violations.append(say(key, official=official, needed=min_official_members))
     return violations
 
 
@@ -429,10 +429,14 @@ def convened_event(prepared: Preparation, keys: Keyring, web_bundle: str) -> eve
 
 def with_noted_standings(prepared: Preparation, state: State) -> Preparation:
     """Returns the preparation with suspensions and detentions logged since the convening."""
-    noted = {m.line.member_id: m.standing for m in state.members.values() if m.noted}
+    noted_standings = {m.line.member_id: m.standing for m in state.members.values() if m.noted}
     members = [
-        replace(row, suspended=noted[row.id].suspended, detained=noted[row.id].prosecuted)
-        if row.id in noted
+        replace(
+            row,
+            suspended=noted_standings[row.id].suspended,
+            detained=noted_standings[row.id].prosecuted,
+        )
+        if row.id in noted_standings
         else row
         for row in prepared.members
     ]

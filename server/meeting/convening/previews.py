@@ -51,13 +51,13 @@ class Paper:
 
 async def create_preview(call: Call, name: str, files: list[bytes]) -> Preview:
     """Converts an upload to page images, stored as the caller's only preview. Raises Refused."""
-    paper, omitted, text_only = await _convert(call.services, name, files)
+    paper, omissions, text_only = await _convert(call.services, name, files)
     assert paper.text is not None
     preview = Preview(
         id=f"{int((call.now + LIFETIME).timestamp())}-{call.services.new_id()}",
         name=name,
         pages=len(paper.pages),
-        omitted=omitted,
+        omitted=omissions,
         text_only=text_only,
         doubts=sum(len(block.doubts) for block in paper.text.blocks),
     )

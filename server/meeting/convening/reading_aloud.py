@@ -34,8 +34,8 @@ class SpokenPassages(Model):
 
 async def list_passages(call: Call) -> SpokenPassages:
     document = await find_paper(call)
-    spoken = await _passages(call, document.id) if _voice(call) else []
-    return SpokenPassages(blocks=[passage.block for passage in spoken])
+    spoken_passages = await _passages(call, document.id) if _voice(call) else []
+    return SpokenPassages(blocks=[passage.block for passage in spoken_passages])
 
 
 async def passage_sound(call: Call) -> Response:
@@ -43,10 +43,10 @@ async def passage_sound(call: Call) -> Response:
     document = await find_paper(call)
     number = call.path["number"]
     voice = _voice(call)
-    spoken = await _passages(call, document.id) if voice else []
-    if voice is None or number not in map(str, range(len(spoken))):
+    spoken_passages = await _passages(call, document.id) if voice else []
+    if voice is None or number not in map(str, range(len(spoken_passages))):
         raise NotFound()
-    words = spoken[int(number)].words
+    words = spoken_passages[int(number)].words
     digest = hashlib.sha256(f"{voice[1].stem}\n{words}".encode()).hexdigest()
     blob = speech_blob(document.id, digest)
     try:

@@ -107,14 +107,14 @@ def _kind(image: Image.Image) -> int:
 
 
 def _few_colours(image: Image.Image, colours: int) -> bytes:
-    few = image.quantize(colours, _OCTREE, dither=Image.Dither.NONE).convert("RGB")
-    return _webp(few, lossless=True, quality=75)
+    quantised_image = image.quantize(colours, _OCTREE, dither=Image.Dither.NONE).convert("RGB")
+    return _webp(quantised_image, lossless=True, quality=75)
 
 
 def _webp(image: Image.Image, **options: object) -> bytes:
-    out = io.BytesIO()
-    image.save(out, "WEBP", method=4, **options)
-    return out.getvalue()
+    buffer = io.BytesIO()
+    image.save(buffer, "WEBP", method=4, **options)
+    return buffer.getvalue()
 
 
 STEPS = (
@@ -127,16 +127,16 @@ SCAN = len(COLOURS)  # the first step for a scanned page
 
 def main() -> None:
     Image.MAX_IMAGE_PIXELS = None  # `pictures` has its own limit, which a JPEG meets when reduced
-    out = sys.stdout.buffer
+    output = sys.stdout.buffer
     try:
         files = unpack(sys.stdin.buffer.read())
-        combined = b"" if len(files) == 1 and is_pdf(files[0]) else photos_to_pdf(files)
-        pdf = open_pdf(combined or files[0])
+        combined_pdf = b"" if len(files) == 1 and is_pdf(files[0]) else photos_to_pdf(files)
+        pdf = open_pdf(combined_pdf or files[0])
         packer = PageCompressor()
-        pictures = [packer.compress(page) for page in render_pages(pdf, cut=not combined)]
+        pictures = [packer.compress(page) for page in render_pages(pdf, cut=not combined_pdf)]
     except RejectedFile as refusal:
         if machine_error(refusal):
             raise
-        out.write(pack([str(refusal).encode()]))
+        output.write(pack([str(refusal).encode()]))
         return
-    out.write(pack([combined, *pictures]))
+    output.write(pack([combined_pdf, *pictures]))

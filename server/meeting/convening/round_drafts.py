@@ -43,9 +43,9 @@ async def divide_draft(call: Call) -> None:
     session_id = call.path["session_id"]
 
     def plan(conn: Connection) -> list[Preparation]:
-        prepared = load_preparation(conn, find_session(conn, session_id))
-        _require_no_obstacle(conn, call, prepared)
-        return group_preparations(conn, prepared, services.config.sessions_at_once)
+        preparation = load_preparation(conn, find_session(conn, session_id))
+        _require_no_obstacle(conn, call, preparation)
+        return group_preparations(conn, preparation, services.config.sessions_at_once)
 
     if not (groups := await services.database.read(plan)):
         return
@@ -77,9 +77,11 @@ async def draft_again(call: Call, old: CellSession, starts_at: datetime, place: 
     database = call.services.database
     rows = [row for _, row in await database.read(round_sessions, old)]
     source = await _last_circulated(call, rows)
-    own = await database.read(load_preparation, replace(old, starts_at=starts_at, place=place))
-    prepared = replace(
-        own,
+    own_preparation = await database.read(
+        load_preparation, replace(old, starts_at=starts_at, place=place)
+    )
+    preparation = replace(
+        own_preparation,
         items=await database.read(store.agenda, source.session),
         documents=await database.read(store.documents, source.session, None),
         drafts=logged_texts(source),
@@ -89,10 +91,10 @@ async def draft_again(call: Call, old: CellSession, starts_at: datetime, place: 
         store.lock_schedule(conn)
         if not awaits_time(conn, old):
             raise Conflict("round_group_convened")
-        _require_no_obstacle(conn, call, prepared)
-        return _create(conn, call, prepared, document_ids)
+        _require_no_obstacle(conn, call, preparation)
+        return _create(conn, call, preparation, document_ids)
 
-    async with copied_files(call, prepared.documents, 1) as (document_ids,):
+    async with copied_files(call, preparation.documents, 1) as (document_ids,):
         return await database.write(create, document_ids)
 
 

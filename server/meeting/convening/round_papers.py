@@ -36,8 +36,8 @@ async def add_to_other_groups(call: Call, document: DocumentRow) -> None:
             rules = await read(rules_of_session, session.id, vietnam_day(session.starts_at))
         else:
             rules = (await call.services.session.state(session.id)).rules
-        late = law.needs_late_reason(rules, session.starts_at, document.uploaded_at)
-        reason = (document.late_reason or say("round.late_paper")) if late else None
+        is_late = law.needs_late_reason(rules, session.starts_at, document.uploaded_at)
+        reason = (document.late_reason or say("round.late_paper")) if is_late else None
         async with copied_files(call, [document], 1) as (ids,):
             copy = replace(document, id=ids[document.id], session_id=session.id, item_id=item_id)
             await _add(call, replace(copy, late_reason=reason))
@@ -55,14 +55,14 @@ async def withdraw_from_other_groups(call: Call, document: DocumentRow, reason: 
 
 def _delete_unused_copies(conn: Connection, call: Call, document: DocumentRow) -> list[str]:
     """Deletes the copies in unopened sessions whose log has ended or not begun; returns the ids."""
-    deleted = []
+    deleted_ids = []
     for session, item_id in waiting_groups(conn, document.session_id, document.item_id, UNLOGGED):
         unchanged = store.lock_session(conn, session.id) in UNLOGGED
         if unchanged and (copy := _copy_of(conn, document, session.id, item_id)):
             store.withdraw_document(conn, copy, call.now)
             call.actor.audit(conn, "document.withdraw", session.title)
-            deleted.append(copy.id)
-    return deleted
+            deleted_ids.append(copy.id)
+    return deleted_ids
 
 
 async def withdraw(call: Call, document: DocumentRow, reason: str) -> State:

@@ -75,19 +75,31 @@ def _detail(
     if session is None:
         raise NotFound()
     i_lead = leads(viewer, session.cell_id)
-    prepared = load_preparation(conn, session) if session.stage == "draft" else None
-    work = with_open_work(conn, prepared) if prepared else state and state.convened
+    preparation = load_preparation(conn, session) if session.stage == "draft" else None
+    work = with_open_work(conn, preparation) if preparation else state and state.convened
     news = messages.latest_notifications(conn, session_id)
     summonses = [
         row
         for row in store.summonses(conn, session_id)
-        if prepared is None and (i_lead or row.member_id == viewer.member_id)
+        if preparation is None and (i_lead or row.member_id == viewer.member_id)
     ]
     agenda = store.agenda(conn, session_id)
-    own = ("id", "cell_id", "cell_name", "committee", "title", "starts_at", "place", "mode")
+    copied_fields = (
+        "id",
+        "cell_id",
+        "cell_name",
+        "committee",
+        "title",
+        "starts_at",
+        "place",
+        "mode",
+    )
     return models.SessionDetail.model_validate(
         {
-            **{name: getattr(session, name) for name in (*own, "stage", "kind", "participants")},
+            **{
+                name: getattr(session, name)
+                for name in (*copied_fields, "stage", "kind", "participants")
+            },
             "month": session.month,
             "in_round": bool(session.round),
             "group_name": group_name(session),
@@ -96,17 +108,17 @@ def _detail(
             "may_choose_time": (i_lead or session.chair_id == viewer.member_id)
             and awaits_time(conn, session),
             "meets_at": session.meets_at,
-            **role_fields(session, agenda, prepared or state, viewer.member_id),
+            **role_fields(session, agenda, preparation or state, viewer.member_id),
             "revision": session_revision(session, agenda),
             "documents": attachment_views(store.documents(conn, session_id, viewer.member_id)),
             "summons": [_summons(row, news, now) for row in summonses],
-            **_readiness(conn, prepared, now, at_once),
+            **_readiness(conn, preparation, now, at_once),
             **_since_convening(conn, state, i_lead),
-            "not_summoned": _not_summoned(prepared, state) if i_lead else [],
+            "not_summoned": _not_summoned(preparation, state) if i_lead else [],
             "tasks": list(work.tasks) if work else [],
             "answers": list(work.answers) if work else [],
             "i_lead": i_lead,
-            "cancelled": _cancelled(session),
+            "cancelled": _is_cancelled(session),
         }
     )
 
@@ -115,13 +127,13 @@ def _since_convening(conn: Connection, state: State | None, i_lead: bool) -> dic
     if state is None:
         return {"end_reason": "", "rescheduled": [], "withdrawn": [], "roster_changed": []}
     ahead = i_lead and state.stage in GATHERING
-    prepared = preparation_of(conn, state) if ahead else None
-    pending = pending_amendment(prepared, state) if prepared else PendingAmendment([])
+    preparation = preparation_of(conn, state) if ahead else None
+    pending = pending_amendment(preparation, state) if preparation else PendingAmendment([])
     return {
         "end_reason": state.end_reason,
         "rescheduled": [_move(state, move) for move in state.moves],
         "withdrawn": [_withdrawal(conn, state, gone, i_lead) for gone in state.withdrawn],
-        "roster_changed": members_changed_since(prepared, state) if prepared else [],
+        "roster_changed": members_changed_since(preparation, state) if preparation else [],
         "amended": [amendment_sentence(change) for change in state.amendments] if i_lead else [],
         "to_amend": pending.changes,
         "amend_obstacle": pending.obstacle,
@@ -129,13 +141,15 @@ def _since_convening(conn: Connection, state: State | None, i_lead: bool) -> dic
 
 
 def _not_summoned(prepared: Preparation | None, state: State | None) -> list[str]:
-    barred: list[tuple[str, Exclusion | None]] = []
+    bar_reasons: list[tuple[str, Exclusion | None]] = []
     if prepared is not None:
-        barred = [(row.name, prepared.barred(row)) for row in prepared.members]
+        bar_reasons = [(row.name, prepared.barred(row)) for row in prepared.members]
     elif state is not None:
         people = state.members.values()
-        barred = [(m.line.name, barred_from_attending(m.standing, state.rules)) for m in people]
-    return [say("convening.not_summoned", name=n, why=why.text_vi) for n, why in barred if why]
+        bar_reasons = [
+            (m.line.name, barred_from_attending(m.standing, state.rules)) for m in people
+        ]
+    return [say("convening.not_summoned", name=n, why=why.text_vi) for n, why in bar_reasons if why]
 
 
 def _move(state: State, move: ScheduleChange) -> models.Rescheduling:
@@ -171,7 +185,7 @@ def _group_missed_day(session: SessionRow, now: datetime) -> bool:
     return waits and day_has_passed(session.starts_at, now)
 
 
-def _cancelled(session: CellSession) -> bool:
+def _is_cancelled(session: CellSession) -> bool:
     return session.stage == Stage.ABANDONED and session.opened_at is None
 
 
@@ -180,11 +194,11 @@ def _readiness(
 ) -> dict[str, object]:
     if prepared is None:  # a convened session has passed these checks
         return {"eligible": True, "authorised": True, "obstacles": []}
-    earlier = drafts.earlier_items(conn, prepared.session, SESSIONS_BACK)
-    undrafted = [item for item in prepared.items if lacks_draft(prepared, item)]
+    earlier_items = drafts.earlier_items(conn, prepared.session, SESSIONS_BACK)
+    items_without_draft = [item for item in prepared.items if lacks_draft(prepared, item)]
     return {
-        "items_without_draft": [item.id for item in undrafted],
-        "month_changes": list(month_changes(prepared.items, earlier)),
+        "items_without_draft": [item.id for item in items_without_draft],
+        "month_changes": list(month_changes(prepared.items, earlier_items)),
         "to_summon": len(prepared.summoned),
         "eligible": prepared.eligible,
         "authorised": prepared.authorised,
@@ -199,7 +213,7 @@ def _readiness(
             *size_warnings(prepared),
             *_name_warnings(prepared),
             *lapsed_choices(prepared).values(),
-            *(say("convening.draft_missing", number=item.number) for item in undrafted),
+            *(say("convening.draft_missing", number=item.number) for item in items_without_draft),
         ],
     }
 
@@ -223,7 +237,7 @@ def session_list_item(
     chairs = row.chair_account_id == viewer.account_id if row.chair_id else by_office
     return models.SessionListed.from_row(
         row,
-        cancelled=_cancelled(row),
+        cancelled=_is_cancelled(row),
         i_chair=chairs and (row.kind != "group" or bool(row.round)),
         needs_new_time=chairs and now is not None and _group_missed_day(row, now),
         report_received_at=json.loads(receipt)["received_at"] if receipt else None,
@@ -232,16 +246,16 @@ def session_list_item(
 
 
 def _summons(row: NamedSummons, news: Sequence[MessageRow], now: datetime) -> models.Summons:
-    own = [mail for mail in news if mail.member_id == row.member_id]
-    sent = [mail.sent_at for mail in own if mail.sent_at]
-    errors = dict.fromkeys(mail.error for mail in own if mail.error)
-    timely = [mail for mail in own if not is_too_late(mail.kind, mail.starts_at, now)]
-    unconfirmed = " ".join(mail.error for mail in timely if mail.state == "unknown")
+    member_mails = [mail for mail in news if mail.member_id == row.member_id]
+    sent_times = [mail.sent_at for mail in member_mails if mail.sent_at]
+    errors = dict.fromkeys(mail.error for mail in member_mails if mail.error)
+    timely = [mail for mail in member_mails if not is_too_late(mail.kind, mail.starts_at, now)]
+    unconfirmed_errors = " ".join(mail.error for mail in timely if mail.state == "unknown")
     return models.Summons.from_row(
         row,
-        unconfirmed=unconfirmed,
-        reached_at=max(sent, default=None),
-        not_reached="" if sent else " ".join(errors),
+        unconfirmed=unconfirmed_errors,
+        reached_at=max(sent_times, default=None),
+        not_reached="" if sent_times else " ".join(errors),
     )
 
 
@@ -250,8 +264,8 @@ def _schedule_warnings(conn: Connection, prepared: Preparation, now: datetime) -
     days = prepared.rules.number("materials.lead_days")
     if now < session.starts_at < now + timedelta(days=days):
         yield say("convening.short_notice", hours=days * 24)
-    others = store.other_sessions(conn, session, REGULAR) if session.kind in REGULAR else []
-    if first := next((other for other in others if other.month == session.month), None):
+    other_sessions = store.other_sessions(conn, session, REGULAR) if session.kind in REGULAR else []
+    if first := next((other for other in other_sessions if other.month == session.month), None):
         month = month_vi(session.month)
         day = date_vi(first.meets_at)
         yield say("convening.second_monthly", month=month, day=day)

@@ -28,10 +28,10 @@ def remove(conn: Connection, session_id: str, member_ids: Collection[str]) -> No
 
 def renew(conn: Connection, session_id: str, now: datetime, *, keep_answers: bool) -> None:
     """Marks a session's summonses as newly sent, and clears the replies unless `keep_answers`."""
-    cleared = {"reply": "none", "reason": "", "answer": "none", "entered_by": ""}
-    answers = {} if keep_answers else cleared
-    renewed = update(summons).where(summons.c.session_id == session_id)
-    conn.execute(renewed.values(sent_at=now, seen_at=None, reminded_at=None, **answers))
+    empty_reply = {"reply": "none", "reason": "", "answer": "none", "entered_by": ""}
+    answers = {} if keep_answers else empty_reply
+    summons_update = update(summons).where(summons.c.session_id == session_id)
+    conn.execute(summons_update.values(sent_at=now, seen_at=None, reminded_at=None, **answers))
 
 
 def reply(
@@ -47,8 +47,8 @@ def reply(
     A changed reply clears the leader's decision on the earlier one.
     """
     matching = summons.c.session_id == session_id, summons.c.member_id == member_id
-    same = (summons.c.reply == text) & (summons.c.reason == reason)
-    answer = case((same, summons.c.answer), else_="none")
+    is_same_reply = (summons.c.reply == text) & (summons.c.reason == reason)
+    answer = case((is_same_reply, summons.c.answer), else_="none")
     values = {"reply": text, "reason": reason, "answer": answer, "entered_by": entered_by}
     return conn.execute(update(summons).where(*matching).values(values)).rowcount == 1
 
@@ -61,8 +61,11 @@ def answer(conn: Connection, session_id: str, member_ids: Collection[str], decis
 def drop_reply_notices(conn: Connection, session_id: str, account_ids: Collection[str]) -> None:
     """Deletes these accounts' unread notices about their reply to a summons."""
     unread = notice.c.account_id.in_(account_ids), notice.c.seen_at.is_(None)
-    about = notice.c.code.in_(REPLY_NOTICES), notice.c.params["session"].as_string() == session_id
-    conn.execute(delete(notice).where(*unread, *about))
+    notice_conditions = (
+        notice.c.code.in_(REPLY_NOTICES),
+        notice.c.params["session"].as_string() == session_id,
+    )
+    conn.execute(delete(notice).where(*unread, *notice_conditions))
 
 
 def mark_reminded(

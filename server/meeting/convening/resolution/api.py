@@ -60,15 +60,15 @@ async def save_draft(call: Call[SaveDraftBody]) -> PreparedDrafts:
 
     def in_row(conn: Connection) -> None:
         nonlocal item_id
-        prepared = load_preparation(conn, find_session(conn, session_id))
-        chosen = agenda_tie.chosen_item(prepared.items, body.item_id)
-        require_revision(body.revision, draft_revision(prepared.drafts.get(chosen or "")))
-        if stray := stray_tasks(text, {row.id for row in prepared.summoned}):
+        preparation = load_preparation(conn, find_session(conn, session_id))
+        chosen_item = agenda_tie.chosen_item(preparation.items, body.item_id)
+        require_revision(body.revision, draft_revision(preparation.drafts.get(chosen_item or "")))
+        if stray := stray_tasks(text, {row.id for row in preparation.summoned}):
             raise BadInput("draft_task_person", number=stray[0])
-        item_id = chosen or agenda_tie.add_item(conn, prepared, call.services.new_id)
-        tree = nested(text, prepared.drafts.get(item_id, EMPTY))
+        item_id = chosen_item or agenda_tie.add_item(conn, preparation, call.services.new_id)
+        tree = nested(text, preparation.drafts.get(item_id, EMPTY))
         require_fit_text(tree)
-        drafts.put_texts(conn, session_id, {**prepared.drafts, item_id: tree})
+        drafts.put_texts(conn, session_id, {**preparation.drafts, item_id: tree})
 
     def in_log(state: State, actor: str) -> Events:
         nonlocal item_id
@@ -132,9 +132,13 @@ async def _share_with_round(call: Call, item_id: str, text: ResolutionText | Non
 
     await services.database.write(change_rows)
     for row, item in await services.database.read(waiting_groups, call.path["session_id"], item_id):
-        decided = partial(circulated, item_id=item or "", text=text)
+        decide_circulation = partial(circulated, item_id=item or "", text=text)
         await services.session.change_convened(
-            row.id, call.principal.member_id, call.now, decided, lambda _conn, _state: None
+            row.id,
+            call.principal.member_id,
+            call.now,
+            decide_circulation,
+            lambda _conn, _state: None,
         )
 
 
@@ -165,9 +169,13 @@ async def _change(
 def _bring_comments(conn: Connection, source: str, session_id: str, item_id: str) -> None:
     """Copies the comments on a draft that an earlier session of the cell left undecided."""
     old_id, _, old_item = source.partition(":")
-    old = convening.session_by_id(conn, old_id)
+    old_session = convening.session_by_id(conn, old_id)
     session = find_session(conn, session_id)
-    if old is None or old.cell_id != session.cell_id or old.stage not in ("adjourned", "abandoned"):
+    if (
+        old_session is None
+        or old_session.cell_id != session.cell_id
+        or old_session.stage not in ("adjourned", "abandoned")
+    ):
         raise BadInput("draft_source_unknown")
     existing = {(c.item_id, c.part_id, c.member_id) for c in drafts.comments(conn, session_id)}
     for row in drafts.comments(conn, old_id):
@@ -183,8 +191,10 @@ async def put_comment(call: Call[CommentBody]) -> PreparedDrafts:
     key = _comment_key(call)
     draft = state.drafts.get(key["item_id"]) if state else None
     versions = draft.versions if draft else ()
-    read = [version for version in versions if call.body.version in (None, version.number)]
-    quote = quote_of(read[-1].text if read else None, key["part_id"])
+    selected_versions = [
+        version for version in versions if call.body.version in (None, version.number)
+    ]
+    quote = quote_of(selected_versions[-1].text if selected_versions else None, key["part_id"])
 
     def write(conn: Connection) -> None:
         _require_comments_open(conn, key["session_id"])

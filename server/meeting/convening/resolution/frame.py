@@ -14,6 +14,8 @@ from server.session.log.resolution import MAX_TITLE
 
 MAX_LETTERHEAD = 20  # blocks
 SHORT = 120  # characters: a line of a letterhead, a title or a list of recipients
+MAX_PUNCTUATED_TITLE = 20  # characters; a longer line that ends in ".", ";" or ":" is a sentence
+MAX_NAME_WORDS = 8
 
 # The patterns without capitals are for folded text.
 _TITLE = re.compile(
@@ -57,16 +59,16 @@ class Frame:
 
 def split_frame(blocks: Sequence[TextBlock]) -> Frame:
     frame = Frame(bodies=[[]])
-    at = _take_opening(frame, blocks)
-    while at < len(blocks):
-        if (end := _closing_end(blocks, at)) > at:
-            frame.closing += blocks[at:end]
+    index = _take_opening(frame, blocks)
+    while index < len(blocks):
+        if (end := _closing_end(blocks, index)) > index:
+            frame.closing += blocks[index:end]
             frame.bodies.append([])
-        elif blocks[at].aside or _is_stamp(blocks[at]):
-            frame.letterhead.append(blocks[at])
+        elif blocks[index].aside or _is_stamp(blocks[index]):
+            frame.letterhead.append(blocks[index])
         else:
-            frame.bodies[-1].append(blocks[at])
-        at = max(end, at + 1)
+            frame.bodies[-1].append(blocks[index])
+        index = max(end, index + 1)
     return frame
 
 
@@ -92,26 +94,28 @@ def _is_letterhead(block: TextBlock) -> bool:
 
 
 def _is_letterhead_line(text: str) -> bool:
-    folded = fold_for_matching(text)
-    issuer = text[:15].isupper() and _ISSUER.match(folded) and "quyet nghi" not in folded
-    motto = text.isupper() and folded.endswith(("chu nghia viet nam", "cong san viet nam"))
-    return bool(issuer or motto or _PLACE_AND_DAY.fullmatch(text) or _REFERENCE.match(folded))
+    folded_text = fold_for_matching(text)
+    issuer = text[:15].isupper() and _ISSUER.match(folded_text) and "quyet nghi" not in folded_text
+    motto = text.isupper() and folded_text.endswith(("chu nghia viet nam", "cong san viet nam"))
+    return bool(issuer or motto or _PLACE_AND_DAY.fullmatch(text) or _REFERENCE.match(folded_text))
 
 
 def _take_opening(frame: Frame, blocks: Sequence[TextBlock]) -> int:
     """Moves letterhead and title into the frame, and returns the index where the text begins."""
     if (found := _find_title(blocks)) is None:
-        at = next((n for n, block in enumerate(blocks) if not _is_letterhead(block)), len(blocks))
-        frame.letterhead += blocks[:at]
-        return at
-    at, match = found
-    frame.letterhead += blocks[:at]
-    frame.heading.append(blocks[at])
+        index = next(
+            (n for n, block in enumerate(blocks) if not _is_letterhead(block)), len(blocks)
+        )
+        frame.letterhead += blocks[:index]
+        return index
+    index, match = found
+    frame.letterhead += blocks[:index]
+    frame.heading.append(blocks[index])
     subject = match["subject"]
-    for block, following in zip_longest(blocks[at + 1 :], blocks[at + 2 :]):
+    for block, next_block in zip_longest(blocks[index + 1 :], blocks[index + 2 :]):
         if _is_stamp(block) or (block.aside and not frame.heading[0].aside and not subject):
             frame.letterhead.append(block)
-        elif _continues_title(block, subject, following):
+        elif _continues_title(block, subject, next_block):
             frame.heading.append(block)
             subject = f"{subject} {block.text}".strip()
         else:
@@ -125,11 +129,13 @@ def _take_opening(frame: Frame, blocks: Sequence[TextBlock]) -> int:
 
 def _find_title(blocks: Sequence[TextBlock]) -> tuple[int, re.Match[str]] | None:
     """Finds the title's first line ("Nghị quyết"), unless the main text comes first."""
-    for at, block in enumerate(blocks[:MAX_LETTERHEAD]):
+    for index, block in enumerate(blocks[:MAX_LETTERHEAD]):
         text = block.labelled_text
         if not block.rows and (match := _TITLE.match(text)):
-            is_sentence = len(text) > MAX_TITLE or (text[-1] in ".;:" and len(text) > 20)
-            return None if is_sentence else (at, match)
+            is_sentence = len(text) > MAX_TITLE or (
+                text[-1] in ".;:" and len(text) > MAX_PUNCTUATED_TITLE
+            )
+            return None if is_sentence else (index, match)
         if not (_is_letterhead(block) or all(map(_is_caption, _lines(block)))):
             return None
     return None
@@ -141,18 +147,18 @@ def _is_caption(text: str) -> bool:
     return len(text) <= SHORT and not (is_sentence or _NUMBERED.match(text) or text[:2] == "- ")
 
 
-def _continues_title(block: TextBlock, subject: str, following: TextBlock | None) -> bool:
+def _continues_title(block: TextBlock, subject: str, next_block: TextBlock | None) -> bool:
     text = block.text
-    folded = fold_for_matching(block.text)
+    folded_text = fold_for_matching(block.text)
     if block.rows or block.label or is_ornament(block) or len(subject + text) > MAX_TITLE - 15:
         return False
     if text[0].islower():
         return text[-1] != ":"
-    if _NUMBERED.match(text) or _DIVISION.match(folded) or text[0] == "[":  # or a picture
+    if _NUMBERED.match(text) or _DIVISION.match(folded_text) or text[0] == "[":  # or a picture
         return False
-    if _is_bold_subject(block, subject, following):
+    if _is_bold_subject(block, subject, next_block):
         return True
-    if _OPENING_WORDS.match(folded):
+    if _OPENING_WORDS.match(folded_text):
         return False
     if text.startswith(("Về ", "V/v")) and not subject:
         return text[-1] != ":"
@@ -163,16 +169,23 @@ def _continues_title(block: TextBlock, subject: str, following: TextBlock | None
     return subject[-1] == "," or text.lower().startswith(("về ", "(", "tháng ", "nhiệm kỳ "))
 
 
-def _is_bold_subject(block: TextBlock, subject: str, following: TextBlock | None) -> bool:
+def _is_bold_subject(block: TextBlock, subject: str, next_block: TextBlock | None) -> bool:
     """Whether a line is set like the title's subject, and is not the heading of a list."""
     if not all(run.bold for run in block.runs) or ":" in block.text:
         return False
-    above_grounds = following is not None and following.text.startswith("Căn cứ")
-    if subject and above_grounds and _AUTHORITY.match(block.text) and not subject.endswith("CỦA"):
+    is_above_grounds = next_block is not None and next_block.text.startswith("Căn cứ")
+    if (
+        subject
+        and is_above_grounds
+        and _AUTHORITY.match(block.text)
+        and not subject.endswith("CỦA")
+    ):
         return False
-    heads_list = following is not None and following.label[:1] not in ("", "I", "A", "Đ")
-    styled = block.kind == "heading" and not block.text.isupper()
-    return not subject or (block.text.isupper() == subject.isupper() and not (heads_list or styled))
+    heads_list = next_block is not None and next_block.label[:1] not in ("", "I", "A", "Đ")
+    is_styled_heading = block.kind == "heading" and not block.text.isupper()
+    return not subject or (
+        block.text.isupper() == subject.isupper() and not (heads_list or is_styled_heading)
+    )
 
 
 def _closing_end(blocks: Sequence[TextBlock], start: int) -> int:
@@ -180,56 +193,86 @@ def _closing_end(blocks: Sequence[TextBlock], start: int) -> int:
 
     Only lines that look like their parts are taken, so that an appendix or a postscript stays.
     """
-    first = blocks[start]
-    opening = [c.text.split("\n")[0] for c in first.rows[0] if c.text] if first.rows else None
-    lines = opening or [first.labelled_text]
-    sure = any(_RECIPIENTS.match(line) or _ON_BEHALF.match(line) for line in lines)
-    after_end = start > 0 and blocks[start - 1].text.endswith("./.") and not _begins_appendix(first)
-    above_name = any(_is_name(block.labelled_text) for block in blocks[start + 1 : start + 2])
-    any_office = after_end and above_name and first.text.isupper() and not first.label
-    if len(lines) > 2 or not (sure or any_office or any(map(_OFFICE.match, lines))):
+    first_block = blocks[start]
+    opening_lines = _opening_lines(first_block)
+    is_certain = any(_RECIPIENTS.match(line) or _ON_BEHALF.match(line) for line in opening_lines)
+    names_office = _is_unlisted_office(blocks, start) or any(map(_OFFICE.match, opening_lines))
+    if len(opening_lines) > 2 or not (is_certain or names_office):
         return start
-    listing = named = False
-    for at in range(start, len(blocks)):
-        block = blocks[at]
-        lines = _lines(blocks[at])
-        if at > start and not _continues_closing(block, listing, named):
-            goes_on = block.label or not _begins_appendix(block)
-            ends = not (goes_on and any(later.label for later in blocks[at:]))
-            return at if sure or first.aside or (named and ends) else start  # else it is a heading
-        sure = sure or at - start > MAX_LETTERHEAD or any(map(_RECIPIENTS.match, lines))
-        signs = any(_ON_BEHALF.match(line) or _OFFICE.match(line) for line in lines)
-        listing = any(map(_RECIPIENTS.match, lines)) or (
-            listing and (bool(block.rows) or not signs)
-        )
-        named = any(map(_is_name, lines)) or (named and not signs)
+    in_recipients = False
+    after_name = False
+    for index in range(start, len(blocks)):
+        block = blocks[index]
+        lines = _lines(block)
+        if index > start and not _continues_closing(block, in_recipients, after_name):
+            if is_certain or first_block.aside:
+                return index
+            # An office such as "BÍ THƯ" may also be a heading. It counts as a signature only if
+            # a name follows it and the numbered text has ended.
+            return index if after_name and not _has_more_numbered_text(blocks[index:]) else start
+        opens_recipients = any(map(_RECIPIENTS.match, lines))
+        opens_signature = any(_ON_BEHALF.match(line) or _OFFICE.match(line) for line in lines)
+        is_certain = is_certain or index - start > MAX_LETTERHEAD or opens_recipients
+        continues_recipients = in_recipients and (bool(block.rows) or not opens_signature)
+        in_recipients = opens_recipients or continues_recipients
+        after_name = any(map(_is_name, lines)) or (after_name and not opens_signature)
     return len(blocks)
 
 
-def _continues_closing(block: TextBlock, listing: bool, named: bool) -> bool:
-    """`listing` is set within the recipients, and `named` after the signer's name."""
-    text = block.labelled_text
-    folded = fold_for_matching(block.labelled_text)
-    if _FORM_NUMBER.match(folded) and not block.aside:
+def _opening_lines(block: TextBlock) -> list[str]:
+    """Returns the first line of each cell in a table's top row, or else the block's text."""
+    top_row = block.rows[0] if block.rows else ()
+    cell_lines = [cell.text.split("\n")[0] for cell in top_row if cell.text]
+    return cell_lines or [block.labelled_text]
+
+
+def _is_unlisted_office(blocks: Sequence[TextBlock], index: int) -> bool:
+    """Whether a block is a line in capitals between the end mark "./." and a person's name."""
+    block = blocks[index]
+    follows_end_mark = index > 0 and blocks[index - 1].text.endswith("./.")
+    if not follows_end_mark or _begins_appendix(block):
         return False
-    if _is_letterhead(block) or any(p.match(text) for p in (_RECIPIENTS, _ON_BEHALF, _OFFICE)):
+    is_above_name = index + 1 < len(blocks) and _is_name(blocks[index + 1].labelled_text)
+    return is_above_name and block.text.isupper() and not block.label
+
+
+def _has_more_numbered_text(blocks: Sequence[TextBlock]) -> bool:
+    """Whether any of these blocks has a label, unless they begin with an appendix's title."""
+    if not blocks[0].label and _begins_appendix(blocks[0]):
+        return False
+    return any(block.label for block in blocks)
+
+
+def _continues_closing(block: TextBlock, in_recipients: bool, after_name: bool) -> bool:
+    """Whether a block still belongs to the list of recipients or to the signatures."""
+    text = block.labelled_text
+    folded_text = fold_for_matching(block.labelled_text)
+    if _FORM_NUMBER.match(folded_text) and not block.aside:
+        return False
+    if _is_letterhead(block) or any(
+        pattern.match(text) for pattern in (_RECIPIENTS, _ON_BEHALF, _OFFICE)
+    ):
         return True
     if any(sum(bool(cell.text) for cell in row) > 2 for row in block.rows):
         return False
-    if listing and text[0] in "-–+•":
+    if in_recipients and text[0] in "-–+•":
         return True
     if _begins_appendix(block) or _NUMBERED.match(text) or len(text) > SHORT:
         return False
-    recipient = listing and (text[-1] in ",;" or re.match(r"luu\b(?! y)", folded))
-    picture = text[0] == "["  # of the signature or the seal
-    signer = ((text.isupper() or picture) and not named) or all(map(_is_name, _lines(block)))
-    return bool(recipient or signer or _SIGNED.match(folded))
+    is_recipient = in_recipients and (text[-1] in ",;" or re.match(r"luu\b(?! y)", folded_text))
+    is_picture = text[0] == "["  # of the signature or the seal
+    is_signer = ((text.isupper() or is_picture) and not after_name) or all(
+        map(_is_name, _lines(block))
+    )
+    return bool(is_recipient or is_signer or _SIGNED.match(folded_text))
 
 
 def _begins_appendix(block: TextBlock) -> bool:
-    folded = fold_for_matching(block.text)
-    return bool(_APPENDIX.match(folded) or _FORM_NUMBER.match(folded) or _TITLE.match(block.text))
+    folded_text = fold_for_matching(block.text)
+    return bool(
+        _APPENDIX.match(folded_text) or _FORM_NUMBER.match(folded_text) or _TITLE.match(block.text)
+    )
 
 
 def _is_name(text: str) -> bool:
-    return text.istitle() and text[0].isalpha() and 2 <= len(text.split()) <= 8
+    return text.istitle() and text[0].isalpha() and 2 <= len(text.split()) <= MAX_NAME_WORDS

@@ -71,10 +71,12 @@ class _Builder:
     def add_body(self, body: Sequence[TextBlock], *, appendix: bool) -> None:
         blocks = [kept for block in body for kept in self._take_tasks(block)]
         nodes = nodes_of(blocks, appendix=appendix)
-        labelled = {id(block) for block, node in zip(blocks, nodes, strict=True) if node.label}
+        labelled_block_ids = {
+            id(block) for block, node in zip(blocks, nodes, strict=True) if node.label
+        }
         for at, block in enumerate(body[1:], 1):
             became_tasks = id(block) in self._rows
-            if became_tasks and labelled.intersection(map(id, body[at:])):
+            if became_tasks and labelled_block_ids.intersection(map(id, body[at:])):
                 self._note("tasks_moved", body[at - 1])
         nest(distinct := list(dict.fromkeys(nodes)))
         for node in out_of_sequence(distinct):
@@ -135,17 +137,21 @@ class _Builder:
     def mark_missing_words(self, source: Sequence[str]) -> None:
         outline = self._outline
         text = self._outline.text
-        kept = [
+        retained_texts = [
             *((WHOLE, words) for words in (*outline.letterhead, text.title)),
             *((part.id, f"{part.label} {part.text}") for part in text.parts),
             *((task.id, task.text) for task in text.tasks),
             *((WHOLE, w) for w in (*outline.task_headings, *self._converted, *outline.closing)),
         ]
-        if Counter(tokens(" ".join(source))) <= Counter(tokens(" ".join(w for _, w in kept))):
+        if Counter(tokens(" ".join(source))) <= Counter(
+            tokens(" ".join(w for _, w in retained_texts))
+        ):
             return
         reading = [[SeenWord(word) for word in line.split()] for line in source]
-        for at, doubt in Comparison([_paragraph(words) for _, words in kept], reading).doubts():
-            outline.doubts.setdefault(kept[at][0], []).append(doubt)
+        for at, doubt in Comparison(
+            [_paragraph(words) for _, words in retained_texts], reading
+        ).doubts():
+            outline.doubts.setdefault(retained_texts[at][0], []).append(doubt)
 
 
 def _part(block: TextBlock, node: Node, parent: str | None) -> Part:

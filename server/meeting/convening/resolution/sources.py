@@ -38,7 +38,7 @@ SESSIONS_BACK = 6
 
 async def import_text(call: Call[models.PastedDraftBody]) -> models.ImportedDraft:
     _require_short(len(call.body.text))
-    return await _imported(call, await in_thread_pool(pasted_text, call.body.text))
+    return await _import_paper(call, await in_thread_pool(pasted_text, call.body.text))
 
 
 async def import_file(call: Call) -> models.ImportedDraft:
@@ -57,7 +57,7 @@ async def import_file(call: Call) -> models.ImportedDraft:
         paper = await office.read_document(data, call.services.config.data_dir)
     except UnreadableText:
         raise BadInput("draft_unreadable") from None
-    return await _imported(call, paper)
+    return await _import_paper(call, paper)
 
 
 def _require_short(characters: int) -> None:
@@ -65,7 +65,7 @@ def _require_short(characters: int) -> None:
         raise BadInput("draft_import_too_long", most=MAX_CHARACTERS)
 
 
-async def _imported(call: Call, paper: PaperText) -> models.ImportedDraft:
+async def _import_paper(call: Call, paper: PaperText) -> models.ImportedDraft:
     _require_short(sum(len(block.text) for block in paper.blocks) + paper.cut * MAX_INPUT)
     session, roster = await _session_and_roster(call)
     day = vietnamese_day(session.starts_at)
@@ -96,9 +96,11 @@ def _usual_title(day: date) -> str:
 async def list_sources(call: Call) -> models.DraftSources:
     """Lists texts to start a draft from: undecided drafts, the last resolution, the template."""
     session, roster = await _session_and_roster(call)
-    earlier = await call.services.database.read(drafts.ended_sessions, session, SESSIONS_BACK)
+    earlier_sessions = await call.services.database.read(
+        drafts.ended_sessions, session, SESSIONS_BACK
+    )
     sources: list[models.DraftSource] = []
-    for row in earlier:
+    for row in earlier_sessions:
         if row.kind != session.kind and (row.kind in PARTIAL or session.kind in PARTIAL):
             continue  # another body's
         sources += left_by(row, await call.services.session.state(row.id), roster)
@@ -116,16 +118,18 @@ async def list_sources(call: Call) -> models.DraftSources:
 def left_by(row: SessionRow, state: State, roster: dict[str, str]) -> Iterator[models.DraftSource]:
     """Yields an earlier session's adopted resolutions, and its drafts if it ended early."""
     ids = member_ids(state)
-    adopted = {passed.item: with_persons(passed.text, ids) for passed in adopted_texts(state)}
-    drafted = {} if row.stage == "closed" else logged_texts(state)
-    for item_id, text in (drafted | adopted).items():
+    adopted_by_item = {
+        passed.item: with_persons(passed.text, ids) for passed in adopted_texts(state)
+    }
+    drafts_by_item = {} if row.stage == "closed" else logged_texts(state)
+    for item_id, text in (drafts_by_item | adopted_by_item).items():
         text = with_persons(nested(text), {member_id: member_id for member_id in roster})
         yield models.DraftSource(
             id=f"{row.id}:{item_id}",
-            kind="adopted" if item_id in adopted else "unfinished",
+            kind="adopted" if item_id in adopted_by_item else "unfinished",
             held_at=row.meets_at,
-            text=_without_deadlines(text) if item_id in adopted else text,
-            notes=[say("draft_import.from_adopted")] if item_id in adopted else [],
+            text=_without_deadlines(text) if item_id in adopted_by_item else text,
+            notes=[say("draft_import.from_adopted")] if item_id in adopted_by_item else [],
         )
 
 

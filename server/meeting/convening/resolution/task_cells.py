@@ -53,8 +53,10 @@ def _without_address(who: str) -> str:
 
 def _members_named(name: str, roster: Mapping[str, str]) -> list[str]:
     """Returns the ids of the members whose name is, or ends with, `name`."""
-    wanted = f" {canonical_spelling(name)}"
-    return [id_ for id_, full in roster.items() if f" {canonical_spelling(full)}".endswith(wanted)]
+    name_suffix = f" {canonical_spelling(name)}"
+    return [
+        id_ for id_, full in roster.items() if f" {canonical_spelling(full)}".endswith(name_suffix)
+    ]
 
 
 def _names_somebody(texts: Sequence[str], roster: Mapping[str, str]) -> bool:
@@ -75,7 +77,7 @@ def _day(text: str, today: date) -> date | None:
         day = int(match["day"])
         if match["year"]:
             return date(int(match["year"]), month, day)
-        due = date(today.year + ((month, day) < (today.month, today.day)), month, day)
+        due_date = date(today.year + ((month, day) < (today.month, today.day)), month, day)
     except ValueError:
         return None
-    return due if due - today <= NEAR else None
+    return due_date if due_date - today <= NEAR else None

@@ -36,6 +36,8 @@ _HEADINGS: dict[Role, str] = {
 
 
 def column_role(heading: str) -> Role:
-    folded = f"{fold_for_matching(heading)} "
-    known = (role for role, pattern in _HEADINGS.items() if re.fullmatch(pattern, folded))
-    return next(known, "unknown") if len(folded) <= 100 else "unknown"
+    folded_heading = f"{fold_for_matching(heading)} "
+    matching_roles = (
+        role for role, pattern in _HEADINGS.items() if re.fullmatch(pattern, folded_heading)
+    )
+    return next(matching_roles, "unknown") if len(folded_heading) <= 100 else "unknown"

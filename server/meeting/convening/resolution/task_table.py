@@ -1,7 +1,8 @@
 """Reads a resolution's table of tasks: what, who and by when.
 
-Whatever names no single member or no single day stays in the task's text, for a person to settle.
-So do all columns that could hold the assignee or the deadline, unless one certainly does.
+A cell that does not name exactly one member or one day stays in the task's text, for a person to
+settle. If it is uncertain which column holds the assignee or the deadline, all candidate columns
+stay in the text too.
 """
 
 import re
@@ -9,7 +10,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 from functools import cache
-from typing import Literal
+from typing import Literal, NamedTuple
 
 from server.base.user_text import one_line, shorten
 from server.documents.papers.text import GridCell, TextCell, full_rows
@@ -19,7 +20,8 @@ from server.session.log.resolution import MAX_COLUMNS, MAX_TASK, MAX_TASKS, Draf
 
 TaskField = Literal["person", "due"]
 Row = list[GridCell]
-_DECIMAL = re.compile(r"\d+\.\d+")  # a day only under a heading that says so
+_DECIMAL = re.compile(r"\d+\.\d+")  # "15.3" counts as a day only under a deadline heading
+MAX_EXAMPLE_LENGTH = 40
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,6 +49,22 @@ class TaskTable:
     questions: list[ColumnQuestion] = field(default_factory=list)
 
 
+class _TaskRow(NamedTuple):
+    cells: Row
+    group_headings: list[str]  # outermost first
+
+
+class _Column(NamedTuple):
+    position: int
+    option: ColumnOption
+
+
+class _TableSections(NamedTuple):
+    captions: list[Row]
+    head: list[Row]
+    body: list[Row]
+
+
 def has_task_headings(cells: Sequence[Sequence[TextCell]]) -> bool:
     """Whether a reader might expect tasks from this table."""
     roles = {column_role(cell.text) for row in cells[:2] for cell in row}
@@ -55,8 +73,10 @@ def has_task_headings(cells: Sequence[Sequence[TextCell]]) -> bool:
 
 def has_short_rows(cells: Sequence[Sequence[TextCell]]) -> bool:
     """Whether a row lacks cells. Pasting drops merged cells, which shifts the ones after them."""
-    places = ({cell for cell in row if cell.row == at} for at, row in enumerate(full_rows(cells)))
-    return any(len(typed) < len(row) for typed, row in zip(cells, places, strict=True))
+    places = (
+        {cell for cell in row if cell.row == index} for index, row in enumerate(full_rows(cells))
+    )
+    return any(len(pasted_row) < len(row) for pasted_row, row in zip(cells, places, strict=True))
 
 
 def read_tasks(
@@ -69,40 +89,81 @@ def read_tasks(
     roles = [column_role(heading) for heading in headings]
     if "text" not in roles or "result" in roles or len(roles) > MAX_COLUMNS:
         return None
-    repeated = [row for row in body if _repeats_head(row, head)]
-    grouped, remarks = _grouped([row for row in body if not _repeats_head(row, head)], roles)
-    if not 0 < len(grouped) <= MAX_TASKS - first + 1:
+    repeated_heads = [row for row in body if _repeats_head(row, head)]
+    task_rows, remarks = _separate_tasks(
+        [row for row in body if not _repeats_head(row, head)], roles
+    )
+    if not 0 < len(task_rows) <= MAX_TASKS - first + 1:
         return None
-    table = TaskTable(" | ".join(_texts([cell for row in (*head, *repeated) for cell in row])))
+    table = TaskTable(
+        " | ".join(_texts([cell for row in (*head, *repeated_heads) for cell in row]))
+    )
     table.remarks = [" ".join(_texts(row)) for row in (*captions, *remarks)]
-    rows = {f"t{number}": row for number, (row, _) in enumerate(grouped, first)}
+    rows = {f"t{number}": row for number, (row, _) in enumerate(task_rows, first)}
+    columns = _find_columns(table, headings, roles, rows, roster, today)
+    if columns is None:
+        return None
+    for number, task_row in enumerate(task_rows, first):
+        _add_task(table, number, task_row, headings, roles, columns)
+    return table if all(0 < len(task.text) <= MAX_TASK for task in table.tasks) else None
+
+
+def _find_columns(
+    table: TaskTable,
+    headings: list[str],
+    roles: list[Role],
+    rows: dict[str, Row],
+    roster: Mapping[str, str],
+    today: date,
+) -> dict[TaskField, _Column] | None:
+    """Returns the columns that certainly hold the assignee and the deadline.
+
+    Adds a question to `table` for each field whose column is uncertain. Returns None if no column
+    could hold the assignee.
+    """
     readers: dict[TaskField, Callable[[str], CellValue]] = {
         "person": cache(lambda text: read_person(text, roster)),
         "due": lambda text: read_day(text, today),
     }
-    certain: dict[TaskField, tuple[int, ColumnOption]] = {}
+    columns: dict[TaskField, _Column] = {}
     for name, read in readers.items():
         options = dict(_options(name, headings, roles, rows, read))
         if name == "person" and not options:
             return None
-        if [roles[at] for at in options] == [name]:
-            certain[name] = options.popitem()
+        if [roles[index] for index in options] == [name]:
+            columns[name] = _Column(*options.popitem())
         elif options:
             table.questions.append(ColumnQuestion(name, list(options.values())))
-    for number, (row, groups) in enumerate(grouped, first):
-        id_ = f"t{number}"
-        what = row[roles.index("text")]
-        values = {name: option.values[id_] for name, (_, option) in certain.items()}
-        used = [row[at] for name, (at, _) in certain.items() if values[name].complete]
-        if _ordinal(row, roles).lstrip("0") == str(number):
-            used.append(row[roles.index("ordinal")])
-        rest = "; ".join([*groups, *_with_headings(row, headings, [what, *used])])
-        text = f"{what.text} ({rest})" if what.text and rest else what.text or rest
-        person, due = (values.get(name, CellValue()).value for name in readers)
-        table.tasks.append(DraftTask(id_, person, text, due))
-        table.converted += _texts(used)
-        table.notes += [(number, value.note) for value in values.values() if value.note]
-    return table if all(0 < len(task.text) <= MAX_TASK for task in table.tasks) else None
+    return columns
+
+
+def _add_task(
+    table: TaskTable,
+    number: int,
+    task_row: _TaskRow,
+    headings: list[str],
+    roles: list[Role],
+    columns: dict[TaskField, _Column],
+) -> None:
+    """Adds a row's task to `table`. Cells that fill no field follow its text in parentheses."""
+    task_id = f"t{number}"
+    row = task_row.cells
+    text_cell = row[roles.index("text")]
+    values = {name: column.option.values[task_id] for name, column in columns.items()}
+    used_cells = [row[column.position] for name, column in columns.items() if values[name].complete]
+    if _ordinal(row, roles).lstrip("0") == str(number):
+        used_cells.append(row[roles.index("ordinal")])
+    remaining_texts = _with_headings(row, headings, [text_cell, *used_cells])
+    details = "; ".join([*task_row.group_headings, *remaining_texts])
+    if text_cell.text and details:
+        text = f"{text_cell.text} ({details})"
+    else:
+        text = text_cell.text or details
+    assignee = values.get("person", CellValue()).value
+    deadline = values.get("due", CellValue()).value
+    table.tasks.append(DraftTask(task_id, assignee, text, deadline))
+    table.converted += _texts(used_cells)
+    table.notes += [(number, value.note) for value in values.values() if value.note]
 
 
 def _texts(cells: Sequence[GridCell]) -> list[str]:
@@ -110,59 +171,68 @@ def _texts(cells: Sequence[GridCell]) -> list[str]:
     return [cell.text for cell in dict.fromkeys(cells) if cell.text]
 
 
-def _split_head(rows: list[Row]) -> tuple[list[Row], list[Row], list[Row]]:
+def _split_head(rows: list[Row]) -> _TableSections:
     """Splits a table into captions, heading rows and the rest."""
-    start = next((at for at, row in enumerate(rows) if len(_texts(row)) > 1), len(rows))
+    start = next((index for index, row in enumerate(rows) if len(_texts(row)) > 1), len(rows))
     end = start + 1
     while end < len(rows) and _continues_head(rows[end], rows[end - 1]):
         end += 1
-    return rows[:start], rows[start:end], rows[end:]
+    return _TableSections(rows[:start], rows[start:end], rows[end:])
 
 
-def _continues_head(row: Row, above: Row) -> bool:
-    merged_down = any(cell == upper for cell, upper in zip(row, above, strict=True))
-    subdivides = len(_texts(above)) < len(above) and len(_texts(row)) > 1
-    return merged_down or (subdivides and "unknown" not in map(column_role, _texts(row)))
+def _continues_head(row: Row, upper_row: Row) -> bool:
+    is_merged_down = any(
+        cell == upper_cell for cell, upper_cell in zip(row, upper_row, strict=True)
+    )
+    subdivides = len(_texts(upper_row)) < len(upper_row) and len(_texts(row)) > 1
+    return is_merged_down or (subdivides and "unknown" not in map(column_role, _texts(row)))
 
 
 def _repeats_head(row: Row, head: list[Row]) -> bool:
     """Whether a row repeats the headings on a new page, or numbers the columns."""
-    numbers = all(re.fullmatch(r"\(?(\d\d?|[A-E])\)?", text) for text in _texts(row))
-    return numbers or _texts(row) in map(_texts, head)
+    is_column_numbering = all(re.fullmatch(r"\(?(\d\d?|[A-E])\)?", text) for text in _texts(row))
+    return is_column_numbering or _texts(row) in map(_texts, head)
 
 
 def _ordinal(row: Row, roles: list[Role]) -> str:
     return row[roles.index("ordinal")].text.rstrip(".") if "ordinal" in roles else ""
 
 
-def _grouped(rows: list[Row], roles: list[Role]) -> tuple[list[tuple[Row, list[str]]], list[Row]]:
+def _separate_tasks(rows: list[Row], roles: list[Role]) -> tuple[list[_TaskRow], list[Row]]:
     """Returns the rows of tasks with the headings of their groups, and all remaining rows."""
     tasks = []
-    groups: list[tuple[str, int]] = []  # the open ones: style of the number, and row
+    groups: list[tuple[str, int]] = []  # number style and row index of each enclosing group
     remarks: dict[int, Row] = {}
-    for at, row in enumerate(rows):
-        following = _ordinal(rows[at + 1], roles) if at + 1 < len(rows) else ""
+    for index, row in enumerate(rows):
+        next_ordinal = _ordinal(rows[index + 1], roles) if index + 1 < len(rows) else ""
         if re.fullmatch(r"(tổng( cộng| số)?|cộng):?", _texts(row)[0], re.I):
-            remarks[at] = row
-        elif _heads_group(row, roles, following):
+            remarks[index] = row
+        elif _heads_group(row, roles, next_ordinal):
             style = _number_style(_texts(row)[0])
-            del groups[[*dict(groups), style].index(style) :]
-            groups.append((style, at))
-            remarks[at] = row
+            # A heading ends the group that is numbered in the same style, and those inside it.
+            open_styles = [open_style for open_style, _ in groups]
+            if style in open_styles:
+                del groups[open_styles.index(style) :]
+            groups.append((style, index))
+            remarks[index] = row
         else:
-            tasks.append((row, [" ".join(_texts(rows[place])) for _, place in groups]))
+            group_headings = [" ".join(_texts(rows[place])) for _, place in groups]
+            tasks.append(_TaskRow(row, group_headings))
+            # A group heading with a task below it is kept in that task, and so is no remark.
             for _, place in groups:
                 remarks.pop(place, None)
     return tasks, list(remarks.values())
 
 
 def _heads_group(row: Row, roles: list[Role], next_ordinal: str) -> bool:
-    filled = [c for c, role in zip(row, roles, strict=True) if c.text and role != "ordinal"]
-    if len(set(filled)) != 1:
-        return not filled
+    filled_cells = [
+        cell for cell, role in zip(row, roles, strict=True) if cell.text and role != "ordinal"
+    ]
+    if len(set(filled_cells)) != 1:
+        return not filled_cells
     ordinal = _ordinal(row, roles)
     has_subtasks = next_ordinal.startswith(f"{ordinal}.")
-    return len(filled) > 1 or filled[0].bold or ordinal.isupper() or has_subtasks
+    return len(filled_cells) > 1 or filled_cells[0].bold or ordinal.isupper() or has_subtasks
 
 
 def _number_style(text: str) -> str:
@@ -178,21 +248,25 @@ def _options(
     read: Callable[[str], CellValue],
 ) -> Iterator[tuple[int, ColumnOption]]:
     """Yields the columns that could hold a field: by their heading, or else by their cells."""
-    for at, role in enumerate(roles):
-        same_as_last = at and all(row[at] == row[at - 1] for row in rows.values())
+    for index, role in enumerate(roles):
+        same_as_last = index and all(row[index] == row[index - 1] for row in rows.values())
         if role not in (name, "unknown") or same_as_last:
             continue
-        texts = {id_: row[at].text for id_, row in rows.items()}
-        values = {id_: read(text) if text else CellValue() for id_, text in texts.items()}
-        fitting = (texts[id_] for id_, value in values.items() if value.value)
-        if role == name or not all(map(_DECIMAL.fullmatch, fitting)):
-            example = shorten(next(filter(None, texts.values()), ""), 40)
-            yield at, ColumnOption(headings[at], example, values)
+        texts = {task_id: row[index].text for task_id, row in rows.items()}
+        values = {task_id: read(text) if text else CellValue() for task_id, text in texts.items()}
+        recognised_texts = (texts[task_id] for task_id, value in values.items() if value.value)
+        if role == name or not all(map(_DECIMAL.fullmatch, recognised_texts)):
+            example = shorten(next(filter(None, texts.values()), ""), MAX_EXAMPLE_LENGTH)
+            yield index, ColumnOption(headings[index], example, values)
 
 
-def _with_headings(row: Row, headings: list[str], without: list[GridCell]) -> Iterator[str]:
+def _with_headings(row: Row, headings: list[str], excluded_cells: list[GridCell]) -> Iterator[str]:
     for cell in dict.fromkeys(row):
-        if cell.text and cell not in without:
-            above = (heading for heading, at in zip(headings, row, strict=True) if at == cell)
-            heading = ", ".join(filter(None, dict.fromkeys(above)))
+        if cell.text and cell not in excluded_cells:
+            cell_headings = (
+                heading
+                for heading, candidate in zip(headings, row, strict=True)
+                if candidate == cell
+            )
+            heading = ", ".join(filter(None, dict.fromkeys(cell_headings)))
             yield f"{heading}: {cell.text}" if heading else cell.text

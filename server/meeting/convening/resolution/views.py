@@ -19,7 +19,7 @@ from server.session.record.people import distinct_names, with_distinct_names
 from server.store.caller import Principal
 from server.store.database import Connection
 from server.store.meeting import convening
-from server.store.tables.meeting import CellSession
+from server.store.tables.meeting import AgendaItemRow, CellSession
 from voting.electorate import barred_from_attending
 from voting.kinds import PARTIAL
 
@@ -40,10 +40,10 @@ def draft_people(
 ) -> list[models.DraftPerson]:
     """Lists the members who can be named in a draft's task, in roster order."""
     if state is None:
-        prepared = load_preparation(conn, session)
+        preparation = load_preparation(conn, session)
         return [
-            models.DraftPerson(id=row.id, name=row.name, summoned=prepared.barred(row) is None)
-            for row in prepared.members
+            models.DraftPerson(id=row.id, name=row.name, summoned=preparation.barred(row) is None)
+            for row in preparation.members
         ]
     return [
         models.DraftPerson(
@@ -78,38 +78,54 @@ def prepared_drafts(
     items = convening.agenda(conn, session_id)
     texts = logged_texts(state) if state else drafts.texts(conn, session_id)
     person = state.person_of(viewer.member_id) if state and viewer.member_id else None
-    i_lead = leads(viewer, session.cell_id)
-    sees_all = i_lead or bool(state and person and person in (state.chair, state.secretary))
+    is_leader = leads(viewer, session.cell_id)
+    sees_all = is_leader or bool(state and person and person in (state.chair, state.secretary))
     comments = [
         row
         for row in drafts.comments(conn, session_id)
         if sees_all or row.member_id == viewer.member_id
     ]
-    shown = []
+    draft_views = []
     for item in items:
         text = texts.get(item.id)
-        remarks = [_comment(row, text, viewer, state) for row in comments if row.item_id == item.id]
-        if text or remarks:
-            draft = models.PreparedDraft(
-                item_id=item.id,
-                item_number=item.number,
-                version=state.drafts[item.id].current.number if state and text else 0,
-                revision=draft_revision(text),
-                text=text,
-                labels=labels(text.parts) if text else {},
-                comments=remarks,
-            )
-            shown.append(draft)
-    named = {task.person for text in texts.values() for task in text.tasks}
-    gathering = state is not None and state.stage in GATHERING
-    before_opening = state is None or (gathering and state.convened.under_law(2))
-    shared = session.is_round_draft or bool(session.round and state and state.drafts)
+        item_comments = [
+            _comment(row, text, viewer, state) for row in comments if row.item_id == item.id
+        ]
+        if text or item_comments:
+            draft_views.append(_draft_view(item, text, item_comments, state))
+    assignee_ids = {task.person for text in texts.values() for task in text.tasks}
+    is_gathering = state is not None and state.stage in GATHERING
+    is_before_opening = state is None or (is_gathering and state.convened.under_law(2))
+    is_round_draft = session.is_round_draft or bool(session.round and state and state.drafts)
     return models.PreparedDrafts(
-        drafts=shown,
-        people=[who for who in _numbered_people(conn, session, state) if i_lead or who.id in named],
+        drafts=draft_views,
+        people=[
+            candidate
+            for candidate in _numbered_people(conn, session, state)
+            if is_leader or candidate.id in assignee_ids
+        ],
         free_items=[item_id for item_id in resolution_items(items) if item_id not in texts],
-        may_edit=i_lead and before_opening and (shared or session.kind not in PARTIAL),
-        may_comment=gathering and person is not None,
+        may_edit=is_leader
+        and is_before_opening
+        and (is_round_draft or session.kind not in PARTIAL),
+        may_comment=is_gathering and person is not None,
+    )
+
+
+def _draft_view(
+    item: AgendaItemRow,
+    text: ResolutionText | None,
+    comments: list[models.DraftComment],
+    state: State | None,
+) -> models.PreparedDraft:
+    return models.PreparedDraft(
+        item_id=item.id,
+        item_number=item.number,
+        version=state.drafts[item.id].current.number if state and text else 0,
+        revision=draft_revision(text),
+        text=text,
+        labels=labels(text.parts) if text else {},
+        comments=comments,
     )
 
 
@@ -124,12 +140,17 @@ def quote_of(text: ResolutionText | None, part_id: str) -> str | None:
 def _comment(
     row: NamedComment, text: ResolutionText | None, viewer: Principal, state: State | None
 ) -> models.DraftComment:
-    now = quote_of(text, row.part_id)
-    since: Literal["same", "changed", "deleted"]
-    since = "deleted" if now is None else "same" if now == row.quote else "changed"
-    mine = row.member_id == viewer.member_id
+    current_quote = quote_of(text, row.part_id)
+    quote_status: Literal["same", "changed", "deleted"]
+    if current_quote is None:
+        quote_status = "deleted"
+    elif current_quote == row.quote:
+        quote_status = "same"
+    else:
+        quote_status = "changed"
+    is_own_comment = row.member_id == viewer.member_id
     person = state and state.person_of(row.member_id)
-    return models.DraftComment.from_row(row, mine=mine, since=since, person=person)
+    return models.DraftComment.from_row(row, mine=is_own_comment, since=quote_status, person=person)
 
 
 def comment_facts(conn: Connection, state: State) -> dict[str, CommentFact]:
