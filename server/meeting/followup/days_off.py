@@ -21,8 +21,8 @@ def day_off(day: date, rules: RuleSet) -> str | None:
     """Returns why the day is a day off, in words, or None for a working day."""
     calendar = _calendar(day.year)
     if name := calendar.get(day):
-        both = Translatable.of(name, lambda: _calendar(day.year, "en_US")[day])
-        return say("days_off.holiday", name=both)
+        bilingual_name = Translatable.of(name, lambda: _calendar(day.year, "en_US")[day])
+        return say("days_off.holiday", name=bilingual_name)
     if day in rules.days("session.added_days_off"):
         return say("days_off.added")
     return None if calendar.is_working_day(day) else say("days_off.weekend")

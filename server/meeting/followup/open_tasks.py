@@ -53,11 +53,11 @@ def given_tasks(conn: Connection, cell_id: str, until: date = date.max) -> list[
         session = row.session_id
         match event_of(row):
             case events.TaskGiven(name, person, text, due, motion):
-                member_id, who = people[session, person]
+                member_id, person_name = people[session, person]
                 line = events.TaskLine(
                     id=f"{session}:{name}",
                     member_id=member_id,
-                    name=who,
+                    name=person_name,
                     text=text,
                     due=due,
                     given_on=_day(row),
@@ -110,13 +110,13 @@ def list_petitions(conn: Connection, cell_id: str) -> list[tuple[str, PetitionLi
         if isinstance(event, events.PetitionWithdrawn):
             petitions.pop((session, event.petition), None)
         elif isinstance(event, events.PetitionMade):
-            listed = PetitionListed(
+            petition_view = PetitionListed(
                 id=f"{session}:{event.id}",
                 text=event.text,
                 made_on=_day(row),
                 answer=answers.get((session, event.id), ""),
             )
-            petitions[session, event.id] = row.kind, listed
+            petitions[session, event.id] = row.kind, petition_view
     return list(petitions.values())
 
 
@@ -133,7 +133,7 @@ def answers_for(conn: Connection, session: CellSession) -> tuple[events.AnswerLi
     ]
     rows = queries.log_entries(conn, cell_id, ("convened",)) if answers else ()
     convenings = (event_of(row) for row in rows if row.stage == "closed")
-    read = {
+    answer_lines = {
         line for first in convenings if isinstance(first, events.Convened) for line in first.answers
     }
-    return tuple(line for line in answers if line not in read)
+    return tuple(line for line in answers if line not in answer_lines)

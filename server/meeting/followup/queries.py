@@ -104,10 +104,12 @@ class CalendarEntry:
 
 
 def own_sessions(conn: Connection, cell_id: str, since: datetime) -> Sequence[CalendarEntry]:
-    received = exists().where(event.c.session_id == session.c.id, event.c.type == "report-received")
+    is_received = exists().where(
+        event.c.session_id == session.c.id, event.c.type == "report-received"
+    )
     query = (
         select(*session.c["cell_id", "title", "kind", "starts_at", "stage"], summary.c.figures)
-        .add_columns(literal("").label("peer_id"), received.label("received"))
+        .add_columns(literal("").label("peer_id"), is_received.label("received"))
         .add_columns(session.c.id.label("session_id"), session.c.for_month, meets_at(session))
         .add_columns(session.c.round)
         .outerjoin(summary, summary.c.session_id == session.c.id)
@@ -123,16 +125,16 @@ def own_sessions(conn: Connection, cell_id: str, since: datetime) -> Sequence[Ca
 def followed_sessions(
     conn: Connection, scope: AccessScope, since: datetime
 ) -> Sequence[CalendarEntry]:
-    reported, summed = (
+    report_condition, summary_condition = (
         and_(table.c.peer_id == followed.c.peer_id, table.c.session_id == followed.c.session_id)
         for table in (inbox, summary)
     )
     query = (
         select(*followed.c["peer_id", "cell_id", "title", "starts_at", "stage"], summary.c.figures)
-        .add_columns(literal("").label("kind"), exists().where(reported).label("received"))
+        .add_columns(literal("").label("kind"), exists().where(report_condition).label("received"))
         .add_columns(followed.c.session_id, followed.c.for_month, meets_at(followed))
         .add_columns(null().label("round"))
-        .outerjoin(summary, summed)
+        .outerjoin(summary, summary_condition)
         .where(followed.c.starts_at >= since, scope_filter(scope, followed))
     )
     return fetch_all(conn, CalendarEntry, query)

@@ -35,8 +35,8 @@ def load_view_contexts(conn: Connection, states: list[State]) -> list[ViewContex
     ids = [state.session for state in states]
     people = connected_people(conn, ids)
     documents = _documents(conn, ids)
-    certified = store.certified_sign_ins(conn, ids)
-    reminded = presence.last_reminders(conn, ids)
+    certified_sign_ins = store.certified_sign_ins(conn, ids)
+    last_reminders = presence.last_reminders(conn, ids)
     excuses = store.excuses(conn, ids)
     without_part = cell_boxes.without_part(conn, ids)
     contexts = []
@@ -49,8 +49,8 @@ def load_view_contexts(conn: Connection, states: list[State]) -> list[ViewContex
                 recorder=recorder_facts(last.body, last.received_at) if last else None,
                 documents=tuple(documents[key]),
                 delivery=_delivery(conn, key) if ended else DeliveryFacts(),
-                certified=frozenset(certified[key]),
-                reminded={} if ended else reminded[key],
+                certified=frozenset(certified_sign_ins[key]),
+                reminded={} if ended else last_reminders[key],
                 excuses={} if ended else excuses[key],
                 without_part=frozenset() if ended else without_part[key],
             )
@@ -73,13 +73,15 @@ def last_recorder_facts(conn: Connection, session_id: str) -> RecorderFacts | No
 
 def recorder_facts(statement: str, received_at: datetime) -> RecorderFacts:
     """Parses the recorder's periodic status report: its state, tracks and free disk space."""
-    parsed = json.loads(statement)
+    statement_fields = json.loads(statement)
     tracks = tuple(
         TrackFact(person_of(t["participant"]), t["source"], t["muted"], t["fresh"])
-        for t in parsed["tracks"]
+        for t in statement_fields["tracks"]
     )
-    problem = parsed.get("problem", "")
-    return RecorderFacts(received_at, parsed["state"], tracks, parsed["disk_free"], problem)
+    problem = statement_fields.get("problem", "")
+    return RecorderFacts(
+        received_at, statement_fields["state"], tracks, statement_fields["disk_free"], problem
+    )
 
 
 def person_of(identity: str) -> str:
@@ -94,13 +96,13 @@ def connected_people(
     by_session: dict[str, dict[str, PersonConnection]] = {key: {} for key in session_ids}
     for device in presence.devices(conn, by_session):
         people = by_session[device.session]
-        seen = people.get(device.person, _NOT_CONNECTED)
-        lines = {seen.line, device.line}
+        person_presence = people.get(device.person, _NOT_CONNECTED)
+        lines = {person_presence.line, device.line}
         people[device.person] = PersonConnection(
-            seen.devices + 1,
+            person_presence.devices + 1,
             next(quality for quality in _BEST if quality in lines or quality == "none"),
-            seen.microphone or device.microphone,
-            seen.camera or device.camera,
+            person_presence.microphone or device.microphone,
+            person_presence.camera or device.camera,
         )
     return by_session
 

@@ -88,14 +88,14 @@ def require_officers_allowed(conn: Connection, call: Call, session_id: str) -> N
 async def list_invitations(call: Call) -> GuestInvitations:
     state = await call.services.session.state(call.path["session_id"])
     links = await call.services.database.read(guest_links.of_sessions, [state.session])
-    linked = {link.guest for link in links if link_is_valid(state, link, call.now)}
+    guests_with_link = {link.guest for link in links if link_is_valid(state, link, call.now)}
     return GuestInvitations(
         guests=[
             InvitedGuest.from_row(
                 guest.invitation,
                 id=key,
                 items=[str(state.items[item].label) for item in guest.invitation.items],
-                has_link=key in linked,
+                has_link=key in guests_with_link,
             )
             for key, guest in state.guests.items()
             if guest.invitation and not guest.withdrawn
@@ -189,6 +189,8 @@ async def append(
 ) -> State:
     """Logs an act of or about a guest, and applies it to the media room."""
     service = session_service(call.services)
-    done = await service.log.append(session_id, actor, None, call.now, lambda at, _: decide(at))
-    service.media.apply_entries(session_id, done.entries)
-    return done.state
+    append_result = await service.log.append(
+        session_id, actor, None, call.now, lambda at, _: decide(at)
+    )
+    service.media.apply_entries(session_id, append_result.entries)
+    return append_result.state

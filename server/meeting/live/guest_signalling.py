@@ -50,8 +50,8 @@ def _ticket(services: Services, session_id: str, identity: str) -> str:
 
 async def _admission(services: Services, ticket: str) -> tuple[State, str] | None:
     """Returns the session and the identity of a ticket whose holder may be in the room now."""
-    session_id, _, rest = ticket.partition("~")
-    identity = rest.partition("~")[0]
+    session_id, _, ticket_tail = ticket.partition("~")
+    identity = ticket_tail.partition("~")[0]
     if not hmac.compare_digest(ticket.encode(), _ticket(services, session_id, identity).encode()):
         return None
     if not await is_admitted(services, session_id, identity):

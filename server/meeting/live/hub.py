@@ -94,7 +94,7 @@ class SessionHub:
         self._versions: dict[str, int] = {}  # of the views of watched sessions
         self._event_deciders = partial(_event_deciders, LostCalls())
         self._tasks: list[asyncio.Task[None]] = []
-        self._renewed = 0.0  # monotonic
+        self._renewed_at = 0.0  # monotonic
         self._reap_from = 0.0  # monotonic: until then, expired leases are kept
         self._told = False  # whether other processes' appends are notified
         self._active = asyncio.Event()  # clear while idle
@@ -235,7 +235,7 @@ class SessionHub:
         turn = 0
         logged_trouble = ""
         while True:
-            started = time.monotonic()
+            started_at = time.monotonic()
             turn += 1
             idle = self._woken = False
             try:
@@ -257,7 +257,7 @@ class SessionHub:
                     turn += LEASES_EVERY_TICKS - 1  # so that the next tick asks the database
                     continue
             self._active.set()
-            await asyncio.sleep(max(0.05, TICK_SECONDS - (time.monotonic() - started)))
+            await asyncio.sleep(max(0.05, TICK_SECONDS - (time.monotonic() - started_at)))
 
     def _may_idle(self) -> bool:
         """Whether polling may pause: nobody is connected, and a new session would wake the hub."""
@@ -294,11 +294,11 @@ class SessionHub:
 
         True if it found no active session.
         """
-        watched = list(self._watches)
-        if watched and (turn % POLL_HEADS_EVERY_TICKS == 0 or not self._told):
-            await self.log.refresh_stale(watched)
-        if turn % CONTEXT_EVERY_TICKS == 0 and watched:
-            await self._gather_all(watched)
+        watched_ids = list(self._watches)
+        if watched_ids and (turn % POLL_HEADS_EVERY_TICKS == 0 or not self._told):
+            await self.log.refresh_stale(watched_ids)
+        if turn % CONTEXT_EVERY_TICKS == 0 and watched_ids:
+            await self._gather_all(watched_ids)
         if turn % LEASES_EVERY_TICKS == 0:
             await self._renew_all()
             reap = time.monotonic() >= self._reap_from
@@ -324,14 +324,14 @@ class SessionHub:
         while True:
             await self._active.wait()
             await asyncio.sleep(TICK_SECONDS)
-            if time.monotonic() - self._renewed > LEASES_OVERDUE:
+            if time.monotonic() - self._renewed_at > LEASES_OVERDUE:
                 try:
                     await self._renew_all()
                 except Exception as error:
                     log.warning("leases_wait", reason=type(error).__name__)
 
     async def _renew_all(self) -> None:
-        self._renewed = time.monotonic()
+        self._renewed_at = time.monotonic()
         await self._renew(list(self._devices))
 
     async def _renew(self, keys: list[tuple[str, str, str]]) -> None:
@@ -421,8 +421,8 @@ class SessionHub:
 def _visible_context(seen: _ObservedContext) -> tuple[object, ...]:
     """Returns the part of a session's status that users see, to detect when to update screens."""
     recorder_status = seen.context.recorder
-    drawn = (recorder_status.state, recorder_status.tracks) if recorder_status else None
-    return (replace(seen.context, recorder=None), drawn, seen.clock)
+    recorder_summary = (recorder_status.state, recorder_status.tracks) if recorder_status else None
+    return (replace(seen.context, recorder=None), recorder_summary, seen.clock)
 
 
 def _time_dependent_state(state: State, facts: ExternalFacts, now: datetime) -> tuple[object, ...]:
@@ -434,9 +434,9 @@ def _time_dependent_state(state: State, facts: ExternalFacts, now: datetime) -> 
     )
     early = state.stage in GATHERING and now < may_open_at(state)
     lapse = leaderless_deadlines(state)
-    late = () if lapse is None else (now >= lapse.since, now >= lapse.secretary_at)
+    passed_deadlines = () if lapse is None else (now >= lapse.since, now >= lapse.secretary_at)
     obstacle_key = obstacle and (obstacle.code, obstacle.params.get("name"))
-    return (obstacle_key, turns, early, late)
+    return (obstacle_key, turns, early, passed_deadlines)
 
 
 async def _no_op(_session_id: str) -> None:

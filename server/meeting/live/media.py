@@ -8,7 +8,7 @@ import asyncio
 import contextlib
 import hashlib
 import re
-from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping
+from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
@@ -204,7 +204,7 @@ class MediaReconciler:
         wait_while_idle: Callable[[float], Awaitable[None]],
     ) -> None:
         """Takes `changed`, a callback for changed tracks (session id) or engine health (None)."""
-        self._changed = changed
+        self._on_change = changed
         self._wait_while_idle = wait_while_idle
         self._config = config
         self._database = database
@@ -213,7 +213,7 @@ class MediaReconciler:
         self._api: api.LiveKitAPI | None = None
         self._http: aiohttp.ClientSession | None = None
         self._task: asyncio.Task[None] | None = None
-        self._now = asyncio.Event()
+        self._reconcile_now = asyncio.Event()
         self._published: dict[str, tuple[datetime, frozenset[tuple[str, str]]]] = {}
         self._guests: dict[str, frozenset[str]] = {}  # in each room at its last listing
         self._orders: list[
@@ -252,38 +252,39 @@ class MediaReconciler:
         for event in (entry.logged().event for entry in entries if entry.type in _ENGINE_TYPES):
             if isinstance(event, events.Muted | events.AllMuted):
                 self._orders.append((session_id, event))
-            self._now.set()
+            self._reconcile_now.set()
         state = self._log.cached(session_id)  # a hold can follow from many types of entry
         stays = (stay for guest in state.guests.values() for stay in guest.stays) if state else ()
         if any(stay.end and self._clock() - stay.end <= LISTING_TTL for stay in stays):
-            self._now.set()  # and so can the end of a guest's stay
+            self._reconcile_now.set()  # a guest's stay has just ended
         if state is None or all(call.stage != "held" for call in state.calls.values()):
             self._holding.discard(session_id)
         elif session_id not in self._holding:
             self._holding.add(session_id)
-            self._now.set()
+            self._reconcile_now.set()
 
     async def _run(self) -> None:
         while True:
-            if not (self._has_rooms or self.down or self._now.is_set()):
+            if not (self._has_rooms or self.down or self._reconcile_now.is_set()):
                 await self._wait_while_idle(IDLE_INTERVAL)
-            self._now.clear()
+            self._reconcile_now.clear()
             try:
                 await self._reconcile_all()
-                self._reached(True, "")
+                self._record_reachability(True, "")
             except Exception as error:  # the engine may be down; it is asked again
-                self._reached(False, type(error).__name__)
+                self._record_reachability(False, type(error).__name__)
             with contextlib.suppress(TimeoutError):
                 await asyncio.wait_for(
-                    self._now.wait(), RECONCILE_INTERVAL if not self.down else ENGINE_RETRY_INTERVAL
+                    self._reconcile_now.wait(),
+                    RECONCILE_INTERVAL if not self.down else ENGINE_RETRY_INTERVAL,
                 )
 
-    def _reached(self, reached: bool, reason: str) -> None:
-        if self.down is not reached:
+    def _record_reachability(self, is_reachable: bool, reason: str) -> None:
+        if self.down is not is_reachable:
             return
-        self.down = not reached
-        log.warning("media_engine", reached=reached, reason=reason)
-        self._changed(None)
+        self.down = not is_reachable
+        log.warning("media_engine", reached=is_reachable, reason=reason)
+        self._on_change(None)
 
     async def _reconcile_all(self) -> None:
         if self._api is None:
@@ -298,14 +299,18 @@ class MediaReconciler:
         rooms = await self._api.room.list_rooms(api.ListRoomsRequest())
         names = {room.name for room in rooms.rooms}
         self._has_rooms = bool(names)
-        self._published = {s: v for s, v in self._published.items() if s in names}
-        self._guests = {s: v for s, v in self._guests.items() if s in names}
+        self._published = {
+            room: listing for room, listing in self._published.items() if room in names
+        }
+        self._guests = {
+            room: guest_ids for room, guest_ids in self._guests.items() if room in names
+        }
         self._refused &= names
-        ordered = sorted(names)
-        for start in range(0, len(ordered), ROOMS_AT_ONCE):
+        sorted_names = sorted(names)
+        for start in range(0, len(sorted_names), ROOMS_AT_ONCE):
             jobs = (
                 self._try_reconcile(self._api, room)
-                for room in ordered[start : start + ROOMS_AT_ONCE]
+                for room in sorted_names[start : start + ROOMS_AT_ONCE]
             )
             for error in await asyncio.gather(*jobs, return_exceptions=True):
                 if error is not None:
@@ -331,48 +336,75 @@ class MediaReconciler:
         if state.stage in ENDED and self._recorder_done(state):
             await engine.room.delete_room(api.DeleteRoomRequest(room=session_id))
             return
-        listed = await engine.room.list_participants(api.ListParticipantsRequest(room=session_id))
-        known = await self._database.read_batched(
+        participant_list = await engine.room.list_participants(
+            api.ListParticipantsRequest(room=session_id)
+        )
+        authorised_devices = await self._database.read_batched(
             load_authorised_devices, (session_id, self._clock())
         )
-        if known.guests:  # one may have been admitted while the engine was answering
+        if authorised_devices.guests:  # one may have been admitted while the engine was answering
             state = await self._log.state(session_id)
-        for person in listed.participants:
-            if not may_join_media_room(state, person.identity, known):
-                who = api.RoomParticipantIdentity(room=session_id, identity=person.identity)
+        for person in participant_list.participants:
+            if not may_join_media_room(state, person.identity, authorised_devices):
+                room_identity = api.RoomParticipantIdentity(
+                    room=session_id, identity=person.identity
+                )
                 # Only the gateway has a telephone's tokens, and a hold may end within this second.
                 if not is_telephone(person.identity.partition(".")[2]):
-                    who.revoke_token_ts = int(self._clock().timestamp())  # all issued so far
+                    # This revokes every token that was issued so far.
+                    room_identity.revoke_token_ts = int(self._clock().timestamp())
                 with _ignore_departed_participant():
-                    await engine.room.remove_participant(who)
-        sending = frozenset(
-            (person_of(p.identity), source)
-            for p in listed.participants
-            for track in p.tracks
+                    await engine.room.remove_participant(room_identity)
+        self._record_participants(
+            session_id, state, participant_list.participants, authorised_devices.guests
+        )
+        await self._mute(engine, session_id, participant_list.participants)
+
+    def _record_participants(
+        self,
+        session_id: str,
+        state: State,
+        participants: Sequence[api.ParticipantInfo],
+        guest_ids: Iterable[str],
+    ) -> None:
+        """Notes who is sending media and which guests are connected, and reports any change."""
+        active_sources = frozenset(
+            (person_of(participant.identity), source)
+            for participant in participants
+            for track in participant.tracks
             if not track.muted and (source := _switch(track.source))
         )
-        before = self._published.get(session_id)
-        self._published[session_id] = (self._clock(), sending)
-        identities = {p.identity for p in listed.participants}
-        here = frozenset(g for g in known.guests if guests.media_identity(state, g) in identities)
-        were_here = self._guests.get(session_id)
-        self._guests[session_id] = here
-        if before is None or before[1] != sending or were_here != here:
-            self._changed(session_id)
-        await self._mute(engine, session_id, listed.participants)
+        previous_listing = self._published.get(session_id)
+        self._published[session_id] = (self._clock(), active_sources)
+        identities = {participant.identity for participant in participants}
+        present_guests = frozenset(
+            guest_id
+            for guest_id in guest_ids
+            if guests.media_identity(state, guest_id) in identities
+        )
+        previous_guests = self._guests.get(session_id)
+        self._guests[session_id] = present_guests
+        if (
+            previous_listing is None
+            or previous_listing[1] != active_sources
+            or previous_guests != present_guests
+        ):
+            self._on_change(session_id)
 
     def _recorder_done(self, state: State) -> bool:
-        ended = state.ended_at
-        late = ended is not None and self._clock() - ended > RECORDER_GRACE_PERIOD
-        return state.recording_finished or late
+        ended_at = state.ended_at
+        is_overdue = ended_at is not None and self._clock() - ended_at > RECORDER_GRACE_PERIOD
+        return state.recording_finished or is_overdue
 
     async def _mute(
-        self, engine: api.LiveKitAPI, session_id: str, listed: Iterable[api.ParticipantInfo]
+        self, engine: api.LiveKitAPI, session_id: str, participants: Iterable[api.ParticipantInfo]
     ) -> None:
-        mine = [order for order in self._orders if order[0] == session_id]
-        for participant in listed:
+        session_orders = [order for order in self._orders if order[0] == session_id]
+        for participant in participants:
             person = person_of(participant.identity)
-            sources = {each for _, order in mine for each in _sources_to_mute(order, person)}
+            sources = {
+                each for _, order in session_orders for each in _sources_to_mute(order, person)
+            }
             for track in participant.tracks:
                 if track.source in sources and not track.muted:
                     muting = api.MuteRoomTrackRequest(
@@ -383,7 +415,7 @@ class MediaReconciler:
                     )
                     with _ignore_departed_participant():
                         await engine.room.mute_published_track(muting)
-        self._orders = [order for order in self._orders if order not in mine]
+        self._orders = [order for order in self._orders if order not in session_orders]
 
 
 def _sources_to_mute(order: events.Muted | events.AllMuted, person: str) -> tuple[int, ...]:

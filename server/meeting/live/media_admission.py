@@ -23,8 +23,10 @@ REFUSED_ROOM = "chibo-check-refused"  # a token for it shows whether the proxy a
 async def is_admitted(services: Services, session_id: str, identity: str) -> bool:
     """Whether this identity may be in the session's media room now. Raises NotFound."""
     request = (session_id, services.clock())
-    known = await services.database.read_batched(load_authorised_devices, request)
-    return may_join_media_room(await services.session.state(session_id), identity, known)
+    authorised_devices = await services.database.read_batched(load_authorised_devices, request)
+    return may_join_media_room(
+        await services.session.state(session_id), identity, authorised_devices
+    )
 
 
 async def check_admission(call: Call) -> Done:

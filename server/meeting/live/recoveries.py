@@ -20,8 +20,8 @@ async def log_recoveries(
     log: SessionLog, database: Database, session_id: str, now: datetime
 ) -> None:
     """Appends an entry for each recovery that the log does not state yet."""
-    known = await log.state(session_id)
-    approved = [
+    known_state = await log.state(session_id)
+    recovery_events = [
         events.AccountRecovered(
             person=row.person,
             at=to_text(row.approved_at),
@@ -29,11 +29,11 @@ async def log_recoveries(
             verifier=row.verifier_name or "",
             approver=row.approver_name or "",
         )
-        for row in await database.read(recoveries.since, session_id, known.convened_at)
+        for row in await database.read(recoveries.since, session_id, known_state.convened_at)
     ]
 
     def decided(state: State, _now: datetime) -> Events:
-        return unstated_recoveries(state, approved)
+        return unstated_recoveries(state, recovery_events)
 
-    if unstated_recoveries(known, approved):
+    if unstated_recoveries(known_state, recovery_events):
         await log.append(session_id, events.SYSTEM, None, now, decided)

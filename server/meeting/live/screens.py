@@ -38,7 +38,7 @@ class ViewThrottle:
     ) -> None:
         self._version = version
         self._make = make
-        self._crowded = crowded
+        self._is_crowded = crowded
         self._shown: dict[str, _CachedView] = {}
 
     async def newest(self, session_id: str) -> ViewVersion:
@@ -47,22 +47,22 @@ class ViewThrottle:
         It waits if the last one is too recent, so that building and sending views leaves most
         of the process's time to commands.
         """
-        shown = self._shown.setdefault(session_id, _CachedView())
-        async with shown.lock:
-            last = shown.edition
+        cached_view = self._shown.setdefault(session_id, _CachedView())
+        async with cached_view.lock:
+            last = cached_view.edition
             if last is not None and last.number == self._version(session_id):
                 return last
             if last is not None:
-                await asyncio.sleep(max(0.0, shown.at + self._pause() - time.monotonic()))
+                await asyncio.sleep(max(0.0, cached_view.at + self._pause() - time.monotonic()))
                 await self._let_pass()
-            shown.edition = await self._make(session_id, self._version(session_id))
-            shown.at = time.monotonic()
-            return shown.edition
+            cached_view.edition = await self._make(session_id, self._version(session_id))
+            cached_view.at = time.monotonic()
+            return cached_view.edition
 
     async def _let_pass(self) -> None:
         """Delays the next view briefly while requests queue, so ballots are acknowledged first."""
         until = time.monotonic() + MAX_BACKPRESSURE_WAIT
-        while self._crowded() and time.monotonic() < until:  # noqa: ASYNC110
+        while self._is_crowded() and time.monotonic() < until:  # noqa: ASYNC110
             await asyncio.sleep(MIN_PAUSE)
 
     def _pause(self) -> float:

@@ -88,8 +88,8 @@ class SessionService:
             changed=self.hub.notify_one_or_all,
             wait_while_idle=self.hub.wait_while_idle,
         )
-        self.screens = ViewThrottle(self.hub.version, self._edition, self._crowded)
-        self.hub.unwatched = self._unwatched
+        self.screens = ViewThrottle(self.hub.version, self._edition, self._is_crowded)
+        self.hub.unwatched = self._forget_session
         self.hub.lapsed = self._end_leaderless
         self._database = database
         self._clock = clock
@@ -106,10 +106,10 @@ class SessionService:
         await self.media.stop()
         await self.hub.stop()
 
-    def _crowded(self) -> bool:
+    def _is_crowded(self) -> bool:
         return self._database.batched_readers + self.log.appending >= CROWD
 
-    def _unwatched(self, session_id: str) -> None:
+    def _forget_session(self, session_id: str) -> None:
         self.screens.forget(session_id)
         self._said.pop(session_id, None)
 
@@ -178,19 +178,19 @@ class SessionService:
         self, session_id: str, command: str, body: Command, caller: Principal, now: datetime
     ) -> models.Ack:
         """Executes one session command and acknowledges it once its events are durable."""
-        known = self.log.cached(session_id) or await self.log.state(session_id)
-        actor = self._person_in(known, caller)
+        known_state = self.log.cached(session_id) or await self.log.state(session_id)
+        actor = self._person_in(known_state, caller)
         key = (actor, body.command_id)
-        if (seq := known.commands.get(key)) is not None:
+        if (seq := known_state.commands.get(key)) is not None:
             return self._ack(session_id, seq, body)
-        if command == "open" and actor == known.chair and known.stage in GATHERING:
+        if command == "open" and actor == known_state.chair and known_state.stage in GATHERING:
             author = Actor(caller.account_id, now, self._new_id)
-            await log_lost_withdrawals(self, self._database, author, known)
-            await carry_over_corrections(self, self._database, author, known)
-            known = await self.log.state(session_id)
+            await log_lost_withdrawals(self, self._database, author, known_state)
+            await carry_over_corrections(self, self._database, author, known_state)
+            known_state = await self.log.state(session_id)
         if command in ("open", "close", *ENDING_COMMANDS):
             await self.record_recoveries(session_id, now)
-        facts = await self._facts(command, body, caller, known, now)
+        facts = await self._facts(command, body, caller, known_state, now)
 
         def decided(fresh: State, time: datetime) -> Events:
             return decide_once(command, CommandContext(fresh, body, actor, time, facts))
@@ -199,11 +199,11 @@ class SessionService:
             notify_session_ending(conn, Actor(caller.account_id, now, self._new_id), state)
 
         beside = notify if command in ENDING_COMMANDS else None  # a hook prevents batching
-        done = await self.log.append(session_id, actor, body.command_id, now, decided, beside)
-        self.media.apply_entries(session_id, done.entries)
+        result = await self.log.append(session_id, actor, body.command_id, now, decided, beside)
+        self.media.apply_entries(session_id, result.entries)
         if isinstance(body, requests.RemovePerson | requests.NoteStanding):
             await self.hub.drop_leases(session_id, body.person)
-        seq = done.state.commands.get(key) or _standing_seq(done.state, actor, body)
+        seq = result.state.commands.get(key) or _standing_seq(result.state, actor, body)
         return self._ack(session_id, seq, body)
 
     async def person(self, session_id: str, caller: Principal) -> str:
@@ -226,9 +226,9 @@ class SessionService:
     async def _facts(
         self, command: str, body: Command, caller: Principal, known: State, now: datetime
     ) -> ExternalFacts:
-        good = False
+        is_valid = False
         if isinstance(body, requests.CheckInByCode):
-            good = await self._room_code_good(known.session, body.code, caller, now)
+            is_valid = await self._room_code_good(known.session, body.code, caller, now)
         facts = ExternalFacts()
         asks = LAWS[command].asks
         if asks:
@@ -238,7 +238,7 @@ class SessionService:
             factor_at=caller.factor_at,
             sso=_single_sign_on(caller),
             passkey_alone=caller.passkey_alone,
-            code_good=good,
+            code_good=is_valid,
             switched_on=self.media.unmuted_sources(known.session),
         )
 
@@ -250,10 +250,10 @@ class SessionService:
             throttling.key(self.keys, throttling.SIGN_IN, caller.required_sign_in_id, "room-code")
         ]
         await self._database.write(throttling.count_attempt, tries, now)
-        good = is_room_code_valid(self.keys, session_id, code, now)
-        if good:
+        is_code_valid = is_room_code_valid(self.keys, session_id, code, now)
+        if is_code_valid:
             await self._database.write(throttling.record_success, tries, now)
-        return good
+        return is_code_valid
 
     def _ack(self, session_id: str, seq: int, body: Command) -> models.Ack:
         entry = self.log.cached_entries(session_id, seq - 1, seq)[0]
@@ -306,8 +306,8 @@ class SessionService:
             return [with_sign_in(context, event)]
 
         await self.record_recoveries(session_id, now)
-        done = await self.log.append(session_id, person, None, now, decided)
-        certificate = done.state.members[person].certificate(key.key_id)
+        result = await self.log.append(session_id, person, None, now, decided)
+        certificate = result.state.members[person].certificate(key.key_id)
         assert certificate is not None
         values = {
             "key_id": key.key_id,
@@ -320,7 +320,7 @@ class SessionService:
         }
         await self._database.write_batched(store.add_device_key, values)
         await self.hub.gather_now(session_id)
-        return sign_device_certificate(self.keys, done.state, person, certificate)
+        return sign_device_certificate(self.keys, result.state, person, certificate)
 
     # ---- input from other parts of the application
 
@@ -335,8 +335,8 @@ class SessionService:
             if state.stage in ENDED:
                 notify_session_ending(conn, Actor(None, now, self._new_id), state)
 
-        done = await self.log.append(session_id, events.SYSTEM, None, now, decided, notify)
-        self.media.apply_entries(session_id, done.entries)
+        result = await self.log.append(session_id, events.SYSTEM, None, now, decided, notify)
+        self.media.apply_entries(session_id, result.entries)
 
     async def record_recoveries(self, session_id: str, now: datetime) -> None:
         await log_recoveries(self.log, self._database, session_id, now)
@@ -397,12 +397,12 @@ class SessionService:
         actor = on_roster or joins_as or outside
         if actor is None:
             raise NotFound
-        done = await self.log.append(
+        result = await self.log.append(
             session_id, actor, None, now, lambda state, _: decided(state, actor), beside
         )
-        self.media.apply_entries(session_id, done.entries)
+        self.media.apply_entries(session_id, result.entries)
         await self.hub.gather_now(session_id)
-        return done.state
+        return result.state
 
     async def record_checkpoint(
         self,
@@ -451,10 +451,10 @@ class SessionService:
         def decided(state: State, time: datetime) -> Events:
             return system.system_events(state, event, time)
 
-        done = await self.log.append(session_id, actor, None, now, decided)
+        result = await self.log.append(session_id, actor, None, now, decided)
         if isinstance(event, events.HeadWitnessed):
             await self._database.write(event_store.set_countersigned, session_id, event.seq)
-        return bool(done.entries)
+        return bool(result.entries)
 
 
 def session_service(services: Services) -> SessionService:
@@ -476,8 +476,8 @@ def _external_facts(conn: Connection, asks: frozenset[Lookup], state: State) -> 
         recorder_status = last_recorder_facts(conn, state.session)
         facts = replace(facts, recorder=recorder_status)
     if Lookup.ROSTER in asks:
-        changed, revoked = changes_since_convening(conn, state)
-        facts = replace(facts, changed=changed, permit_revoked=revoked)
+        changed_people, is_revoked = changes_since_convening(conn, state)
+        facts = replace(facts, changed=changed_people, permit_revoked=is_revoked)
     if Lookup.EXCUSES in asks:
         facts = replace(facts, excuses=store.excuses(conn, [state.session])[state.session])
         facts = replace(facts, unanswered=store.unanswered_absences(conn, state.session))

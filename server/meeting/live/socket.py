@@ -48,8 +48,10 @@ async def serve_websocket(call: Call, socket: WebSocket, service: SessionService
     """Serves one device's WebSocket, from accepting it to closing it."""
     viewer = await service.viewer(call.path["session_id"], call.principal)
     await socket.accept()
-    live = LiveConnection(call, socket, service, replace(viewer, language=language_of(socket)))
-    await live.run()
+    live_connection = LiveConnection(
+        call, socket, service, replace(viewer, language=language_of(socket))
+    )
+    await live_connection.run()
 
 
 class LiveConnection:
@@ -81,7 +83,7 @@ class LiveConnection:
             self._receive(person, device),
             self._heartbeat(),
             self._removal(),
-            wait_for_revocation(self.call, self.socket, self._admitted),
+            wait_for_revocation(self.call, self.socket, self._update_principal),
         )
         try:
             code = await first_result(*parts)
@@ -95,7 +97,7 @@ class LiveConnection:
         hub = self.service.hub
         if person is not None:
             await hub.record_heartbeat(self.session, person, device, self.heard)
-        written = time.monotonic()
+        written_at = time.monotonic()
         bucket = None
         while True:
             bucket, wait = take_token(bucket, SOCKET_MESSAGE_RATE, time.monotonic())
@@ -112,8 +114,8 @@ class LiveConnection:
             changed = device_state != (self.heard.line, self.heard.microphone, self.heard.camera)
             self.heard.line, self.heard.microphone, self.heard.camera = device_state
             self.heard.at = now = time.monotonic()
-            at_once = changed and now - written >= MIN_RENEWAL_INTERVAL
-            written = now if at_once else written
+            at_once = changed and now - written_at >= MIN_RENEWAL_INTERVAL
+            written_at = now if at_once else written_at
             if person is not None:
                 await hub.record_heartbeat(self.session, person, device, self.heard, renew=at_once)
 
@@ -125,7 +127,7 @@ class LiveConnection:
                 return CLOSE_TIMED_OUT
             await self._send_text('{"kind":"beat"}')
 
-    def _admitted(self, principal: Principal) -> None:
+    def _update_principal(self, principal: Principal) -> None:
         self.viewer = replace(self.viewer, factor_at=principal.factor_at)
 
     async def _removal(self) -> int:
@@ -140,7 +142,7 @@ class LiveConnection:
                 await subscription.dirty.wait()
                 subscription.dirty.clear()
                 state = self.service.log.cached(self.session)
-                if state is not None and self._removed(state):
+                if state is not None and self._is_removed(state):
                     return CLOSE_REMOVED
 
     async def _send(self) -> int:
@@ -150,11 +152,11 @@ class LiveConnection:
                 await subscription.dirty.wait()
                 subscription.dirty.clear()
                 edition = await self.service.screens.newest(self.session)
-                if self._removed(edition.state):
+                if self._is_removed(edition.state):
                     return CLOSE_REMOVED
                 await self._show(edition)
 
-    def _removed(self, state: State) -> bool:
+    def _is_removed(self, state: State) -> bool:
         member = state.member(self.viewer.person or "")
         return self.viewer.person in state.former or (member is not None and member.is_excluded)
 

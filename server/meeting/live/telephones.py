@@ -40,12 +40,14 @@ class LostCalls:
         self._since: dict[str, dict[str, datetime]] = {}  # by session and call
 
     def events(self, state: State, leased: Collection[str], now: datetime) -> Events:
-        known = self._since.pop(state.session, {})
+        previous_times = self._since.pop(state.session, {})
         due: Events = []
         for person, call in state.calls.items():
             if device_of_call(call) in leased:
                 continue
-            since = self._since.setdefault(state.session, {})[call.id] = known.get(call.id, now)
+            since = self._since.setdefault(state.session, {})[call.id] = previous_times.get(
+                call.id, now
+            )
             if now - since >= timedelta(seconds=RECONNECT_WITHIN):
                 due.append(events.CallEnded(person, call.id))
             elif call.in_room and not call.interrupted:

@@ -80,7 +80,7 @@ class SessionLog:
 
     def __init__(self, database: Database, changed: Callable[[str], None]) -> None:
         self._database = database
-        self._changed = changed  # called with the session id after each append
+        self._on_change = changed  # called with the session id after each append
         self._hot: dict[str, CachedLog] = {}
         self.appending = 0  # calls of `append` that are waiting
 
@@ -147,11 +147,11 @@ class SessionLog:
     async def _write_waiting(self, hot: CachedLog) -> None:
         while hot.waiting:
             async with hot.lock:
-                together = _next_batch(hot.waiting)
+                batch = _next_batch(hot.waiting)
                 try:
-                    await self._write(hot, together)
+                    await self._write(hot, batch)
                 except Exception as error:
-                    for pending in together:
+                    for pending in batch:
                         pending.end(error)
         hot.writing = None
 
@@ -201,13 +201,13 @@ class SessionLog:
                 raise Conflict("already_convened")
             entry = _salted_entry(session_id, 1, GENESIS, first, actor, None, to_millisecond(now))
             state = initial_state(session_id, entry.logged())
-            more, state = _apply_events(state, then(state), actor, None, state.time)
+            further_entries, state = _apply_events(state, then(state), actor, None, state.time)
             try:
-                await self._database.write(_append, state, [entry, *more], beside)
+                await self._database.write(_append, state, [entry, *further_entries], beside)
             except store.HeadMoved:
                 raise Conflict("already_convened") from None
-            self._grown(hot, [entry, *more], state)
-            return AppendResult(state, (entry, *more))
+            self._grown(hot, [entry, *further_entries], state)
+            return AppendResult(state, (entry, *further_entries))
 
     def is_behind(self, session_id: str, seq: int) -> bool:
         """Whether the session is cached here and the cache has not reached `seq`."""
@@ -248,8 +248,12 @@ class SessionLog:
             hot.entries = []
         state = hot.state
         for entry in entries:
-            logged = entry.logged()
-            state = initial_state(hot.session, logged) if state is None else apply(state, logged)
+            logged_event = entry.logged()
+            state = (
+                initial_state(hot.session, logged_event)
+                if state is None
+                else apply(state, logged_event)
+            )
         if state is None:
             raise NotFound
         if entries:
@@ -259,7 +263,7 @@ class SessionLog:
     def _grown(self, hot: CachedLog, entries: list[Entry], state: State) -> None:
         hot.entries += entries
         hot.state = state
-        self._changed(hot.session)
+        self._on_change(hot.session)
 
 
 def _new_entries(conn: Connection, session_id: str, known: State | None) -> list[Entry]:
@@ -267,9 +271,9 @@ def _new_entries(conn: Connection, session_id: str, known: State | None) -> list
     head = store.head(conn, session_id)
     if head is None or (known and head == (known.seq, known.head)):
         return []
-    later = store.entries_after(conn, session_id, known.seq) if known else []
-    if known and later and later[0].prev == known.head:
-        return later
+    later_entries = store.entries_after(conn, session_id, known.seq) if known else []
+    if known and later_entries and later_entries[0].prev == known.head:
+        return later_entries
     return store.entries_after(conn, session_id, 0)
 
 
@@ -280,19 +284,19 @@ def _append(
     beside: TransactionHook | None = None,
 ) -> None:
     """Writes the entries and updates the session's summary columns, which lists read."""
-    appointed = {
+    summary_columns = {
         "starts_at": state.starts_at,
         "place": state.place,
         "corrections": len(state.corrections),
     }
     stage = state.stage.value
-    opened = state.opened_at
-    ended = state.ended_at
+    opened_at = state.opened_at
+    ended_at = state.ended_at
     if state.convened.rehearsal:  # lists and jobs find sessions by these three
         stage = REHEARSAL
-        opened = None
-        ended = None
-    store.append(conn, state.session, entries, stage, opened, ended, appointed)
+        opened_at = None
+        ended_at = None
+    store.append(conn, state.session, entries, stage, opened_at, ended_at, summary_columns)
     for entry in entries:
         if entry.type == BoxRequested.TYPE:  # the worker takes it from here
             cell_boxes.add(conn, state.session, json.loads(entry.body)["data"]["box"])
@@ -316,9 +320,11 @@ def _outcome(state: State, pending: _PendingCommand) -> AppendResult | Exception
         events = pending.decide(state, time)
         if not events:
             return AppendResult(state, ())
-        entries, new = _apply_events(state, events, pending.actor, pending.command, time)
-        more, new = _apply_events(new, follow_up_events(new, time), SYSTEM, None, time)
-        return AppendResult(new, (*entries, *more))
+        entries, new_state = _apply_events(state, events, pending.actor, pending.command, time)
+        follow_up_entries, new_state = _apply_events(
+            new_state, follow_up_events(new_state, time), SYSTEM, None, time
+        )
+        return AppendResult(new_state, (*entries, *follow_up_entries))
     except Exception as error:
         return error
 

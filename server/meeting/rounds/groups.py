@@ -41,10 +41,10 @@ def current_groups(
 
 def division_obstacles(groups: Sequence[GroupLine], members: Sequence[MemberRow]) -> Iterator[str]:
     """Yields why these groups cannot meet in place of the whole cell."""
-    placed = [member for group in groups for member in group.members]
+    placed_members = [member for group in groups for member in group.members]
     if len(groups) < 2:
         yield say("round.too_few_groups")
-    elif names := [row.name for row in members if placed.count(row.id) != 1]:
+    elif names := [row.name for row in members if placed_members.count(row.id) != 1]:
         yield say("round.unplaced", names=abbreviate_names(names))
 
 
@@ -52,8 +52,8 @@ def round_sessions(conn: Connection, of: CellSession) -> list[tuple[str, CellSes
     """Returns every session of this one's round with its group's id, in order of creation."""
     if not of.round:
         return []
-    others = store.other_sessions(conn, of, ["group"], ("draft", *map(str, Stage)))
-    rows = sorted([of, *others], key=lambda row: (row.created_at, row.id))
+    group_sessions = store.other_sessions(conn, of, ["group"], ("draft", *map(str, Stage)))
+    rows = sorted([of, *group_sessions], key=lambda row: (row.created_at, row.id))
     return [
         (row.round["group"], row) for row in rows if row.round and row.round["id"] == of.round["id"]
     ]
@@ -93,9 +93,11 @@ def with_current_group(
     places |= {member: group.id for group in line.groups for member in group.members}
     groups = current_groups(conn, session.cell_id, members)
     now = next((group.members for group in groups if group.id == line.group), ())
-    ordered = dict.fromkeys((*now[:1], *session.participants, *now, *places))
-    own = [member for member in ordered if places.get(member, line.group) == line.group]
-    return replace(session, participants=own)
+    ordered_members = dict.fromkeys((*now[:1], *session.participants, *now, *places))
+    own_members = [
+        member for member in ordered_members if places.get(member, line.group) == line.group
+    ]
+    return replace(session, participants=own_members)
 
 
 def shared_text(text: ResolutionText, members: Sequence[MemberRow]) -> ResolutionText:

@@ -1,4 +1,7 @@
-"""Summarises a round of party groups from its sessions' logs, for cell and committee. Pure."""
+"""Summarises a round of party groups from its sessions' logs, without any I/O.
+
+Both the cell and its committee use the summary.
+"""
 
 from collections import Counter, defaultdict
 from collections.abc import Hashable, Iterable, Iterator, Sequence
@@ -55,19 +58,22 @@ class GroupSession:
         if self.closed:
             return "reported" if self.reported else "closed"
         stage = self.state.stage
-        return (
-            "broken_off" if stage in BROKEN_OFF else "running" if stage in RUNNING else "convened"
-        )
+        if stage in BROKEN_OFF:
+            return "broken_off"
+        return "running" if stage in RUNNING else "convened"
 
     @cached_property
     def record(self) -> SessionRecord:
         return SessionRecord(self.state)
 
     def shares_round(self, other: "GroupSession") -> bool:
-        own = self.part
-        theirs = other.part
+        own_part = self.part
+        other_part = other.part
         return bool(
-            own and theirs and own.key == theirs.key and self.state.month == other.state.month
+            own_part
+            and other_part
+            and own_part.key == other_part.key
+            and self.state.month == other.state.month
         )
 
 
@@ -77,30 +83,56 @@ def summarise_round(sessions: Sequence[GroupSession]) -> RoundSummary:
     Attendance and votes are those of each group's first closed session. Opinions also come from
     sessions that were broken off.
     """
-    line = sessions[0].state.convened.round
-    assert line is not None
-    ordered = sorted(sessions, key=lambda row: (row.part, row.state.convened_at, row.state.seq))
-    standing: dict[int, GroupSession] = {}
-    for row in ordered:
-        if row.part and not (row.part.group in standing and standing[row.part.group].closed):
-            standing[row.part.group] = row
-    closed = [row for row in standing.values() if row.closed]
-    met = bool(sessions_meeting_month(row for row in closed if row.reported))
-    warnings = list(_roster_warnings(closed, complete=len(closed) == len(line.groups)))
+    round_line = sessions[0].state.convened.round
+    assert round_line is not None
+    sorted_sessions = sorted(
+        sessions, key=lambda session: (session.part, session.state.convened_at, session.state.seq)
+    )
+    group_sessions = _session_per_group(sorted_sessions)
+    closed_sessions = [session for session in group_sessions.values() if session.closed]
+    is_month_met = bool(
+        sessions_meeting_month(session for session in closed_sessions if session.reported)
+    )
+    warnings = list(
+        _roster_warnings(closed_sessions, complete=len(closed_sessions) == len(round_line.groups))
+    )
     return RoundSummary(
         month=sessions[0].state.month,
-        met=met,
-        groups=[_group(group.name, standing.get(n)) for n, group in enumerate(line.groups)],
-        attendance=_attendance(person for row in closed for person in row.record.expected),
+        met=is_month_met,
+        groups=[
+            _group(group.name, group_sessions.get(n)) for n, group in enumerate(round_line.groups)
+        ],
+        attendance=_attendance(
+            person for session in closed_sessions for person in session.record.expected
+        ),
         warnings=warnings,
-        votes=list(_votes(closed, "rosters" if warnings else "" if met else "incomplete")),
+        votes=list(_votes(closed_sessions, _obstacle_to_adding(warnings, is_month_met))),
         opinions=[
             opinion
-            for row in ordered
-            if row.state.opened_at and row.state.ended_at
-            for opinion in _opinions(row)
+            for session in sorted_sessions
+            if session.state.opened_at and session.state.ended_at
+            for opinion in _opinions(session)
         ],
     )
+
+
+def _session_per_group(sessions: Sequence[GroupSession]) -> dict[int, GroupSession]:
+    """Returns each group's first closed session, or its last session if none is closed."""
+    group_sessions: dict[int, GroupSession] = {}
+    for session in sessions:
+        if not session.part:
+            continue
+        previous_session = group_sessions.get(session.part.group)
+        if previous_session is None or not previous_session.closed:
+            group_sessions[session.part.group] = session
+    return group_sessions
+
+
+def _obstacle_to_adding(roster_warnings: Sequence[str], is_month_met: bool) -> str | None:
+    """Returns the code of the reason why the groups' votes cannot be added up, if there is one."""
+    if roster_warnings:
+        return "rosters"
+    return None if is_month_met else "incomplete"
 
 
 def _group(name: str, session: GroupSession | None) -> RoundGroup:
@@ -118,8 +150,9 @@ def _group(name: str, session: GroupSession | None) -> RoundGroup:
 
 
 def _attendance(expected: Iterable[Person]) -> RoundAttendance:
-    best_last = sorted(expected, key=lambda person: (person.attended, person.excused))
-    people = {person.member.line.member_id: person for person in best_last}.values()
+    # A member on several rosters counts once. The best attendance sorts last and so is kept.
+    sorted_people = sorted(expected, key=lambda person: (person.attended, person.excused))
+    people = {person.member.line.member_id: person for person in sorted_people}.values()
     return RoundAttendance(
         expected=len(people),
         attended=sum(person.attended for person in people),
@@ -127,17 +160,19 @@ def _attendance(expected: Iterable[Person]) -> RoundAttendance:
     )
 
 
-def _roster_warnings(closed: Sequence[GroupSession], complete: bool) -> Iterator[str]:
-    lines = [line for row in closed for line in row.state.convened.roster]
+def _roster_warnings(closed_sessions: Sequence[GroupSession], complete: bool) -> Iterator[str]:
+    lines = [line for session in closed_sessions for line in session.state.convened.roster]
     counts = Counter(line.member_id for line in lines)
-    if twice := {line.member_id: line.name for line in lines if counts[line.member_id] > 1}:
-        yield say("round.twice", names=abbreviate_names(list(twice.values())))
+    if repeated_names := {
+        line.member_id: line.name for line in lines if counts[line.member_id] > 1
+    }:
+        yield say("round.twice", names=abbreviate_names(list(repeated_names.values())))
     if complete:
         # The smallest size, because members may join or leave the cell during the round.
-        members = min(row.state.convened.cell_members for row in closed)
-        listed = len({line.member_id for line in lines if line.temporary != "here"})
-        if listed < members:
-            yield say("round.left_out", listed=listed, members=members)
+        member_count = min(session.state.convened.cell_members for session in closed_sessions)
+        listed_count = len({line.member_id for line in lines if line.temporary != "here"})
+        if listed_count < member_count:
+            yield say("round.left_out", listed=listed_count, members=member_count)
 
 
 def _question(state: State, motion: Motion) -> Hashable:
@@ -154,59 +189,73 @@ def _question(state: State, motion: Motion) -> Hashable:
     return item.number, text.title, parts, tasks
 
 
-def _votes(closed: Sequence[GroupSession], obstacle: str) -> Iterator[RoundVote]:
-    """Yields each group's last vote on each text. `obstacle` is why nothing can be added up."""
+def _votes(closed_sessions: Sequence[GroupSession], obstacle: str | None) -> Iterator[RoundVote]:
+    """Yields each group's last vote on each text, with the total unless there is an obstacle."""
     motions: dict[Hashable, Motion] = {}
-    cast = defaultdict[Hashable, dict[str, GroupVote]](dict)
-    for row in closed:
-        for motion in (vote.motion for vote in row.record.votes.values()):
-            if not motion.result or motion.matter or (motion.draft and not motion.draft.whole):
-                continue
-            counted = vote_facts(row.state, motion)
-            key = _question(row.state, motion)
-            if counted.approve is not None and counted.base is not None:
+    votes_by_question = defaultdict[Hashable, dict[str, GroupVote]](dict)
+    for session in closed_sessions:
+        for motion in _decided_motions(session):
+            facts = vote_facts(session.state, motion)
+            key = _question(session.state, motion)
+            if facts.approve is not None and facts.base is not None:
                 motions.setdefault(key, motion)
-                vote = GroupVote(group=row.name, approve=counted.approve, base=counted.base)
-                cast[key][row.state.session] = vote
-    if not all(row.state.rules.flag(VOTES_ADDED) for row in closed):
+                vote = GroupVote(group=session.name, approve=facts.approve, base=facts.base)
+                votes_by_question[key][session.state.session] = vote
+    if not all(session.state.rules.flag(VOTES_ADDED) for session in closed_sessions):
         obstacle = "no_ruling"
     for key, motion in motions.items():
-        groups = list(cast[key].values())
-        if why := obstacle or ("other_text" if len(groups) < len(closed) else ""):
-            yield RoundVote(text=motion.text, groups=groups, sentence=say(f"round.not_added.{why}"))
-            continue
-        approve = sum(vote.approve for vote in groups)
-        base = sum(vote.base for vote in groups)
-        needed = motion.rule.threshold.needed(base)
-        sentence = say(
-            "round.added.enough" if approve >= needed else "round.added.too_few",
-            approve=approve,
-            base=base,
-            needed=needed,
-            ruling=closed[0].state.rules.rule(VOTES_ADDED).source,
-        )
-        yield RoundVote(
-            text=motion.text, groups=groups, approve=approve, base=base, sentence=sentence
-        )
+        group_votes = list(votes_by_question[key].values())
+        if obstacle or len(group_votes) < len(closed_sessions):
+            reason = obstacle or "other_text"
+            sentence = say(f"round.not_added.{reason}")
+            yield RoundVote(text=motion.text, groups=group_votes, sentence=sentence)
+        else:
+            yield _add_votes(motion, group_votes, closed_sessions[0].state)
+
+
+def _decided_motions(session: GroupSession) -> Iterator[Motion]:
+    """Yields the motions with a result, except those on a `matter` or on part of a draft."""
+    for vote in session.record.votes.values():
+        motion = vote.motion
+        is_on_part_of_draft = motion.draft and not motion.draft.whole
+        if motion.result and not motion.matter and not is_on_part_of_draft:
+            yield motion
+
+
+def _add_votes(motion: Motion, group_votes: list[GroupVote], state: State) -> RoundVote:
+    """Adds up the groups' votes, citing the ruling in `state` that allows it."""
+    approve = sum(vote.approve for vote in group_votes)
+    base = sum(vote.base for vote in group_votes)
+    votes_needed = motion.rule.threshold.needed(base)
+    sentence = say(
+        "round.added.enough" if approve >= votes_needed else "round.added.too_few",
+        approve=approve,
+        base=base,
+        needed=votes_needed,
+        ruling=state.rules.rule(VOTES_ADDED).source,
+    )
+    return RoundVote(
+        text=motion.text, groups=group_votes, approve=approve, base=base, sentence=sentence
+    )
 
 
 def _opinions(session: GroupSession) -> Iterator[RoundOpinion]:
     state = session.record.state
     group = session.name if session.closed else say("round.broken_off", group=session.name)
 
-    def opinion(item: str | None, person: str | None, what: str, text: str) -> RoundOpinion:
+    def opinion(item: str | None, person: str | None, description: str, text: str) -> RoundOpinion:
         title = state.items[item].line.title if item and item in state.items else say("round.other")
-        source = join((state.name(person), what), ", ")
+        source = join((state.name(person), description), ", ")
         return RoundOpinion(group=group, item=title, source=source, text=text)
 
     for note in state.notes:
         if note.kind in _OPINIONS:
-            what = say(f"round.opinion.{'own' if note.own else note.kind}")
-            yield opinion(note.item, note.person, what, note.text)
+            description = say(f"round.opinion.{'own' if note.own else note.kind}")
+            yield opinion(note.item, note.person, description, note.text)
     for item, draft in state.drafts.items():
         for change in draft.amendments:
             if change.fate != "withdrawn":
-                what = say(f"round.opinion.{change.action}", place=place_at(change.position))
-                yield opinion(item, change.person, what, change.words)
+                description = say(f"round.opinion.{change.action}", place=place_at(change.position))
+                yield opinion(item, change.person, description, change.words)
     for petition in state.work.petitions.values():
         yield opinion(None, None, say("round.opinion.petition"), petition.text)

@@ -42,7 +42,7 @@ class RoomSystemCall:
         self._call_id = call.path["call_id"]
         self._actor = call.actor
         self._display = Display(call.services)
-        self._shown: Screen | None = None
+        self._current_screen: Screen | None = None
         self._seq = 0  # of the last log entry that was applied to the call
 
     async def run(self) -> None:
@@ -129,8 +129,8 @@ class RoomSystemCall:
         return True
 
     async def _show(self, screen: Screen) -> None:
-        if screen != self._shown:
-            self._shown = screen
+        if screen != self._current_screen:
+            self._current_screen = screen
             await self._gateway.send(screen)
 
     async def _change(self, **values: object) -> None:

@@ -28,7 +28,7 @@ class CallableRoomSystems(Model):
 async def list_callable(call: Call) -> CallableRoomSystems:
     """Lists the room systems that this session may use, with the status of each one's call."""
     state, _ = await require_chair_or_secretary(call)
-    registered = await call.services.database.read(queries.with_sip_registration, call.now)
+    registered_rooms = await call.services.database.read(queries.with_sip_registration, call.now)
     systems = []
     for system in await call.services.database.read(_usable, call, state):
         holder = system.holder(call.now)
@@ -36,7 +36,7 @@ async def list_callable(call: Call) -> CallableRoomSystems:
         systems.append(
             CallableRoomSystem.from_row(
                 system.row,
-                has_address=bool(system.row.address) or system.row.id in registered,
+                has_address=bool(system.row.address) or system.row.id in registered_rooms,
                 status=system.status(state.session, call.now),
                 device=device,
                 muted=bool(device) and system.row.muted,

@@ -60,9 +60,9 @@ def session_screen(view: SessionView, hall: Hall, paper: Paper, turns: int) -> S
             or _draft(view, turns)
             or _speaker(view, names)
         )
-    off = "room_screen.muted" if hall.muted else "room_screen.camera_off"
-    muted = say(off, key=UNMUTE_KEY) if hall.muted or hall.camera_off else ""
-    footer = " · ".join(filter(None, (muted, _telephones(view), screen.footer, code)))
+    hint_code = "room_screen.muted" if hall.muted else "room_screen.camera_off"
+    unmute_hint = say(hint_code, key=UNMUTE_KEY) if hall.muted or hall.camera_off else ""
+    footer = " · ".join(filter(None, (unmute_hint, _telephones(view), screen.footer, code)))
     floor = view.floor.person if view.floor else ""
     return screen.model_copy(update={"footer": footer, "names": names, "floor": floor})
 
@@ -103,7 +103,7 @@ def _vote(view: SessionView, names: dict[str, str], turns: int) -> Screen | None
     cast = [] if motion.paper else [say("room_screen.cast", cast=motion.cast, base=motion.base)]
     if motion.paper and motion.box:
         cast = [say("room_screen.turnout", voted=motion.box.voted, voters=len(motion.paper.voters))]
-    return _paged(say(f"room_screen.vote.{motion.state}"), lines, turns, cast)
+    return _page_of(say(f"room_screen.vote.{motion.state}"), lines, turns, cast)
 
 
 def _paper(view: SessionView, paper: Paper, turns: int) -> Screen | None:
@@ -114,7 +114,7 @@ def _paper(view: SessionView, paper: Paper, turns: int) -> Screen | None:
     if view.floor and _is_discussing(view) and _is_later(view.floor.since, view.shown_at):
         return None
     lines = paper.lines or [say("room_screen.paper", page=view.shown.page)]
-    return _paged(view.documents[0].name, lines, turns).model_copy(update={"page": paper.page})
+    return _page_of(view.documents[0].name, lines, turns).model_copy(update={"page": paper.page})
 
 
 def _result(view: SessionView, turns: int) -> Screen | None:
@@ -122,14 +122,14 @@ def _result(view: SessionView, turns: int) -> Screen | None:
     if motion is None or motion.state != "announced" or _is_discussing(view):
         return None
     verdict = say("room_screen.passed" if motion.passed else "room_screen.rejected")
-    needed = say("room_screen.needed", needed=motion.needed, base=motion.base)
+    threshold_text = say("room_screen.needed", needed=motion.needed, base=motion.base)
     if motion.paper:
         heading = say("room_screen.result") if motion.paper.names else verdict
         lines = [motion.text, *_secret_counts(view, motion.paper), motion.paper.effect]
-        return _paged(heading, lines, turns, [needed])
+        return _page_of(heading, lines, turns, [threshold_text])
     if motion.draft and turns and any(draft.state != "adopted" for draft in view.drafts):
         return None  # the work on the draft goes on
-    return _paged(verdict, [motion.text], turns, [*_counts(motion), needed])
+    return _page_of(verdict, [motion.text], turns, [*_counts(motion), threshold_text])
 
 
 def _secret_counts(view: SessionView, vote: PaperVote) -> Iterator[str]:
@@ -167,7 +167,7 @@ def _draft(view: SessionView, turns: int) -> Screen | None:
     heading = say("room_screen.draft", version=draft.version, title=draft.title)
     if draft.state == "adopted":
         heading = draft.title
-    return _paged(heading, lines or [*parts.values(), *tasks], turns)
+    return _page_of(heading, lines or [*parts.values(), *tasks], turns)
 
 
 def _speaker(view: SessionView, names: dict[str, str]) -> Screen:
@@ -203,7 +203,7 @@ def _is_later(time: datetime | None, than: datetime | None) -> bool:
     return time is not None and than is not None and time > than
 
 
-def _paged(heading: str, lines: Sequence[str], turns: int, below: Sequence[str] = ()) -> Screen:
+def _page_of(heading: str, lines: Sequence[str], turns: int, below: Sequence[str] = ()) -> Screen:
     """Returns one page of the lines, followed by the rows that are `below` every page."""
     pages = _pages(tuple(lines), ROWS - len(below))
     index = turns % len(pages)

@@ -38,8 +38,8 @@ class Display:
         services = self._services
         view = self._view
         if view is None or view.head.seq != state.seq:
-            whole = await session_service(services).view(state.session, Viewer(None), now)
-            view = self._view = for_audience(whole)
+            full_view = await session_service(services).view(state.session, Viewer(None), now)
+            view = self._view = for_audience(full_view)
         motion = (view.motion.id, view.motion.state) if view.motion else None
         if (subject := (view.current_item, view.shown, motion)) != self._subject:
             self._paper = await self._load(view.shown) if view.shown else Paper()

@@ -50,11 +50,11 @@ def usable_by(conn: Connection, cell_id: str, session_id: str, day: date) -> lis
     """Returns the systems of the cell's body and those above it, and any in this session."""
     tree = tree_on(conn, day)
     bodies = tree.chain(body_of_cell(conn, ("", cell_id), day))
-    paired = {device.id for device in sessions.paired_rooms(conn, session_id)}
+    paired_ids = {device.id for device in sessions.paired_rooms(conn, session_id)}
     return [
         _with_device(conn, row)
         for row in all_rows(conn)
-        if tree.heir(row.body_id) in bodies or row.device_id in paired
+        if tree.heir(row.body_id) in bodies or row.device_id in paired_ids
     ]
 
 
@@ -96,5 +96,5 @@ def pair(conn: Connection, row: RoomSystemRow, device: RoomDeviceRow, now: datet
 
 
 def unpair(conn: Connection, row: RoomSystemRow, now: datetime) -> None:
-    paired = update(room_device).filter_by(id=row.device_id, ended_at=None)
-    conn.execute(paired.values(ended_at=now))
+    device_update = update(room_device).filter_by(id=row.device_id, ended_at=None)
+    conn.execute(device_update.values(ended_at=now))

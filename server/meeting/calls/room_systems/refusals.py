@@ -36,8 +36,10 @@ def recent(conn: Connection, now: datetime) -> list[RefusedCallCount]:
 
 
 def _daily(conn: Connection, now: datetime) -> list[RefusedCallCount]:
-    stored = key_values.get(conn, KEY)
-    daily = [RefusedCallCount.model_validate(one) for one in stored[0]] if stored else []
+    stored_value = key_values.get(conn, KEY)
+    daily = (
+        [RefusedCallCount.model_validate(one) for one in stored_value[0]] if stored_value else []
+    )
     return [one for one in daily if (_day(now) - _day(one.last_at)).days < DAYS]
 
 

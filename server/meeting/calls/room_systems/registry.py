@@ -86,31 +86,31 @@ def _is_host(text: str) -> bool:
 async def list_registered(call: Call) -> RegisteredRoomSystems:
     """Lists the registered room systems, the address that they dial, and refused calls."""
     tree = await call.services.database.read(tree_on, call.actor.today)
-    registered = await call.services.database.read(queries.with_sip_registration, call.now)
+    registered_rooms = await call.services.database.read(queries.with_sip_registration, call.now)
     systems = [
         RegisteredRoomSystem.from_row(
             row,
             user=row.sip_user,
             body_name=tree.bodies[tree.heir(row.body_id)].name,
-            has_sip_registration=row.id in registered,
+            has_sip_registration=row.id in registered_rooms,
         )
         for row in await call.services.database.read(queries.all_rows)
     ]
     address = call.services.config.gateway.dial_in_address
-    refused = await call.services.database.read(refusals.recent, call.now)
-    return RegisteredRoomSystems(systems=systems, dial_in_address=address, refused=refused)
+    recent_refusals = await call.services.database.read(refusals.recent, call.now)
+    return RegisteredRoomSystems(systems=systems, dial_in_address=address, refused=recent_refusals)
 
 
 async def register_system(call: Call[NewRoomSystem]) -> RoomSystemCredentials:
     """Registers a room system. Only this response contains its password."""
     name = call.body.name
-    typed = call.body.address.strip()
+    typed_address = call.body.address.strip()
     actor = call.actor
     if not call.services.config.gateway.enabled:
         raise Conflict("room_system_gateway_away")
     if not name:
         raise BadInput("room_system_name")
-    address = sip_address(typed) if typed else ""
+    address = sip_address(typed_address) if typed_address else ""
     fingerprint = sha256_fingerprint(call.body.fingerprint) if call.body.fingerprint.strip() else ""
     if fingerprint and not address:
         raise BadInput("room_system_fingerprint_alone")

@@ -35,91 +35,100 @@ class Menu:
 
     def __init__(self) -> None:
         self._situation: Situation | None = None
-        self._chosen: Cast | None = None
-        self._read_back = False  # whether the caller has heard `_chosen` to its end
+        self._pending_choice: Cast | None = None
+        self._read_back = False  # whether the caller has heard `_pending_choice` to its end
 
-    def update(self, new: Situation) -> Prompts:
+    def update(self, situation: Situation) -> Prompts:
         """Returns the announcements of what has changed."""
-        old = self._situation
-        self._situation = new
-        prompts = _announcements(old, new)
-        if self._chosen and (new.place != "admitted" or new.motion != self._chosen.motion):
-            self._chosen = None
+        old_situation = self._situation
+        self._situation = situation
+        prompts = _announcements(old_situation, situation)
+        if self._pending_choice and (
+            situation.place != "admitted" or situation.motion != self._pending_choice.motion
+        ):
+            self._pending_choice = None
             return ["ballot_refused", *prompts]
-        if self._chosen and prompts:  # they interrupt the read-back
-            return [*prompts, f"chose_{self._chosen.choice}"]
+        if self._pending_choice and prompts:  # they interrupt the read-back
+            return [*prompts, f"chose_{self._pending_choice.choice}"]
         return prompts
 
     def played(self, prompts: Prompts) -> Prompts:
         """Notes that the newest prompts were played to their end. Returns those that follow."""
-        if self._chosen and f"chose_{self._chosen.choice}" in prompts:
+        if self._pending_choice and f"chose_{self._pending_choice.choice}" in prompts:
             self._read_back = True
             return ["confirm"]
         return []
 
     def reminder(self) -> Prompts:
         """Returns what to repeat to a caller who hears only silence, or has a key to press."""
-        now = self._situation
-        if now is None or now.place != "admitted":
-            return _why_outside(now) if now else []
-        if self._chosen:
-            return ["ballot_refused", f"chose_{self._chosen.choice}"]
-        if now.muted and (now.floor or not now.vouched):
+        situation = self._situation
+        if situation is None or situation.place != "admitted":
+            return _outside_prompts(situation) if situation else []
+        if self._pending_choice:
+            return ["ballot_refused", f"chose_{self._pending_choice.choice}"]
+        if situation.muted and (situation.floor or not situation.vouched):
             return ["muted"]
-        if now.motion and not now.voted:
+        if situation.motion and not situation.voted:
             return ["vote_open"]
-        return ["recess"] if now.recess else []
+        return ["recess"] if situation.recess else []
 
     def press(self, key: str) -> Prompts | Cast | SetMuted | ToggleHand:
-        now = self._situation
-        if now is None or now.place != "admitted":
-            return _why_outside(now) if now else []
+        """Returns the prompts that answer a key, or the request that the key makes."""
+        situation = self._situation
+        if situation is None or situation.place != "admitted":
+            return _outside_prompts(situation) if situation else []
         if key == MICROPHONE_KEY:
-            return SetMuted(not now.muted)
-        if key == CONFIRM_KEY and self._chosen and not self._read_back:
+            return SetMuted(not situation.muted)
+        if key == CONFIRM_KEY and self._pending_choice and not self._read_back:
             return []  # the read-back goes on, and then asks for this key
-        chosen = self._chosen
-        self._chosen = None
-        if key == CONFIRM_KEY and chosen:
-            return chosen
-        if key in (HAND_KEY, *CHOICE_KEYS) and not now.vouched:
+        pending_choice = self._pending_choice
+        self._pending_choice = None
+        if key == CONFIRM_KEY and pending_choice:
+            return pending_choice
+        if key in (HAND_KEY, *CHOICE_KEYS) and not situation.vouched:
             return ["not_vouched"]
         if key == HAND_KEY:
             return ToggleHand()
-        if key in CHOICE_KEYS and now.motion:
-            self._chosen = Cast(now.motion, CHOICE_KEYS[key])
+        if key in CHOICE_KEYS and situation.motion:
+            self._pending_choice = Cast(situation.motion, CHOICE_KEYS[key])
             self._read_back = False
-            return [f"chose_{self._chosen.choice}"]
+            return [f"chose_{self._pending_choice.choice}"]
         if key in CHOICE_KEYS:
             return ["no_vote"]
         if key == CONFIRM_KEY:
             return []  # a repeated press must not cut off the answer to the first
-        return ["vote_open", "help"] if now.motion else ["help"]
+        return ["vote_open", "help"] if situation.motion else ["help"]
 
 
-def _why_outside(now: Situation) -> Prompts:
-    return ["secret_vote", now.place] if now.secret_vote else [now.place]
+def _outside_prompts(situation: Situation) -> Prompts:
+    return ["secret_vote", situation.place] if situation.secret_vote else [situation.place]
 
 
-def _announcements(old: Situation | None, new: Situation) -> Prompts:
-    if new.place != "admitted":
-        return [] if old == new else _why_outside(new)
+def _announcements(previous: Situation | None, current: Situation) -> Prompts:
+    if current.place != "admitted":
+        return [] if previous == current else _outside_prompts(current)
     prompts = []
-    if old is None or old.place != "admitted":
-        prompts = ["admitted", "recording", *([] if new.vouched else ["not_vouched"])]
-        old = replace(new, muted=not new.muted, floor=False, motion="", recess=False)
-    given_floor = new.floor and not old.floor
-    due = {
-        "vouched": new.vouched and not old.vouched,
-        "hand_raised": new.hand and not old.hand,
-        "hand_lowered": (old.hand or old.floor) and not (new.hand or new.floor),
-        "floor": given_floor,
-        "muted": new.muted and (given_floor or not old.muted),
-        "unmuted": old.muted and not new.muted,
-        "vote_closed": old.motion not in ("", new.motion),
-        "vote_open": new.motion not in ("", old.motion),
-        "recess": new.recess and not old.recess,
-        "recording": new.recess and not new.muted and (old.muted or not old.recess),
-        "recess_over": old.recess and not new.recess,
+    if previous is None or previous.place != "admitted":
+        prompts = ["admitted", "recording"]
+        if not current.vouched:
+            prompts.append("not_vouched")
+        # A caller who has just been admitted must hear the microphone's state, and any floor, open
+        # vote or recess. Comparing with a situation that differs in these announces them below.
+        previous = replace(current, muted=not current.muted, floor=False, motion="", recess=False)
+    was_given_floor = current.floor and not previous.floor
+    prompt_conditions = {
+        "vouched": current.vouched and not previous.vouched,
+        "hand_raised": current.hand and not previous.hand,
+        "hand_lowered": (previous.hand or previous.floor) and not (current.hand or current.floor),
+        "floor": was_given_floor,
+        "muted": current.muted and (was_given_floor or not previous.muted),
+        "unmuted": previous.muted and not current.muted,
+        "vote_closed": previous.motion not in ("", current.motion),
+        "vote_open": current.motion not in ("", previous.motion),
+        "recess": current.recess and not previous.recess,
+        "recording": current.recess
+        and not current.muted
+        and (previous.muted or not previous.recess),
+        "recess_over": previous.recess and not current.recess,
     }
-    return prompts + [prompt for prompt, is_due in due.items() if is_due]
+    return prompts + [prompt for prompt, is_due in prompt_conditions.items() if is_due]

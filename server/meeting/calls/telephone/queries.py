@@ -19,10 +19,10 @@ _VALID = (
 def replace_code(conn: Connection, session_id: str, member_id: str, code_hash: str) -> bool:
     """Stores the member's only code, and deletes those of ended sessions. False if it is taken."""
     key = {"session_id": session_id, "member_id": member_id}
-    ended = select(session.c.id).where(
+    ended_sessions = select(session.c.id).where(
         session.c.id == telephone_code.c.session_id, session.c.stage.in_(sorted(map(str, ENDED)))
     )
-    conn.execute(delete(telephone_code).where(ended.exists()))
+    conn.execute(delete(telephone_code).where(ended_sessions.exists()))
     conn.execute(delete(telephone_code).filter_by(**key))
     return insert_if_absent(conn, telephone_code, {**key, "code_hash": code_hash, "unmuted_seq": 0})
 

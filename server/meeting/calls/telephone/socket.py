@@ -138,14 +138,16 @@ async def _arrive(call: Call, row: TelephoneCodeRow) -> TelephoneCodeRow | None:
 async def _end_lost_call(call: Call, state: State, person: str) -> None:
     """Ends the member's earlier call if its lease has expired, so that they can call again."""
     services = call.services
-    earlier = state.members[person].call
-    if earlier is None:
+    earlier_call = state.members[person].call
+    if earlier_call is None:
         return
     leases = await services.database.read(presence.devices, [state.session])
 
     def ending(fresh: State, _now: datetime) -> Events:
-        return [CallEnded(person, earlier.id)] if fresh.calls.get(person) == earlier else []
+        return (
+            [CallEnded(person, earlier_call.id)] if fresh.calls.get(person) == earlier_call else []
+        )
 
-    if all(lease.device != device_of_call(earlier) for lease in leases):
+    if all(lease.device != device_of_call(earlier_call) for lease in leases):
         log = session_service(services).log
         await log.append(state.session, SYSTEM, None, services.clock(), ending)
