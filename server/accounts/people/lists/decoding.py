@@ -56,7 +56,8 @@ def is_lossy(texts: Iterable[str]) -> bool:
 def _unmarked_utf16(data: bytes) -> str:
     """Detects UTF-16 without a BOM by its many zero bytes. Returns the encoding, or ""."""
     head = data[:2000]
-    even_zero_bytes, odd_zero_bytes = head[0::2].count(0), head[1::2].count(0)
+    even_zero_bytes = head[0::2].count(0)
+    odd_zero_bytes = head[1::2].count(0)
     if max(even_zero_bytes, odd_zero_bytes) * 4 < len(head):
         return ""
     return "utf-16-le" if odd_zero_bytes > even_zero_bytes else "utf-16-be"
