@@ -10,7 +10,7 @@ import pytest
 
 from server.documents.papers.comparison import with_doubts
 from server.documents.papers.pasted import pasted_text
-from server.documents.papers.text import Doubt
+from server.documents.papers.text import Doubt, TextBlock
 from server.meeting.convening.resolution import lines
 from server.meeting.convening.resolution.outline import read_outline
 from tests.server.meeting.convening.outlines import (
@@ -215,7 +215,10 @@ def test_doubt_of_every_block_is_shown_at_its_part_or_task() -> None:
 
 
 def test_word_that_import_drops_is_marked_at_its_part(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(lines, "_labelled", lambda b: (b.label, b.text.replace("không ", "")))
+    def split_and_drop_word(block: TextBlock) -> lines._LabelledText:
+        return lines._LabelledText(block.label, block.text.replace("không ", ""))
+
+    monkeypatch.setattr(lines, "_split_block", split_and_drop_word)
     doubts = read("1. Các hộ được lấy củi.\n2. Các hộ không được đốt nương.").doubts
     assert doubts == {"p2": [Doubt(kind="lost", original="2. Các hộ không được đốt nương.")]}
 
