@@ -43,37 +43,41 @@ async def countersign_destruction(
     session_id = row.session_id
     today = now.astimezone(VIETNAM).date()
     await services.database.read(gate.require_open)
-    received = await load_recording_evidence(services, row, "unasked")
-    _require_cell_certificate(request, row, received.last_head, now)
+    evidence = await load_recording_evidence(services, row, "unasked")
+    _require_cell_certificate(request, row, evidence.last_head, now)
     index = await load_recording_index(services, row)
 
     def write(conn: Connection) -> Certificate | None:
         retention_row = retention.lock_row(conn, session_id)
         gate.require_open(conn)
-        if obstacle := retention_status.load_retention_state(conn, session_id, today)[
-            0
-        ].destruction_blocker(today):
+        state, _ = retention_status.load_retention_state(conn, session_id, today)
+        if obstacle := state.destruction_blocker(today):
             raise obstacle
-        settled = retention_row.certificate or retention_row.cells_certificate
-        if index is None or (not settled and _wants_more(conn, services, row, index, received)):
+        existing_certificate = retention_row.certificate or retention_row.cells_certificate
+        if index is None or (
+            not existing_certificate and _wants_more(conn, services, row, index, evidence)
+        ):
             return None
-        lost = _lost_segments(index, received)
+        lost_numbers = _lost_segments(index, evidence)
         if retention_row.cells_certificate:  # a repeat: losses admitted earlier stay known
-            before = json.loads(retention_row.cells_certificate)
-            lost |= {*before["statement"]["lost"], *before["consent"]["lost"]}
-        consent = {"time": to_text(now), "lost": sorted(lost)}
-        signed = sign_with_key_history(
+            previous_certificate = json.loads(retention_row.cells_certificate)
+            lost_numbers |= {
+                *previous_certificate["statement"]["lost"],
+                *previous_certificate["consent"]["lost"],
+            }
+        consent = {"time": to_text(now), "lost": sorted(lost_numbers)}
+        signature = sign_with_key_history(
             services.keys, consent_statement({**request, "consent": consent})
         )
-        whole = {**request, "consent": consent | signed}
-        retention.change(conn, session_id, {"cells_certificate": json.dumps(whole)})
+        certificate = {**request, "consent": consent | signature}
+        retention.change(conn, session_id, {"cells_certificate": json.dumps(certificate)})
         received_files.forget(conn, session_id, kept_too=False)
-        return whole
+        return certificate
 
-    whole = await services.database.write(write)
-    if whole is None:
+    certificate = await services.database.write(write)
+    if certificate is None:
         raise Conflict("files_wanted")
-    return whole
+    return certificate
 
 
 def _require_cell_certificate(
@@ -82,15 +86,18 @@ def _require_cell_certificate(
     if signed_certificate_fault(certificate):
         raise BadInput("certificate_unusable")
     statement = certificate["statement"]
-    claimed = (
+    claimed_identity = (
         statement["session"],
         statement["installation"],
         statement["side"],
         statement["head"],
         certificate["seal"]["spki"],
     )
-    known = row.session_id, row.peer_id, "cell", head or statement["head"], row.spki
-    if claimed != known or abs(now - datetime.fromisoformat(statement["time"])) > 2 * SKEW:
+    expected_identity = row.session_id, row.peer_id, "cell", head or statement["head"], row.spki
+    if (
+        claimed_identity != expected_identity
+        or abs(now - datetime.fromisoformat(statement["time"])) > 2 * SKEW
+    ):
         raise BadInput("certificate_unusable")
 
 
@@ -110,22 +117,28 @@ def _wants_more(
     files = files_to_transfer(index, everything=True)
     files.sort(key=lambda file: services.keys.mac("sample", file.sha256.encode()))
     today = services.clock().astimezone(VIETNAM).date()
-    whole = rules_of_session(conn, row.session_id, today, row.peer_id).flag(RULE)
-    wanted = {file.name: file for file in (*files[:SAMPLE_SIZE], *files_to_transfer(index, whole))}
-    received_files.mark_wanted(conn, *key, wanted.values())
+    wants_all_files = rules_of_session(conn, row.session_id, today, row.peer_id).flag(RULE)
+    wanted_files = {
+        file.name: file
+        for file in (*files[:SAMPLE_SIZE], *files_to_transfer(index, wants_all_files))
+    }
+    received_files.mark_wanted(conn, *key, wanted_files.values())
     if row.session_id in file_checks.sessions(conn, row.peer_id):
         return True
     # Count only files that had arrived when the evidence was loaded.
-    answered = {*received.held, *(name.rpartition("/")[2] for name in received.files)}
-    return bool(wanted.keys() - answered or received_files.count_remaining(conn, *key, EVER).files)
+    answered_names = {*received.held, *(name.rpartition("/")[2] for name in received.files)}
+    return bool(
+        wanted_files.keys() - answered_names
+        or received_files.count_remaining(conn, *key, EVER).files
+    )
 
 
 def _lost_segments(index: RecordingIndex, received: RecordingEvidence) -> set[int]:
     """Returns the numbers of segments lost or altered at the cell, of which we have no copy."""
-    lost = set()
+    lost_numbers = set()
     for record in filterfalse(is_late, index.records.values()):
         arrivals = received.files.get(record["file"], {})
-        last = max(arrivals, key=arrivals.__getitem__, default=record["sha256"])
-        if last != record["sha256"] and not has_replica(received, record):
-            lost.add(record["seq"])
-    return lost
+        latest_digest = max(arrivals, key=arrivals.__getitem__, default=record["sha256"])
+        if latest_digest != record["sha256"] and not has_replica(received, record):
+            lost_numbers.add(record["seq"])
+    return lost_numbers

@@ -10,7 +10,7 @@ import json
 import time
 from dataclasses import asdict
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 import structlog
 
@@ -66,12 +66,19 @@ def mark_destroyed(conn: Connection, certificate: Certificate) -> None:
     """Stores a recording's destruction certificate, ending playback. A job deletes the files."""
     statement = certificate["statement"]
     session_id = statement["session"]
-    decided = {"asked": statement["asked"], "approved": statement["approved"], "hold": None}
-    done = {"certificate": json.dumps(certificate), "waits": ""}
-    retention.change(conn, session_id, decided | done)
+    decision = {"asked": statement["asked"], "approved": statement["approved"], "hold": None}
+    outcome = {"certificate": json.dumps(certificate), "waits": ""}
+    retention.change(conn, session_id, decision | outcome)
     received_files.forget(conn, session_id, kept_too=True)
     for delete_rows in derived.ROW_DELETERS:
         delete_rows(conn, session_id)
+
+
+class _Retry(NamedTuple):
+    """When a destruction was last attempted, and the seconds to wait before the next attempt."""
+
+    attempted_at: float = 0.0
+    pause: float = 0.0
 
 
 class RecordingDestroyer:
@@ -80,22 +87,20 @@ class RecordingDestroyer:
     def __init__(self, services: CoreServices, client: PeerClient) -> None:
         self.services = services
         self.client = client
-        self._tried: dict[tuple[str, str], tuple[float, float]] = {}  # when, and the pause after
+        self._retries: dict[tuple[str, str], _Retry] = {}  # by session and time of approval
 
     async def step(self) -> bool:
         """Destroys recordings approved for it, except those in backoff. True if any was due."""
-        approved = await self.services.database.read(retention.to_destroy)
-        for row in approved:
+        approved_rows = await self.services.database.read(retention.to_destroy)
+        for row in approved_rows:
             session_id = row.session_id
             assert row.approved is not None
             approval = session_id, row.approved["time"]
-            then, pause = self._tried.get(approval, (0.0, 0.0))
-            if time.monotonic() < then + pause:
+            retry = self._retries.get(approval, _Retry())
+            if time.monotonic() < retry.attempted_at + retry.pause:
                 continue
-            self._tried[approval] = (
-                time.monotonic(),
-                min(max(FIRST_RETRY_DELAY, 2 * pause), MAX_RETRY_DELAY),
-            )
+            next_pause = min(max(FIRST_RETRY_DELAY, 2 * retry.pause), MAX_RETRY_DELAY)
+            self._retries[approval] = _Retry(time.monotonic(), next_pause)
             try:
                 await self.services.database.read(gate.require_open)
                 if not row.certificate:
@@ -113,39 +118,40 @@ class RecordingDestroyer:
                         "recording",
                         self.services.clock(),
                     )
-        return bool(approved)
+        return bool(approved_rows)
 
     async def _certify(self, session_id: str) -> None:
         services = self.services
-        cell = session_keys.is_cell(self.services)
-        counted = await (_cell_inventory if cell else _committee_inventory)(services, session_id)
-        decided = await services.database.read(self._decided, session_id)
+        is_cell = session_keys.is_cell(self.services)
+        take_inventory = _cell_inventory if is_cell else _committee_inventory
+        inventory = await take_inventory(services, session_id)
+        decision = await services.database.read(self._load_decision, session_id)
         statement = {
             "purpose": PURPOSE,
             "session": session_id,
             "installation": services.keys.installation_id,
             "side": services.config.installation_kind,
             "time": to_text(services.clock()),
-            **decided,
-            **counted,
+            **decision,
+            **inventory,
         }
         certificate: Certificate = {
             "statement": statement,
             "seal": sign_with_key_history(services.keys, statement),
         }
-        if cell:
+        if is_cell:
             certificate = await self._with_consent(session_id, certificate)
 
         def write(conn: Connection) -> None:
             retention.lock_row(conn, session_id)
-            if self._decided(conn, session_id) != decided:
+            if self._load_decision(conn, session_id) != decision:
                 raise Conflict("keeping_changed")
             mark_destroyed(conn, certificate)
             write_audit(conn, services.clock(), None, "recording.destroy", session_id)
 
         await services.database.write(write)
 
-    def _decided(self, conn: Connection, session_id: str) -> dict[str, Any]:
+    def _load_decision(self, conn: Connection, session_id: str) -> dict[str, Any]:
         """Returns who requested and approved a recording's destruction, and under which rule.
 
         Raises Conflict if the decision no longer holds.
@@ -166,21 +172,24 @@ class RecordingDestroyer:
         committee = await committee_for(self.services, session_id)
         if committee is None:
             raise PeerUnavailable("no committee")
-        # Its copy must not be left without a key.
+        # The key is deposited first, so that the committee can still decrypt its own copy.
         await deposit(self.services, self.client, committee, session_id)
-        to = PeerAddress(committee.id, committee.url)
+        address = PeerAddress(committee.id, committee.url)
         path = f"{PATH}/{session_id}/destruction"
         request = DestructionCertificate(**certificate)
         try:
-            answer = await self.client.post_model(to, path, request, DestructionCertificate)
+            answer = await self.client.post_model(address, path, request, DestructionCertificate)
         except PeerRefused as refusal:
             if refusal.code == "files_wanted":
                 await database.write(handovers.begin, session_id, self.services.clock())
             raise
-        signed = {**certificate, "consent": answer.consent}
-        if certificate_fault(signed) or signed["consent"]["spki"] != committee.spki:
+        signed_certificate = {**certificate, "consent": answer.consent}
+        if (
+            certificate_fault(signed_certificate)
+            or signed_certificate["consent"]["spki"] != committee.spki
+        ):
             raise PeerUnavailable("not signed by the committee")
-        return signed
+        return signed_certificate
 
 
 async def _cell_inventory(services: CoreServices, session_id: str) -> dict[str, Any]:
@@ -190,8 +199,14 @@ async def _cell_inventory(services: CoreServices, session_id: str) -> dict[str, 
     if row is None or row.head not in manifest.heads:
         raise Conflict("destruction_without_manifest")
     hashes = await segments.hash_stored_segments(services, session_id, manifest.segments)
-    lost = [seg["seq"] for seg in manifest.segments if hashes.get(seg["file"]) != seg["sha256"]]
-    return {"head": row.head, "files": len(manifest.segments) - len(lost), "lost": lost}
+    lost_numbers = [
+        seg["seq"] for seg in manifest.segments if hashes.get(seg["file"]) != seg["sha256"]
+    ]
+    return {
+        "head": row.head,
+        "files": len(manifest.segments) - len(lost_numbers),
+        "lost": lost_numbers,
+    }
 
 
 async def _committee_inventory(services: CoreServices, session_id: str) -> dict[str, Any]:
@@ -201,15 +216,21 @@ async def _committee_inventory(services: CoreServices, session_id: str) -> dict[
     row = await read(peers.received, session_id)
     if row is None:
         raise NotFound("no_recording")
-    wanted = {file.name for file in await read(received_files.list_files, row.peer_id, session_id)}
-    copies = [seg for seg in manifest.segments if segment_basename(seg) in wanted]
-    lost = [
+    wanted_names = {
+        file.name for file in await read(received_files.list_files, row.peer_id, session_id)
+    }
+    copies = [seg for seg in manifest.segments if segment_basename(seg) in wanted_names]
+    lost_numbers = [
         seg["seq"]
         for seg in copies
         if await committee_copies.read_replica(services, row, segment_basename(seg), seg["sha256"])
         is None
     ]
-    return {"head": list(manifest.heads)[-1], "files": len(copies) - len(lost), "lost": lost}
+    return {
+        "head": list(manifest.heads)[-1],
+        "files": len(copies) - len(lost_numbers),
+        "lost": lost_numbers,
+    }
 
 
 async def _manifest(services: CoreServices, session_id: str) -> Manifest:
