@@ -145,15 +145,17 @@ def matches(codec: sdp.Codec, name: str, fmtp: str) -> bool:
     """Whether a receiver's payload type can take a stream made with `fmtp`."""
     if codec.name != name:
         return False
-    other = sdp.Codec(0, name, 0, 1, fmtp)
+    stream_codec = sdp.Codec(0, name, 0, 1, fmtp)
     match name:
         case "h264":
             mode = codec.parameter("packetization-mode")
-            profile = h264_profile(other)
-            same = (mode or "0") == (other.parameter("packetization-mode") or "0")
-            return same and profile in (h264_profile(codec), CONSTRAINED_BASELINE)
+            profile = h264_profile(stream_codec)
+            is_same_mode = (mode or "0") == (stream_codec.parameter("packetization-mode") or "0")
+            return is_same_mode and profile in (h264_profile(codec), CONSTRAINED_BASELINE)
         case "vp9":
-            return (codec.parameter("profile-id") or "0") == (other.parameter("profile-id") or "0")
+            return (codec.parameter("profile-id") or "0") == (
+                stream_codec.parameter("profile-id") or "0"
+            )
         case _:
             return True
 
@@ -173,19 +175,43 @@ def red_of(section: sdp.Section, payload_type: int) -> sdp.Codec | None:
     return None
 
 
-def _kept_feedback(codec: sdp.Codec, supported: Iterable[str]) -> sdp.Codec:
+def _filter_feedback(codec: sdp.Codec, supported: Iterable[str]) -> sdp.Codec:
     return replace(codec, feedback=tuple(item for item in codec.feedback if item in supported))
 
 
 def with_audio_nack(codec: sdp.Codec) -> sdp.Codec:
     """Adds NACK to Opus, as LiveKit does."""
-    added = tuple(item for item in AUDIO_FEEDBACK if item not in codec.feedback)
-    return replace(codec, feedback=codec.feedback + added) if codec.name == "opus" else codec
+    missing_feedback = tuple(item for item in AUDIO_FEEDBACK if item not in codec.feedback)
+    return (
+        replace(codec, feedback=codec.feedback + missing_feedback)
+        if codec.name == "opus"
+        else codec
+    )
 
 
-def _kept_extensions(section: sdp.Section, codec: str, uris: Iterable[str]) -> dict[int, str]:
-    wanted = {*uris, rtp.DEPENDENCY} if codec in LAYERED else set(uris)
-    return {number: uri for number, uri in section.extensions.items() if uri in wanted}
+def _filter_extensions(section: sdp.Section, codec: str, uris: Iterable[str]) -> dict[int, str]:
+    supported_uris = {*uris, rtp.DEPENDENCY} if codec in LAYERED else set(uris)
+    return {number: uri for number, uri in section.extensions.items() if uri in supported_uris}
+
+
+def _receive_if_published(
+    section: sdp.Section, reply: sdp.Section, resolve: Resolve
+) -> Received | None:
+    """Accepts a section in which the client sends a track that it has published."""
+    if section.direction not in ("sendonly", "sendrecv"):
+        return None
+    publication = resolve(section.kind, section.mid, section.track)
+    return _receive(section, reply, publication) if publication else None
+
+
+def _ensure_codec(section: sdp.Section, reply: sdp.Section) -> None:
+    """Gives the reply to an unused section the first codec offered, as an m= line needs one."""
+    if reply.codecs:
+        return
+    first_codec = next(iter(section.codecs.values()))
+    reply.codecs = {first_codec.payload_type: _filter_feedback(first_codec, ())}
+    supported_uris = {*UP_EXTENSIONS, *DOWN_EXTENSIONS}
+    reply.extensions = _filter_extensions(section, first_codec.name, supported_uris)
 
 
 class Answerer:
@@ -194,26 +220,26 @@ class Answerer:
     def __init__(self, session: int) -> None:
         self._session = session
         self._version = 0
-        self._sent: dict[str, Sent] = {}
-        self._waiting: dict[str, Sent] = {}
-        self._released: set[str] = set()
-        self._just_released: set[str] = set()  # by the last answer
-        self._requested = {"audio": 0, "video": 0}
-        self._free = {"audio": 0, "video": 0}
-        self._known: set[str] = set()
-        self._asked = True  # the client's first offer comes unasked
+        self._tracks_by_mid: dict[str, Sent] = {}
+        self._waiting_tracks: dict[str, Sent] = {}
+        self._released_mids: set[str] = set()
+        self._just_released_mids: set[str] = set()  # by the last answer
+        self._requested_counts = {"audio": 0, "video": 0}
+        self._free_counts = {"audio": 0, "video": 0}
+        self._known_mids: set[str] = set()
+        self._is_offer_expected = True  # the client's first offer comes unasked
 
     def add(self, sent: Sent) -> None:
-        self._waiting[sent.track_sid] = sent
+        self._waiting_tracks[sent.track_sid] = sent
 
     def remove(self, track_sid: str) -> bool:
         """Stops sending a track. Returns whether a new offer is needed to tell the client."""
-        if self._waiting.pop(track_sid, None) is not None:
+        if self._waiting_tracks.pop(track_sid, None) is not None:
             return False
-        for mid, sent in list(self._sent.items()):
+        for mid, sent in list(self._tracks_by_mid.items()):
             if sent.track_sid == track_sid:
-                del self._sent[mid]
-                self._released.add(mid)
+                del self._tracks_by_mid[mid]
+                self._released_mids.add(mid)
                 return True
         return False
 
@@ -222,7 +248,7 @@ class Answerer:
 
         A browser announces no new track in a section whose direction and stream stay the same.
         """
-        self._released |= self._just_released
+        self._released_mids |= self._just_released_mids
 
     def requirement(self) -> tuple[int, int] | None:
         """Returns how many more (audio, video) sections to ask the client for, or None.
@@ -230,77 +256,76 @@ class Answerer:
         (0, 0) asks only for a new offer. Sections that were already requested are counted, so that
         an offer in transit does not cause too many.
         """
-        if not self._known:
+        if not self._known_mids:
             return None
         counts = []
         for kind in ("audio", "video"):
-            wanted = sum(sent.kind == kind for sent in self._waiting.values())
-            missing = max(0, wanted - self._free[kind] - self._requested[kind])
-            self._requested[kind] += missing
-            counts.append(missing)
-        pending = bool(self._waiting or self._released)
-        if not any(counts) and (self._asked or not pending):
+            waiting_count = sum(sent.kind == kind for sent in self._waiting_tracks.values())
+            missing_count = max(
+                0, waiting_count - self._free_counts[kind] - self._requested_counts[kind]
+            )
+            self._requested_counts[kind] += missing_count
+            counts.append(missing_count)
+        has_changes = bool(self._waiting_tracks or self._released_mids)
+        if not any(counts) and (self._is_offer_expected or not has_changes):
             return None
-        self._asked = True
+        self._is_offer_expected = True
         return counts[0], counts[1]
 
     def answer(self, offer: sdp.Description, resolve: Resolve, local: sdp.Transport) -> Answer:
         """Answers an offer. `resolve(kind, mid, msid track id)` names a sending section's track."""
         self._version += 1
-        self._free = {"audio": 0, "video": 0}
-        self._asked = False
-        self._just_released = set(self._released)
+        self._free_counts = {"audio": 0, "video": 0}
+        self._is_offer_expected = False
+        self._just_released_mids = set(self._released_mids)
         sections: list[sdp.Section] = []
-        received: list[Received] = []
-        bound: list[Bound] = []
-        unsupported: list[str] = []
+        incoming_tracks: list[Received] = []
+        bindings: list[Bound] = []
+        unsupported_sids: list[str] = []
         extensions: dict[str, int] = {}
         for section in offer.sections:
             reply = self._reply(section, local)
-            if reply.port and section.kind in ("audio", "video"):
-                if section.direction in ("sendonly", "sendrecv"):
-                    published = resolve(section.kind, section.mid, section.track)
-                    incoming = _receive(section, reply, published) if published else None
-                    if incoming is not None:
-                        received.append(incoming)
-                        extensions |= {uri: n for n, uri in reply.extensions.items()}
+            if not reply.port:
+                self._requeue_track(section.mid)
+            elif section.kind in ("audio", "video"):
+                incoming = _receive_if_published(section, reply, resolve)
+                if incoming is not None:
+                    incoming_tracks.append(incoming)
+                    extensions |= {uri: number for number, uri in reply.extensions.items()}
                 elif section.direction == "recvonly":
-                    if section.mid not in self._known:
-                        left = self._requested[section.kind] - 1
-                        self._requested[section.kind] = max(0, left)
-                    self._fill(section, reply, bound, unsupported)
-                    self._free[section.kind] += section.mid not in self._sent
-                self._released.discard(section.mid)
-                if not reply.codecs:
-                    first = next(iter(section.codecs.values()))
-                    reply.codecs = {first.payload_type: _kept_feedback(first, ())}
-                    unused = {*UP_EXTENSIONS, *DOWN_EXTENSIONS}
-                    reply.extensions = _kept_extensions(section, first.name, unused)
-            elif not reply.port:
-                self._lose(section.mid)
-            self._known.add(section.mid)
+                    self._count_as_delivered(section)
+                    self._assign_track(section, reply, bindings, unsupported_sids)
+                    self._free_counts[section.kind] += section.mid not in self._tracks_by_mid
+                self._released_mids.discard(section.mid)
+                _ensure_codec(section, reply)
+            self._known_mids.add(section.mid)
             sections.append(reply)
         description = sdp.Description(
             sections, ice_lite=True, bundle=[s.mid for s in sections if s.port]
         )
         return Answer(
             sdp.write(description, self._session, self._version, local.candidates),
-            {mid: sent.track_sid for mid, sent in self._sent.items()},
-            tuple(received),
-            tuple(bound),
-            tuple(unsupported),
+            {mid: sent.track_sid for mid, sent in self._tracks_by_mid.items()},
+            tuple(incoming_tracks),
+            tuple(bindings),
+            tuple(unsupported_sids),
             extensions,
         )
 
-    def _lose(self, mid: str) -> None:
+    def _count_as_delivered(self, section: sdp.Section) -> None:
+        """Deducts a new receive-only section from the number that the client was asked for."""
+        if section.mid not in self._known_mids:
+            self._requested_counts[section.kind] = max(0, self._requested_counts[section.kind] - 1)
+
+    def _requeue_track(self, mid: str) -> None:
         """Requeues an outgoing track whose SDP media section the client has stopped."""
-        self._released.discard(mid)
-        sent = self._sent.pop(mid, None)
+        self._released_mids.discard(mid)
+        sent = self._tracks_by_mid.pop(mid, None)
         if sent is not None:
-            self._waiting[sent.track_sid] = sent
+            self._waiting_tracks[sent.track_sid] = sent
 
     def _reply(self, section: sdp.Section, local: sdp.Transport) -> sdp.Section:
-        rejected = (section.port == 0 and not section.bundle_only) or (
+        is_rejected = (section.port == 0 and not section.bundle_only) or (
             section.kind not in ("audio", "video", "application")
             or (section.kind != "application" and not section.codecs)
         )
@@ -308,11 +333,11 @@ class Answerer:
         # may, and have our keys one round trip earlier.
         setup = "passive" if section.setup == "active" else "active"
         reply = local.section(section.kind, section.mid, setup)
-        reply.port = 0 if rejected else 9
+        reply.port = 0 if is_rejected else 9
         reply.direction = "inactive"
         return reply
 
-    def _fill(
+    def _assign_track(
         self,
         section: sdp.Section,
         reply: sdp.Section,
@@ -321,30 +346,30 @@ class Answerer:
     ) -> None:
         """Assigns an outgoing track and its codec to a client's receive-only SDP section."""
         mid = section.mid
-        sent = self._sent.get(mid)
-        if sent is None and mid not in self._released:
-            sent = next((s for s in self._waiting.values() if s.kind == section.kind), None)
+        sent = self._tracks_by_mid.get(mid)
+        if sent is None and mid not in self._released_mids:
+            sent = next((s for s in self._waiting_tracks.values() if s.kind == section.kind), None)
             if sent is not None:
-                del self._waiting[sent.track_sid]
+                del self._waiting_tracks[sent.track_sid]
         if sent is None:
             return
         codec = next(
             (c for c in section.codecs.values() if matches(c, sent.codec, sent.fmtp)), None
         )
         if codec is None:
-            self._sent.pop(mid, None)
+            self._tracks_by_mid.pop(mid, None)
             unsupported.append(sent.track_sid)
             return
-        self._sent[mid] = sent
+        self._tracks_by_mid[mid] = sent
         reply.direction = "sendonly"
         # Redundant packets are passed on as they are, with the publisher's number inside.
         red = red_of(section, codec.payload_type) if sent.red == codec.payload_type else None
-        reply.codecs = {red.payload_type: _kept_feedback(red, ())} if red is not None else {}
-        reply.codecs[codec.payload_type] = with_audio_nack(_kept_feedback(codec, DOWN_FEEDBACK))
-        reply.extensions = _kept_extensions(section, sent.codec, DOWN_EXTENSIONS)
+        reply.codecs = {red.payload_type: _filter_feedback(red, ())} if red is not None else {}
+        reply.codecs[codec.payload_type] = with_audio_nack(_filter_feedback(codec, DOWN_FEEDBACK))
+        reply.extensions = _filter_extensions(section, sent.codec, DOWN_EXTENSIONS)
         rtx = rtx_of(section, codec.payload_type) if sent.rtx_ssrc else None
         if rtx is not None:
-            reply.codecs[rtx.payload_type] = _kept_feedback(rtx, ())
+            reply.codecs[rtx.payload_type] = _filter_feedback(rtx, ())
         name_section(reply, sent, rtx is not None)
         bound.append(
             Bound(
@@ -379,18 +404,18 @@ def _receive(section: sdp.Section, reply: sdp.Section, published: Published) -> 
         )
     if not fitting:
         return None
-    codec = _kept_feedback(fitting[0], UP_FEEDBACK)
+    codec = _filter_feedback(fitting[0], UP_FEEDBACK)
     if codec.name == "opus":
         codec = with_audio_nack(replace(codec, fmtp=_opus(codec.fmtp, published)))
     rtx = rtx_of(section, codec.payload_type)
     reply.direction = "recvonly"
     red = red_of(section, codec.payload_type) if published.red else None
     # The first one is what the client sends.
-    reply.codecs = {red.payload_type: _kept_feedback(red, ())} if red is not None else {}
+    reply.codecs = {red.payload_type: _filter_feedback(red, ())} if red is not None else {}
     reply.codecs[codec.payload_type] = codec
     if rtx is not None:
-        reply.codecs[rtx.payload_type] = _kept_feedback(rtx, ())
-    reply.extensions = _kept_extensions(section, codec.name, UP_EXTENSIONS)
+        reply.codecs[rtx.payload_type] = _filter_feedback(rtx, ())
+    reply.extensions = _filter_extensions(section, codec.name, UP_EXTENSIONS)
     rids = section.rids if section.rid_direction == "send" else []
     if rids:
         reply.rids = rids
