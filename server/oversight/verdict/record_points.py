@@ -1,8 +1,8 @@
 """The points and facts that the verdict takes from the record of a session. Pure."""
 
-from collections import defaultdict
 from collections.abc import Iterator
 from datetime import datetime, timedelta
+from typing import NamedTuple
 
 from server.session.log import events
 from server.session.log.state import ItemStage
@@ -16,14 +16,28 @@ from server.verify.verdict.lawful import rough_length
 from voting.kinds import least_minutes
 from voting.translatable import join
 
-MAX_NAMED = 4  # members in one point, and points on absences that cost no ballot
+# The most members that one point names, and the most separate points on absences without a vote.
+MAX_NAMED = 4
+
+
+class _AbsenceGroup(NamedTuple):
+    """Members who were away in the same minutes, for the same reason."""
+
+    absence: Absence  # that of the first member
+    names: list[str]
 
 
 def record_grounds(record: SessionRecord) -> Iterator[Ground]:
-    state = record.state
+    yield from _absence_grounds(record)
+    yield from _interruption_grounds(record)
+    yield from _recording_grounds(record)
+    yield from _roll_correction_grounds(record)
+    yield from _postponement_grounds(record)
+
+
+def _interruption_grounds(record: SessionRecord) -> Iterator[Ground]:
     end = record.ended_at
-    yield from _absences(record)
-    gaps = [Period(gap.start, gap.end or end) for gap in state.recorder.gaps]
+    gaps = [Period(gap.start, gap.end or end) for gap in record.state.recorder.gaps]
     for key, periods in (
         ("record.server_down", record.outages),
         ("record.rejoining", record.rejoining),
@@ -34,71 +48,106 @@ def record_grounds(record: SessionRecord) -> Iterator[Ground]:
     ):
         for period in periods:
             length = rough_length(duration([period]))
-            yield ground(key, period.start, length=length, votes=_during(record, period))
-    if state.convened.under_law(4) and (lacking := record.unrecorded_votes):
-        at = record.votes[lacking[0]].period.start
-        yield ground("record.vote_unrecorded", at, votes=vote_names(record, lacking))
-    silent = without(record.recorded("picture"), record.recorded("sound"))
-    if 2 * duration(silent) > duration(record.working):
-        yield ground("record.little_sound", silent[0].start)
-    for person, wrong in state.struck:
-        if votes := _during(record, Period(wrong.start, wrong.end or end)):
-            yield ground("record.roll_corrected", wrong.end, name=state.name(person), votes=votes)
-    postponed = {getattr(s.event, "item", ""): s.at for s in record.steps(events.ItemPostponed)}
-    for key, at in postponed.items():
-        if (item := state.items[key]).stage is ItemStage.POSTPONED:
-            yield ground("record.postponed", at, item=item.label, reason=item.postponed_why)
+            yield ground(
+                key, period.start, length=length, votes=_votes_during_phrase(record, period)
+            )
 
 
-def _during(record: SessionRecord, period: Period) -> str:
+def _recording_grounds(record: SessionRecord) -> Iterator[Ground]:
+    if record.state.convened.under_law(4) and (motions := record.unrecorded_votes):
+        first_start = record.votes[motions[0]].period.start
+        yield ground("record.vote_unrecorded", first_start, votes=vote_names(record, motions))
+    silent_periods = without(record.recorded("picture"), record.recorded("sound"))
+    if 2 * duration(silent_periods) > duration(record.working):  # more than half of the time
+        yield ground("record.little_sound", silent_periods[0].start)
+
+
+def _roll_correction_grounds(record: SessionRecord) -> Iterator[Ground]:
+    """Reports each presence that was struck from the roll, if a vote took place during it."""
+    for person, presence in record.state.struck:
+        period = Period(presence.start, presence.end or record.ended_at)
+        if votes := _votes_during_phrase(record, period):
+            name = record.state.name(person)
+            yield ground("record.roll_corrected", presence.end, name=name, votes=votes)
+
+
+def _postponement_grounds(record: SessionRecord) -> Iterator[Ground]:
+    steps = record.steps(events.ItemPostponed)
+    times_by_item = {getattr(step.event, "item", ""): step.at for step in steps}
+    for key, postponed_at in times_by_item.items():
+        item = record.state.items[key]
+        if item.stage is ItemStage.POSTPONED:
+            yield ground(
+                "record.postponed", postponed_at, item=item.label, reason=item.postponed_why
+            )
+
+
+def _votes_during_phrase(record: SessionRecord, period: Period) -> str:
     motions = [vote.motion.id for vote in record.votes_during(period)]
     return phrase("record.during", votes=vote_names(record, motions)) if motions else ""
 
 
-def _absences(record: SessionRecord) -> Iterator[Ground]:
-    """Members who were away together share a point. Removals are among the findings on votes."""
-    groups = defaultdict[tuple[object, ...], list[tuple[str, Absence]]](list)
+def _absence_grounds(record: SessionRecord) -> Iterator[Ground]:
+    """Yields one point for each group of members who were away together.
+
+    If there are many absences that missed no vote, a single point counts them.
+    """
+    groups = _group_absences(record)
+    harmless_groups = [group for group in groups if not group.absence.missed]
+    if len(harmless_groups) > MAX_NAMED:
+        count = sum(len(group.names) for group in harmless_groups)
+        first_start = min(group.absence.period.start for group in harmless_groups)
+        yield ground("record.other_absences", first_start, count=count)
+        groups = [group for group in groups if group.absence.missed]
+    for group in groups:
+        yield _absence_ground(record, list(dict.fromkeys(group.names)), group.absence)
+
+
+def _group_absences(record: SessionRecord) -> list[_AbsenceGroup]:
+    groups: dict[tuple[object, ...], _AbsenceGroup] = {}
     for person in record.partly_present:
-        for away in filter(record.before_approval, person.absences):
-            if away.cause not in ("removed", "barred"):
-                when = _minute(away.period.start), _minute(away.period.end), away.lasting
-                groups[when, away.cause, away.reason, away.missed].append((person.name, away))
-    harmless = [group for group in groups.values() if not group[0][1].missed]
-    summed = harmless if len(harmless) > MAX_NAMED else []
-    if summed:
-        count = sum(map(len, summed))
-        first = min(group[0][1].period.start for group in summed)
-        yield ground("record.other_absences", first, count=count)
-    for group in groups.values():
-        if group not in summed:
-            yield _absence(record, list(dict(group)), group[0][1])
+        for absence in filter(record.before_approval, person.absences):
+            if absence.cause in ("removed", "barred"):
+                continue  # the findings on votes report removals
+            minutes = _minute(absence.period.start), _minute(absence.period.end)
+            key = minutes, absence.lasting, absence.cause, absence.reason, absence.missed
+            group = groups.setdefault(key, _AbsenceGroup(absence, []))
+            group.names.append(person.name)
+    return list(groups.values())
 
 
 def _minute(at: datetime) -> int:
     return int(at.timestamp()) // 60
 
 
-def _absence(record: SessionRecord, names: list[str], away: Absence) -> Ground:
-    who = "many" if len(names) > MAX_NAMED else "members" if names[1:] else "member"
-    length = rough_length(duration([away.period]))
-    length = phrase("record.last", length=length) if away.lasting else length
-    votes = vote_names(record, away.missed)
+def _absence_ground(record: SessionRecord, names: list[str], absence: Absence) -> Ground:
+    if len(names) > MAX_NAMED:
+        subject_key = "many"
+    elif len(names) > 1:
+        subject_key = "members"
+    else:
+        subject_key = "member"
+    length = rough_length(duration([absence.period]))
+    length = phrase("record.last", length=length) if absence.lasting else length
+    votes = vote_names(record, absence.missed)
     return ground(
         "record.absence",
-        away.period.end if away.cause == "late" else away.period.start,
-        who=phrase(f"record.{who}", names=", ".join(names), count=len(names)),
-        what=phrase(f"record.{away.cause}", length=length),
-        reason=away.reason and f" (“{away.reason}”)",
+        absence.period.end if absence.cause == "late" else absence.period.start,
+        who=phrase(f"record.{subject_key}", names=", ".join(names), count=len(names)),
+        what=phrase(f"record.{absence.cause}", length=length),
+        reason=absence.reason and f" (“{absence.reason}”)",
         missed=votes and phrase("record.missed", votes=votes),
     )
 
 
 def record_facts(record: SessionRecord) -> list[Fact]:
-    least = least_minutes(record.state.convened.kind, record.state.rules)
+    minimum_minutes = least_minutes(record.state.convened.kind, record.state.rules)
     length = phrase(
-        "facts.minutes_of" if least else "session.minutes", n=record.minutes, least=least
+        "facts.minutes_of" if minimum_minutes else "session.minutes",
+        n=record.minutes,
+        least=minimum_minutes,
     )
-    if not (least or record.minutes):
+    if not (minimum_minutes or record.minutes):
         length = rough_length(duration(record.working))
     return [
         Fact(phrase("facts.summons"), _summons(record)),
@@ -110,11 +159,11 @@ def record_facts(record: SessionRecord) -> list[Fact]:
 
 def _summons(record: SessionRecord) -> str:
     state = record.state
-    sent = max([state.convened_at, *(step.at for step in record.steps(events.Rescheduled))])
-    ahead = max(min(state.starts_at, record.opened_at) - sent, timedelta())
+    sent_at = max([state.convened_at, *(step.at for step in record.steps(events.Rescheduled))])
+    notice = max(min(state.starts_at, record.opened_at) - sent_at, timedelta())
     permit = state.authorisation.number or phrase("facts.no_permit")
     permit = phrase("facts.not_required") if state.convened.one_room else permit
-    return join([permit, phrase("facts.ahead", length=rough_length(ahead))], "; ")
+    return join([permit, phrase("facts.ahead", length=rough_length(notice))], "; ")
 
 
 def _lowest_count(record: SessionRecord) -> str:

@@ -32,32 +32,38 @@ def compare_counts(log: Sequence[VerifiedEntry], boxes: Sequence[CommitteeBox]) 
     response followed by a void looks like a hidden result, so that is only a doubt. The lawfulness
     check reports a logged count that was voided or never announced.
     """
-    agreed = 0
+    agreeing_count = 0
     for box in boxes:
         if box.counted_at is None:
             continue
         entries = {
             row.type: row for row in log if row.data and row.data.get("motion") == box.motion
         }
-        counted = entries.get("box-counted")
-        voided = entries.get("vote-voided")
-        own = BoxCount.model_validate_json(box.answer)
-        logged = (counted and counted.data) or {}
-        if counted and (logged.get("tally"), logged.get("result")) != (own.tally, own.result):
-            code = "changed"
-        elif not counted:
-            code = "voided" if voided else "unannounced"
-        else:
-            agreed += 1
+        count_entry = entries.get("box-counted")
+        void_entry = entries.get("vote-voided")
+        our_count = BoxCount.model_validate_json(box.answer)
+        if count_entry is None:
+            code = "voided" if void_entry else "unannounced"
+        elif _states_count(count_entry, our_count):
+            agreeing_count += 1
             continue
-        params = {"at": stamp_vi(box.counted_at), "figures": _figures(log, box, own.result)}
-        about = voided or counted
-        yield ground(f"committee_report.box_{code}", about.seq if about else None, **params)
-    if agreed:
-        yield ground("committee_report.box_same", count=agreed)
+        else:
+            code = "changed"
+        params = {"at": stamp_vi(box.counted_at), "figures": _figures(log, box, our_count.result)}
+        cited_entry = void_entry or count_entry
+        cited_seq = cited_entry.seq if cited_entry else None
+        yield ground(f"committee_report.box_{code}", cited_seq, **params)
+    if agreeing_count:
+        yield ground("committee_report.box_same", count=agreeing_count)
+
+
+def _states_count(entry: VerifiedEntry, count: BoxCount) -> bool:
+    data = entry.data or {}
+    return (data.get("tally"), data.get("result")) == (count.tally, count.result)
 
 
 def _figures(log: Sequence[VerifiedEntry], box: CommitteeBox, result: str) -> str:
+    """Describes a result: the count in each column, for each person if the slip names any."""
     slip = box.read_slip()
     names = {}
     with suppress(*DATA_ERRORS):  # other checks report malformed data
@@ -67,8 +73,8 @@ def _figures(log: Sequence[VerifiedEntry], box: CommitteeBox, result: str) -> st
         join(map(join, zip(columns, map(str, marks), strict=True)), ", ")
         for marks in belenios.sheet(slip, result, 0, 0).marks
     ]
-    named = (
+    named_rows = (
         join([f"{names.get(person, person)}:", row])
         for person, row in zip(slip.names, rows, strict=False)
     )
-    return join(named, "; ") or rows[0]
+    return join(named_rows, "; ") or rows[0]
