@@ -29,33 +29,65 @@ def record_answer(
     holder of a link that there are disputes.
     """
     body = call.body
-    stated = shown.model_dump(mode="json")
-    disputes = body.answer == "disputed"
-    about, words = (body.about or "other", paragraphs(body.words)) if disputes else ("", "")
+    shown_json = shown.model_dump(mode="json")
     device_id = (proof or {}).get("device", "")
-    answers = queries.answers_to(conn, confirmation.id)
-    earlier = [old for old in answers if (old.way, old.device_id) == (way, device_id)]
-    if disputes:
-        waiting = [(old.about, old.words) for old in earlier if old.is_open_dispute]
-        if (about, words) in waiting or len(waiting) >= MAX_OPEN_DISPUTES:
+    earlier_answers = [
+        answer
+        for answer in queries.answers_to(conn, confirmation.id)
+        if answer.way == way and answer.device_id == device_id
+    ]
+    subject = ""
+    words = ""
+    if body.answer == "disputed":
+        subject = body.about or "other"
+        words = paragraphs(body.words)
+        if _is_surplus_dispute(subject, words, earlier_answers):
             return
-    else:
-        same = [old for old in earlier if not old.contact_changed_at]
-        repeated = same and (same[-1].answer, same[-1].shown) == ("confirmed", stated)
-        unable = body.unable if isinstance(body, DeviceAnswerBody) else None
-        if repeated and not _says_more(unable, [old for old in same if old.shown == stated]):
-            return
-    reply = {"answer": body.answer, "about": about, "words": words, "shown": stated, "outcome": ""}
+    elif _is_repeated_confirmation(body, shown_json, earlier_answers):
+        return
+    reply = {
+        "answer": body.answer,
+        "about": subject,
+        "words": words,
+        "shown": shown_json,
+        "outcome": "",
+    }
     origin = {"way": way, "proof": proof, "entered_by": entered_by, "at": call.now}
     ids = {"id": call.services.new_id(), "confirmation_id": confirmation.id}
     queries.add_answer(conn, {**ids, **reply, **origin})
     refresh_verdict(conn, confirmation.session_id)
 
 
-def _says_more(unable: Sequence[str] | None, before: Sequence[ConfirmationAnswerRow]) -> bool:
-    """Whether a repeated confirmation is the first to answer on missed votes, or names another."""
-    lists = [old.unable for old in before if old.answer == "confirmed" and old.unable is not None]
-    return unable is not None and (not lists or bool(set(unable).difference(*lists)))
+def _is_surplus_dispute(
+    subject: str, words: str, earlier_answers: Sequence[ConfirmationAnswerRow]
+) -> bool:
+    """Checks if the same dispute is open already, or the limit of open disputes is reached."""
+    open_disputes = [(row.about, row.words) for row in earlier_answers if row.is_open_dispute]
+    return (subject, words) in open_disputes or len(open_disputes) >= MAX_OPEN_DISPUTES
+
+
+def _is_repeated_confirmation(
+    body: Testimony,
+    shown_json: Mapping[str, object],
+    earlier_answers: Sequence[ConfirmationAnswerRow],
+) -> bool:
+    """Checks if the last answer confirmed the same statement, and this one adds nothing."""
+    valid_answers = [row for row in earlier_answers if not row.contact_changed_at]
+    if not valid_answers:
+        return False
+    last_answer = valid_answers[-1]
+    if last_answer.answer != "confirmed" or last_answer.shown != shown_json:
+        return False
+    if not isinstance(body, DeviceAnswerBody) or body.unable is None:
+        return True
+    # A device also lists the missed votes that its member cannot confirm. The first such list is
+    # new information, and so is a list that names another vote.
+    earlier_lists = [
+        row.unable
+        for row in valid_answers
+        if row.shown == shown_json and row.answer == "confirmed" and row.unable is not None
+    ]
+    return bool(earlier_lists) and not set(body.unable).difference(*earlier_lists)
 
 
 def refresh_verdict(conn: Connection, session_id: str) -> None:

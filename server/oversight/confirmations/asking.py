@@ -5,6 +5,7 @@ from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
+from typing import Any, NamedTuple
 
 import structlog
 
@@ -48,7 +49,13 @@ CELL_ID = re.compile(r"[!-~]{1,40}")
 YEARS = range(2000, 3000)
 log = structlog.get_logger()
 
-Statements = Mapping[str, tuple[str, MemberStatement]]  # by the cell's id: the log's id, statement
+
+class _PersonStatement(NamedTuple):
+    person: str | None  # the member's id in the log; None if the member was not summoned
+    statement: MemberStatement
+
+
+Statements = Mapping[str, _PersonStatement]  # by the member's id in the cell
 
 
 async def ask_members(services: CoreServices) -> None:
@@ -77,26 +84,27 @@ def _statements(
         if any(from_text(recovery.at).year not in YEARS for recovery in state.recoveries):
             raise ValueError("a recovery without a usable time")
         record = SessionRecord(state)
-        summoned = {
-            member.line.member_id: (person, statement_of(state, person, record))
+        roster_statements = {
+            member.line.member_id: _PersonStatement(person, statement_of(state, person, record))
             for person, member in state.members.items()
             if LOG_ID.fullmatch(person) and CELL_ID.fullmatch(member.line.member_id)
         }
-        return dict(_left_out(state, members)) | summoned
+        return dict(_outsider_statements(state, members)) | roster_statements
     except Exception as error:  # another server wrote it; the verdict shows it as unreadable
         log.warning("members_not_asked", session=session_id, reason=type(error).__name__)
         return {}
 
 
-def _left_out(
+def _outsider_statements(
     state: State, members: Sequence[RegisteredMember]
-) -> Iterator[tuple[str, tuple[str, MemberStatement]]]:
+) -> Iterator[tuple[str, _PersonStatement]]:
     """Yields a "not summoned" statement per registered member, if the whole cell was to meet."""
     if state.convened.kind in PARTIAL:
         return
     for member in members:
         if member.left_at is None or member.left_at > state.starts_at - SINCE_LAST_MONTH:
-            yield member.person_id, ("", statement_of_outsider(state, member.name))
+            statement = statement_of_outsider(state, member.name)
+            yield member.person_id, _PersonStatement(None, statement)
 
 
 def _ask(
@@ -109,40 +117,59 @@ def _ask(
     """Stores a request for each new or changed statement, sends the links and draws the sample."""
     now = services.clock()
     session_id = report.session_id
-    before = queries.round_of(conn, session_id, lock=True)
-    known = {row.person_id: row for row in queries.of_session(conn, session_id)}
+    previous_round = queries.round_of(conn, session_id, lock=True)
+    stored_requests = {row.person_id: row for row in queries.of_session(conn, session_id)}
     member_ids = {member.person_id: member.id for member in members}
+    was_register_used = bool(stored_requests and previous_round and previous_round.with_register)
     requests = []
     for person_id, (person, statement) in statements.items():
-        old = known.get(person_id)
-        if old is None and not person and known and before and before.with_register:
+        old_request = stored_requests.get(person_id)
+        if old_request is None and person is None and was_register_used:
             continue  # joined the cell between the report and its correction
-        stated = statement.model_dump(mode="json")
+        statement_json = _statement_to_store(statement, old_request)
         member_id = member_ids.get(person_id)
-        if old and statement.only_adds_to(MemberStatement.model_validate(old.statement)):
-            stated = old.statement  # an earlier release asked, and its answers still count
-        if old and (old.statement, old.member_id) == (stated, member_id):
+        if old_request and (old_request.statement, old_request.member_id) == (
+            statement_json,
+            member_id,
+        ):
             continue
-        new = ConfirmationRow(
-            id=old.id if old else services.new_id(),
+        request = ConfirmationRow(
+            id=old_request.id if old_request else services.new_id(),
             session_id=session_id,
             person_id=person_id,
-            person=person,
+            person=person or "",
             member_id=member_id,
-            statement=stated,
-            sampled=bool(old and old.sampled),
+            statement=statement_json,
+            sampled=bool(old_request and old_request.sampled),
             expires_at=now + ANSWER_PERIOD,
         )
-        requests.append(new)
-        if old:
-            queries.put(conn, new)
-    queries.add(conn, [row for row in requests if row.person_id not in known])
-    _send_links(conn, services, report, requests, known.keys(), now)
+        requests.append(request)
+        if old_request:
+            queries.put(conn, request)
+    queries.add(conn, [row for row in requests if row.person_id not in stored_requests])
+    _send_links(conn, services, report, requests, stored_requests.keys(), now)
     _draw_calls(conn, services, report)
-    asked_at: datetime | None = (before and before.asked_at) or (now if statements else None)
-    done = {"receipt_number": report.number, "with_register": bool(members), "asked_at": asked_at}
-    queries.put_round(conn, session_id, done)
+    asked_at: datetime | None = (previous_round and previous_round.asked_at) or (
+        now if statements else None
+    )
+    round_fields = {
+        "receipt_number": report.number,
+        "with_register": bool(members),
+        "asked_at": asked_at,
+    }
+    queries.put_round(conn, session_id, round_fields)
     verdicts.mark_stale(conn, report.peer_id, session_id)
+
+
+def _statement_to_store(
+    statement: MemberStatement, old_request: ConfirmationRow | None
+) -> dict[str, Any]:
+    """Keeps an earlier release's statement if the new one only adds details, so answers count."""
+    if old_request:
+        old_statement = MemberStatement.model_validate(old_request.statement)
+        if statement.only_adds_to(old_statement):
+            return old_request.statement
+    return statement.model_dump(mode="json")
 
 
 def _send_links(
@@ -153,36 +180,45 @@ def _send_links(
     asked_before: Collection[str],
     now: datetime,
 ) -> None:
-    """Sends each request's link within the daily limits. `asked_before` are the cell's ids."""
-    queued = queries.messages_since(conn, report.peer_id, report.cell_id, now - timedelta(days=1))
+    """Sends each request's link within the daily limits.
+
+    `asked_before` has the ids, in the cell, of the members who already had a request.
+    """
+    message_counts = queries.messages_since(
+        conn, report.peer_id, report.cell_id, now - timedelta(days=1)
+    )
     channels = direct.channels(services.config)
     for request in requests:
         _hold_devices(conn, request, now)
         addresses = list(contact_of(conn, request).addresses(channels).values())
-        if (addresses or request.person_id in asked_before) and _within_limits(queued, addresses):
-            queued.update(addresses)
+        if (addresses or request.person_id in asked_before) and _within_limits(
+            message_counts, addresses
+        ):
+            message_counts.update(addresses)
             send_link(conn, services, request, now)
 
 
 def _hold_devices(conn: Connection, request: ConfirmationRow, now: datetime) -> None:
     if request.member_id is None:
         return
-    for at in request.statement.get("recovered_at", ()):
+    for recovered_at in request.statement.get("recovered_at", ()):
         # The cell states the time, and one in the future would hold none of today's answers.
-        hold_after_recovery(conn, request.member_id, min(from_text(at), now))
+        hold_after_recovery(conn, request.member_id, min(from_text(recovered_at), now))
 
 
-def _within_limits(queued: Counter[str], addresses: Sequence[str]) -> bool:
+def _within_limits(message_counts: Counter[str], addresses: Sequence[str]) -> bool:
     """Checks the daily message limits. Beyond them, only an officer's reminder sends the link."""
-    room = queued.total() + len(addresses) <= DAILY_PER_CELL
-    return room and all(queued[address] < DAILY_PER_ADDRESS for address in addresses)
+    is_within_cell_limit = message_counts.total() + len(addresses) <= DAILY_PER_CELL
+    return is_within_cell_limit and all(
+        message_counts[address] < DAILY_PER_ADDRESS for address in addresses
+    )
 
 
 def _draw_calls(conn: Connection, services: CoreServices, report: ReportToConfirm) -> None:
     """Marks the members whom an officer is to telephone: a sample of those not reached safely."""
     channels = direct.channels(services.config)
     session_id = report.session_id
-    independent = independent_devices(conn, report.peer_id, report.cell_id)
+    independent_device_ids = independent_devices(conn, report.peer_id, report.cell_id)
 
     def is_reached(confirmation: ConfirmationRow) -> bool:
         """Checks if the member has a contact or device that the cell's operator cannot control."""
@@ -190,15 +226,16 @@ def _draw_calls(conn: Connection, services: CoreServices, report: ReportToConfir
         if contact.way == "verified_contact" and contact.addresses(channels):
             return True
         devices = devices_of(conn, confirmation.member_id) if confirmation.member_id else []
-        return any(device.id in independent for device in devices)
+        return any(device.id in independent_device_ids for device in devices)
 
-    asked = queries.of_session(conn, session_id)
-    unreached = [row for row in asked if not is_reached(row)]
-    drawn = draw_sample(
-        unreached, lambda person: services.keys.mac("sample", f"{session_id}/{person}".encode())
+    requests = queries.of_session(conn, session_id)
+    unreached_requests = [row for row in requests if not is_reached(row)]
+    sample_ids = draw_sample(
+        unreached_requests,
+        lambda person: services.keys.mac("sample", f"{session_id}/{person}".encode()),
     )
-    for row in asked:
+    for row in requests:
         # After a recovery, the enrolled phone may be lost, or in the hands of somebody else.
-        is_called = row.id in drawn or "recovered_at" in row.statement
+        is_called = row.id in sample_ids or "recovered_at" in row.statement
         if is_called and not row.sampled:
             queries.put(conn, replace(row, sampled=True))

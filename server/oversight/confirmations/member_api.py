@@ -29,8 +29,10 @@ def _challenge(call: Call, periods_ago: int = 0) -> str:
 
 
 def require_challenge(call: Call, challenge: str) -> None:
-    given = challenge.encode(errors="replace")
-    if not any(hmac.compare_digest(given, _challenge(call, ago).encode()) for ago in (0, 1)):
+    challenge_bytes = challenge.encode(errors="replace")
+    if not any(
+        hmac.compare_digest(challenge_bytes, _challenge(call, age).encode()) for age in (0, 1)
+    ):
         raise Forbidden("confirmation_page_old")
 
 
@@ -38,7 +40,7 @@ async def show_challenge(call: Call) -> models.DeviceChallenge:
     return models.DeviceChallenge(committee=call.services.config.name, challenge=_challenge(call))
 
 
-def _linked(
+def _confirmation_of_link(
     conn: Connection, token: str, now: datetime, lock: bool = False
 ) -> tuple[ConfirmationRow, LinkWay]:
     link = queries.link_by_token(conn, token_hash(token))
@@ -51,10 +53,13 @@ def _linked(
 
 
 async def open_link(call: Call[models.ConfirmationToken]) -> models.LinkedStatement:
-    """Returns the attendance to confirm through a link. Mail scanners open links too."""
+    """Returns the attendance to confirm through a link.
+
+    It records no answer, because mail scanners open links too.
+    """
 
     def read(conn: Connection) -> models.LinkedStatement:
-        confirmation, _ = _linked(conn, call.body.token, call.now)
+        confirmation, _ = _confirmation_of_link(conn, call.body.token, call.now)
         return models.LinkedStatement(
             committee=call.services.config.name,
             challenge=_challenge(call),
@@ -64,17 +69,17 @@ async def open_link(call: Call[models.ConfirmationToken]) -> models.LinkedStatem
             passkeys=passkeys_of(conn, confirmation.member_id) if confirmation.member_id else [],
         )
 
-    linked = await call.services.database.read(read)
-    await log_visit(call, "sign_in.link", linked.id)
-    return linked
+    statement = await call.services.database.read(read)
+    await log_visit(call, "sign_in.link", statement.id)
+    return statement
 
 
 async def answer_by_link(call: Call[models.LinkAnswerBody]) -> Done:
     def write(conn: Connection) -> None:
-        confirmation, way = _linked(conn, call.body.token, call.now, lock=True)
-        shown = MemberStatement.model_validate(confirmation.statement).for_link()
-        _require_unchanged(shown, call.body.shown)
-        record_answer(conn, call, confirmation, way, shown)
+        confirmation, way = _confirmation_of_link(conn, call.body.token, call.now, lock=True)
+        statement = MemberStatement.model_validate(confirmation.statement).for_link()
+        _require_unchanged(statement, call.body.shown)
+        record_answer(conn, call, confirmation, way, statement)
 
     await call.services.database.write(write)
     return Done()
@@ -88,19 +93,19 @@ async def list_own(call: Call[models.OwnStatementsBody]) -> models.OwnStatements
     await log_visit(call, "sign_in.device", device.id)
 
     def read(conn: Connection) -> models.OwnStatements:
-        unexpired = queries.of_member(conn, body.member_id, call.now)
-        rows = [row for row in unexpired if _speaks_for(conn, device, row)]
+        open_requests = queries.of_member(conn, body.member_id, call.now)
+        rows = [row for row in open_requests if _belongs_to_addressee(conn, device, row)]
         member = register.member(conn, body.member_id)
         assert member is not None
         peer = peers.peer_by_id(conn, member.peer_id)
-        doubted = doubted_devices(conn, member.peer_id, member.cell_id)
+        doubted_ids = doubted_devices(conn, member.peer_id, member.cell_id)
         return models.OwnStatements(
             statements=[
                 models.OwnStatement.from_row(
                     row,
-                    statement=_shown_on(device, row),
+                    statement=_statement_for_device(device, row),
                     abridged=device.recovered_at is not None,
-                    answer=_own_answer(conn, device, row, doubted),
+                    answer=_own_answer(conn, device, row, doubted_ids),
                     cell_url=peer.url if peer else "",
                 )
                 for row in rows
@@ -110,7 +115,7 @@ async def list_own(call: Call[models.OwnStatementsBody]) -> models.OwnStatements
     return await call.services.database.read(read)
 
 
-def _speaks_for(conn: Connection, device: IssuedDevice, request: ConfirmationRow) -> bool:
+def _belongs_to_addressee(conn: Connection, device: IssuedDevice, request: ConfirmationRow) -> bool:
     """Checks that a device's owner is the person asked to confirm, as member ids can be reused.
 
     A device enrolled before a change of name works only once an officer has checked it.
@@ -120,60 +125,65 @@ def _speaks_for(conn: Connection, device: IssuedDevice, request: ConfirmationRow
     return device.enrolled_at < member.identity_since or not is_of_earlier_holder(request, member)
 
 
-def _shown_on(device: IssuedDevice, request: ConfirmationRow) -> MemberStatement:
-    """A device that may be in a finder's hands is shown no more than a link."""
-    whole = MemberStatement.model_validate(request.statement)
-    return whole.for_link() if device.recovered_at else whole
+def _statement_for_device(device: IssuedDevice, request: ConfirmationRow) -> MemberStatement:
+    """Returns what a device may show.
+
+    After an account recovery the device may be a lost one, so it shows no more than a link does.
+    """
+    statement = MemberStatement.model_validate(request.statement)
+    return statement.for_link() if device.recovered_at else statement
 
 
 def _own_answer(
-    conn: Connection, device: IssuedDevice, request: ConfirmationRow, doubted: set[str]
+    conn: Connection, device: IssuedDevice, request: ConfirmationRow, doubted_ids: set[str]
 ) -> models.Reply | None:
-    """Returns the answer that this device shows as given. With none, it asks for one.
+    """Returns the answer that this device shows as given, or None if it should ask for one.
 
-    Another device's answer stands in only if neither of the two may be in other hands.
+    Another device's answer counts only if neither of the two may be in other hands.
     """
 
-    def stands(reply: ConfirmationAnswerRow) -> bool:
+    def counts_for_device(reply: ConfirmationAnswerRow) -> bool:
         if reply.device_id == device.id:
             return True
-        return reply.way == "device" and not device.recovered_at and reply.device_id not in doubted
+        return (
+            reply.way == "device" and not device.recovered_at and reply.device_id not in doubted_ids
+        )
 
-    own = list(filter(stands, queries.answers_to(conn, request.id)))
-    if any(reply.answer == "disputed" and reply.outcome != "unfounded" for reply in own):
+    replies = [reply for reply in queries.answers_to(conn, request.id) if counts_for_device(reply)]
+    if any(reply.answer == "disputed" and reply.outcome != "unfounded" for reply in replies):
         return "disputed"
-    if not own or own[-1].answer != "confirmed" or not is_current(own[-1], request):
+    if not replies or replies[-1].answer != "confirmed" or not is_current(replies[-1], request):
         return None
-    shows_more_now = is_abridged(own[-1], request) and not device.recovered_at
+    shows_more_now = is_abridged(replies[-1], request) and not device.recovered_at
     return None if shows_more_now else "confirmed"
 
 
 async def answer_on_device(call: Call[models.DeviceAnswerBody]) -> Done:
     body = call.body
     database = call.services.database
-    stored = await database.read(queries.get, body.id)
-    if stored is None or stored.member_id is None:
+    request = await database.read(queries.get, body.id)
+    if request is None or request.member_id is None:
         raise Forbidden("device_unknown")
-    signed = body.model_dump(exclude={"proof"}, exclude_none=True)
-    device = await verify_proof(call, stored.member_id, "answer", signed, body.proof)
+    signed_fields = body.model_dump(exclude={"proof"}, exclude_none=True)
+    device = await verify_proof(call, request.member_id, "answer", signed_fields, body.proof)
 
     def write(conn: Connection) -> None:
         confirmation = queries.get(conn, body.id, lock=True)
         if confirmation is None or call.now >= confirmation.expires_at:
             raise Conflict("confirmation_over")
-        if not _speaks_for(conn, device, confirmation):
+        if not _belongs_to_addressee(conn, device, confirmation):
             raise Forbidden("device_unknown")
-        shown = _shown_on(device, confirmation)
-        _require_unchanged(shown, body.shown)
-        if not shown.questions.issuperset(body.unable or ()):
+        statement = _statement_for_device(device, confirmation)
+        _require_unchanged(statement, body.shown)
+        if not statement.questions.issuperset(body.unable or ()):
             raise BadInput("confirmation_page_old")
-        proof = {"device": device.id, "signed": signed, **body.proof.model_dump()}
-        record_answer(conn, call, confirmation, "device", shown, proof)
+        proof = {"device": device.id, "signed": signed_fields, **body.proof.model_dump()}
+        record_answer(conn, call, confirmation, "device", statement, proof)
 
     await database.write(write)
     return Done()
 
 
-def _require_unchanged(statement: MemberStatement, shown: str) -> None:
-    if statement.digest != shown:
+def _require_unchanged(statement: MemberStatement, shown_digest: str) -> None:
+    if statement.digest != shown_digest:
         raise Conflict("statement_changed")

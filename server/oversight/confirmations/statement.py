@@ -1,6 +1,6 @@
 """Builds the statement of attendance and votes that a member is asked to confirm. Pure."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from datetime import datetime
 from operator import not_
 from typing import Literal
@@ -115,15 +115,18 @@ class StatedVote(Model):
 
     def without(self, *names: str, choice: bool) -> "StatedVote":
         """Returns a copy without these optional fields and, if asked, without the choice."""
-        own = "voted" if choice and self.own in CHOICES else self.own
-        return self.model_copy(update={**dict.fromkeys(names), "own": own})
+        own_vote = "voted" if choice and self.own in CHOICES else self.own
+        return self.model_copy(update={**dict.fromkeys(names), "own": own_vote})
 
 
 _DETAILS = ("adopted", "people", "rejected", "missed", "count")
 
 
 class MemberStatement(Model):
-    """A device signs the hash of this, so times are text and there is no wording in it."""
+    """The facts about one member's part in a session, which that member confirms or disputes.
+
+    A device signs its hash, so times are text and it contains no display wording.
+    """
 
     session_id: str
     cell_name: str
@@ -148,24 +151,25 @@ class MemberStatement(Model):
     @property
     def questions(self) -> set[str]:
         """What the member may say that they were unable to take part in."""
-        absent = self.record and self.part in ("absent", "excused")
-        return {WHOLE_SESSION} if absent else {vote.at for vote in self.votes if vote.missed}
+        was_absent = self.record and self.part in ("absent", "excused")
+        return {WHOLE_SESSION} if was_absent else {vote.at for vote in self.votes if vote.missed}
 
     def only_adds_to(self, old: "MemberStatement") -> bool:
-        """Whether `old` states the same, as far as the earlier release that made it went."""
+        """Checks if `old` is this statement without the details that an earlier release lacked."""
         if old.record or len(old.votes) != len(self.votes):
             return False
-        votes = tuple(
-            new.without(*(n for n in _DETAILS if not getattr(was, n)), choice=was.own == "voted")
-            for new, was in zip(self.votes, old.votes, strict=True)
-        )
+        reduced_votes = []
+        for vote, old_vote in zip(self.votes, old.votes, strict=True):
+            missing_details = [name for name in _DETAILS if not getattr(old_vote, name)]
+            reduced_votes.append(vote.without(*missing_details, choice=old_vote.own == "voted"))
+        votes = tuple(reduced_votes)
         return old == self.model_copy(update={"votes": votes, "record": None})
 
     def for_link(self) -> "MemberStatement":
         """Returns a copy without subjects, choices, counts or words, which could reveal a vote."""
-        hidden = {"title": "", "in_favour": None, "base": None}
-        bare = (vote.without(*_DETAILS, choice=True) for vote in self.votes)
-        votes = tuple(vote.model_copy(update=hidden) for vote in bare)
+        blank_fields = {"title": "", "in_favour": None, "base": None}
+        bare_votes = (vote.without(*_DETAILS, choice=True) for vote in self.votes)
+        votes = tuple(vote.model_copy(update=blank_fields) for vote in bare_votes)
         return self.model_copy(update={"votes": votes, "record": None})
 
 
@@ -175,8 +179,8 @@ def statement_of_outsider(state: State, name: str) -> MemberStatement:
     assert state.ended_at is not None
     return MemberStatement(
         session_id=state.session,
-        cell_name=_short(state.convened.cell_name),
-        name=_short(name),
+        cell_name=_short_line(state.convened.cell_name),
+        name=_short_line(name),
         opened_at=to_text(state.opened_at),
         ended_at=to_text(state.ended_at),
         completed=state.stage == "closed",
@@ -196,39 +200,47 @@ def statement_of(state: State, person: str, record: SessionRecord | None = None)
     """
     member = state.members[person]
     record = record or SessionRecord(state)
-    frame = statement_of_outsider(state, member.line.name)
+    statement = statement_of_outsider(state, member.line.name)
     recovered_at = tuple(entry.at for entry in state.recoveries if entry.person == person)
-    own_facts = {"record": _record(record, person), "recovered_at": recovered_at or None}
-    frame = frame.model_copy(update=own_facts)
-    opened = [motion for motion in state.motions.values() if motion.opened_at is not None]
-    opened.sort(key=lambda motion: motion.opened_seq)
+    own_facts = {"record": _stated_record(record, person), "recovered_at": recovered_at or None}
+    statement = statement.model_copy(update=own_facts)
+    opened_motions = [motion for motion in state.motions.values() if motion.opened_at is not None]
+    opened_motions.sort(key=lambda motion: motion.opened_seq)
     if not member.attended:
-        counted = tuple(_vote(record, vote, person) for vote in opened if vote.has_voted(person))
-        return frame.model_copy(update={"part": _absence(member), "votes": counted})
+        cast_votes = tuple(
+            _stated_vote(record, vote, person) for vote in opened_motions if vote.has_voted(person)
+        )
+        return statement.model_copy(update={"part": _kind_of_absence(member), "votes": cast_votes})
+    return statement.model_copy(update=_attendance_fields(state, record, person, opened_motions))
+
+
+def _attendance_fields(
+    state: State, record: SessionRecord, person: str, motions: Sequence[Motion]
+) -> dict[str, object]:
+    """Returns the fields of `MemberStatement` that describe a member who attended."""
+    member = state.members[person]
     left_at = min(member.intervals[-1].end or state.time, state.ended_at or state.time)
     places = {arrival.place for arrival in member.arrivals} or {Place.REMOTE}
-    visible = (
+    visible_motions = (
         motion
-        for motion in opened
+        for motion in motions
         if not member.is_excluded or motion.has_voted(person) or _opened_before(motion, left_at)
     )
-    return frame.model_copy(
-        update={
-            "part": "put_out" if member.is_excluded else "attended",
-            "place": "both" if len(places) > 1 else places.pop().value,
-            "by_telephone": state.attended_by_telephone(person) or None,
-            "came_at": to_text(member.intervals[0].start),
-            "left_at": to_text(left_at),
-            "votes": tuple(_vote(record, motion, person) for motion in visible),
-        }
-    )
+    return {
+        "part": "put_out" if member.is_excluded else "attended",
+        "place": "both" if len(places) > 1 else places.pop().value,
+        "by_telephone": state.attended_by_telephone(person) or None,
+        "came_at": to_text(member.intervals[0].start),
+        "left_at": to_text(left_at),
+        "votes": tuple(_stated_vote(record, motion, person) for motion in visible_motions),
+    }
 
 
 def _opened_before(motion: Motion, time: datetime) -> bool:
     return motion.opened_at is not None and motion.opened_at < time
 
 
-def _absence(member: Member) -> Part:
+def _kind_of_absence(member: Member) -> Part:
     if member.attendance is Attendance.REMOVED:
         return "put_out"
     if member.barred is not None:
@@ -241,94 +253,116 @@ def _is_secret(state: State, item: str | None) -> bool:
     return row is not None and STATE_SECRET in row.line.contents
 
 
-def _record(record: SessionRecord, person: str) -> StatedRecord:
+def _stated_record(record: SessionRecord, person: str) -> StatedRecord:
     state = record.logged
-    own = record.people[person]
-    circumstance = own.member.line.circumstance
-    claimed = circumstance != "none" and not state.convened.one_room
+    presence = record.people[person]
+    circumstance = presence.member.line.circumstance
+    has_reason = circumstance != "none" and not state.convened.one_room
     return StatedRecord(
-        minutes=own.minutes,
+        minutes=presence.minutes,
         session_minutes=record.minutes,
         absences=tuple(
-            StatedAbsence(start=to_text(away.period.start), end=to_text(away.period.end))
-            for away in own.absences
+            StatedAbsence(start=to_text(absence.period.start), end=to_text(absence.period.end))
+            for absence in presence.absences
         ),
-        circumstance=_short(circumstance) if claimed else "",
-        words=tuple(_words(state, person)),
+        circumstance=_short_line(circumstance) if has_reason else "",
+        words=tuple(_stated_words(state, person)),
     )
 
 
-def _words(state: State, person: str) -> Iterator[StatedWords]:
-    def stated(kind: str, item: str | None, text: str) -> StatedWords:
-        shown = "" if _is_secret(state, item) else paragraphs(text[:MAX_NOTE])
-        return StatedWords(kind=kind, text=shown)
+def _stated_words(state: State, person: str) -> Iterator[StatedWords]:
+    def words_of(kind: str, item: str | None, text: str) -> StatedWords:
+        visible_text = "" if _is_secret(state, item) else paragraphs(text[:MAX_NOTE])
+        return StatedWords(kind=kind, text=visible_text)
 
     for note in state.notes:
         if note.person == person and note.kind not in ("task", "conclusion"):
-            yield stated(note.kind, note.item, note.text)
+            yield words_of(note.kind, note.item, note.text)
     for petition in state.work.petitions.values():
         if petition.person == person:
-            yield stated("petition", None, petition.text)
+            yield words_of("petition", None, petition.text)
 
 
-def _vote(record: SessionRecord, motion: Motion, person: str) -> StatedVote:
+def _stated_vote(record: SessionRecord, motion: Motion, person: str) -> StatedVote:
     assert motion.opened_at is not None
     state = record.logged
     result = motion.result
-    secret = _is_secret(state, motion.item)
-    announced = motion.stage is MotionStage.ANNOUNCED
+    is_secret = _is_secret(state, motion.item)
+    is_announced = motion.stage is MotionStage.ANNOUNCED
     cast = motion.cast_of(person)
-    on_paper = motion.on_paper
-    own = "paper" if on_paper and person in motion.counting.voters else "none"
-    if motion.box and motion.has_voted(person):
-        own = "secret"
-    elif cast is not None:
-        own = "voted" if secret or on_paper else cast.choice.value
-    in_favour = None
-    outcome = "void" if motion.stage is MotionStage.VOID else "unfinished"
-    if result is not None and announced:
-        outcome = "passed" if result.passed else "rejected"
-        if isinstance(result, Tally):
-            in_favour = result.approve
-        elif result.slip.form == "question":
-            in_favour = result.sheet.marks[0][0]
-    detailed = announced and not secret
-    text = _draft(state, motion) if detailed else None
+    outcome = _outcome(motion)
+    in_favour = _votes_in_favour(motion)
+    shows_details = is_announced and not is_secret
+    text = _stated_draft(state, motion) if shows_details else None
+    text_field = "adopted" if outcome == "passed" else "rejected"
     return StatedVote.model_validate(
         {
             "at": to_text(motion.opened_at),
-            "title": "" if secret else _short(motion.text, MAX_MOTION),
-            "own": own,
+            "title": "" if is_secret else _short_line(motion.text, MAX_MOTION),
+            "own": _own_vote(motion, person, is_secret),
             "by_telephone": (cast and cast.by_telephone) or None,
             "outcome": outcome,
             "in_favour": in_favour,
             "base": None if result is None or in_favour is None else result.base,
-            "adopted" if outcome == "passed" else "rejected": text,
-            "people": _people(state, motion) if detailed else None,
-            "missed": _missed(record, motion, person) if announced else None,
-            "count": _count(state, motion, secret) if person in motion.counting.confirmed else None,
+            text_field: text,
+            "people": _stated_people(state, motion) if shows_details else None,
+            "missed": _reason_for_missing(record, motion, person) if is_announced else None,
+            "count": _stated_count(state, motion, is_secret)
+            if person in motion.counting.confirmed
+            else None,
         }
     )
 
 
-def _missed(record: SessionRecord, motion: Motion, person: str) -> Missed | None:
-    excused = left_out(motion, Exclusion.EXCUSED_THROUGHOUT)  # and came after all
-    if motion.on_paper or person not in (*record.votes[motion.id].not_cast, *excused):
+def _own_vote(motion: Motion, person: str, is_secret: bool) -> str:
+    """Returns how the member voted, as one of the values of `OwnVote`."""
+    if motion.box and motion.has_voted(person):
+        return "secret"
+    cast = motion.cast_of(person)
+    if cast is not None:
+        return "voted" if is_secret or motion.on_paper else cast.choice.value
+    return "paper" if motion.on_paper and person in motion.counting.voters else "none"
+
+
+def _outcome(motion: Motion) -> str:
+    if motion.result is not None and motion.stage is MotionStage.ANNOUNCED:
+        return "passed" if motion.result.passed else "rejected"
+    return "void" if motion.stage is MotionStage.VOID else "unfinished"
+
+
+def _votes_in_favour(motion: Motion) -> int | None:
+    """Returns the announced number of approvals, or None unless the vote was on one question."""
+    result = motion.result
+    if result is None or motion.stage is not MotionStage.ANNOUNCED:
         return None
-    causes = (away.cause for away in record.people[person].absences if motion.id in away.missed)
+    if isinstance(result, Tally):
+        return result.approve
+    return result.sheet.marks[0][0] if result.slip.form == "question" else None
+
+
+def _reason_for_missing(record: SessionRecord, motion: Motion, person: str) -> Missed | None:
+    # A member who was excused for the whole session may have come after all.
+    excused_people = left_out(motion, Exclusion.EXCUSED_THROUGHOUT)
+    if motion.on_paper or person not in (*record.votes[motion.id].not_cast, *excused_people):
+        return None
+    causes = (
+        absence.cause for absence in record.people[person].absences if motion.id in absence.missed
+    )
     return "unable" if any(cause in _NOT_BY_CHOICE for cause in causes) else "by_choice"
 
 
-def _count(state: State, motion: Motion, secret: bool) -> StatedCount | None:
+def _stated_count(state: State, motion: Motion, is_secret: bool) -> StatedCount | None:
     if not motion.on_paper or not isinstance(result := motion.result, PaperResult):
         return None
-    names = ["" if secret else _short(state.name(person)) for person in result.slip.names] or [""]
+    names = [
+        "" if is_secret else _short_line(state.name(person)) for person in result.slip.names
+    ] or [""]
     marks = zip(names, result.sheet.marks, strict=False)
     rows = tuple(StatedRow(name=name, marks=row) for name, row in marks)
     return StatedCount.from_row(result.sheet, columns=result.slip.columns, rows=rows)
 
 
-def _draft(state: State, motion: Motion) -> StatedText | None:
+def _stated_draft(state: State, motion: Motion) -> StatedText | None:
     if motion.draft is None or not motion.draft.whole:
         return None
     text = state.drafts[motion.item].text_of(motion.draft.version)
@@ -342,20 +376,22 @@ def _draft(state: State, motion: Motion) -> StatedText | None:
             for part in text.parts
         ),
         tasks=tuple(
-            StatedTask(name=_short(state.name(task.person)), text=one_line(task.text), due=task.due)
+            StatedTask(
+                name=_short_line(state.name(task.person)), text=one_line(task.text), due=task.due
+            )
             for task in text.tasks
         ),
     )
 
 
-def _people(state: State, motion: Motion) -> tuple[StatedPerson, ...] | None:
+def _stated_people(state: State, motion: Motion) -> tuple[StatedPerson, ...] | None:
     result = motion.result
     if not isinstance(result, PaperResult) or not result.slip.names:
         return None
     rows = zip(result.slip.names, result.verdicts, result.sheet.marks, strict=False)
     return tuple(
         StatedPerson(
-            name=_short(state.name(person)),
+            name=_short_line(state.name(person)),
             result=verdict.value,
             votes=marks[0] if result.slip.form == "election" else None,
         )
@@ -363,5 +399,5 @@ def _people(state: State, motion: Motion) -> tuple[StatedPerson, ...] | None:
     )
 
 
-def _short(text: str, most: int = MAX_NAME) -> str:
-    return shorten(one_line(text), most)
+def _short_line(text: str, max_length: int = MAX_NAME) -> str:
+    return shorten(one_line(text), max_length)

@@ -36,20 +36,25 @@ class AskedMember:
 
     @property
     def to_call(self) -> bool:
-        """Whether an officer must telephone this sampled member, who has not answered
-        independently. After a recovery no device settles that, because it may be the lost one.
+        """Whether an officer must telephone this member, who has not answered independently.
+
+        Only sampled members are called. After a recovery, an answer from a device does not replace
+        the call, because the device may be the lost one.
         """
         if self.row.sampled and "recovered_at" in self.row.statement:
             return not any(answer.way == "call" for answer in self.answers)
-        counted = self.counted
-        through_cell = not counted or (counted.answer, counted.way) == ("confirmed", "cell_contact")
-        return self.row.sampled and through_cell
+        statement = self.counted
+        lacks_independent_answer = not statement or (statement.answer, statement.way) == (
+            "confirmed",
+            "cell_contact",
+        )
+        return self.row.sampled and lacks_independent_answer
 
     @property
     def has_answered_in_full(self) -> bool:
-        """Whether a trusted device has answered, and more than a link shows."""
-        counted = self.counted
-        return bool(counted and counted.way == "device" and not counted.is_abridged)
+        """Whether a trusted device has answered after being shown more than a link shows."""
+        statement = self.counted
+        return bool(statement and statement.way == "device" and not statement.is_abridged)
 
     @property
     def outdated(self) -> Outdated | None:
@@ -62,8 +67,8 @@ class AskedMember:
     @property
     def answered_both_ways(self) -> bool:
         """Whether the member's device confirmed while a dispute through the cell is open."""
-        confirmed = bool(self.counted and self.counted.answer == "confirmed")
-        return confirmed and any(answer.is_open_dispute for answer in self.answers)
+        has_confirmed = bool(self.counted and self.counted.answer == "confirmed")
+        return has_confirmed and any(answer.is_open_dispute for answer in self.answers)
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,8 +86,8 @@ class Hearing:
 
 
 def load_hearing(conn: Connection, session_id: str) -> Hearing:
-    asked = queries.of_session(conn, session_id)
-    registered = [row.member_id for row in asked if row.member_id]
+    requests = queries.of_session(conn, session_id)
+    member_ids = [row.member_id for row in requests if row.member_id]
     cell = assignments.cell_of(conn, session_id)
     holds = device_holds(conn, *cell) if cell else {}
     answers: Mapping[str, list[ConfirmationAnswerRow]] = defaultdict(list)
@@ -99,25 +104,29 @@ def load_hearing(conn: Connection, session_id: str) -> Hearing:
             testimony(row, answers[row.id], holds),
             contact_of(conn, row),
         )
-        for row in asked
+        for row in requests
     ]
-    issued = devices.of_members(conn, registered)
-    enrolled = {device.member_id for device in issued if not device.revoked_at}
-    renamed = {member_id for member_id in enrolled if not devices_of(conn, member_id)}
-    by_card = {row.id for row in issued if row.way == "card" and row.checked_at is None}
-    never_trusted = {device_id for device_id, hold in holds.items() if hold.since is None}
-    seen = {row.id for row in issued} - by_card - never_trusted
+    member_devices = devices.of_members(conn, member_ids)
+    enrolled_member_ids = {device.member_id for device in member_devices if not device.revoked_at}
+    renamed_member_ids = {
+        member_id for member_id in enrolled_member_ids if not devices_of(conn, member_id)
+    }
+    unchecked_card_ids = {
+        row.id for row in member_devices if row.way == "card" and row.checked_at is None
+    }
+    never_trusted_ids = {device_id for device_id, hold in holds.items() if hold.since is None}
+    seen_device_ids = {row.id for row in member_devices} - unchecked_card_ids - never_trusted_ids
     round_ = queries.round_of(conn, session_id)
-    doubted = doubted_devices(conn, *cell) if cell else set()
+    doubted_device_ids = doubted_devices(conn, *cell) if cell else set()
     return Hearing(
         round=round_,
         members=members,
         holds=holds,
-        renamed=renamed,
-        anybody_enrolled=bool(issued),
-        seen=seen,
-        with_device=enrolled - renamed,
-        doubted=doubted,
+        renamed=renamed_member_ids,
+        anybody_enrolled=bool(member_devices),
+        seen=seen_device_ids,
+        with_device=enrolled_member_ids - renamed_member_ids,
+        doubted=doubted_device_ids,
     )
 
 
@@ -128,10 +137,10 @@ async def members_statements(services: CoreServices, report: ReceivedReport) -> 
         grounds=(
             *obstacles(hearing, services.config),
             *_dispute_notes(hearing),
-            *_outdated(hearing, services.clock()),
-            *_by_card(hearing),
-            *_nobody_enrolled(hearing),
-            *_limits(hearing, services.clock()),
+            *_outdated_notes(hearing, services.clock()),
+            *_card_notes(hearing),
+            *_enrolment_notes(hearing),
+            *_limit_notes(hearing, services.clock()),
         ),
         statements={
             member.row.person: member.counted
@@ -150,22 +159,22 @@ async def members_statements(services: CoreServices, report: ReceivedReport) -> 
     )
 
 
-def _outdated(hearing: Hearing, now: datetime) -> Iterator[Ground]:
+def _outdated_notes(hearing: Hearing, now: datetime) -> Iterator[Ground]:
     """Yields notes on confirmations that a later change has voided."""
-    summoned = [member for member in hearing.members if member.row.person]
-    can_answer = any(now < member.row.expires_at for member in summoned)
+    summoned_members = [member for member in hearing.members if member.row.person]
+    can_answer = any(now < member.row.expires_at for member in summoned_members)
     remedy = phrase("witnesses.remedy_device") if can_answer else ""
-    for reason, count in Counter(member.outdated for member in summoned).items():
+    for reason, count in Counter(member.outdated for member in summoned_members).items():
         if reason:
             yield ground(f"confirmations.{reason}", n=count, remedy=remedy)
 
 
-def _limits(hearing: Hearing, now: datetime) -> Iterator[Ground]:
+def _limit_notes(hearing: Hearing, now: datetime) -> Iterator[Ground]:
     """Yields notes on what further answers can no longer confirm."""
-    summoned = [member.row for member in hearing.members if member.row.person]
-    if summoned and all("record" not in row.statement for row in summoned):
+    requests = [member.row for member in hearing.members if member.row.person]
+    if requests and all("record" not in row.statement for row in requests):
         yield ground("confirmations.earlier")
-    if summoned and all(row.expires_at <= now for row in summoned):
+    if requests and all(row.expires_at <= now for row in requests):
         yield ground("confirmations.over")
 
 
@@ -179,39 +188,53 @@ def obstacles(hearing: Hearing, config: Config) -> Iterator[Ground]:
     if hearing.round.asked_at is None:
         yield ground("confirmations.never_asked")
         return
-    silent = [member for member in hearing.members if member.counted is None]
-    channels = direct.channels(config)
-    unlinked = [row for row in silent if not row.links]
-    held_back = sum(bool(member.contact.addresses(channels)) for member in unlinked)
-    unsent = len(unlinked) - held_back
-    failed = sum(bool(row.links) and all(x.state == "failed" for x in row.links) for row in silent)
-    if not hearing.round.with_register:
-        yield ground("confirmations.no_register")
-    elif unsent:
-        key = "confirmations.no_contact" if channels else "confirmations.no_channel"
-        yield ground(key, n=unsent)
-    if held_back:
-        yield ground("confirmations.held_back", n=held_back)
-    if failed:
-        yield ground("confirmations.not_delivered", n=failed)
-    if renamed := sum(
+    yield from _delivery_notes(hearing.members, hearing.round, config)
+    renamed_count = sum(
         member.row.member_id in hearing.renamed
         and not (member.counted and member.counted.way == "device")
         for member in hearing.members
-    ):
-        key = "confirmations.renamed_several" if renamed > 1 else "confirmations.renamed"
-        yield ground(key, n=renamed)
-    if to_call := sum(member.to_call for member in hearing.members):
-        yield ground("confirmations.to_call", n=to_call)
+    )
+    if renamed_count:
+        key = "confirmations.renamed_several" if renamed_count > 1 else "confirmations.renamed"
+        yield ground(key, n=renamed_count)
+    if call_count := sum(member.to_call for member in hearing.members):
+        yield ground("confirmations.to_call", n=call_count)
 
 
-def _nobody_enrolled(hearing: Hearing) -> Iterator[Ground]:
+def _delivery_notes(
+    members: Sequence[AskedMember], round_: ConfirmationRoundRow, config: Config
+) -> Iterator[Ground]:
+    """Yields notes on the members who have no counted answer and whom no link has reached."""
+    silent_members = [member for member in members if member.counted is None]
+    channels = direct.channels(config)
+    members_without_link = [member for member in silent_members if not member.links]
+    held_back_count = sum(
+        bool(member.contact.addresses(channels)) for member in members_without_link
+    )
+    no_address_count = len(members_without_link) - held_back_count
+    failed_count = sum(_all_links_failed(member) for member in silent_members)
+    if not round_.with_register:
+        yield ground("confirmations.no_register")
+    elif no_address_count:
+        key = "confirmations.no_contact" if channels else "confirmations.no_channel"
+        yield ground(key, n=no_address_count)
+    if held_back_count:
+        yield ground("confirmations.held_back", n=held_back_count)
+    if failed_count:
+        yield ground("confirmations.not_delivered", n=failed_count)
+
+
+def _all_links_failed(member: AskedMember) -> bool:
+    return bool(member.links) and all(link.state == "failed" for link in member.links)
+
+
+def _enrolment_notes(hearing: Hearing) -> Iterator[Ground]:
     """Notes in the verdict that no member has an enrolled device on which to confirm."""
     if any(member.row.member_id for member in hearing.members) and not hearing.anybody_enrolled:
         yield ground("confirmations.nobody_enrolled")
 
 
-def _by_card(hearing: Hearing) -> Iterator[Ground]:
+def _card_notes(hearing: Hearing) -> Iterator[Ground]:
     """Yields a note on devices enrolled with a printed code, which the cell could have misused."""
     if count := sum(
         bool(member.counted and member.counted.is_direct)
@@ -238,6 +261,6 @@ def _dispute_notes(hearing: Hearing) -> Iterator[Ground]:
             ways = {answer.way for answer in member.answers if answer.is_open_dispute}
             key = "two_answers" if "cell_contact" in ways else "two_answers_device"
             yield ground(f"confirmations.{key}", name=member.row.statement["name"])
-    unfounded = (answer.outcome == "unfounded" for row in hearing.members for answer in row.answers)
-    if count := sum(unfounded):
-        yield ground("confirmations.unfounded", n=count)
+    outcomes = [answer.outcome for member in hearing.members for answer in member.answers]
+    if unfounded_count := outcomes.count("unfounded"):
+        yield ground("confirmations.unfounded", n=unfounded_count)
