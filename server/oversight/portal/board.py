@@ -6,7 +6,7 @@ officer.
 
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from functools import lru_cache
 from typing import Any, NamedTuple
@@ -26,11 +26,12 @@ from voting.signing import from_base64url
 ORDER = ("late", "returned", "in_session", "due", "reported", "idle")
 # A running session without an update for this long is shown as it was, without counts.
 STALE_AFTER = timedelta(seconds=60)
-UNSIGNED_LIST_PERIOD = timedelta(
-    days=60
-)  # an accepted dossier stays among the tasks for its signatures
+# An accepted dossier that lacks signatures is listed among the tasks for this long.
+UNSIGNED_LIST_PERIOD = timedelta(days=60)
 MAX_DOSSIERS = 12  # listed with each cell
-_folded = lru_cache(maxsize=16_384)(fold_for_matching)  # the board is built every second
+SHORT_FINGERPRINT_LENGTH = 9  # characters
+CellKey = tuple[str, str]  # the ids of the peer and of its cell
+_fold_name = lru_cache(maxsize=16_384)(fold_for_matching)  # the board is built every second
 
 # A tile without a session, or with one whose content the viewer may not see.
 EMPTY_TILE: dict[str, Any] = {
@@ -70,74 +71,101 @@ def build_board(
     deadline_days: int,
     now: datetime,
     marks: Iterable[StoredMarks] = (),
-    listed: Iterable[tuple[tuple[str, str], str]] = (),
+    listed: Iterable[tuple[CellKey, str]] = (),
 ) -> CellBoard:
     """Builds the committee's dashboard. Cells in `listed` get a tile even if they never met."""
-    verdicts = {(mark.peer_id, mark.session_id): mark for mark in marks}
-    tiles: dict[tuple[str, str], CellTile] = {}
-    waiting: list[CellTile] = []
-    unsigned: list[CellTile] = []
-    reported: set[tuple[str, str]] = set()
-    dossiers = defaultdict[tuple[str, str], list[DossierListed]](list)
-    names = dict(listed)
-    month = month_of(now)
-    for row in sessions:
-        key = (row.peer_id, row.cell_id)
-        if row.review is not None:
-            dossiers[key].append(_dossier(row))
-        past = row.month < month
-        names[key] = row.cell_name
-        if (
-            row.review == "accepted"
-            and _signatures(row, now)
-            and row.received_at
-            and now - row.received_at < UNSIGNED_LIST_PERIOD
-        ):
-            unsigned.append(_tile(row, deadline_days, now))
-        if row.review == "accepted" and past:
-            continue  # finished, and from a past month
-        tile = _tile(row, deadline_days, now, verdicts.get((row.peer_id, row.session_id)))
-        if tile.to_review or tile.state in ("late", "returned"):
-            waiting.append(tile)
-        if tile.state == "reported":
-            if past:
-                continue  # it waits for its officer, and says nothing of this month
-            if row.month == month:
-                reported.add(key)
-        if key not in tiles or _rank(tile, now) < _rank(tiles[key], now):
-            tiles[key] = tile
-    known = {peer.peer_id: peer for peer in peers}
-    for key, name in names.items():
-        if key not in tiles and key[0] in known:
-            tiles[key] = _idle(*key, name)
-    peers_with_tiles = {peer_id for peer_id, _ in tiles}
-    silent = [
-        _idle(peer.peer_id, "", peer.name)
-        for peer in known.values()
-        if peer.peer_id not in peers_with_tiles and not peer.spread
-    ]
-    cells = (*tiles.values(), *silent)
-    twins = _twins(cells)
-    shown = [
-        _with_installation(_with_dossiers(tile, dossiers), known, twins).model_copy(
-            update={"has_reported": (tile.peer_id, tile.cell_id) in reported}
-        )
-        for tile in cells
-    ]
-    local = now.astimezone(VIETNAM)
+    summary = _summarise_sessions(sessions, marks, deadline_days, now)
+    installations = {peer.peer_id: peer for peer in peers}
+    cell_names = dict(listed) | summary.cell_names
+    cell_tiles = _with_idle_tiles(summary.tiles, cell_names, installations)
+    twins = _cells_sharing_a_name(cell_tiles)
+    tiles = []
+    for cell_tile in cell_tiles:
+        tile = _with_dossiers(cell_tile, summary.dossiers)
+        tile = _with_installation(tile, installations, twins)
+        has_reported = (tile.peer_id, tile.cell_id) in summary.reported_cells
+        tiles.append(tile.model_copy(update={"has_reported": has_reported}))
+    waiting_tiles = [_with_installation(tile, installations, twins) for tile in summary.waiting]
+    local_now = now.astimezone(VIETNAM)
     return CellBoard(
         committee=committee,
-        month=f"{local.month:02d}/{local.year}",
-        tiles=sorted(shown, key=lambda tile: _rank(tile, now)),
-        waiting=sorted(
-            (_with_installation(tile, known, twins) for tile in waiting), key=_review_order
-        ),
-        unsigned=tuple(unsigned),
+        month=f"{local_now.month:02d}/{local_now.year}",
+        tiles=sorted(tiles, key=lambda tile: _rank(tile, now)),
+        waiting=sorted(waiting_tiles, key=_review_order),
+        unsigned=tuple(summary.unsigned),
         updated_at=now,
     )
 
 
-class _Reported(NamedTuple):
+@dataclass(slots=True)
+class _SessionsSummary:
+    """What the cells' sessions contribute to the dashboard."""
+
+    tiles: dict[CellKey, CellTile] = field(default_factory=dict)  # each cell's most urgent session
+    waiting: list[CellTile] = field(default_factory=list)  # late, returned or to be reviewed
+    unsigned: list[CellTile] = field(default_factory=list)
+    reported_cells: set[CellKey] = field(default_factory=set)  # with a report for this month
+    dossiers: dict[CellKey, list[DossierListed]] = field(default_factory=dict)
+    cell_names: dict[CellKey, str] = field(default_factory=dict)
+
+
+def _summarise_sessions(
+    sessions: Iterable[BoardSession],
+    marks: Iterable[StoredMarks],
+    deadline_days: int,
+    now: datetime,
+) -> _SessionsSummary:
+    verdicts = {(mark.peer_id, mark.session_id): mark for mark in marks}
+    month = month_of(now)
+    summary = _SessionsSummary()
+    for row in sessions:
+        cell = (row.peer_id, row.cell_id)
+        summary.cell_names[cell] = row.cell_name
+        if row.review is not None:
+            summary.dossiers.setdefault(cell, []).append(_dossier(row))
+        if _awaits_signatures(row, now):
+            summary.unsigned.append(_tile(row, deadline_days, now))
+        is_of_past_month = row.month < month
+        if row.review == "accepted" and is_of_past_month:
+            continue
+        tile = _tile(row, deadline_days, now, verdicts.get((row.peer_id, row.session_id)))
+        if tile.to_review or tile.state in ("late", "returned"):
+            summary.waiting.append(tile)
+        if tile.state == "reported" and is_of_past_month:
+            continue  # the report waits for an officer, but says nothing about this month
+        if tile.state == "reported" and row.month == month:
+            summary.reported_cells.add(cell)
+        if cell not in summary.tiles or _rank(tile, now) < _rank(summary.tiles[cell], now):
+            summary.tiles[cell] = tile
+    return summary
+
+
+def _awaits_signatures(row: BoardSession, now: datetime) -> bool:
+    if row.review != "accepted" or not _signature_status(row, now) or not row.received_at:
+        return False
+    return now - row.received_at < UNSIGNED_LIST_PERIOD
+
+
+def _with_idle_tiles(
+    session_tiles: Mapping[CellKey, CellTile],
+    cell_names: Mapping[CellKey, str],
+    installations: Mapping[str, CellInstallation],
+) -> list[CellTile]:
+    """Adds a tile for each cell without one, and for each installation with no known cell."""
+    tiles = list(session_tiles.values())
+    for (peer_id, cell_id), name in cell_names.items():
+        if (peer_id, cell_id) not in session_tiles and peer_id in installations:
+            tiles.append(_idle_tile(peer_id, cell_id, name))
+    peers_with_tiles = {tile.peer_id for tile in tiles}
+    tiles.extend(
+        _idle_tile(peer.peer_id, "", peer.name)
+        for peer in installations.values()
+        if peer.peer_id not in peers_with_tiles and not peer.spread
+    )
+    return tiles
+
+
+class _GroupReport(NamedTuple):
     kind: str
     part: RoundPart | None
 
@@ -150,26 +178,30 @@ def with_rounds(
     `groups` has the month's indexed reports of party groups. Only these can complete a round.
     """
     month = month_of(board.updated_at)
-    reported = defaultdict[tuple[str, str], list[BoardSession]](list)
+    reports_by_cell = defaultdict[CellKey, list[BoardSession]](list)
     for row in sessions:
         if row.review is not None and row.month == month:
-            reported[row.peer_id, row.cell_id].append(row)
-    awaited = {
-        cell
-        for cell, rows in reported.items()
-        if all(row.session_id in groups or row.status.get("in_round") for row in rows)
-        and not sessions_meeting_month(
-            _Reported("group", groups.get(row.session_id))
-            for row in rows
-            if row.stage not in BROKEN_OFF
-        )
+            reports_by_cell[row.peer_id, row.cell_id].append(row)
+    incomplete_cells = {
+        cell for cell, rows in reports_by_cell.items() if _awaits_groups(rows, groups)
     }
-    marks = {"has_reported": False, "groups_awaited": True}
+    update = {"has_reported": False, "groups_awaited": True}
     tiles = [
-        tile.model_copy(update=marks) if (tile.peer_id, tile.cell_id) in awaited else tile
+        tile.model_copy(update=update) if (tile.peer_id, tile.cell_id) in incomplete_cells else tile
         for tile in board.tiles
     ]
     return board.model_copy(update={"tiles": tiles})
+
+
+def _awaits_groups(reports: Sequence[BoardSession], groups: Mapping[str, RoundPart | None]) -> bool:
+    """Checks if a cell's reports are all from party groups, and do not yet complete a round."""
+    if not all(row.session_id in groups or row.status.get("in_round") for row in reports):
+        return False
+    return not sessions_meeting_month(
+        _GroupReport("group", groups.get(row.session_id))
+        for row in reports
+        if row.stage not in BROKEN_OFF
+    )
 
 
 def with_secret_vote(tile: CellTile, uncounted: Mapping[tuple[str, str], bool]) -> CellTile:
@@ -193,51 +225,54 @@ def _rank(tile: CellTile, now: datetime) -> tuple[int, float, tuple[object, ...]
 
     It ignores the verdict, because officers without access see the order too.
     """
-    starts = tile.meets_at.timestamp() if tile.meets_at else 0.0
-    within = starts if tile.state in ("late", "due", "in_session") else -starts
-    return ORDER.index(tile.state), within, title_order(tile.name)
+    timestamp = tile.meets_at.timestamp() if tile.meets_at else 0.0
+    time_order = timestamp if tile.state in ("late", "due", "in_session") else -timestamp
+    return ORDER.index(tile.state), time_order, title_order(tile.name)
 
 
 def _review_order(tile: CellTile) -> tuple[int, int, float]:
     """Returns a sort key: unreviewed dossiers first, then worst verdict, then oldest."""
-    at = tile.received_at or tile.starts_at
-    kind = 0 if tile.to_review else ORDER.index(tile.state) + 1
-    return kind, _concern(tile), at.timestamp() if at else 0.0
+    waiting_since = tile.received_at or tile.starts_at
+    state_order = 0 if tile.to_review else ORDER.index(tile.state) + 1
+    return state_order, _concern(tile), waiting_since.timestamp() if waiting_since else 0.0
 
 
 def _concern(tile: CellTile) -> int:
     """Ranks a dashboard tile: 0 for a bad verdict, 1 if doubtful or broken off, else 2."""
     tones = {answer.tone for answer in tile.verdict.answers} if tile.verdict else set()
-    return 0 if "bad" in tones else 1 if "doubt" in tones or tile.broken_off else 2
+    if "bad" in tones:
+        return 0
+    if "doubt" in tones or tile.broken_off:
+        return 1
+    return 2
 
 
-def _twins(tiles: Sequence[CellTile]) -> set[tuple[str, str]]:
+def _cells_sharing_a_name(tiles: Sequence[CellTile]) -> set[CellKey]:
     """Returns the cells that share their name with another cell."""
-    names = {(tile.peer_id, tile.cell_id): _folded(tile.name) for tile in tiles}
+    names = {(tile.peer_id, tile.cell_id): _fold_name(tile.name) for tile in tiles}
     counts = Counter(names.values())
     return {cell for cell, name in names.items() if counts[name] > 1}
 
 
-def _with_dossiers(
-    tile: CellTile, by_cell: Mapping[tuple[str, str], Sequence[DossierListed]]
-) -> CellTile:
-    listed = by_cell.get((tile.peer_id, tile.cell_id), ())
-    others = [dossier for dossier in listed if dossier.session_id != tile.session_id]
-    newest = sorted(others, key=lambda dossier: dossier.meets_at, reverse=True)
-    return tile.model_copy(update={"dossiers": newest[:MAX_DOSSIERS]})
+def _with_dossiers(tile: CellTile, by_cell: Mapping[CellKey, Sequence[DossierListed]]) -> CellTile:
+    dossiers = by_cell.get((tile.peer_id, tile.cell_id), ())
+    other_dossiers = [dossier for dossier in dossiers if dossier.session_id != tile.session_id]
+    newest_first = sorted(other_dossiers, key=lambda dossier: dossier.meets_at, reverse=True)
+    return tile.model_copy(update={"dossiers": newest_first[:MAX_DOSSIERS]})
 
 
 def _with_installation(
-    tile: CellTile, known: Mapping[str, CellInstallation], twins: Collection[tuple[str, str]]
+    tile: CellTile, installations: Mapping[str, CellInstallation], twins: Collection[CellKey]
 ) -> CellTile:
-    cell = known.get(tile.peer_id)
-    if cell is None:
+    installation = installations.get(tile.peer_id)
+    if installation is None:
         return tile
     label = ""
-    if cell.spki and (tile.peer_id, tile.cell_id) in twins:
-        label = f"{cell.name}, {fingerprint(from_base64url(cell.spki))[:9]}"
+    if installation.spki and (tile.peer_id, tile.cell_id) in twins:
+        key_fingerprint = fingerprint(from_base64url(installation.spki))
+        label = f"{installation.name}, {key_fingerprint[:SHORT_FINGERPRINT_LENGTH]}"
     return tile.model_copy(
-        update={"contact": cell.contact, "phone": cell.phone, "installation": label}
+        update={"contact": installation.contact, "phone": installation.phone, "installation": label}
     )
 
 
@@ -246,15 +281,16 @@ def _dossier(row: BoardSession) -> DossierListed:
 
 
 def _tile(
-    row: BoardSession, deadline_days: int, now: datetime, stored: StoredMarks | None = None
+    row: BoardSession, deadline_days: int, now: datetime, marks: StoredMarks | None = None
 ) -> CellTile:
     status = row.status
     stage = Stage(row.stage)
     deadline = row.starts_at + timedelta(days=deadline_days)
-    late = max(0, int((now - deadline).total_seconds() // 3600)) if now > deadline else 0
+    hours_late = max(0, (now - deadline) // timedelta(hours=1))
     state = _state(row, stage, deadline, now)
     results = status.get("results") or []
-    live = state == "in_session" and now - row.heard_at < STALE_AFTER
+    is_live = state == "in_session" and now - row.heard_at < STALE_AFTER
+    live_status = status if is_live else {}
     return CellTile(
         cell_id=row.cell_id,
         peer_id=row.peer_id,
@@ -265,31 +301,32 @@ def _tile(
         starts_at=row.starts_at,
         meets_at=row.meets_at,
         month=row.month,
-        present=status.get("present") if live else None,
-        base=status.get("base") if live else None,
-        needed=status.get("needed") if live else None,
+        present=live_status.get("present"),
+        base=live_status.get("base"),
+        needed=live_status.get("needed"),
         item=status.get("item", "") if state == "in_session" else "",
         stage=stage.value,
-        recorder=status.get("recorder", "") if live else "",
+        recorder=live_status.get("recorder", ""),
         arithmetic=results[-1]["arithmetic"] if results else "",
         results=tuple(
             (str(vote.get("title", "")), str(vote.get("arithmetic", "")))
             for vote in (results if state == "in_session" else ())
         ),
-        hours_late=late if state == "late" else 0,
+        hours_late=hours_late if state == "late" else 0,
         received_at=row.received_at,
         number=status.get("number", "") if row.review is not None else "",
         to_review=row.review == "received",
-        signatures=_signatures(row, now),
+        signatures=_signature_status(row, now),
         overdue=state == "due" and stage in GATHERING and now > row.starts_at,
         corrected=row.review == "received" and bool(row.corrected),
         broken_off=stage in BROKEN_OFF and state != "idle",
-        verdict=verdict_summary(stored) if stored else None,
+        verdict=verdict_summary(marks) if marks else None,
         dossiers=[],
     )
 
 
-def _signatures(row: BoardSession, now: datetime) -> Any:
+def _signature_status(row: BoardSession, now: datetime) -> Any:
+    """Returns the state of a dossier's signatures. Missing ones count only after the deadline."""
     status = row.signatures or ""
     return "" if status == "missing" and row.sign_by and now <= row.sign_by else status
 
@@ -307,6 +344,6 @@ def _state(row: BoardSession, stage: Stage, deadline: datetime, now: datetime) -
     return "late" if now > deadline else "due"
 
 
-def _idle(peer_id: str, cell_id: str, name: str) -> CellTile:
+def _idle_tile(peer_id: str, cell_id: str, name: str) -> CellTile:
     values = {"peer_id": peer_id, "cell_id": cell_id, "name": name, "state": "idle"}
     return CellTile.model_validate(EMPTY_TILE | values)
