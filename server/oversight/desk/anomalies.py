@@ -50,10 +50,19 @@ def find_anomalies(
 def figure_grounds(
     stats: StoredFigures, earlier: Sequence[StoredFigures], limits: AnomalyThresholds
 ) -> list[Ground]:
-    """`earlier` are the cell's sessions before this one, oldest first."""
-    recent = [old for old in earlier if stats.opened_at - old.opened_at <= BASELINE_PERIOD]
-    alike = [old for old in recent if old.whole_cell and stats.whole_cell]
-    return [*_attendance(stats, alike, limits), *_course(stats, limits), *_outcome(stats)]
+    """Returns a point for each figure that stands out.
+
+    `earlier` has the cell's sessions before this one, oldest first.
+    """
+    recent_sessions = [
+        session for session in earlier if stats.opened_at - session.opened_at <= BASELINE_PERIOD
+    ]
+    baseline = [session for session in recent_sessions if session.whole_cell and stats.whole_cell]
+    return [
+        *_attendance_grounds(stats, baseline, limits),
+        *_proceedings_grounds(stats, limits),
+        *_outcome_grounds(stats),
+    ]
 
 
 def _share(part: int, whole: int) -> str:
@@ -61,60 +70,101 @@ def _share(part: int, whole: int) -> str:
     return with_english(share, share.replace(",", "."))
 
 
-def _attendance(
-    stats: StoredFigures, recent: Sequence[StoredFigures], limits: AnomalyThresholds
+def _attendance_grounds(
+    stats: StoredFigures, baseline: Sequence[StoredFigures], limits: AnomalyThresholds
 ) -> Iterator[Ground]:
-    came = stats.figures.attended
-    expected = stats.figures.expected
-    at = stats.roll_at or stats.opened_at
-    if came * 100 < limits.attendance * expected:
+    attendees = stats.figures.attended
+    expected_count = stats.figures.expected
+    roll_at = stats.roll_at or stats.opened_at
+    if attendees * 100 < limits.attendance * expected_count:
         yield ground(
-            "figures.attendance", at, share=_share(came, expected), limit=limits.attendance
+            "figures.attendance",
+            roll_at,
+            share=_share(attendees, expected_count),
+            limit=limits.attendance,
         )
-    came_then = sum(old.figures.attended for old in recent)
-    of_then = sum(old.figures.expected for old in recent)
-    comparable = len(recent) >= MIN_BASELINE_SESSIONS and expected and of_then
-    if comparable and (Fraction(came_then, of_then) - Fraction(came, expected)) * 100 > limits.fall:
-        shares = {"share": _share(came, expected), "before": _share(came_then, of_then)}
-        yield ground("figures.fall", at, **shares, count=len(recent), limit=limits.fall)
-    run = [*recent, stats][-limits.absences :]
-    always = set(stats.unexcused).intersection(*(old.unexcused for old in run))
-    if always and len(run) == limits.absences:
-        yield ground("figures.absences", at, count=len(always), sessions=len(run))
-    if stats.left and len(stats.left) * 100 > limits.left * came:
+    baseline_attendees = sum(session.figures.attended for session in baseline)
+    baseline_expected = sum(session.figures.expected for session in baseline)
+    is_comparable = len(baseline) >= MIN_BASELINE_SESSIONS and expected_count and baseline_expected
+    if is_comparable:
+        fall = Fraction(baseline_attendees, baseline_expected) - Fraction(attendees, expected_count)
+        if fall * 100 > limits.fall:
+            yield ground(
+                "figures.fall",
+                roll_at,
+                share=_share(attendees, expected_count),
+                before=_share(baseline_attendees, baseline_expected),
+                count=len(baseline),
+                limit=limits.fall,
+            )
+    last_sessions = [*baseline, stats][-limits.absences :]
+    always_absent = set(stats.unexcused).intersection(
+        *(session.unexcused for session in last_sessions)
+    )
+    if always_absent and len(last_sessions) == limits.absences:
         yield ground(
-            "figures.left", stats.left[0], share=_share(len(stats.left), came), limit=limits.left
+            "figures.absences", roll_at, count=len(always_absent), sessions=len(last_sessions)
+        )
+    if stats.left and len(stats.left) * 100 > limits.left * attendees:
+        yield ground(
+            "figures.left",
+            stats.left[0],
+            share=_share(len(stats.left), attendees),
+            limit=limits.left,
         )
 
 
-def _course(stats: StoredFigures, limits: AnomalyThresholds) -> Iterator[Ground]:
+def _proceedings_grounds(stats: StoredFigures, limits: AnomalyThresholds) -> Iterator[Ground]:
     figures = stats.figures
-    if (short := stats.least_minutes - figures.minutes) > 0:
+    if (missing_minutes := stats.least_minutes - figures.minutes) > 0:
         params = {"minutes": figures.minutes, "least": stats.least_minutes}
-        yield ground("figures.short", stats.ended_at, **params, short=short)
+        yield ground("figures.short", stats.ended_at, **params, short=missing_minutes)
     if figures.speakers * 100 < limits.speakers * figures.attended:
         share = _share(figures.speakers, figures.attended)
         yield ground(
             "figures.silent", stats.roll_at or stats.opened_at, share=share, limit=limits.speakers
         )
     if (hours := figures.lead_hours) is not None and hours < stats.least_lead_hours:
-        kind = "papers" if hours > 0 else "papers_after" if hours < 0 else "papers_last_hour"
+        kind = _late_papers_kind(hours)
         yield ground(f"figures.{kind}", stats.opened_at, hours=hours, least=stats.least_lead_hours)
-    for at, item, seconds in stats.undiscussed:
-        yield ground("figures.undiscussed", at, item=item, seconds=seconds)
+    for moment, item, seconds in stats.undiscussed:
+        yield ground("figures.undiscussed", moment, item=item, seconds=seconds)
     if stats.gaps:
-        at, longest = max(stats.gaps, key=lambda gap: gap[1])
-        whole = sum(seconds for _, seconds in stats.gaps)
-        yield ground("figures.gaps", at, count=len(stats.gaps), seconds=whole, longest=longest)
+        moment, longest_seconds = max(stats.gaps, key=lambda gap: gap[1])
+        total_seconds = sum(seconds for _, seconds in stats.gaps)
+        yield ground(
+            "figures.gaps",
+            moment,
+            count=len(stats.gaps),
+            seconds=total_seconds,
+            longest=longest_seconds,
+        )
 
 
-def _outcome(stats: StoredFigures) -> Iterator[Ground]:
-    claimed = stats.figures.score_claimed
-    reckoned = stats.figures.score_reckoned
-    if claimed is not None and reckoned is not None and claimed > reckoned:
-        over = claimed - reckoned
-        yield ground("figures.score", stats.ended_at, claimed=claimed, reckoned=reckoned, over=over)
-    done = stats.figures.tasks_done or 0
-    due = stats.figures.tasks_due or 0
-    if done < due:
-        yield ground("figures.tasks", stats.roll_at, share=_share(done, due), left=due - done)
+def _late_papers_kind(lead_hours: float) -> str:
+    if lead_hours > 0:
+        return "papers"
+    return "papers_after" if lead_hours < 0 else "papers_last_hour"
+
+
+def _outcome_grounds(stats: StoredFigures) -> Iterator[Ground]:
+    claimed_score = stats.figures.score_claimed
+    computed_score = stats.figures.score_reckoned
+    if claimed_score is not None and computed_score is not None and claimed_score > computed_score:
+        excess = claimed_score - computed_score
+        yield ground(
+            "figures.score",
+            stats.ended_at,
+            claimed=claimed_score,
+            reckoned=computed_score,
+            over=excess,
+        )
+    done_count = stats.figures.tasks_done or 0
+    due_count = stats.figures.tasks_due or 0
+    if done_count < due_count:
+        yield ground(
+            "figures.tasks",
+            stats.roll_at,
+            share=_share(done_count, due_count),
+            left=due_count - done_count,
+        )

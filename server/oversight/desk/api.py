@@ -37,7 +37,7 @@ from server.store.tables.oversight import SummaryRow
 from server.verify.catalogue import phrase
 
 MAX_SESSIONS = 50_000  # per request, including the baseline sessions
-_PERIOD = re.compile(r"(2[0-9]{3})(?:-(0[1-9]|1[0-2]))?")
+_PERIOD = re.compile(r"(?P<year>2[0-9]{3})(?:-(?P<month>0[1-9]|1[0-2]))?")
 HELD_LATE = timedelta(days=31)  # a session may be for the month before its day
 
 
@@ -57,9 +57,10 @@ async def show_session(call: Call) -> History:
     await check_index(call.services, session_id)
     cell = await read(assignments.cell_of, session_id)
     assert cell is not None
-    whole = await read(_cell_history, call, cell)
+    history = await read(_cell_history, call, cell)
     return History(
-        name=whole.name, sessions=[row for row in whole.sessions if row.session_id == session_id]
+        name=history.name,
+        sessions=[row for row in history.sessions if row.session_id == session_id],
     )
 
 
@@ -108,11 +109,11 @@ def _cell_history(conn: Connection, call: Call, cell: Cell) -> History:
 def _period_history(conn: Connection, call: Call) -> History:
     if not (match := _PERIOD.fullmatch(call.path["period"])):
         raise BadInput("period_unknown")
-    year = int(match[1])
-    first = int(match[2] or 1)
-    last = int(match[2] or 12)
-    begin = datetime(year, first, 1, tzinfo=VIETNAM)
-    end = datetime(year + last // 12, last % 12 + 1, 1, tzinfo=VIETNAM)
+    year = int(match["year"])
+    first_month = int(match["month"] or 1)
+    last_month = int(match["month"] or 12)
+    begin = datetime(year, first_month, 1, tzinfo=VIETNAM)
+    end = datetime(year + last_month // 12, last_month % 12 + 1, 1, tzinfo=VIETNAM)
     scope = assignments.access_scope(conn, call.account_id, call.actor.today)
     bodies = _chosen_bodies(conn, call, scope)
     rows = queries.summaries_between(
@@ -123,12 +124,13 @@ def _period_history(conn: Connection, call: Call) -> History:
 
     def is_wanted(session: SessionSummary) -> bool:
         body_id = scope.body_at((session.peer_id, session.cell_id), session.starts_at)
-        during = month_of(begin) <= (session.month or "") < month_of(end)
-        return during and (bodies is None or body_id in bodies)
+        is_in_period = month_of(begin) <= (session.month or "") < month_of(end)
+        return is_in_period and (bodies is None or body_id in bodies)
 
+    sessions = list(filter(is_wanted, _summarise(conn, call, scope, rows)))
     return History(
-        name=say("desk.month" if match[2] else "desk.year", month=first, year=year),
-        sessions=_with_reviews(conn, list(filter(is_wanted, _summarise(conn, call, scope, rows)))),
+        name=say("desk.month" if match["month"] else "desk.year", month=first_month, year=year),
+        sessions=_with_reviews(conn, sessions),
     )
 
 
@@ -136,74 +138,82 @@ def _with_reviews(conn: Connection, sessions: list[SessionSummary]) -> list[Sess
     """Adds the review state and the stored verdict to the sessions that the officer may read."""
     ids = [session.session_id for session in sessions if session.readable]
     states = queries.review_states(conn, ids)
-    checked = {
+    verdict_summaries = {
         (marks.peer_id, marks.session_id): verdict_summary(marks)
         for marks in verdicts.marks_of(conn, ids)
     }
 
-    def completed(session: SessionSummary) -> SessionSummary:
+    def with_review(session: SessionSummary) -> SessionSummary:
         key = session.peer_id, session.session_id
-        return session.model_copy(update={"review": states.get(key), "verdict": checked.get(key)})
+        return session.model_copy(
+            update={"review": states.get(key), "verdict": verdict_summaries.get(key)}
+        )
 
-    return list(map(completed, sessions))
+    return list(map(with_review, sessions))
 
 
 def _chosen_bodies(conn: Connection, call: Call, scope: AccessScope) -> frozenset[str] | None:
     """Returns the Party bodies that `?body=` selects: a subtree, or `own` for the officer's."""
-    if not (chosen := call.request.query_params.get("body")):
+    if not (choice := call.request.query_params.get("body")):
         return None
-    if chosen == "own":
+    if choice == "own":
         return scope.own
-    if not scope.oversees_body(chosen):
+    if not scope.oversees_body(choice):
         raise NotFound
     tree = tree_on(conn, call.actor.today)
-    return tree.subtree([tree.heir(chosen)])
+    return tree.subtree([tree.heir(choice)])
 
 
 def _summarise(
     conn: Connection, call: Call, scope: AccessScope, rows: Sequence[SummaryRow]
 ) -> list[SessionSummary]:
+    """Builds each session's summary, comparing it with the same cell's earlier rows."""
     book = RuleBook(conn)
     bodies = tree_on(conn, call.actor.today).bodies
-    earlier = defaultdict[Cell, list[StoredFigures]](list)
-    shown = []
-    unreadable = [Anomaly(kind="unreadable", sentence=phrase("figures.unreadable"), at=None)]
-    grouped = {row.cell_id for row in rows if _is_of_group(row)}
-    awaited, counted = (
-        queries.group_reports(conn, grouped) if grouped else (set[str](), dict[str, int]())
+    baselines = defaultdict[Cell, list[StoredFigures]](list)
+    summaries = []
+    unreadable_anomalies = [
+        Anomaly(kind="unreadable", sentence=phrase("figures.unreadable"), at=None)
+    ]
+    cells_with_groups = {row.cell_id for row in rows if _is_of_group(row)}
+    awaiting_session_ids, group_counts = (
+        queries.group_reports(conn, cells_with_groups)
+        if cells_with_groups
+        else (set[str](), dict[str, int]())
     )
     for row in rows:
         cell = (row.peer_id, row.cell_id)
         figures = None
-        anomalies = unreadable
+        anomalies = unreadable_anomalies
         opened_at = None
         month = month_of(row.starts_at)
         if row.figures is not None:
-            stored = StoredFigures.model_validate(row.figures)
-            opened_at = stored.opened_at
-            month = stored.month or month_of(stored.opened_at)
+            statistics = StoredFigures.model_validate(row.figures)
+            opened_at = statistics.opened_at
+            month = statistics.month or month_of(statistics.opened_at)
             if row.peer_id:
                 day = row.starts_at.astimezone(VIETNAM).date()
-                stored = stored.measured_by(book.of_cell(cell, day))
-            before = earlier[cell]
+                statistics = statistics.measured_by(book.of_cell(cell, day))
             rules = book.of_records(cell, row.starts_at, call.actor.today)
             limits = AnomalyThresholds.from_rules(rules)
-            figures = stored.figures
-            anomalies = find_anomalies(stored, before, limits)
-            before.append(stored)
-        readable = scope.covers_session(cell, row.session_id, row.starts_at)
+            figures = statistics.figures
+            anomalies = find_anomalies(statistics, baselines[cell], limits)
+            baselines[cell].append(statistics)
+        is_readable = scope.covers_session(cell, row.session_id, row.starts_at)
         body_id = scope.body_at(cell, row.starts_at)
-        visible = {
+        fields = {
             "opened_at": opened_at,
             "month": month,
-            "groups_awaited": row.session_id in awaited or None,
-            "round_groups": counted.get(row.session_id),
-            "readable": readable,
-            "title": row.title if readable else "",
+            "groups_awaited": row.session_id in awaiting_session_ids or None,
+            "round_groups": group_counts.get(row.session_id),
+            "readable": is_readable,
+            "title": row.title if is_readable else "",
             "body_name": bodies[body_id].name if body_id in scope.below else "",
         }
-        shown.append(SessionSummary.from_row(row, figures=figures, anomalies=anomalies, **visible))
-    return shown
+        summaries.append(
+            SessionSummary.from_row(row, figures=figures, anomalies=anomalies, **fields)
+        )
+    return summaries
 
 
 def _is_of_group(row: SummaryRow) -> bool:

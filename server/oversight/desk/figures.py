@@ -27,34 +27,40 @@ class StoredFigures(Model):
     opened_at: datetime
     roll_at: datetime | None
     ended_at: datetime
-    least_minutes: int  # this and the next come from the session's own rules
+    # The two minimums come from the session's own rules.
+    least_minutes: int
     least_lead_hours: int
-    month: str | None = None  # this and the next are None until an old row is indexed again
+    # In an old row, `month` and `excused` are None until it is indexed again.
+    month: str | None = None
     excused: int | None = None
     roll: Roll | None = None  # for the calendar
     whole_cell: bool = True  # only sessions of the whole cell are compared
     recorded: bool = True
     unexcused: list[str] = Field(default=[])  # members, by their id at the cell
     left: list[datetime] = Field(default=[])  # when members left or lost their connection for good
-    gaps: list[tuple[datetime, int]] = Field(default=[])  # of the recording, with their seconds
-    undiscussed: list[tuple[datetime, int | str, int]] = Field(default=[])  # vote, item, seconds
+    # The next two are stored as JSON arrays, so their items are tuples.
+    # Each gap in the recording has its start and its length in seconds.
+    gaps: list[tuple[datetime, int]] = Field(default=[])
+    # Each vote without discussion has its opening time, its agenda item's label, and the seconds
+    # since that item began.
+    undiscussed: list[tuple[datetime, int | str, int]] = Field(default=[])
     tasks: list[CountedTask] = Field(default=[])
 
     def measured_by(self, rules: RuleSet) -> Self:
         """Returns a copy with the minimum duration and attachment lead time of these rules."""
         try:
             minutes = least_minutes(self.roll.kind, rules) if self.roll else self.least_minutes
-            lead = rules.number("materials.lead_days") * 24
+            lead_hours = rules.number("materials.lead_days") * 24
         except RuleMissing:  # the session is older than these rules
             return self
-        return self.model_copy(update={"least_minutes": minutes, "least_lead_hours": lead})
+        return self.model_copy(update={"least_minutes": minutes, "least_lead_hours": lead_hours})
 
 
 def compute_figures(state: State) -> StoredFigures:
     """Computes the statistics of a session that was opened and has ended."""
     record = SessionRecord(state)
-    opened = record.opened_at
-    ended = record.ended_at
+    opened_at = record.opened_at
+    ended_at = record.ended_at
     last_upload = max(papers_sent_at(state), default=None)
     figures = SessionFigures(
         expected=len(record.expected),
@@ -63,14 +69,14 @@ def compute_figures(state: State) -> StoredFigures:
         minutes=record.minutes,
         speakers=sum(person.id in record.speakers for person in record.attendees),
         lead_hours=(state.starts_at - last_upload) // timedelta(hours=1) if last_upload else None,
-        **_outcome(state, ended),
+        **_score_and_task_figures(state, ended_at),
     )
     return StoredFigures(
         figures=figures,
-        opened_at=opened,
+        opened_at=opened_at,
         roll_at=state.roll_at,
-        ended_at=ended,
-        month=fitting_month(state.month, state.starts_at) or month_of(opened),
+        ended_at=ended_at,
+        month=fitting_month(state.month, state.starts_at) or month_of(opened_at),
         excused=sum(person.excused for person in record.expected),
         roll=roll_of(record),
         least_minutes=least_minutes(state.convened.kind, state.rules),
@@ -80,11 +86,11 @@ def compute_figures(state: State) -> StoredFigures:
         unexcused=[person.member.line.member_id for person in record.expected if person.unexcused],
         left=_departures(record),
         gaps=[
-            (gap.start, _seconds(gap.start, min(gap.end or ended, ended)))
+            (gap.start, _seconds(gap.start, min(gap.end or ended_at, ended_at)))
             for gap in state.recorder.gaps
-            if gap.start <= ended
+            if gap.start <= ended_at
         ],
-        undiscussed=_undiscussed(state),
+        undiscussed=_undiscussed_votes(state),
         tasks=_tasks(state),
     )
 
@@ -100,15 +106,17 @@ def _departures(record: SessionRecord) -> list[datetime]:
 
 
 def _tasks(state: State) -> list[CountedTask]:
-    done = measured_tasks(state)
+    completion_by_id = measured_tasks(state)
     return [
-        CountedTask(line.id, fingerprint(line.member_id, line.text, line.due), done[line.id])
+        CountedTask(
+            line.id, fingerprint(line.member_id, line.text, line.due), completion_by_id[line.id]
+        )
         for line in state.convened.tasks
-        if line.id in done
+        if line.id in completion_by_id
     ]
 
 
-def _outcome(state: State, ended: datetime) -> dict[str, int]:
+def _score_and_task_figures(state: State, ended_at: datetime) -> dict[str, int]:
     """Returns a session's claimed and recomputed quality score, and its task counts.
 
     Points awarded by human judgement stay as claimed.
@@ -116,35 +124,41 @@ def _outcome(state: State, ended: datetime) -> dict[str, int]:
     claim = state.work.score
     figures = dict[str, int]()
     lines = (
-        score_sheet(state, ended, claim.points if claim else {})
+        score_sheet(state, ended_at, claim.points if claim else {})
         if claim or state.convened.tasks
         else ()
     )
     if claim:
-        computed = sum(min(line.points, line.most) for line in lines)
-        figures |= {"score_claimed": claim.total, "score_reckoned": computed}
+        computed_score = sum(min(line.points, line.most) for line in lines)
+        figures |= {"score_claimed": claim.total, "score_reckoned": computed_score}
     for line in lines:
         if line.key == "tasks" and line.whole:
             figures |= {"tasks_due": line.whole, "tasks_done": line.part}
     return figures
 
 
-def _contributions(state: State) -> list[tuple[str | None, datetime]]:
-    """Lists who spoke and when, from speaking turns and the secretary's notes of the room."""
-    noted = [(row.person, row.at) for row in state.notes if row.kind not in ("task", "conclusion")]
-    spoken = [*noted, *((turn.person, turn.began_at) for turn in state.turns)]
-    return [(person, at) for person, at in spoken if person not in state.guests]
+def _first_contribution_time(state: State) -> datetime | None:
+    """Returns when a member first spoke, by the speaking turns and the secretary's notes."""
+    note_times = [
+        note.at
+        for note in state.notes
+        if note.kind not in ("task", "conclusion") and note.person not in state.guests
+    ]
+    turn_times = [turn.began_at for turn in state.turns if turn.person not in state.guests]
+    return min(note_times + turn_times, default=None)
 
 
-def _undiscussed(state: State) -> list[tuple[datetime, int | str, int]]:
+def _undiscussed_votes(state: State) -> list[tuple[datetime, int | str, int]]:
     """Lists the votes that were opened before anybody had spoken, on any agenda item."""
-    first = min((at for _, at in _contributions(state)), default=None)
+    first_spoken_at = _first_contribution_time(state)
     votes = []
     for motion in state.motions.values():
         item = state.items.get(motion.item)
-        at = motion.opened_at
-        if item and at and motion.result and (first is None or at < first):
-            votes.append((at, item.label, _seconds(item.started_at or at, at)))
+        opened_at = motion.opened_at
+        if not (item and opened_at and motion.result):
+            continue
+        if first_spoken_at is None or opened_at < first_spoken_at:
+            votes.append((opened_at, item.label, _seconds(item.started_at or opened_at, opened_at)))
     return votes
 
 

@@ -32,17 +32,26 @@ class Sender:
 
     def followed(self, cells: Collection[Cell]) -> dict[Cell, str]:
         """Returns the names of those cells the officer supervises, ignoring temporary access."""
-        own = [cell for cell in cells if self.scope.assigned_to(cell)]
-        return self._paired(assignments.cell_names(self._conn, own))
+        own_cells = [cell for cell in cells if self.scope.assigned_to(cell)]
+        return self._only_paired(assignments.cell_names(self._conn, own_cells))
 
     def addressees(self) -> Addressees:
-        reached = self._reached()
-        own = {cell: name for cell, name in reached.items() if self.scope.assigned_to(cell)}
-        counts = Counter(self.branch_of(cell) for cell in reached if cell not in own)
-        own |= self.committees()
-        cells = [Addressee(peer_id=key[0], cell_id=key[1], name=own[key]) for key in own]
+        """Lists the officer's own cells and lower committees, and other cells by Party body."""
+        reachable_cells = self._reachable_cells()
+        direct_names = {
+            cell: name for cell, name in reachable_cells.items() if self.scope.assigned_to(cell)
+        }
+        cells_per_body = Counter(
+            self.branch_of(cell) for cell in reachable_cells if cell not in direct_names
+        )
+        direct_names |= self.committees()
+        cells = [
+            Addressee(peer_id=peer_id, cell_id=cell_id, name=name)
+            for (peer_id, cell_id), name in direct_names.items()
+        ]
         bodies = [
-            AddressedBody(id=id_, name=self.name_of(id_), cells=counts[id_]) for id_ in counts
+            AddressedBody(id=id_, name=self.name_of(id_), cells=cells_per_body[id_])
+            for id_ in cells_per_body
         ]
         return Addressees(
             cells=sorted(cells, key=lambda cell: title_order(cell.name)),
@@ -50,21 +59,25 @@ class Sender:
         )
 
     def everybody(self) -> Addressed:
-        return {cell: self.body_for(cell) for cell in self._reached() | self.committees()}
+        return {cell: self.body_for(cell) for cell in self._reachable_cells() | self.committees()}
 
     def address(
         self, cells: Sequence[Addressee], bodies: Sequence[str], committees: bool = False
     ) -> Addressed:
         """Resolves chosen cells and Party bodies to recipients. Raises Forbidden or BadInput."""
-        reached = self._reached() | (self.committees() if committees else {})
-        chosen = {(cell.peer_id, cell.cell_id) for cell in cells}
-        if chosen - reached.keys() or not all(map(self.scope.oversees_body, bodies)):
+        reachable_cells = self._reachable_cells() | (self.committees() if committees else {})
+        recipients = {(cell.peer_id, cell.cell_id) for cell in cells}
+        if recipients - reachable_cells.keys() or not all(map(self.scope.oversees_body, bodies)):
             raise Forbidden("dispatch_cell")
-        within = self.tree.subtree(map(self.tree.heir, bodies))
-        chosen |= {cell for cell in reached if self.scope.placements.body_of(cell) in within}
-        if not chosen:
+        chosen_body_ids = self.tree.subtree(map(self.tree.heir, bodies))
+        recipients |= {
+            cell
+            for cell in reachable_cells
+            if self.scope.placements.body_of(cell) in chosen_body_ids
+        }
+        if not recipients:
             raise BadInput("dispatch_nobody")
-        return {cell: self.body_for(cell) for cell in sorted(chosen)}
+        return {cell: self.body_for(cell) for cell in sorted(recipients)}
 
     def body_for(self, cell: Cell) -> str:
         """Returns the highest of the officer's Party bodies that contains the cell."""
@@ -89,12 +102,12 @@ class Sender:
         """Signs a dispatch for each cell to fetch, and returns the cells for which it is new."""
         call = self.call
         author = access_log.name_of(self._conn, call.account_id)
-        signed = {}
+        envelopes = {}
         for cell, body_id in to.items():
             peer_id, cell_id = cell
-            for_cell = dict(content)
+            cell_content = dict(content)
             if per_cell:
-                for_cell.update(per_cell[cell])
+                cell_content.update(per_cell[cell])
             envelope = sign_dispatch(
                 call.services.keys,
                 call.now,
@@ -102,18 +115,18 @@ class Sender:
                 cell_id=cell_id,
                 issuer=self.name_of(body_id),
                 by=author,
-                **for_cell,
+                **cell_content,
             )
-            signed[cell] = body_id, envelope
-        return store.put_sent(self._conn, signed, call.now)
+            envelopes[cell] = body_id, envelope
+        return store.put_sent(self._conn, envelopes, call.now)
 
-    def _reached(self) -> dict[Cell, str]:
+    def _reachable_cells(self) -> dict[Cell, str]:
         scope = self.scope
 
         def is_reached(cell: Cell) -> bool:
             return scope.assigned_to(cell) or scope.is_below(cell)
 
-        return self._paired(assignments.cells_where(self._conn, scope, is_reached))
+        return self._only_paired(assignments.cells_where(self._conn, scope, is_reached))
 
     def committees(self) -> dict[Cell, str]:
         """Returns the names of lower committees on other installations, keyed by (peer id, "")."""
@@ -124,6 +137,10 @@ class Sender:
             if row.body_id in self.scope.below
         }
 
-    def _paired(self, cells: Mapping[Cell, str]) -> dict[Cell, str]:
-        confirmed = {row.id for row in peers.peers(self._conn) if row.confirmed_at}
-        return {cell: name for cell, name in cells.items() if cell[0] in confirmed}
+    def _only_paired(self, cells: Mapping[Cell, str]) -> dict[Cell, str]:
+        paired_ids = {row.id for row in peers.peers(self._conn) if row.confirmed_at}
+        return {
+            (peer_id, cell_id): name
+            for (peer_id, cell_id), name in cells.items()
+            if peer_id in paired_ids
+        }

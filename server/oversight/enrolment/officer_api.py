@@ -47,9 +47,9 @@ async def list_open_recoveries(call: Call) -> models.OpenRecoveries:
         names = Sender(conn, call).followed(counts) if counts else {}
         cells = [
             models.RecoveredInCell(
-                peer_id=cell[0], cell_id=cell[1], cell_name=name, members=counts[cell]
+                peer_id=peer_id, cell_id=cell_id, cell_name=name, members=counts[peer_id, cell_id]
             )
-            for cell, name in names.items()
+            for (peer_id, cell_id), name in names.items()
         ]
         return models.OpenRecoveries(
             cells=sorted(cells, key=lambda cell: title_order(cell.cell_name))
@@ -69,25 +69,27 @@ async def print_cards(call: Call) -> models.EnrolmentCards:
     """Issues printable device enrolment codes for members with no device and no unused code."""
 
     def write(conn: Connection) -> list[codes.Issued]:
-        invited = {row.member_id for row in cell_enrolments(conn, call).members if row.invitations}
+        invited_ids = {
+            row.member_id for row in cell_enrolments(conn, call).members if row.invitations
+        }
         return [
             codes.issue(conn, call, member, "card")
             for member in register.members_of(conn, *_cell(call))
-            if member.id not in invited and not devices_of(conn, member.id)
+            if member.id not in invited_ids and not devices_of(conn, member.id)
         ]
 
-    if not (issued := await call.services.database.write(write)):
+    if not (new_codes := await call.services.database.write(write)):
         raise Conflict("enrolment_nobody")
-    return await _cards(call, issued)
+    return await _cards(call, new_codes)
 
 
-async def _cards(call: Call, issued: list[codes.Issued]) -> models.EnrolmentCards:
+async def _cards(call: Call, new_codes: list[codes.Issued]) -> models.EnrolmentCards:
     config = call.services.config
     return models.EnrolmentCards(
         committee=config.name,
         cell_name=await call.services.database.read(codes.cell_name, *_cell(call)),
         address=f"{config.public_url}{codes.PAGE}",
-        cards=await in_thread_pool(lambda: [code.card() for code in issued]),
+        cards=await in_thread_pool(lambda: [code.card() for code in new_codes]),
     )
 
 
@@ -115,23 +117,27 @@ async def revoke_invitation(call: Call) -> models.CellEnrolments:
 
 def store_contact(conn: Connection, call: Call[models.VerifiedContactBody]) -> bool:
     """Sets or clears a verified contact and revokes codes sent to the old one. True if changed."""
-    typed = call.body.contact.strip()
-    email = mail_address(pasted_mail_address(typed)) or ""
-    phone = normalise_phone(typed) or ""
-    if typed and not email and not phone:
+    contact_text = call.body.contact.strip()
+    email = mail_address(pasted_mail_address(contact_text)) or ""
+    phone = normalise_phone(contact_text) or ""
+    if contact_text and not email and not phone:
         raise BadInput("enrolment_contact")
     member = _member(conn, call)
-    before = verified_contact(conn, member.id)
-    if before and (before.email, before.phone) == (email, phone):
+    old_contact = verified_contact(conn, member.id)
+    if old_contact and (old_contact.email, old_contact.phone) == (email, phone):
         return False
-    others = [row.id for row in register.members_of(conn, *_cell(call)) if row != member]
-    same = [c for c in devices.contacts(conn, others) if (c.email, c.phone) == (email, phone)]
-    if len(same) >= MANY - 1:
-        raise Conflict("enrolment_contact_taken", most=len(same))
+    other_member_ids = [row.id for row in register.members_of(conn, *_cell(call)) if row != member]
+    equal_contacts = [
+        contact
+        for contact in devices.contacts(conn, other_member_ids)
+        if (contact.email, contact.phone) == (email, phone)
+    ]
+    if len(equal_contacts) >= MANY - 1:
+        raise Conflict("enrolment_contact_taken", most=len(equal_contacts))
     invitations.revoke_open(conn, [member.id], call.now, "contact")
-    if typed:
-        by = call.account_id
-        devices.put_contact(conn, VerifiedContactRow(member.id, email, phone, by, call.now))
+    if contact_text:
+        officer_id = call.account_id
+        devices.put_contact(conn, VerifiedContactRow(member.id, email, phone, officer_id, call.now))
     else:
         devices.delete_contact(conn, member.id, call.now)
     call.actor.audit(conn, "enrolment.contact", codes.subject_of(conn, member))
@@ -148,35 +154,37 @@ async def send_link(call: Call) -> models.CellEnrolments:
         return contact, codes.issue(conn, call, member, "contact")
 
     database = call.services.database
-    contact, issued = await database.write(write)
+    contact, code = await database.write(write)
     try:
-        await _send(call.services.config, contact, issued.link)
+        await _send(call.services.config, contact, code.link)
     except NotSent as error:
-        if not isinstance(error, Unconfirmed):  # which may have arrived
-            await database.write(invitations.revoke, issued.id, call.now)
+        if not isinstance(error, Unconfirmed):  # an unconfirmed message may have arrived
+            await database.write(invitations.revoke, code.id, call.now)
         raise Conflict("enrolment_not_sent", why=str(error)) from None
-    await database.write(invitations.revoke_earlier, contact.member_id, issued.id, call.now)
+    await database.write(invitations.revoke_earlier, contact.member_id, code.id, call.now)
     return await list_enrolments(call)
 
 
-async def _send(config: Config, to: VerifiedContactRow, link: str) -> None:
+async def _send(config: Config, contact: VerifiedContactRow, link: str) -> None:
     words = {"committee": config.name, "link": link, "days": codes.LASTS["contact"].days}
-    if to.phone:
+    if contact.phone:
         if config.sms is None:
             raise NotSent("sms_unset")
-        await sms.send(config.sms, to.phone, without_diacritics(say("enrolment.short", **words)))
+        await sms.send(
+            config.sms, contact.phone, without_diacritics(say("enrolment.short", **words))
+        )
         return
     if config.mail is None:
         raise NotSent("email_unset")
     subject = say("enrolment.subject", **words)
     text = say("enrolment.letter", **words)
-    if missed := await asyncio.to_thread(mail.send, config.mail, [to.email], subject, text):
-        raise missed[to.email]
+    if failures := await asyncio.to_thread(mail.send, config.mail, [contact.email], subject, text):
+        raise failures[contact.email]
 
 
 async def check_device(call: Call) -> models.CellEnrolments:
     """Records that the officer has confirmed with the member that the device is theirs."""
-    return await _change_device(call, "enrolment.check", _checked(call))
+    return await _change_device(call, "enrolment.check", _checked_values(call))
 
 
 async def check_devices(call: Call[models.CheckedDevices]) -> models.CellEnrolments:
@@ -191,13 +199,13 @@ async def check_devices(call: Call[models.CheckedDevices]) -> models.CellEnrolme
             if device.revoked_at:
                 raise Conflict("device_revoked")
             member = members[device.member_id]
-            _store_change(conn, call, member, device, "enrolment.check", _checked(call))
+            _store_change(conn, call, member, device, "enrolment.check", _checked_values(call))
 
     await call.services.database.write(write)
     return await list_enrolments(call)
 
 
-def _checked(call: Call) -> Values:
+def _checked_values(call: Call) -> Values:
     return {"checked_by": call.principal.account_id, "checked_at": call.now, "recovered_at": None}
 
 
@@ -246,14 +254,15 @@ def _member(conn: Connection, call: Call) -> register.RegisteredMember:
 
 
 def cell_enrolments(conn: Connection, call: Call) -> models.CellEnrolments:
-    cell = call.path["peer_id"], call.path["cell_id"]
+    """Lists a cell's present and former members with their devices, codes and contacts."""
+    cell = _cell(call)
     members = {row.id: row for row in register.members_of(conn, *cell, former=True)}
-    of_cell = devices.of_members(conn, list(members))
-    same_keys = devices.with_keys(conn, {device.spki for device in of_cell})
-    held = held_devices(conn, *cell)
+    cell_devices = devices.of_members(conn, list(members))
+    devices_with_same_keys = devices.with_keys(conn, {device.spki for device in cell_devices})
+    doubts_by_device = held_devices(conn, *cell)
     labels = namesake_labels([member for member in members.values() if member.left_at is None])
-    enrolled = enrolled_devices(conn, *cell)
-    invited = invitations.open_for(conn, list(members), call.now)
+    enrolled_members = enrolled_devices(conn, *cell)
+    open_invitations = invitations.open_for(conn, list(members), call.now)
     contacts = {row.member_id: row for row in devices.contacts(conn, list(members))}
 
     @cache
@@ -261,37 +270,42 @@ def cell_enrolments(conn: Connection, call: Call) -> models.CellEnrolments:
         return accounts.name_of(conn, account_id) if account_id else ""
 
     def device_view(device: IssuedDevice) -> models.EnrolledDevice:
-        others = dict.fromkeys(other.member_id for other in sharers(device, same_keys))
+        sharer_ids = dict.fromkeys(
+            other.member_id for other in sharers(device, devices_with_same_keys)
+        )
         return models.EnrolledDevice.from_row(
             device,
             number=device_number(call.services.keys, device.id),
             has_passkey=bool(device.credential_id),
             issued_by=name_of(device.issued_by),
             enrolled_as=device.member_name,
-            shared_with=[members[other].name for other in others if other in members],
-            shared_elsewhere=len(others.keys() - members.keys()),
-            doubt=held.get(device.id),
+            shared_with=[members[other].name for other in sharer_ids if other in members],
+            shared_elsewhere=len(sharer_ids.keys() - members.keys()),
+            doubt=doubts_by_device.get(device.id),
             checked_by=name_of(device.checked_by),
         )
 
-    def member_view(member: register.RegisteredMember) -> models.MemberEnrolment:
+    def contact_view(member: register.RegisteredMember) -> models.VerifiedContact | None:
         contact = contacts.get(member.id)
+        if contact is None or contact.verified_at < member.identity_since:
+            return None
+        return models.VerifiedContact.from_row(contact, verified_by=name_of(contact.verified_by))
+
+    def member_view(member: register.RegisteredMember) -> models.MemberEnrolment:
         return models.MemberEnrolment(
             member_id=member.id,
             name=labels.get(member.id, member.name),
             has_left=member.left_at is not None,
-            is_enrolled=member.id in enrolled,
-            devices=[device_view(device) for device in of_cell if device.member_id == member.id],
+            is_enrolled=member.id in enrolled_members,
+            devices=[
+                device_view(device) for device in cell_devices if device.member_id == member.id
+            ],
             invitations=[
                 models.OpenInvitation.from_row(code)
-                for code in invited
+                for code in open_invitations
                 if code.member_id == member.id and code.issued_at >= member.identity_since
             ],
-            contact=models.VerifiedContact.from_row(
-                contact, verified_by=name_of(contact.verified_by)
-            )
-            if contact and contact.verified_at >= member.identity_since
-            else None,
+            contact=contact_view(member),
         )
 
     scope = assignments.access_scope(conn, call.account_id, call.actor.today)

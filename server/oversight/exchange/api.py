@@ -1,5 +1,6 @@
 """HTTP handlers with which officers pass petitions up, answer them, and pass dispatches on."""
 
+from collections.abc import Collection
 from dataclasses import replace
 from datetime import timedelta
 
@@ -33,57 +34,76 @@ from server.store.tables.federation import ReferralRow
 
 ANSWERS_SHOWN = timedelta(days=90)
 DISPATCHES_SHOWN = timedelta(days=365)
-TASK_LASTS = timedelta(days=14)  # not every paper is meant for the cells
+# Forwarding a dispatch is shown as a task only this long, as not every one is meant for the cells.
+TASK_LASTS = timedelta(days=14)
 
 
 async def show_exchange(call: Call) -> models.Exchange:
     """Lists petitions referred to the officer's Party bodies, and dispatches from above."""
-    return await call.services.database.read(_exchange, call)
+    return await call.services.database.read(_load_exchange, call)
 
 
-def _exchange(conn: Connection, call: Call) -> models.Exchange:
+def _load_exchange(conn: Connection, call: Call) -> models.Exchange:
     tree = tree_on(conn, call.actor.today)
-    own, _ = scopes.bodies_overseen(conn, tree, call.account_id)
-    shown = []
-    for row in dispatches_queries.open_or_answered_since(conn, call.now - ANSWERS_SHOWN):
-        # The cell's own body follows it in the dossier, which not all its officers may read.
-        if row.body_id in own or any(step["body_id"] in own for step in row.steps[1:]):
-            own_id = tree.heir(row.body_id) if row.body_id in own and not row.answered_at else ""
-            above = own_id and referrals.name_above(conn, tree, own_id)
-            holder = referrals.name_of_holder(conn, tree, row)
-            shown.append(
-                models.Referral.from_row(row, body_id=own_id, waits_at=holder, above=above)
-            )
-    paired = Sender(conn, call).committees()
-    lower = {peer_id: name for (peer_id, _), name in paired.items()}
-    waiting = queries.count_undelivered(conn, lower.keys()) if lower else {}
+    own_body_ids, _ = scopes.bodies_overseen(conn, tree, call.account_id)
+    visible_referrals = _visible_referrals(conn, call, tree, own_body_ids)
+    committees = Sender(conn, call).committees()
+    names_by_peer = {peer_id: name for (peer_id, _), name in committees.items()}
+    undelivered_counts = (
+        queries.count_undelivered(conn, names_by_peer.keys()) if names_by_peer else {}
+    )
     return models.Exchange(
         root=tree.root,
-        referrals=shown,
-        received=_received(conn, call) if tree.root in own else [],
+        referrals=visible_referrals,
+        received=_received_dispatches(conn, call) if tree.root in own_body_ids else [],
         undelivered=[
-            models.Undelivered(name=lower[id_], count=waiting[id_]) for id_ in sorted(waiting)
+            models.Undelivered(name=names_by_peer[peer_id], count=undelivered_counts[peer_id])
+            for peer_id in sorted(undelivered_counts)
         ],
     )
 
 
-def _received(conn: Connection, call: Call) -> list[models.ReceivedDispatch]:
+def _visible_referrals(
+    conn: Connection, call: Call, tree: Tree, own_body_ids: Collection[str]
+) -> list[models.Referral]:
+    """Returns the referrals that are at one of the officer's Party bodies, or went through one."""
+    results = []
+    for row in dispatches_queries.open_or_answered_since(conn, call.now - ANSWERS_SHOWN):
+        is_at_own_body = row.body_id in own_body_ids
+        # The first step is the cell's own body. It follows the referral in the dossier instead,
+        # which not all of its officers may read.
+        went_through = any(step["body_id"] in own_body_ids for step in row.steps[1:])
+        if not (is_at_own_body or went_through):
+            continue
+        body_id = tree.heir(row.body_id) if is_at_own_body and not row.answered_at else ""
+        upper_name = referrals.name_above(conn, tree, body_id) if body_id else ""
+        holder = referrals.name_of_holder(conn, tree, row)
+        results.append(
+            models.Referral.from_row(row, body_id=body_id, waits_at=holder, above=upper_name)
+        )
+    return results
+
+
+def _received_dispatches(conn: Connection, call: Call) -> list[models.ReceivedDispatch]:
     threads = build_threads(queries.received(conn, call.now - DISPATCHES_SHOWN))
     if not threads:
         return []
     addressees = set(Sender(conn, call).everybody())
-    sent = queries.forwarded_to(conn, [thread.dispatch.id for thread in threads])
-    return [
-        models.ReceivedDispatch(
-            dispatch=thread.dispatch,
-            forwarded=len(addressees & sent[thread.dispatch.id]),
-            remaining=len(addressees - sent[thread.dispatch.id]),
-            is_task=bool(addressees)
-            and not addressees & sent[thread.dispatch.id]
-            and call.now - thread.dispatch.at < TASK_LASTS,
+    recipients = queries.forwarded_to(conn, [thread.dispatch.id for thread in threads])
+    results = []
+    for thread in threads:
+        dispatch = thread.dispatch
+        forwarded_count = len(addressees & recipients[dispatch.id])
+        is_recent = call.now - dispatch.at < TASK_LASTS
+        results.append(
+            models.ReceivedDispatch(
+                dispatch=dispatch,
+                forwarded=forwarded_count,
+                remaining=len(addressees) - forwarded_count,
+                is_task=bool(addressees) and not forwarded_count and is_recent,
+            )
         )
-        for thread in threads
-    ]
+    return results
 
 
 async def refer_petition(call: Call[models.ReferralBody]) -> Done:
@@ -104,11 +124,11 @@ async def refer_petition(call: Call[models.ReferralBody]) -> Done:
             raise Forbidden("referral_of_others")
         if dispatches.find(conn, session_id=session_id, kind="petition_answer", about=petition_id):
             raise Conflict("referral_gone")
-        name = referrals.referral_id(session_id, petition_id)
+        referral_id = referrals.referral_id(session_id, petition_id)
         body_id = scope.placements.body_of(cell)
         peer_id, cell_id = cell
         row = ReferralRow(
-            id=name,
+            id=referral_id,
             peer_id=peer_id,
             cell_id=cell_id,
             session_id=session_id,
@@ -149,10 +169,12 @@ async def answer_referral(call: Call[models.ReferralAnswerBody]) -> Done:
     def write(conn: Connection) -> None:
         tree = tree_on(conn, call.actor.today)
         row = _pending_referral(conn, tree, call.path["body_id"], call.body.id)
-        by = _author(conn, call)
-        body = tree.bodies[tree.heir(row.body_id)].name
-        answered = replace(row, answer=call.body.text, answered_by=by, answered_in=body)
-        referrals.send_answer(conn, call.services.keys, answered, call.now)
+        author = _author(conn, call)
+        body_name = tree.bodies[tree.heir(row.body_id)].name
+        answered_row = replace(
+            row, answer=call.body.text, answered_by=author, answered_in=body_name
+        )
+        referrals.send_answer(conn, call.services.keys, answered_row, call.now)
 
     await call.services.database.write(write)
     return Done()
@@ -164,10 +186,10 @@ def _pending_referral(conn: Connection, tree: Tree, body_id: str, referral_id: s
     body_id = tree.heir(body_id)
     if row is None:
         raise NotFound
-    holds = tree.heir(row.body_id) == body_id
-    if not holds and all(tree.heir(step["body_id"]) != body_id for step in row.steps[1:]):
+    is_holder = tree.heir(row.body_id) == body_id
+    if not is_holder and all(tree.heir(step["body_id"]) != body_id for step in row.steps[1:]):
         raise NotFound
-    if not holds or row.answered_at:
+    if not is_holder or row.answered_at:
         raise Conflict("referral_gone")
     return row
 
@@ -180,11 +202,11 @@ def _step(
     conn: Connection, call: Call[models.ReferralBody], tree: Tree, body_id: str
 ) -> ReferralStep:
     name = tree.bodies[body_id].name
-    by = _author(conn, call)
-    return ReferralStep(body_id=body_id, body=name, by=by, note=call.body.note, at=call.now)
+    author = _author(conn, call)
+    return ReferralStep(body_id=body_id, body=name, by=author, note=call.body.note, at=call.now)
 
 
-def _from_above(conn: Connection, call: Call) -> Envelope:
+def _received_envelope(conn: Connection, call: Call) -> Envelope:
     envelopes = queries.received(conn, None, id=call.path["dispatch_id"])
     if not envelopes or call.path["body_id"] != own_body(conn):
         raise NotFound
@@ -193,14 +215,14 @@ def _from_above(conn: Connection, call: Call) -> Envelope:
 
 async def download_received(call: Call) -> Response:
     """Downloads a higher committee's dispatch as JSON, or its attachment as PDF."""
-    return await serve_dispatch(call, await call.services.database.read(_from_above, call))
+    return await serve_dispatch(call, await call.services.database.read(_received_envelope, call))
 
 
 async def forward_received(call: Call) -> Done:
     """Forwards a higher committee's message to the officer's cells and committees that lack it."""
 
     def write(conn: Connection) -> None:
-        envelope = _from_above(conn, call)
+        envelope = _received_envelope(conn, call)
         if not has_valid_signature(envelope):
             raise Conflict("forward_altered")
         source = parse_dispatch(envelope)
@@ -214,9 +236,9 @@ async def forward_received(call: Call) -> Done:
             rests_on={source.id: digest([envelope.body])},
         )
         sender = Sender(conn, call)
-        to = sender.everybody()
-        cells = queries.claim_forwarding(conn, source.id, set(to))
-        sender.send({cell: to[cell] for cell in cells}, content)
+        addressees = sender.everybody()
+        cells = queries.claim_forwarding(conn, source.id, set(addressees))
+        sender.send({cell: addressees[cell] for cell in cells}, content)
 
     await call.services.database.write(write)
     return Done()

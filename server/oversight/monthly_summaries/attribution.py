@@ -50,7 +50,7 @@ class PlacementHistory:
 
     def __init__(self, periods: Iterable[CellPeriod], unplaced: Placements) -> None:
         self._periods = defaultdict[Cell, list[CellPeriod]](list)
-        self._unplaced = unplaced
+        self._default_placements = unplaced
         for period in periods:
             self._periods[period.peer_id, period.cell_id].append(period)
 
@@ -58,7 +58,7 @@ class PlacementHistory:
         for period in self._periods.get(cell, ()):
             if period.since <= day and (period.until is None or day < period.until):
                 return period.body_id
-        return self._unplaced.body_of(cell)
+        return self._default_placements.body_of(cell)
 
     def counted_in(self, tree: Tree, cell: Cell, day: date) -> str:
         """Returns the cell's Party body on that day, or its successor if it has ended since."""
@@ -67,7 +67,10 @@ class PlacementHistory:
 
     def bodies_of(self, cell: Cell) -> set[str]:
         """Returns every Party body that the cell may ever have belonged to."""
-        return {self._unplaced.body_of(cell), *(row.body_id for row in self._periods.get(cell, ()))}
+        return {
+            self._default_placements.body_of(cell),
+            *(row.body_id for row in self._periods.get(cell, ())),
+        }
 
 
 def session_rows(
@@ -76,37 +79,49 @@ def session_rows(
     disputes: Iterable[Dispute],
 ) -> dict[Cell, list[CountedSession]]:
     """Builds each cell's session rows, omitting sessions cancelled before they opened."""
-    raised = defaultdict(list)
-    disputed = defaultdict(list)
+    petitions_by_session = defaultdict(list)
+    disputes_by_session = defaultdict(list)
     for petition in petitions:
-        raised[petition.session_id].append(petition)
+        petitions_by_session[petition.session_id].append(petition)
     for dispute in disputes:
-        disputed[dispute.session_id].append(dispute)
+        disputes_by_session[dispute.session_id].append(dispute)
     by_cell = defaultdict[Cell, list[CountedSession]](list)
-    for session in _counted_by_cell(sessions):
+    for session in _adjust_sessions(sessions):
         if progress := _progress(session):
             row = _row(
                 session,
                 progress,
-                raised.get(session.session_id, ()),
-                disputed.get(session.session_id, ()),
+                petitions_by_session.get(session.session_id, ()),
+                disputes_by_session.get(session.session_id, ()),
             )
             by_cell[session.peer_id, session.cell_id].append(row)
     return by_cell
 
 
-def _counted_by_cell(sessions: Iterable[AnnouncedSession]) -> Iterator[AnnouncedSession]:
+def _adjust_sessions(sessions: Iterable[AnnouncedSession]) -> Iterator[AnnouncedSession]:
     """Yields the sessions with each of a cell's tasks counted once, and complete rounds marked."""
     by_cell = defaultdict[Cell, list[AnnouncedSession]](list)
     for session in sessions:
         by_cell[session.peer_id, session.cell_id].append(session)
-    for held in by_cell.values():
-        counts = count_once([session.tasks or () for session in held])
-        meeting = sessions_meeting_month(row for row in held if _progress(row) == "reported")
-        marked = (replace(row, kind=ROUND) if row.round and row in meeting else row for row in held)
-        for session, (due, done) in zip(marked, counts, strict=True):
-            same = not session.tasks or (due, done) == (session.tasks_due, session.tasks_done)
-            yield session if same else replace(session, tasks_due=due, tasks_done=done)
+    for cell_sessions in by_cell.values():
+        task_counts = count_once([session.tasks or () for session in cell_sessions])
+        marked_sessions = _mark_complete_rounds(cell_sessions)
+        for session, (due_count, done_count) in zip(marked_sessions, task_counts, strict=True):
+            is_unchanged = (due_count, done_count) == (session.tasks_due, session.tasks_done)
+            if is_unchanged or not session.tasks:
+                yield session
+            else:
+                yield replace(session, tasks_due=due_count, tasks_done=done_count)
+
+
+def _mark_complete_rounds(sessions: Sequence[AnnouncedSession]) -> list[AnnouncedSession]:
+    """Gives the kind `ROUND` to the group sessions that together make a cell's monthly meeting."""
+    reported_sessions = (row for row in sessions if _progress(row) == "reported")
+    monthly_sessions = sessions_meeting_month(reported_sessions)
+    return [
+        replace(row, kind=ROUND) if row.round and row in monthly_sessions else row
+        for row in sessions
+    ]
 
 
 def _progress(row: AnnouncedSession) -> Progress | None:
@@ -133,7 +148,7 @@ def _row(
         score=session.score,
         tasks_due=session.tasks_due,
         tasks_done=session.tasks_done,
-        verdict=_judged(session.marks),
+        verdict=_overall_verdict(session.marks),
         disputes=len({dispute.confirmation_id for dispute in disputes}),
         disputes_open=len({row.confirmation_id for row in disputes if not row.outcome}),
         petitions=[_topic(petition) for petition in petitions],
@@ -147,7 +162,7 @@ def _topic(petition: ReportedPetition) -> Topic:
     return classify(petition.text)[0]
 
 
-def _judged(marks: Sequence[Mapping[str, str]] | None) -> Judged:
+def _overall_verdict(marks: Sequence[Mapping[str, str]] | None) -> Judged:
     tones = {mark["tone"] for mark in marks or ()}
     if "bad" in tones:
         return "bad"
@@ -161,7 +176,7 @@ def cell_rows(
     end: date,
     tree: Tree,
     history: PlacementHistory,
-    known: Mapping[Cell, KnownCell],
+    known_cells: Mapping[Cell, KnownCell],
     sessions: Mapping[Cell, Sequence[CountedSession]],
 ) -> dict[str, list[MonthCell]]:
     """Groups a month's cell rows by their direct Party body. `tree` is as of the day `end`.
@@ -169,28 +184,31 @@ def cell_rows(
     A session counts for the body that its cell was in on its day, or for that body's heir if it
     ended within the month. A cell counts once: where it first met, or else where it is at the end.
     """
-    grouped = defaultdict[str, list[MonthCell]](list)
+    rows_by_body = defaultdict[str, list[MonthCell]](list)
     span = month_span(month)
-    for cell, info in known.items():
-        held = sessions.get(cell, ())
-        if not held and not info.is_expected_in(*span):
+    for cell, info in known_cells.items():
+        cell_sessions = sessions.get(cell, ())
+        if not cell_sessions and not info.is_expected_in(*span):
             continue
-        met_on = next((session.day for session in held if session.is_regular), end)
-        home = history.counted_in(tree, cell, met_on)
-        by_body: dict[str, list[CountedSession]] = {home: []}
-        for session in held:
-            by_body.setdefault(history.counted_in(tree, cell, session.day), []).append(session)
-        for body_id, rows in by_body.items():
+        met_on = next((session.day for session in cell_sessions if session.is_regular), end)
+        home_id = history.counted_in(tree, cell, met_on)
+        sessions_by_body: dict[str, list[CountedSession]] = {home_id: []}
+        for session in cell_sessions:
+            sessions_by_body.setdefault(history.counted_in(tree, cell, session.day), []).append(
+                session
+            )
+        peer_id, cell_id = cell
+        for body_id, rows in sessions_by_body.items():
             row = MonthCell(
-                peer_id=cell[0],
-                cell_id=cell[1],
+                peer_id=peer_id,
+                cell_id=cell_id,
                 name=shorten(info.name, MAX_NAME),
                 body_name=shorten(tree.bodies[body_id].name, MAX_NAME),
-                progress=progress_of(held) if body_id == home else "moved",
+                progress=progress_of(cell_sessions) if body_id == home_id else "moved",
                 sessions=rows,
             )
-            grouped[body_id].append(row)
-    return grouped
+            rows_by_body[body_id].append(row)
+    return rows_by_body
 
 
 def trend_counts(
@@ -198,30 +216,35 @@ def trend_counts(
     end: date,
     tree: Tree,
     history: PlacementHistory,
-    known: Mapping[Cell, KnownCell],
+    known_cells: Mapping[Cell, KnownCell],
     meetings: Iterable[MeasuredMeeting],
 ) -> dict[str, MonthCounts]:
     """Returns each Party body's sums for a month's trend, without building the cell rows."""
     sums = defaultdict[str, Counter[str]](Counter)
-    met_in = dict[Cell, str]()
+    meeting_body_ids = dict[Cell, str]()
     by_cell = defaultdict[Cell, list[MeasuredMeeting]](list)
     for meeting in meetings:
         by_cell[meeting.peer_id, meeting.cell_id].append(meeting)
-    for cell in by_cell.keys() & known.keys():
-        monthly = sessions_meeting_month(by_cell[cell])
-        for meeting in (row for row in by_cell[cell] if row.kind not in PARTIAL or row in monthly):
+    for cell in by_cell.keys() & known_cells.keys():
+        monthly_meetings = sessions_meeting_month(by_cell[cell])
+        for meeting in by_cell[cell]:
+            if meeting.kind in PARTIAL and meeting not in monthly_meetings:
+                continue
             body_id = history.counted_in(tree, cell, vietnam_day(meeting.meets_at))
-            of_body = sums[body_id]
-            of_body["expected"] += meeting.expected
-            of_body["attended"] += meeting.attended
-            of_body["scored"] += meeting.score is not None
-            of_body["score_sum"] += meeting.score or 0
-            if meeting in monthly:
-                met_in.setdefault(cell, body_id)
+            _add_meeting(sums[body_id], meeting)
+            if meeting in monthly_meetings:
+                meeting_body_ids.setdefault(cell, body_id)
     span = month_span(month)
-    for cell, info in known.items():
-        if cell in met_in or info.is_expected_in(*span):
-            of_body = sums[met_in.get(cell) or history.counted_in(tree, cell, end)]
-            of_body["cells"] += 1
-            of_body["met"] += cell in met_in
+    for cell, info in known_cells.items():
+        if cell in meeting_body_ids or info.is_expected_in(*span):
+            body_sums = sums[meeting_body_ids.get(cell) or history.counted_in(tree, cell, end)]
+            body_sums["cells"] += 1
+            body_sums["met"] += cell in meeting_body_ids
     return {body_id: MonthCounts.model_validate(sum_) for body_id, sum_ in sums.items()}
+
+
+def _add_meeting(sums: Counter[str], meeting: MeasuredMeeting) -> None:
+    sums["expected"] += meeting.expected
+    sums["attended"] += meeting.attended
+    sums["scored"] += meeting.score is not None
+    sums["score_sum"] += meeting.score or 0

@@ -1,6 +1,7 @@
 """Drafts and signs a Party body's monthly summary: current statistics and edited text."""
 
 import re
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 
@@ -36,6 +37,8 @@ from server.store.database import Connection
 from server.store.federation import peers
 from voting.signing import to_base64url
 
+DOCUMENT_NUMBER = re.compile(r"(?P<serial>[0-9]{1,6})(?P<suffix>\D.{0,20})")
+
 
 @dataclass(frozen=True, slots=True)
 class Draft:
@@ -60,16 +63,17 @@ def upper_name(conn: Connection, tree: Tree, body_id: str) -> str:
 
 def load_draft(conn: Connection, body_id: str, month: str, today: date, signer: str) -> Draft:
     """Builds a month's draft summary. Raises Conflict for a nonexistent or remote Party body."""
-    loaded = load_months(conn, body_id, month, today)
-    if not loaded[0].exists(body_id):
+    months = load_months(conn, body_id, month, today)
+    report_month = months[0]
+    if not report_month.exists(body_id):
         raise Conflict("summary_no_body")
-    if body_id in loaded[0].remote:
+    if body_id in report_month.remote:
         raise Conflict("summary_elsewhere")
-    body = loaded[0].tree.bodies[body_id]
-    last = loaded[0].newest_summary(body_id)
-    figures = load_figures(conn, loaded, body_id)
-    written = queries.written(conn, body_id, month)
-    proposed = _proposed(conn, body, last, figures.counts)
+    body = report_month.tree.bodies[body_id]
+    last_summary = report_month.newest_summary(body_id)
+    figures = load_figures(conn, months, body_id)
+    edited_fields = queries.written(conn, body_id, month)
+    proposed_text = _propose_text(conn, body, last_summary, figures.counts)
     tree = tree_on(conn, today)
     content = SummaryContent(
         body_id=body_id,
@@ -78,31 +82,41 @@ def load_draft(conn: Connection, body_id: str, month: str, today: date, signer: 
         upper_name=shorten(upper_name(conn, tree, tree.heir(body_id)), MAX_NAME),
         month=month,
         day=today,
-        version=min(last.version + 1, MAX_VERSIONS) if last else 1,
+        version=min(last_summary.version + 1, MAX_VERSIONS) if last_summary else 1,
         signer=shorten(signer, MAX_NAME),
-        text=SummaryText.model_validate(proposed.model_dump() | written),
+        text=SummaryText.model_validate(proposed_text.model_dump() | edited_fields),
         figures=figures,
     )
-    return Draft(content, proposed, revision_of(written), last)
+    return Draft(content, proposed_text, revision_of(edited_fields), last_summary)
 
 
-def _proposed(
-    conn: Connection, body: Body, last: StoredSummary | None, counts: MonthCounts
+def _propose_text(
+    conn: Connection, body: Body, last_summary: StoredSummary | None, counts: MonthCounts
 ) -> SummaryText:
     """Proposes a summary's text and document number. A correction keeps its earlier number."""
-    before = queries.find(conn, body_id=body.id)
-    firsts = [summary.number for summary in before if summary.version == 1]
-    suffix = say(f"monthly.suffix.{'province' if body.level == 'province' else 'committee'}")
-    parts = re.fullmatch(r"([0-9]{1,6})(\D.{0,20})", firsts[-1] if firsts else "")
-    following = f"{int(parts[1]) + 1:02d}{parts[2]}" if parts else f"{len(firsts) + 1:02d}{suffix}"
+    earlier_summaries = queries.find(conn, body_id=body.id)
     return SummaryText.model_validate(
         {
-            "number": last.number if last else following,
-            "position": before[-1].position if before else "officer",
+            "number": last_summary.number
+            if last_summary
+            else _next_number(body, earlier_summaries),
+            "position": earlier_summaries[-1].position if earlier_summaries else "officer",
             "assessment": proposed_assessment(counts),
             "proposals": proposed_proposals(counts),
         }
     )
+
+
+def _next_number(body: Body, earlier_summaries: Sequence[StoredSummary]) -> str:
+    """Continues the Party body's numbering: "07-BC/ĐU" is followed by "08-BC/ĐU".
+
+    If the last number has no such form, the summaries are counted instead.
+    """
+    numbers = [summary.number for summary in earlier_summaries if summary.version == 1]
+    if numbers and (match := DOCUMENT_NUMBER.fullmatch(numbers[-1])):
+        return f"{int(match['serial']) + 1:02d}{match['suffix']}"
+    suffix = say(f"monthly.suffix.{'province' if body.level == 'province' else 'committee'}")
+    return f"{len(numbers) + 1:02d}{suffix}"
 
 
 def save_text(conn: Connection, draft: Draft, text: SummaryText, revision: str | None) -> None:
@@ -111,8 +125,8 @@ def save_text(conn: Connection, draft: Draft, text: SummaryText, revision: str |
     month = draft.content.month
     queries.lock(conn, body_id)
     require_revision(revision, revision_of(queries.written(conn, body_id, month)))
-    changed = {name: value for name, value in text if value != getattr(draft.proposed, name)}
-    queries.write(conn, body_id, month, changed)
+    edited_fields = {name: value for name, value in text if value != getattr(draft.proposed, name)}
+    queries.write(conn, body_id, month, edited_fields)
 
 
 def require_signable(conn: Connection, draft: Draft) -> None:
@@ -124,31 +138,39 @@ def require_signable(conn: Connection, draft: Draft) -> None:
         raise Conflict("summary_too_many", most=MAX_VERSIONS)
     if not content.text.number:
         raise Conflict("summary_no_number")
-    signed = queries.find(conn, body_id=content.body_id)
-    last = next((row.id for row in reversed(signed) if row.month == content.month), None)
-    if last != (draft.last.id if draft.last else None):
+    summaries = queries.find(conn, body_id=content.body_id)
+    last_id = next((row.id for row in reversed(summaries) if row.month == content.month), None)
+    if last_id != (draft.last.id if draft.last else None):
         raise Conflict("summary_changed")
-    others = (row for row in signed if row.month != content.month)
-    if any(
-        (row.number, row.month[:4]) == (content.text.number, content.month[:4]) for row in others
-    ):
+    year = content.month[:4]
+    taken_numbers = {
+        row.number for row in summaries if row.month != content.month and row.month[:4] == year
+    }
+    if content.text.number in taken_numbers:
         raise Conflict("summary_number_taken", number=content.text.number)
 
 
 async def sign_draft(
-    services: CoreServices, actor: Actor, draft: Draft, by: SoftwareKey | Pkcs11Token | bytes
+    services: CoreServices,
+    actor: Actor,
+    draft: Draft,
+    key_or_pdf: SoftwareKey | Pkcs11Token | bytes,
 ) -> None:
     """Signs and stores a monthly summary, or accepts a PDF signed elsewhere. Raises Refused."""
     content = draft.content
     authority = CertificateAuthority(services.keys)
     pdf = await in_thread_pool(files.render, content, "pdf")
-    expected = files.expectations(services, content, len(pdf), authority.certificate, actor.now)
-    stamping = authority.timestamp_source(services.config.signing.stamp_url, actor.now)
+    expectations = files.expectations(services, content, len(pdf), authority.certificate, actor.now)
+    stamp_source = authority.timestamp_source(services.config.signing.stamp_url, actor.now)
     try:
-        if not isinstance(by, bytes):
-            done = await isolation.signing_queue(isolation.sign_pdf, pdf, expected, stamping, 0, by)
-        elif by.startswith(pdf):
-            done = await isolation.signing_queue(isolation.timestamp_pdf, by, expected, stamping, 0)
+        if not isinstance(key_or_pdf, bytes):
+            result = await isolation.signing_queue(
+                isolation.sign_pdf, pdf, expectations, stamp_source, 0, key_or_pdf
+            )
+        elif key_or_pdf.startswith(pdf):
+            result = await isolation.signing_queue(
+                isolation.timestamp_pdf, key_or_pdf, expectations, stamp_source, 0
+            )
         else:
             raise SignatureFault("other_file")
     except SignatureFault as fault:
@@ -156,13 +178,13 @@ async def sign_draft(
     record = SummaryRecord(
         content=content,
         signed_at=max(actor.now, draft.last.signed_at) if draft.last else actor.now,
-        pdf_sha256=sha256_of(done.pdf),
+        pdf_sha256=sha256_of(result.pdf),
         unsigned_size=len(pdf),
         authority=to_base64url(authority.certificate),
     )
     envelope = seal(record, services.keys.seal)
-    await files.store_files(services, envelope, content, done.pdf)
-    row = files.row_of(envelope, record, signature_findings(done.signatures, by_body=True))
+    await files.store_files(services, envelope, content, result.pdf)
+    row = files.row_of(envelope, record, signature_findings(result.signatures, by_body=True))
 
     def keep(conn: Connection) -> None:
         queries.lock(conn, content.body_id)

@@ -1,9 +1,9 @@
 """Loads the monthly statistics of a Party body and of those below it."""
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 from functools import cached_property
 
 from server.base.names import title_order
@@ -55,19 +55,21 @@ class LoadedMonth:
         return body_id == self.tree.root or body_id in self.tree.parents
 
     def newest_summary(self, body_id: str) -> StoredSummary | None:
-        return self._newest.get(body_id)
+        return self._newest_by_body.get(body_id)
 
     def received(self, body_id: str) -> Sequence[StoredSummary]:
         """Returns the monthly summaries from other installations that count for this Party body."""
-        return self._received.get(body_id, ())
+        return self._received_by_body.get(body_id, ())
 
     def counts(self, body_id: str) -> MonthCounts:
         """Returns the month's totals for the Party body and everything below it."""
         bodies = self.tree.subtree([body_id])
-        missing = sum(id_ in self.remote and not self.received(id_) for id_ in bodies)
-        here = (self.sums[id_] for id_ in bodies if id_ in self.sums)
-        carried = (MonthCounts(**sent.counts) for id_ in bodies for sent in self.received(id_))
-        return total([MonthCounts(bodies_missing=missing), *here, *carried])
+        missing_count = sum(id_ in self.remote and not self.received(id_) for id_ in bodies)
+        local_counts = (self.sums[id_] for id_ in bodies if id_ in self.sums)
+        received_counts = (
+            MonthCounts(**summary.counts) for id_ in bodies for summary in self.received(id_)
+        )
+        return total([MonthCounts(bodies_missing=missing_count), *local_counts, *received_counts])
 
     def trend(self, body_id: str) -> MonthTrend | None:
         """Returns the Party body's trend figures for the month, or None if it had no cells."""
@@ -83,16 +85,19 @@ class LoadedMonth:
 
     def differs_from_summary(self, body_id: str) -> bool:
         """Checks if the current totals differ from the Party body's last signed summary."""
-        signed = self.newest_summary(body_id)
-        return signed is not None and MonthCounts(**signed.counts) != self.counts(body_id)
+        summary = self.newest_summary(body_id)
+        return summary is not None and MonthCounts(**summary.counts) != self.counts(body_id)
 
     def needs_correction(self, body_id: str) -> bool:
-        """Checks if a signed summary is outdated: new session count, or a missing summary came."""
-        if (signed := self.newest_summary(body_id)) is None:
+        """Checks if, since the signing, the session count changed or a missing summary came."""
+        if (summary := self.newest_summary(body_id)) is None:
             return False
-        then = MonthCounts(**signed.counts)
-        now = self.counts(body_id)
-        return now.sessions != then.sessions or now.bodies_missing < then.bodies_missing
+        signed_counts = MonthCounts(**summary.counts)
+        current_counts = self.counts(body_id)
+        return (
+            current_counts.sessions != signed_counts.sessions
+            or current_counts.bodies_missing < signed_counts.bodies_missing
+        )
 
     def children(self, body_id: str) -> list[str]:
         """Returns child Party bodies' ids by name. Under a remote body, only those with cells."""
@@ -110,11 +115,11 @@ class LoadedMonth:
         return sorted(cells, key=lambda row: (title_order(row.name), row.peer_id, row.cell_id))
 
     @cached_property
-    def _newest(self) -> dict[str, StoredSummary]:
+    def _newest_by_body(self) -> dict[str, StoredSummary]:
         return {summary.body_id: summary for summary in self.summaries}
 
     @cached_property
-    def _received(self) -> dict[str, list[StoredSummary]]:
+    def _received_by_body(self) -> dict[str, list[StoredSummary]]:
         by_body = defaultdict[str, list[StoredSummary]](list)
         for summary in {row.body_id: row for row in self.summaries if row.peer_id}.values():
             by_body[self.tree.heir(summary.body_id)].append(summary)
@@ -125,47 +130,65 @@ def load_months(
     conn: Connection, body_id: str, month: str, today: date, earlier: int = EARLIER_MONTHS
 ) -> list[LoadedMonth]:
     """Loads a month's statistics in full, followed by only the totals of earlier months."""
-    wanted = [shifted(month, -back) for back in range(earlier + 1)]
-    ends = {period: min(last_day(period), today) for period in wanted}
-    trees = {period: _tree_of(conn, period, ends[period]) for period in wanted}
-    paired = peers.peers(conn)
-    unplaced = Placements(trees[month].root, {}, {peer.id: peer.body_id for peer in paired})
-    history = PlacementHistory(queries.cell_periods(conn), unplaced)
-    known = _known_cells(conn, paired)
-    if body_id != unplaced.root:
-        bodies = {id_ for tree in trees.values() for id_ in _with_merged(tree, body_id)}
-        known = {cell: info for cell, info in known.items() if history.bodies_of(cell) & bodies}
-    signed = queries.of_months(conn, wanted)
-    remote = {row.body_id for row in paired if row.kind == "lower_committee" and row.confirmed_at}
+    periods = [shifted(month, -offset) for offset in range(earlier + 1)]
+    ends = {period: min(last_day(period), today) for period in periods}
+    trees = {period: _tree_of(conn, period, ends[period]) for period in periods}
+    paired_peers = peers.peers(conn)
+    default_placements = Placements(
+        trees[month].root, {}, {peer.id: peer.body_id for peer in paired_peers}
+    )
+    history = PlacementHistory(queries.cell_periods(conn), default_placements)
+    known_cells = _known_cells(conn, paired_peers)
+    if body_id != default_placements.root:
+        known_cells = _cells_below(body_id, known_cells, trees.values(), history)
+    signed_summaries = queries.of_months(conn, periods)
+    remote_body_ids = {
+        row.body_id for row in paired_peers if row.kind == "lower_committee" and row.confirmed_at
+    }
 
     def load(period: str) -> LoadedMonth:
-        span = queries.Span(*month_span(period), {cell[1] for cell in known})
-        frame = (period, ends[period], trees[period], history, known)
-        local = dict[str, list[MonthCell]]()
+        span = queries.Span(*month_span(period), {cell_id for _, cell_id in known_cells})
+        tree = trees[period]
+        end = ends[period]
+        cells_by_body = dict[str, list[MonthCell]]()
         if period == month:
-            facts = queries.petitions(conn, span), queries.disputes(conn, span)
-            local = cell_rows(*frame, session_rows(queries.sessions(conn, span), *facts))
-            sums = {body: count(cells) for body, cells in local.items()}
+            petitions = queries.petitions(conn, span)
+            disputes = queries.disputes(conn, span)
+            sessions = session_rows(queries.sessions(conn, span), petitions, disputes)
+            cells_by_body = cell_rows(period, end, tree, history, known_cells, sessions)
+            sums = {body: count(cells) for body, cells in cells_by_body.items()}
         else:
-            sums = trend_counts(*frame, queries.meetings(conn, span))
-        summaries = [summary for summary in signed if summary.month == period]
+            sums = trend_counts(
+                period, end, tree, history, known_cells, queries.meetings(conn, span)
+            )
+        summaries = [summary for summary in signed_summaries if summary.month == period]
         return LoadedMonth(
             month=period,
-            tree=trees[period],
-            local=local,
+            tree=tree,
+            local=cells_by_body,
             sums=sums,
             summaries=summaries,
-            remote=frozenset(remote),
+            remote=frozenset(remote_body_ids),
         )
 
     with queries.joining_by_key(conn):
-        return [load(period) for period in wanted]
+        return [load(period) for period in periods]
+
+
+def _cells_below(
+    body_id: str, cells: Mapping[Cell, KnownCell], trees: Iterable[Tree], history: PlacementHistory
+) -> dict[Cell, KnownCell]:
+    """Returns the cells that were ever placed in this Party body or below it, in any tree given."""
+    body_ids = set[str]()
+    for tree in trees:
+        body_ids |= _subtree_with_merged_bodies(tree, body_id)
+    return {cell: info for cell, info in cells.items() if history.bodies_of(cell) & body_ids}
 
 
 def carried_cells(conn: Connection, loaded: LoadedMonth, body_id: str) -> list[MonthCell]:
     """Returns the cell rows from the summaries that this remote Party body sent."""
-    stored = (queries.cells_of(conn, row.id) for row in loaded.received(body_id))
-    return [MonthCell(**cell) for cells in stored for cell in cells]
+    cell_lists = (queries.cells_of(conn, row.id) for row in loaded.received(body_id))
+    return [MonthCell(**cell) for cells in cell_lists for cell in cells]
 
 
 def trends(loaded: Sequence[LoadedMonth], body_id: str) -> list[MonthTrend]:
@@ -175,24 +198,24 @@ def trends(loaded: Sequence[LoadedMonth], body_id: str) -> list[MonthTrend]:
 def load_figures(conn: Connection, loaded: Sequence[LoadedMonth], body_id: str) -> MonthFigures:
     """Collects all the statistics for the monthly summary of the first loaded month."""
     month = loaded[0]
-    lower = list[MonthCell]()
+    lower_cells = list[MonthCell]()
     for lower_id in month.below(body_id):
-        lower += [*month.own_cells(lower_id), *carried_cells(conn, month, lower_id)]
+        lower_cells += [*month.own_cells(lower_id), *carried_cells(conn, month, lower_id)]
     return MonthFigures(
         counts=month.counts(body_id),
         earlier=trends(loaded[1:], body_id),
         bodies=[_lower_body(month, child) for child in month.children(body_id)],
         own_cells=[*month.own_cells(body_id), *carried_cells(conn, month, body_id)],
-        lower_cells=lower,
+        lower_cells=lower_cells,
     )
 
 
 def _lower_body(month: LoadedMonth, body_id: str) -> LowerBody:
-    signed = month.newest_summary(body_id)
+    summary = month.newest_summary(body_id)
     return LowerBody(
         name=shorten(month.tree.bodies[body_id].name, MAX_NAME),
         counts=month.counts(body_id),
-        summary_number=signed.number if signed else "",
+        summary_number=summary.number if summary else "",
     )
 
 
@@ -202,34 +225,51 @@ def _tree_of(conn: Connection, month: str, end: date) -> Tree:
     parents = dict(tree.parents)
     for body in tree.bodies.values():
         if body.until and first_day(month) < body.until <= end and not body.successor_id:
-            before = tree_on(conn, body.until - timedelta(days=1))
-            parents[body.id] = tree.heir(before.parents.get(body.id, tree.root))
+            previous_tree = tree_on(conn, body.until - timedelta(days=1))
+            parents[body.id] = tree.heir(previous_tree.parents.get(body.id, tree.root))
     return replace(tree, parents=parents)
 
 
-def _with_merged(tree: Tree, body_id: str) -> set[str]:
+def _subtree_with_merged_bodies(tree: Tree, body_id: str) -> set[str]:
     subtree = tree.subtree([body_id])
     return {other for other in tree.bodies if tree.heir(other) in subtree}
 
 
-def _known_cells(conn: Connection, paired: Sequence[PeerRow]) -> dict[Cell, KnownCell]:
+def _known_cells(conn: Connection, paired_peers: Sequence[PeerRow]) -> dict[Cell, KnownCell]:
     """Returns every known cell with the period in which it is expected to report.
 
     That runs from its first session or registration until its installation drops it or is removed.
     """
-    by_id = {peer.id: peer for peer in paired}
-    registered = queries.registration_times(conn)
-    known: dict[Cell, KnownCell] = {}
+    peers_by_id = {peer.id: peer for peer in paired_peers}
+    registration_times = queries.registration_times(conn)
+    cells = _cells_with_sessions(conn, registration_times)
+    served_names = queries.served_cells(conn)
+    # An installation that lists no cells is taken to serve all those that have met on it.
+    listing_peer_ids = {peer_id for peer_id, _ in served_names}
+    unlisted_cells = [
+        (peer_id, cell_id) for peer_id, cell_id in cells if peer_id not in listing_peer_ids
+    ]
+    for cell in {*served_names, *unlisted_cells}:
+        peer_id, _ = cell
+        peer = peers_by_id.get(peer_id)
+        if peer is None:
+            continue
+        info = cells.get(cell)
+        since = info.since if info else registration_times.get(cell, peer.enrolled_at)
+        name = served_names.get(cell, info.name if info else "")
+        cells[cell] = KnownCell(name, since, peer.removed_at)
+    return cells
+
+
+def _cells_with_sessions(
+    conn: Connection, registration_times: Mapping[Cell, datetime]
+) -> dict[Cell, KnownCell]:
+    """Returns the cells that have met, each expected to report only until its last session."""
+    cells: dict[Cell, KnownCell] = {}
     for row in queries.meeting_cells(conn):
         cell = row.peer_id, row.cell_id
-        since = min(row.first, known[cell].since if cell in known else row.first)
-        known[cell] = KnownCell(row.name, min(since, registered.get(cell, since)), row.last)
-    served = queries.served_cells(conn)
-    listing = {peer_id for peer_id, _ in served}
-    for cell in {*served, *(cell for cell in known if cell[0] not in listing)}:
-        if peer := by_id.get(cell[0]):
-            met = known.get(cell)
-            since = met.since if met else registered.get(cell, peer.enrolled_at)
-            name = served.get(cell, met.name if met else "")
-            known[cell] = KnownCell(name, since, peer.removed_at)
-    return known
+        since = min(row.first, registration_times.get(cell, row.first))
+        if cell in cells:
+            since = min(since, cells[cell].since)
+        cells[cell] = KnownCell(row.name, since, row.last)
+    return cells

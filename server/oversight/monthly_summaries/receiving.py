@@ -35,7 +35,7 @@ from voting.signing import from_base64url
 
 MAX_SUMMARY_BYTES = 32 << 20
 MAX_SESSIONS = 40_000
-CLOCKS_DIFFER = timedelta(days=1)
+CLOCK_TOLERANCE = timedelta(days=1)
 
 
 async def list_held(call: Call) -> SummariesHeld:
@@ -52,37 +52,41 @@ async def receive_summary(call: Call) -> SummaryReceipt:
     services = call.services
     sender = call.peer_id
     read = services.database.read
-    sealed, _, pdf = (await read_upload(call)).partition(b"\n")
+    record_line, _, pdf = (await read_upload(call)).partition(b"\n")
     keys = await read(peer_keys.keys_of, sender)
     peer = await read(peers.peer_by_id, sender)
-    envelope, record = await in_thread_pool(_verified, sealed, pdf, keys, call.now)
+    envelope, record = await in_thread_pool(_parse_and_verify, record_line, pdf, keys, call.now)
     content = record.content
     summary_id = id_of(envelope)
     if peer is None or not peer.body_id or content.body_id != sender:
         raise Forbidden("summary_of_another")
-    earlier = await read(lambda conn: queries.find(conn, peer_id=sender, month=content.month))
-    if summary_id not in {summary.id for summary in earlier}:
-        if len(earlier) >= MAX_VERSIONS:
+    month_summaries = await read(
+        lambda conn: queries.find(conn, peer_id=sender, month=content.month)
+    )
+    if summary_id not in {summary.id for summary in month_summaries}:
+        if len(month_summaries) >= MAX_VERSIONS:
             raise Conflict("summary_too_many", most=MAX_VERSIONS)
         row = files.row_of(envelope, record, await _findings(call, record, pdf, peer.body_id))
         await files.store_files(services, envelope, content, pdf)
         row |= {"body_id": peer.body_id, "peer_id": sender, "received_by": ""}
         await services.database.write(queries.add, row | {"received_at": to_millisecond(call.now)})
-    stored = await read(queries.get, summary_id)
-    if stored is None or stored.received_at is None:
+    stored_summary = await read(queries.get, summary_id)
+    if stored_summary is None or stored_summary.received_at is None:
         raise NotFound
-    signature = services.keys.seal.sign(receipt_statement(summary_id, stored.received_at))
-    return SummaryReceipt(id=summary_id, received_at=stored.received_at, signature=signature)
+    signature = services.keys.seal.sign(receipt_statement(summary_id, stored_summary.received_at))
+    return SummaryReceipt(
+        id=summary_id, received_at=stored_summary.received_at, signature=signature
+    )
 
 
-def _verified(
-    sealed: bytes, pdf: bytes, keys: Collection[str], now: datetime
+def _parse_and_verify(
+    record_line: bytes, pdf: bytes, keys: Collection[str], now: datetime
 ) -> tuple[Envelope, SummaryRecord]:
     """Parses a received summary. Raises BadInput if its signature, PDF hash or sums are wrong."""
     try:
-        envelope = Envelope.model_validate_json(sealed)
-        own_key = {envelope.spki}.intersection(keys)
-        if not is_signed_by(own_key, summary_statement(id_of(envelope)), envelope.signature):
+        envelope = Envelope.model_validate_json(record_line)
+        trusted_keys = {envelope.spki}.intersection(keys)
+        if not is_signed_by(trusted_keys, summary_statement(id_of(envelope)), envelope.signature):
             raise BadInput("summary_unusable")
         record = SummaryRecord.model_validate_json(envelope.body)
         from_base64url(record.authority)
@@ -91,15 +95,15 @@ def _verified(
     month = record.content.month
     figures = record.content.figures
     days = [session.day for cell in figures.cells for session in cell.sessions]
-    sound = (
+    is_consistent = (
         record.pdf_sha256 == sha256_of(pdf)
         and record.unsigned_size < len(pdf)
-        and midnight(first_day(month)) <= record.signed_at <= now + CLOCKS_DIFFER
+        and midnight(first_day(month)) <= record.signed_at <= now + CLOCK_TOLERANCE
         and len(days) <= MAX_SESSIONS
         and all(abs(month_number(day) - month_number(month)) <= 1 for day in days)
         and figures.counts == count(figures.cells, figures.counts.bodies_missing)
     )
-    if not sound:
+    if not is_consistent:
         raise BadInput("summary_unusable")
     return envelope, record
 
@@ -112,10 +116,12 @@ async def _findings(call: Call, record: SummaryRecord, pdf: bytes, body_id: str)
     services = call.services
     size = record.unsigned_size
     authority = from_base64url(record.authority)
-    expected = files.expectations(services, record.content, size, authority, call.now)
+    expectations = files.expectations(services, record.content, size, authority, call.now)
     rules = await services.database.read(rules_on, vietnam_day(call.now), body_id)
     try:
-        valid = (await isolation.signing_queue(isolation.verify_pdf, pdf, expected)).signatures
+        signatures = (
+            await isolation.signing_queue(isolation.verify_pdf, pdf, expectations)
+        ).signatures
     except SignatureFault as fault:
         if fault.code == "failed":
             raise Unavailable("peer_busy") from None
@@ -123,9 +129,9 @@ async def _findings(call: Call, record: SummaryRecord, pdf: bytes, body_id: str)
             raise BadInput("summary_unusable") from None
         findings = [fault_finding(fault)]
     else:
-        if not valid:
+        if not signatures:
             raise BadInput("summary_unusable")
-        findings = signature_findings(valid, rules.flag(SERVER_KEY), by_body=True)
+        findings = signature_findings(signatures, rules.flag(SERVER_KEY), by_body=True)
     if await in_thread_pool(files.render, record.content, "pdf") != pdf[:size]:
         findings.append(finding("issuing.pages_differ"))
     return findings

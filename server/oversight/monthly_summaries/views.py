@@ -40,29 +40,37 @@ def body_month(
 ) -> BodyMonth:
     scope = access_scope(conn, account_id, today)
     tree = tree_on(conn, today)
-    loaded = load_months(conn, body_id, month, today, earlier=1)
-    now = loaded[0]
-    ended = loaded[1] if month == month_of(today) else now
-    rows = [_body_row(loaded, ended, scope, child) for child in now.children(body_id)]
-    above = [id_ for id_ in now.tree.chain(body_id)[:0:-1] if scope.oversees_body(id_)]
-    merged = [other for other in now.tree.parents if other != body_id == tree.heir(other)]
-    cells = _shown_cells(conn, now, scope, [body_id], "cells")
-    signed = [summary for summary in reversed(now.summaries) if summary.body_id == body_id]
+    months = load_months(conn, body_id, month, today, earlier=1)
+    shown_month, previous_month = months
+    # A summary is owed only for a month that has ended.
+    ended_month = previous_month if month == month_of(today) else shown_month
+    rows = [_body_row(months, ended_month, scope, child) for child in shown_month.children(body_id)]
+    ancestor_ids = shown_month.tree.chain(body_id)[1:]
+    upper_ids = [id_ for id_ in reversed(ancestor_ids) if scope.oversees_body(id_)]
+    merged_ids = [
+        other
+        for other in shown_month.tree.parents
+        if other != body_id and tree.heir(other) == body_id
+    ]
+    cells = _shown_cells(conn, shown_month, scope, [body_id], "cells")
+    summaries = [
+        summary for summary in reversed(shown_month.summaries) if summary.body_id == body_id
+    ]
     return BodyMonth(
         id=body_id,
         name=tree.bodies[body_id].name,
         month=month,
-        exists=now.exists(body_id),
-        own=body_id in scope.own and body_id not in now.remote,
-        remote=body_id in now.remote,
-        above=[BodyLink.from_row(tree.bodies[upper]) for upper in above],
-        merged=[BodyLink.from_row(tree.bodies[other]) for other in merged],
-        counts=now.counts(body_id),
-        earlier=trends(loaded[1:], body_id),
+        exists=shown_month.exists(body_id),
+        own=body_id in scope.own and body_id not in shown_month.remote,
+        remote=body_id in shown_month.remote,
+        above=[BodyLink.from_row(tree.bodies[upper]) for upper in upper_ids],
+        merged=[BodyLink.from_row(tree.bodies[other]) for other in merged_ids],
+        counts=shown_month.counts(body_id),
+        earlier=trends([previous_month], body_id),
         bodies=sorted(rows, key=lambda row: urgency(row.counts, bool(row.owed_month))),
         cells=sorted(cells, key=_problems_first),
-        summaries=[_signed(conn, tree, summary) for summary in signed],
-        changed_since_signed=now.differs_from_summary(body_id),
+        summaries=[_signed_summary(conn, tree, summary) for summary in summaries],
+        changed_since_signed=shown_month.differs_from_summary(body_id),
     )
 
 
@@ -75,54 +83,61 @@ def cells_behind(
     conn: Connection, account_id: str, body_id: str, month: str, today: date, figure: str
 ) -> list[ShownCell]:
     """Lists the cells in and below a Party body that contribute to one monthly statistic."""
-    (loaded,) = load_months(conn, body_id, month, today, earlier=0)
-    bodies = [body_id, *loaded.below(body_id)]
-    return _shown_cells(conn, loaded, access_scope(conn, account_id, today), bodies, figure)
+    (loaded_month,) = load_months(conn, body_id, month, today, earlier=0)
+    bodies = [body_id, *loaded_month.below(body_id)]
+    return _shown_cells(conn, loaded_month, access_scope(conn, account_id, today), bodies, figure)
 
 
 def _body_row(
-    loaded: Sequence[LoadedMonth], ended: LoadedMonth, scope: AccessScope, body_id: str
+    months: Sequence[LoadedMonth], ended_month: LoadedMonth, scope: AccessScope, body_id: str
 ) -> BodyRow:
-    signed = loaded[0].newest_summary(body_id)
-    findings = signed.findings if signed else []
+    shown_month, previous_month = months
+    summary = shown_month.newest_summary(body_id)
+    findings = summary.findings if summary else []
     return BodyRow.from_row(
-        loaded[0].tree.bodies[body_id],
+        shown_month.tree.bodies[body_id],
         open=scope.oversees_body(body_id),
-        counts=loaded[0].counts(body_id),
-        before=loaded[1].trend(body_id),
-        summary_number=signed.number if signed else "",
+        counts=shown_month.counts(body_id),
+        before=previous_month.trend(body_id),
+        summary_number=summary.number if summary else "",
         summary_unchecked=any(finding["level"] == "unchecked" for finding in findings),
-        summary_outdated=loaded[0].needs_correction(body_id),
-        owed_month=ended.month if ended.lacks_summary(body_id) else "",
+        summary_outdated=shown_month.needs_correction(body_id),
+        owed_month=ended_month.month if ended_month.lacks_summary(body_id) else "",
     )
 
 
 def _shown_cells(
-    conn: Connection, loaded: LoadedMonth, scope: AccessScope, bodies: Sequence[str], figure: str
+    conn: Connection,
+    loaded_month: LoadedMonth,
+    scope: AccessScope,
+    bodies: Sequence[str],
+    figure: str,
 ) -> list[ShownCell]:
-    shown: list[ShownCell] = []
+    cells: list[ShownCell] = []
     for body_id in bodies:
-        shown += behind(figure, [_within_scope(row, scope) for row in loaded.own_cells(body_id)])
-        for cell in behind(figure, carried_cells(conn, loaded, body_id)):
-            shown.append(ShownCell.from_row(cell, remote=True, withheld=0, readable=[]))
-    return shown
+        cells += behind(
+            figure, [_within_scope(row, scope) for row in loaded_month.own_cells(body_id)]
+        )
+        for cell in behind(figure, carried_cells(conn, loaded_month, body_id)):
+            cells.append(ShownCell.from_row(cell, remote=True, withheld=0, readable=[]))
+    return cells
 
 
 def _within_scope(row: MonthCell, scope: AccessScope) -> ShownCell:
     cell = row.peer_id, row.cell_id
-    seen = [
+    visible_sessions = [
         session
         for session in row.sessions
         if scope.sees_figures(cell, session.session_id, midnight(session.day))
     ]
-    readable = [
+    readable_ids = [
         session.session_id
-        for session in seen
+        for session in visible_sessions
         if scope.covers_session(cell, session.session_id, midnight(session.day))
     ]
-    withheld = len(row.sessions) - len(seen)
+    withheld_count = len(row.sessions) - len(visible_sessions)
     return ShownCell.from_row(
-        row, sessions=seen, remote=False, withheld=withheld, readable=readable
+        row, sessions=visible_sessions, remote=False, withheld=withheld_count, readable=readable_ids
     )
 
 
@@ -134,7 +149,7 @@ def _problems_first(cell: ShownCell) -> tuple[bool, ...]:
     )
 
 
-def _signed(conn: Connection, tree: Tree, row: StoredSummary) -> SignedSummary:
+def _signed_summary(conn: Connection, tree: Tree, row: StoredSummary) -> SignedSummary:
     delivery = "arrived"
     error = ""
     if row.body_id == tree.root and not row.received_by:
@@ -161,13 +176,15 @@ def due_summaries(conn: Connection, account_id: str, today: date) -> list[DueSum
     """
     tree = tree_on(conn, today)
     month = shifted(month_of(today), -1)
-    due = []
+    summaries = []
     for body in own_bodies(conn, account_id, today):
         if not upper_name(conn, tree, body.id) and not queries.find(conn, body_id=body.id):
             continue
-        (loaded,) = load_months(conn, body.id, month, today, earlier=0)
-        if body.id not in loaded.remote:
-            outdated = loaded.needs_correction(body.id)
-            if outdated or loaded.lacks_summary(body.id):
-                due.append(DueSummary.from_row(body, month=month, correction=outdated))
-    return due
+        (loaded_month,) = load_months(conn, body.id, month, today, earlier=0)
+        if body.id not in loaded_month.remote:
+            needs_correction = loaded_month.needs_correction(body.id)
+            if needs_correction or loaded_month.lacks_summary(body.id):
+                summaries.append(
+                    DueSummary.from_row(body, month=month, correction=needs_correction)
+                )
+    return summaries

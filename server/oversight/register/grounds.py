@@ -3,6 +3,7 @@
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from datetime import date, timedelta
+from typing import NamedTuple
 
 from server.accounts.people.rules_view import format_value
 from server.base.access_scope import Cell
@@ -45,6 +46,12 @@ REPORT_MARGIN = timedelta(days=1)  # a change that waited with a report arrives 
 MINUTE = timedelta(minutes=1)
 SAME_MOMENT = timedelta(minutes=1)  # the chair's action and the revocation may be concurrent
 NO_EFFECT_ON_SESSIONS = frozenset(rule.key for rule in OUTSIDE_SESSIONS)
+SHORT_FINGERPRINT_LENGTH = 9  # characters
+
+
+class _RulingNote(NamedTuple):
+    code: str
+    document: str  # the source of the ruling
 
 
 async def register_grounds(
@@ -74,43 +81,47 @@ def _compare(
     names: dict[str, str],
     keys: Sequence[PublicKey],
 ) -> Outside:
-    followed = peers.followed_row(conn, row.peer_id, row.session_id)
-    assert followed is not None
-    cell = row.peer_id, followed.cell_id
+    session_row = peers.followed_row(conn, row.peer_id, row.session_id)
+    assert session_row is not None
+    cell = row.peer_id, session_row.cell_id
     rules = rules_of_cell(conn, cell, session.day)
-    recent = timedelta(days=rules_of_cell(conn, cell, row.received_at.date()).number(RECENT_DAYS))
+    recent_period = timedelta(
+        days=rules_of_cell(conn, cell, row.received_at.date()).number(RECENT_DAYS)
+    )
     entries = register.entries(conn, *cell)
-    until = row.received_at + REPORT_MARGIN
+    cutoff = row.received_at + REPORT_MARGIN
     if history.is_intact(entries, keys):
-        steps = [step for step in history.read_steps(entries) if step.entry.at <= until]
-        grounds = list(roster_grounds(session, steps, recent))
+        steps = [step for step in history.read_steps(entries) if step.entry.at <= cutoff]
+        grounds = list(roster_grounds(session, steps, recent_period))
     else:
         steps = []
         grounds = [ground("committee_register.register_damaged")]
-    grounds += name_grounds(session, steps, names, recent)
+    grounds += name_grounds(session, steps, names, recent_period)
     grounds += _cell_grounds(conn, row, cell, session.cell_name)
     grounds += ruling_grounds(session.rules, rules)
-    issued = permits.permits_of(conn, *cell)
-    grounds += permit_grounds(session, issued, has_announced(conn, row.peer_id, REVOCATION))
-    grounds += contact_grounds(session, steps, recent) if steps else ()
+    cell_permits = permits.permits_of(conn, *cell)
+    grounds += permit_grounds(session, cell_permits, has_announced(conn, row.peer_id, REVOCATION))
+    grounds += contact_grounds(session, steps, recent_period) if steps else ()
     grounds += length_grounds(session, rules)
     return Outside(grounds=grounds)
 
 
 def _cell_grounds(conn: Connection, row: ReceivedReport, cell: Cell, name: str) -> Iterator[Ground]:
-    first = not peers.reported_before(conn, row.peer_id, row.session_id, 1)
-    if first:
+    is_first_report = not peers.reported_before(conn, row.peer_id, row.session_id, 1)
+    if is_first_report:
         yield ground("committee_register.first_report")
     if has_namesake(conn, cell, name, vietnam_day(row.received_at)):
-        key = "same_name_first" if first else "same_name"
+        key = "same_name_first" if is_first_report else "same_name"
         yield ground(f"committee_register.{key}", **origin(conn, row.peer_id))
 
 
 def namesakes(names: Mapping[Cell, str], body_of: Callable[[Cell], str]) -> set[Cell]:
     """Returns the cells with a duplicate name in their Party body, ignoring case and accents."""
-    folded = {cell: (body_of(cell), fold_for_matching(name)) for cell, name in names.items()}
-    counts = Counter(folded.values())
-    return {cell for cell, name in folded.items() if counts[name] > 1}
+    comparison_keys = {
+        cell: (body_of(cell), fold_for_matching(name)) for cell, name in names.items()
+    }
+    counts = Counter(comparison_keys.values())
+    return {cell for cell, name in comparison_keys.items() if counts[name] > 1}
 
 
 def has_namesake(conn: Connection, cell: Cell, name: str, today: date) -> bool:
@@ -123,15 +134,18 @@ def origin(conn: Connection, peer_id: str) -> dict[str, str]:
     """Returns a paired installation's name as `server` and its short fingerprint as `key`."""
     peer = peers.peer_by_id(conn, peer_id)
     assert peer is not None
-    return {"server": peer.name, "key": fingerprint(PublicKey.from_text(peer.spki).spki)[:9]}
+    return {
+        "server": peer.name,
+        "key": fingerprint(PublicKey.from_text(peer.spki).spki)[:SHORT_FINGERPRINT_LENGTH],
+    }
 
 
 def length_grounds(session: SessionClaims, rules: RuleSet) -> Iterator[Ground]:
     """Yields a warning if a session was far shorter than the committee's minimum length."""
-    least = least_minutes(session.kind, rules)
-    credible = least * MINUTE * rules.number("desk.length_percent") / 100
-    if session.length is not None and session.length < credible:
-        params = {"minutes": session.length // MINUTE, "least": least}
+    minimum_minutes = least_minutes(session.kind, rules)
+    shortest_credible = minimum_minutes * MINUTE * rules.number("desk.length_percent") / 100
+    if session.length is not None and session.length < shortest_credible:
+        params = {"minutes": session.length // MINUTE, "least": minimum_minutes}
         yield ground("committee_register.far_too_short", session.closed_seq, **params)
 
 
@@ -141,70 +155,81 @@ def permit_grounds(
     """Yields verdict notes if a session's cited online permit is unknown or was revoked."""
     if not session.online:
         return
-    cited = [row for row in permits if same_number(row.issued.number, session.permit)]
-    if cited:
-        yield from _revocation(session, cited[0], can_be_told)
+    cited_permits = [row for row in permits if same_number(row.issued.number, session.permit)]
+    if cited_permits:
+        yield from _revocation_grounds(session, cited_permits[0], can_be_told)
         return
-    revoked = [row.revoked for row in permits if row.revoked and row.revoked.at < session.opened_at]
+    revocations = [
+        row.revoked for row in permits if row.revoked and row.revoked.at < session.opened_at
+    ]
     if not session.permit:
         return
-    if revoked:
+    if revocations:
         yield ground(
-            "committee_register.permit_other", number=session.permit, revoked=revoked[-1].number
+            "committee_register.permit_other", number=session.permit, revoked=revocations[-1].number
         )
     else:
         yield ground("committee_register.permit_unchecked", number=session.permit)
 
 
-def _revocation(session: SessionClaims, permit: Permit, can_be_told: bool) -> Iterator[Ground]:
-    if (revoked := permit.revoked) is None:
+def _revocation_grounds(
+    session: SessionClaims, permit: Permit, can_be_told: bool
+) -> Iterator[Ground]:
+    if (revocation := permit.revoked) is None:
         return
-    about = {"number": revoked.number, "at": stamp_vi(revoked.at)}
-    if revoked.at >= session.opened_at:
-        yield ground("committee_register.permit_revoked_later", **about)
+    params = {"number": revocation.number, "at": stamp_vi(revocation.at)}
+    if revocation.at >= session.opened_at:
+        yield ground("committee_register.permit_revoked_later", **params)
     elif permit.told_at is None:
         code = "permit_revoked_untold" if can_be_told else "permit_revoked_older"
-        yield ground(f"committee_register.{code}", **about)
+        yield ground(f"committee_register.{code}", **params)
     elif permit.told_at + SAME_MOMENT < session.opened_at:
-        yield ground("committee_register.permit_revoked", **about, told=stamp_vi(permit.told_at))
+        yield ground("committee_register.permit_revoked", **params, told=stamp_vi(permit.told_at))
     else:
         yield ground(
-            "committee_register.permit_revoked_late", **about, told=stamp_vi(permit.told_at)
+            "committee_register.permit_revoked_late", **params, told=stamp_vi(permit.told_at)
         )
 
 
-def ruling_grounds(cited: RuleSet, own: RuleSet) -> Iterator[Ground]:
-    """Compares the rules that a log cites with the committee's `own` on the session's day.
+def ruling_grounds(cited_rules: RuleSet, own_rules: RuleSet) -> Iterator[Ground]:
+    """Compares the rules that a log cites with the committee's own on the session's day.
 
     Compares only values, because the two administrators typed the citations separately.
     """
-    by_key = {rule.key: rule for rule in own.entries}
-    grouped = defaultdict[tuple[str, str], list[str]](list)
-    for rule in cited.entries:
-        if (own_rule := by_key.get(rule.key)) and (result := _compare_rulings(rule, own_rule)):
-            grouped[result].append(_both_values(rule, own_rule))
-    for (code, document), rules in grouped.items():
+    by_key = {rule.key: rule for rule in own_rules.entries}
+    values_by_note = defaultdict[_RulingNote, list[str]](list)
+    for rule in cited_rules.entries:
+        if (own_rule := by_key.get(rule.key)) and (note := _compare_rulings(rule, own_rule)):
+            values_by_note[note].append(_both_values(rule, own_rule))
+    for (code, document), rules in values_by_note.items():
         yield ground(
             f"committee_register.{code}", document=document, count=len(rules), rules=listed(rules)
         )
 
 
-def _compare_rulings(cited: Rule, own: Rule) -> tuple[str, str] | None:
-    """Compares a session's rule with the committee's. Returns (finding, source) or None."""
-    they_cite, we_ruled = (rule.confidence is Confidence.DECIDED for rule in (cited, own))
-    binding = own.key not in NO_EFFECT_ON_SESSIONS
-    if cited.value == own.value:
-        if not they_cite:
+def _compare_rulings(cited_rule: Rule, own_rule: Rule) -> _RulingNote | None:
+    """Compares a session's rule with the committee's. Returns None if there is nothing to note."""
+    cell_cites_ruling = cited_rule.confidence is Confidence.DECIDED
+    committee_has_ruled = own_rule.confidence is Confidence.DECIDED
+    affects_sessions = own_rule.key not in NO_EFFECT_ON_SESSIONS
+    if cited_rule.value == own_rule.value:
+        if not cell_cites_ruling:
             return None
-        if we_ruled:
-            return "ruling_ours", own.source
-        return "ruling_unknown_same", cited.source
-    if they_cite:
-        code = "ruling_differs" if we_ruled else "ruling_unknown"
-        return code if binding else f"{code}_harmless", cited.source
-    return ("ruling_not_applied", own.source) if we_ruled and binding else None
+        if committee_has_ruled:
+            return _RulingNote("ruling_ours", own_rule.source)
+        return _RulingNote("ruling_unknown_same", cited_rule.source)
+    if cell_cites_ruling:
+        code = "ruling_differs" if committee_has_ruled else "ruling_unknown"
+        return _RulingNote(code if affects_sessions else f"{code}_harmless", cited_rule.source)
+    if committee_has_ruled and affects_sessions:
+        return _RulingNote("ruling_not_applied", own_rule.source)
+    return None
 
 
-def _both_values(cited: Rule, own: Rule) -> str:
-    there, here = (format_value(own.key, rule.value) for rule in (cited, own))
-    return phrase("committee_register.rule", rule=rule_title(own), there=there, here=here)
+def _both_values(cited_rule: Rule, own_rule: Rule) -> str:
+    return phrase(
+        "committee_register.rule",
+        rule=rule_title(own_rule),
+        there=format_value(own_rule.key, cited_rule.value),
+        here=format_value(own_rule.key, own_rule.value),
+    )
