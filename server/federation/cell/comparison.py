@@ -44,13 +44,15 @@ class Comparison:
     def kinds(self) -> list[Kind[Any]]:
         """Returns two outbox tasks that compare records with committees: periodic and on change."""
         changes = Kind("changes", self._changes, self._compare, receivers=peers.committees_above)
-        always = [Message("", None)]
-        poll = replace(changes, name="comparison", pending=lambda *_: always, every=POLL_INTERVAL)
+        poll_messages = [Message("", None)]
+        poll = replace(
+            changes, name="comparison", pending=lambda *_: poll_messages, every=POLL_INTERVAL
+        )
         return [poll, changes]
 
     def _changes(self, conn: Connection, peer: Peer) -> Sequence[Message[None]]:
-        waiting = self._to_acknowledge.get(peer.id) or store.changed(conn, peer.id, 1)
-        return [Message("", None)] if waiting else []
+        pending_changes = self._to_acknowledge.get(peer.id) or store.changed(conn, peer.id, 1)
+        return [Message("", None)] if pending_changes else []
 
     async def _compare(self, peer: Peer, _: None) -> None:
         link = self.link_to(peer)
@@ -66,8 +68,8 @@ class Comparison:
             await self._compare_with_older(link)
 
     def _restart(self, conn: Connection, link: Link) -> Progress:
-        for shared in {replica.subjects for replica in self.replicas}:
-            store.mark_all(conn, link.peer.id, shared.below(link.peer.id))
+        for subject_source in {replica.subjects for replica in self.replicas}:
+            store.mark_all(conn, link.peer.id, subject_source.below(link.peer.id))
         return store.restart(conn, link.peer.id, link.services.clock())
 
     async def _compare_page(self, link: Link, progress: Progress) -> bool:
@@ -77,29 +79,28 @@ class Comparison:
         """
         database = link.services.database
         peer_id = link.peer.id
-        changed = await database.read(store.changed, peer_id, PAGE)
+        local_changes = await database.read(store.changed, peer_id, PAGE)
         page = list[str]()
         if archive_is_due := self._is_due(link, "archive", ARCHIVE_INTERVAL):
-            queries = [
-                shared.below(peer_id) for shared in {kind.subjects for kind in self.replicas}
-            ]
+            sources = {replica.subjects for replica in self.replicas}
+            queries = [source.below(peer_id) for source in sources]
             page = await database.read(subjects.page_after, queries, progress.cursor, PAGE)
             progress = progress.after(page, PAGE)
         request = ComparisonRequest(
             sequence=progress.sequence,
-            subjects=list(dict.fromkeys([*changed, *page])),
+            subjects=list(dict.fromkeys([*local_changes, *page])),
             compared=self._to_acknowledge.pop(peer_id, {}),
             archive=archive_is_due,
         )
         answer = await link.post(PATH, request, ComparisonAnswer)
-        if not answer.sequence:
+        if not answer.sequence:  # the committee answers 0 if its sequence does not match ours
             return False
-        if compared := [*answer.changed, *request.subjects, *answer.page]:
-            remote = {
-                name: {subject: held.get(subject, ()) for subject in compared}
-                for name, held in answer.held.items()
+        if compared_subjects := [*answer.changed, *request.subjects, *answer.page]:
+            remote_inventories = {
+                name: {subject: listing.get(subject, ()) for subject in compared_subjects}
+                for name, listing in answer.held.items()
             }
-            await self._queue(link, remote, changed)
+            await self._queue(link, remote_inventories, local_changes)
         if archive_is_due or answer.sequence != progress.sequence:
             progress = replace(progress, sequence=answer.sequence)
             await database.write(store.put_progress, peer_id, progress, link.services.clock())
@@ -115,30 +116,34 @@ class Comparison:
         """
         database = link.services.database
         peer_id = link.peer.id
-        changed = await database.read(store.changed, peer_id, PAGE)
-        remote: dict[str, Inventory] = {}
+        local_changes = await database.read(store.changed, peer_id, PAGE)
+        remote_inventories: dict[str, Inventory] = {}
         failure: PeerRefused | None = None
         for replica in await database.read(self._replicas_for, link.peer):
-            older = replica.older
-            own = replica.subjects.below(peer_id)
+            fallback = replica.older
+            subject_query = replica.subjects.below(peer_id)
             try:
-                if older.poll and self._is_due(link, replica.name, older.every):
-                    remote[replica.name] = await older.poll(link)
-                elif older.after_change and (
-                    local := await database.read(subjects.among, own, changed)
+                if fallback.poll and self._is_due(link, replica.name, fallback.every):
+                    remote_inventories[replica.name] = await fallback.poll(link)
+                elif fallback.after_change and (
+                    changed_subjects := await database.read(
+                        subjects.among, subject_query, local_changes
+                    )
                 ):
-                    remote[replica.name] = await older.after_change(link, local)
+                    remote_inventories[replica.name] = await fallback.after_change(
+                        link, changed_subjects
+                    )
             except PeerRefused as refusal:
                 if refusal.is_unknown_route:
-                    remote[replica.name] = {}
+                    remote_inventories[replica.name] = {}
                 else:
                     failure = refusal
-        for name, listing in remote.items():
+        for name, listing in remote_inventories.items():
             if listing:  # one at a time, or items behind a prerequisite would wait a round
                 await self._queue(link, {name: listing}, {})
-        if changed:
-            await database.write(store.forget_changes, peer_id, changed)
-        self._last_run |= {(peer_id, name): link.services.clock() for name in remote}
+        if local_changes:
+            await database.write(store.forget_changes, peer_id, local_changes)
+        self._last_run |= {(peer_id, name): link.services.clock() for name in remote_inventories}
         if failure:
             raise failure
 
@@ -149,39 +154,63 @@ class Comparison:
         peer_id = link.peer.id
 
         def write(conn: Connection) -> None:
-            listed = {subject for listing in remote.values() for subject in listing}
-            of_peer = cache(lambda shared: subjects.among(conn, shared.below(peer_id), listed))
-            blocked = set[str]()
+            named_subjects = {subject for listing in remote.values() for subject in listing}
+            own_subjects_of = cache(
+                lambda source: subjects.among(conn, source.below(peer_id), named_subjects)
+            )
+            blocked_subjects = set[str]()  # those that still lack a prerequisite
             for replica in self._replicas_for(conn, link.peer):
-                if not (above := remote.get(replica.name)):
-                    continue
-                own = of_peer(replica.subjects)
-                # A committee may name any subject, but learns nothing of another's.
-                new = replica.subjects.created_above
-                if not (compared := [s for s in above if s in own or (new and above[s])]):
-                    continue
-                scope = Scope(link.services, peer_id, own.intersection(compared))
-                below = inventory(replica.below(conn, scope), compared)
-                differences = [
-                    difference
-                    for subject in compared
-                    if subject not in blocked
-                    for difference in replica.differences(subject, below[subject], above[subject])
-                ]
-                queue(conn, link, replica, compared, differences)
-                if replica.prerequisite:
-                    blocked.update(difference.subject for difference in differences)
+                if remote_inventory := remote.get(replica.name):
+                    own_subjects = own_subjects_of(replica.subjects)
+                    _queue_differences(
+                        conn, link, replica, remote_inventory, own_subjects, blocked_subjects
+                    )
             store.forget_changes(conn, peer_id, changed)
 
         await link.services.database.write(write)
 
     def _replicas_for(self, conn: Connection, peer: Peer) -> list[Replica]:
-        receives = cache(lambda receivers: any(to.id == peer.id for to in receivers(conn)))
-        return [replica for replica in self.replicas if receives(replica.receivers)]
+        is_receiver = cache(lambda receivers: peer.id in {row.id for row in receivers(conn)})
+        return [replica for replica in self.replicas if is_receiver(replica.receivers)]
 
     def _is_due(self, link: Link, step: str, interval: timedelta) -> bool:
-        last = self._last_run.get((link.peer.id, step))
-        return last is None or not last <= link.services.clock() < last + interval
+        last_run = self._last_run.get((link.peer.id, step))
+        return last_run is None or not last_run <= link.services.clock() < last_run + interval
+
+
+def _queue_differences(
+    conn: Connection,
+    link: Link,
+    replica: Replica,
+    remote_inventory: Inventory,
+    own_subjects: Collection[str],
+    blocked_subjects: set[str],
+) -> None:
+    """Queues the copies of one kind of record, except for the blocked subjects.
+
+    If this kind is a prerequisite, the subjects that differ are added to `blocked_subjects`.
+    """
+    # A committee may name any subject, but learns nothing about those of another committee.
+    compared_subjects = [
+        subject
+        for subject, records in remote_inventory.items()
+        if subject in own_subjects or (replica.subjects.created_above and records)
+    ]
+    if not compared_subjects:
+        return
+    scope = Scope(link.services, link.peer.id, set(own_subjects).intersection(compared_subjects))
+    local_inventory = inventory(replica.below(conn, scope), compared_subjects)
+    differences = [
+        difference
+        for subject in compared_subjects
+        if subject not in blocked_subjects
+        for difference in replica.differences(
+            subject, local_inventory[subject], remote_inventory[subject]
+        )
+    ]
+    queue(conn, link, replica, compared_subjects, differences)
+    if replica.prerequisite:
+        blocked_subjects.update(difference.subject for difference in differences)
 
 
 def after_replicas(kind: Kind[T], names: Collection[str]) -> Kind[T]:

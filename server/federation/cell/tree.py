@@ -46,84 +46,94 @@ PREFIX = "tree/"  # of a key in the key-value store, for the last answer's versi
 def tree_kind(services: CoreServices, client: PeerClient) -> Kind[OwnClaim]:
     """Returns the outbox task that syncs the Party hierarchy, periodically and on each change."""
 
-    def pending(conn: Connection, to: Peer) -> Sequence[Message[OwnClaim]]:
-        if (formats := announced_formats(conn, to.id)) and formats.lacks(TREE):
+    def pending(conn: Connection, committee: Peer) -> Sequence[Message[OwnClaim]]:
+        if (formats := announced_formats(conn, committee.id)) and formats.lacks(TREE):
             return []
-        own = build_claim(conn, to, vietnam_day(services.clock()))
-        return [Message(own.claim.digest(), own)]
+        own_claim = build_claim(conn, committee, vietnam_day(services.clock()))
+        return [Message(own_claim.claim.digest(), own_claim)]
 
-    async def send(to: Peer, own: OwnClaim) -> None:
-        await sync_tree(services, client, to, own)
+    async def send(committee: Peer, own_claim: OwnClaim) -> None:
+        await sync_tree(services, client, committee, own_claim)
 
     return Kind("tree", pending, send, receivers=peers.committees_above, every=POLL_INTERVAL)
 
 
-async def claim_first(services: CoreServices, client: PeerClient, to: Peer, cell_id: str) -> None:
+async def claim_first(
+    services: CoreServices, client: PeerClient, committee: Peer, cell_id: str
+) -> None:
     """Tells the committee which Party body a cell belongs to, if it has not been told yet.
 
     Called before any of the cell's data is sent, so that only that body's officers can read it.
     """
-    if await services.database.read(_is_unclaimed, to, cell_id, vietnam_day(services.clock())):
-        await sync_tree(services, client, to)
+    if await services.database.read(
+        _is_unclaimed, committee, cell_id, vietnam_day(services.clock())
+    ):
+        await sync_tree(services, client, committee)
 
 
-def _is_unclaimed(conn: Connection, to: Peer, cell_id: str, today: date) -> bool:
-    if received.has_answered(conn, to.id, cell_id):
+def _is_unclaimed(conn: Connection, committee: Peer, cell_id: str, today: date) -> bool:
+    if received.has_answered(conn, committee.id, cell_id):
         return False
     body_id = bodies.body_of_cell(conn, ("", cell_id), today)
     if body_id == bodies.own_body(conn) and not bodies.tree_on(conn, today).bodies[body_id].code:
         return False  # there is nothing to claim
-    routed = committee_of_cell(conn, cell_id, today)
-    return routed is not None and routed.id == to.id
+    cell_committee = committee_of_cell(conn, cell_id, today)
+    return cell_committee is not None and cell_committee.id == committee.id
 
 
 async def sync_tree(
-    services: CoreServices, client: PeerClient, to: Peer, own: OwnClaim | None = None
+    services: CoreServices, client: PeerClient, committee: Peer, own_claim: OwnClaim | None = None
 ) -> None:
     """Syncs our hierarchy of Party bodies with the committee, if its release supports that.
 
     Raises PeerUnavailable or PeerRefused.
     """
     read = services.database.read
-    formats = await read(announced_formats, to.id) or await exchange_formats(services, client, to)
+    formats = await read(announced_formats, committee.id) or await exchange_formats(
+        services, client, committee
+    )
     if formats.lacks(TREE):
         return
-    if own is None:
-        own = await read(build_claim, to, vietnam_day(services.clock()))
-    claim = own.claim
-    stored = await read(key_values.get, PREFIX + to.id)
+    if own_claim is None:
+        own_claim = await read(build_claim, committee, vietnam_day(services.clock()))
+    claim = own_claim.claim
+    version_entry = await read(key_values.get, PREFIX + committee.id)
     query = tree_protocol.TreeQuestion(
-        nonce=services.new_id(), digest=claim.digest(), version=stored[0] if stored else ""
+        nonce=services.new_id(),
+        digest=claim.digest(),
+        version=version_entry[0] if version_entry else "",
     )
-    needs_names = bool(own.cells.keys() & await read(cells_without_committee))
-    try:
-        if (
-            stored
-            and not needs_names
-            and (
-                await client.post_model(
-                    address(to), tree_protocol.PATH, query, tree_protocol.TreeAnswer
-                )
-            ).same
-        ):
-            return
-        query = query.model_copy(update={"claim": claim})
-        answer = await client.post_model(
-            address(to), tree_protocol.PATH, query, tree_protocol.TreeAnswer
+    needs_names = bool(own_claim.cells.keys() & await read(cells_without_committee))
+
+    async def ask(question: tree_protocol.TreeQuestion) -> tree_protocol.TreeAnswer:
+        return await client.post_model(
+            address(committee), tree_protocol.PATH, question, tree_protocol.TreeAnswer
         )
+
+    try:
+        if version_entry and not needs_names:
+            # A question without the claim only asks if our copy is still current.
+            answer = await ask(query)
+            if answer.same:
+                return
+        answer = await ask(query.model_copy(update={"claim": claim}))
     except PeerRefused as refusal:
-        if refusal.is_unknown_route and (await exchange_formats(services, client, to)).lacks(TREE):
-            return  # it was rolled back
+        if refusal.is_unknown_route and (await exchange_formats(services, client, committee)).lacks(
+            TREE
+        ):
+            return  # the committee has gone back to a release without this route
         raise
-    tree = await in_thread_pool(_verified, answer, to, services.keys.installation_id, query.nonce)
+    tree = await in_thread_pool(
+        _verify_answer, answer, committee, services.keys.installation_id, query.nonce
+    )
     actor = Actor(None, services.clock(), services.new_id)
-    await services.database.write(_apply, actor, to, query.digest, tree)
+    await services.database.write(_apply_answer, actor, committee, query.digest, tree)
 
 
-def _verified(
-    answer: tree_protocol.TreeAnswer, to: Peer, receiver: str, nonce: str
+def _verify_answer(
+    answer: tree_protocol.TreeAnswer, committee: Peer, receiver: str, nonce: str
 ) -> tree_protocol.TreeAbove:
-    if not PublicKey.from_text(to.spki).verify(
+    if not PublicKey.from_text(committee.spki).verify(
         tree_protocol.statement(answer.body), answer.signature
     ):
         raise PeerUnavailable("the tree is not signed by the committee")
@@ -136,49 +146,57 @@ def _verified(
     return tree
 
 
-def _apply(
-    conn: Connection, actor: Actor, to: Peer, digest: str, answer: tree_protocol.TreeAbove
+def _apply_answer(
+    conn: Connection, actor: Actor, committee: Peer, digest: str, answer: tree_protocol.TreeAbove
 ) -> None:
     bodies.lock_tree(conn)
-    own = build_claim(conn, to, actor.today)
-    if own.claim.digest() != digest:
+    own_claim = build_claim(conn, committee, actor.today)
+    if own_claim.claim.digest() != digest:
         return  # our tree has changed meanwhile, and the new claim is due
-    moved = TreeMirror(conn, actor, to, own, answer).apply()
-    if receive_rulings(conn, actor, to, answer.rulings) or moved:
+    has_moved = TreeMirror(conn, actor, committee, own_claim, answer).apply()
+    if receive_rulings(conn, actor, committee, answer.rulings) or has_moved:
         verdicts.mark_undecided_stale(conn)
-    key_values.put(conn, PREFIX + to.id, answer.version, actor.now)
+    key_values.put(conn, PREFIX + committee.id, answer.version, actor.now)
 
 
 def receive_rulings(
-    conn: Connection, actor: Actor, to: Peer, sent: Sequence[BindingRuling]
+    conn: Connection, actor: Actor, committee: Peer, sent: Sequence[BindingRuling]
 ) -> bool:
     """Replaces the stored rule settings that a committee imposes. Returns whether any changed.
 
     A ruling that is no longer listed ends too: the committee was restored, or our cells have left
     its body. If kept, it would bind for ever, because nobody could withdraw it.
     """
-    before = {row.id: row for row in received.rulings(conn, to.id)}
-    after = {
-        new.id: ReceivedRulingRow(to.id, remote_id=new.body, **new.model_dump(exclude={"body"}))
-        for new in sent
+    old_rows = {row.id: row for row in received.rulings(conn, committee.id)}
+    new_rows = {
+        ruling.id: ReceivedRulingRow(
+            committee.id, remote_id=ruling.body, **ruling.model_dump(exclude={"body"})
+        )
+        for ruling in sent
     }
-    if after == before:
+    if new_rows == old_rows:
         return False
-    active = {id_ for id_, row in before.items() if row.withdrawn is None}
-    unlisted = say("tree_sync.unlisted")
-    ended = [replace(before[id_], withdrawn=unlisted) for id_ in sorted(active - after.keys())]
-    news = [
-        row for row in (*after.values(), *ended) if (row.withdrawn is None) != (row.id in active)
+    active_ids = {id_ for id_, row in old_rows.items() if row.withdrawn is None}
+    unlisted_reason = say("tree_sync.unlisted")
+    ended_rows = [
+        replace(old_rows[id_], withdrawn=unlisted_reason)
+        for id_ in sorted(active_ids - new_rows.keys())
     ]
-    earlier_values = _values_in_force(conn, actor, news)
-    received.replace_rulings(conn, to.id, after.values())
-    values = _values_in_force(conn, actor, news)
-    by_document = defaultdict[tuple[object, ...], list[ReceivedRulingRow]](list)
-    for row in news:
-        by_document[row.remote_id, row.source, row.effective_from, row.withdrawn].append(row)
-    changed = {id_: value for id_, value in earlier_values.items() if values[id_] != value}
-    for rows in by_document.values():
-        _announce(conn, actor, rows, changed)
+    started_or_ended_rows = [
+        row
+        for row in (*new_rows.values(), *ended_rows)
+        if (row.withdrawn is None) != (row.id in active_ids)
+    ]
+    earlier_values = _values_in_force(conn, actor, started_or_ended_rows)
+    received.replace_rulings(conn, committee.id, new_rows.values())
+    values = _values_in_force(conn, actor, started_or_ended_rows)
+    # Rulings that came into force or ended with the same document are announced together.
+    rows_by_document = defaultdict[tuple[object, ...], list[ReceivedRulingRow]](list)
+    for row in started_or_ended_rows:
+        rows_by_document[row.remote_id, row.source, row.effective_from, row.withdrawn].append(row)
+    replaced_values = {id_: value for id_, value in earlier_values.items() if values[id_] != value}
+    for rows in rows_by_document.values():
+        _announce(conn, actor, rows, replaced_values)
     return True
 
 
@@ -194,9 +212,11 @@ def _values_in_force(
     book = rulings.RuleBook(conn)
     values = {}
     for row in rows:
-        if _is_known(row) and (bound := _bound_bodies(conn, row)):
-            rules = book.of_body(min(bound), max(actor.today, row.effective_from))
-            values[row.id] = next((r.value for r in rules.entries if r.key == row.key), None)
+        if _is_known(row) and (body_ids := _bound_bodies(conn, row)):
+            rules = book.of_body(min(body_ids), max(actor.today, row.effective_from))
+            values[row.id] = next(
+                (rule.value for rule in rules.entries if rule.key == row.key), None
+            )
     return values
 
 
@@ -223,13 +243,15 @@ def _announce(
         if _is_known(row) and (row.until is None or actor.today < row.until):
             code = "ruling_received" if row.withdrawn is None else "ruling_lifted"
             notices.append(RuleNotice(code, words))
-    bound = tree_on(conn, actor.today).subtree(_bound_bodies(conn, rows[0]))
-    to = leaders_and_administrators(conn, bound, actor.today)
-    notify_of_document(conn, to, notices, actor.now)
+    bound_body_ids = tree_on(conn, actor.today).subtree(_bound_bodies(conn, rows[0]))
+    recipients = leaders_and_administrators(conn, bound_body_ids, actor.today)
+    notify_of_document(conn, recipients, notices, actor.now)
 
 
 def _rule_of(row: ReceivedRulingRow) -> Rule | None:
-    return next((r for r in rules_at(row.effective_from).entries if r.key == row.key), None)
+    return next(
+        (rule for rule in rules_at(row.effective_from).entries if rule.key == row.key), None
+    )
 
 
 def _is_known(row: ReceivedRulingRow) -> bool:

@@ -20,19 +20,19 @@ class BadHeaders(Exception):
 
 def check_hash_chain(session: str, headers: Sequence[dict[str, Any]]) -> None:
     """Raises BadHeaders unless each header's hash is correct and links to the previous one."""
-    before: dict[str, Any] | None = None
-    for place, header in enumerate(headers):
-        seq = before["seq"] + 1 if before else header.get("seq", 0)
-        if not _well_formed(session, header) or header["seq"] != seq:
-            raise BadHeaders(seq if isinstance(seq, int) else place)
-        if before is not None and header["prev"] != before["hash"]:
-            raise BadHeaders(seq)
-        if seq == 1 and header["prev"] != GENESIS:
-            raise BadHeaders(seq)
-        before = header
+    previous_header: dict[str, Any] | None = None
+    for index, header in enumerate(headers):
+        expected_seq = previous_header["seq"] + 1 if previous_header else header.get("seq", 0)
+        if not _is_well_formed(session, header) or header["seq"] != expected_seq:
+            raise BadHeaders(expected_seq if isinstance(expected_seq, int) else index)
+        if previous_header is not None and header["prev"] != previous_header["hash"]:
+            raise BadHeaders(expected_seq)
+        if expected_seq == 1 and header["prev"] != GENESIS:
+            raise BadHeaders(expected_seq)
+        previous_header = header
 
 
-def _well_formed(session: str, header: dict[str, Any]) -> bool:
+def _is_well_formed(session: str, header: dict[str, Any]) -> bool:
     if set(header) != FIELDS or header["session"] != session:
         return False
     if type(header["seq"]) is not int or header["seq"] < 1:

@@ -39,37 +39,55 @@ async def load_dossier(services: Services, row: ReceivedReport) -> Dossier:
 
     Raises Unavailable if a file is missing.
     """
-    new = await load_received_package(services, row.blob)
-    dossier = await in_thread_pool(build_dossier, row, new)
-    shown = list[FormerReport]()
-    rows = await services.database.read(store.returned_reports, row.peer_id, row.session_id)
-    for former in reversed(rows):  # newest first, so that at most two packages are in memory
-        old = await load_received_package(services, former.blob)
-        shown.append(await in_thread_pool(_former_report, row, former, old, new))
-        new = old
     read = services.database.read
-    by = await read(access_log.name_of, row.reviewed_by) if row.reviewed_by else ""
-    signed = await read(signed_decision, services.keys, row)
-    by = signed.name if signed else by
-    record = await read(load_access_log, row.session_id)
-    more = {"former": shown[::-1], "reviewed_by": by, "reviewed_at": row.reviewed_at}
-    return dossier.model_copy(update={**more, "access": record})
+    newer_package = await load_received_package(services, row.blob)
+    dossier = await in_thread_pool(build_dossier, row, newer_package)
+    former_reports = list[FormerReport]()
+    former_rows = await read(store.returned_reports, row.peer_id, row.session_id)
+    # Each version is compared with the next. Going backwards keeps at most two packages in memory.
+    for former_row in reversed(former_rows):
+        package = await load_received_package(services, former_row.blob)
+        report = await in_thread_pool(_former_report, row, former_row, package, newer_package)
+        former_reports.append(report)
+        newer_package = package
+    former_reports.reverse()
+    reviewer_name = await _reviewer_name(services, row)
+    access_record = await read(load_access_log, row.session_id)
+    return dossier.model_copy(
+        update={
+            "former": former_reports,
+            "reviewed_by": reviewer_name,
+            "reviewed_at": row.reviewed_at,
+            "access": access_record,
+        }
+    )
+
+
+async def _reviewer_name(services: Services, row: ReceivedReport) -> str:
+    """Returns the reviewer's name from the signed decision, or else from the account."""
+    read = services.database.read
+    account_name = await read(access_log.name_of, row.reviewed_by) if row.reviewed_by else ""
+    decision = await read(signed_decision, services.keys, row)
+    return decision.name if decision else account_name
 
 
 def _former_report(
-    row: ReceivedReport, former: InboxFormerRow, old: ReportPackage, new: ReportPackage
+    row: ReceivedReport,
+    former_row: InboxFormerRow,
+    package: ReportPackage,
+    next_package: ReportPackage,
 ) -> FormerReport:
-    version = version_of(old.manifest)
-    base = f"/api/officer/sessions/{former.session_id}/versions/{version}"
+    version = version_of(package.manifest)
+    base_url = f"/api/officer/sessions/{former_row.session_id}/versions/{version}"
     return FormerReport(
         version=version,
-        sha256=former.sha256,
-        receipt_number=ReportReceipt.model_validate_json(former.receipt).number,
-        received_at=former.received_at,
-        returned_at=former.reviewed_at,
-        review_note=former.review_note,
-        documents=[_document(row, old, file, base) for file in old.manifest["files"]],
-        differences=describe_differences(old, new),
+        sha256=former_row.sha256,
+        receipt_number=ReportReceipt.model_validate_json(former_row.receipt).number,
+        received_at=former_row.received_at,
+        returned_at=former_row.reviewed_at,
+        review_note=former_row.review_note,
+        documents=[_document(row, package, file, base_url) for file in package.manifest["files"]],
+        differences=describe_differences(package, next_package),
     )
 
 
@@ -88,7 +106,7 @@ async def load_report_version(call: Call) -> ReportPackage:
 def build_dossier(row: ReceivedReport, package: ReportPackage) -> Dossier:
     manifest = package.manifest
     receipt = ReportReceipt.model_validate_json(row.receipt)
-    base = f"/api/officer/sessions/{row.session_id}/documents"
+    base_url = f"/api/officer/sessions/{row.session_id}/documents"
     return Dossier(
         session_id=row.session_id,
         peer_id=row.peer_id,
@@ -99,7 +117,7 @@ def build_dossier(row: ReceivedReport, package: ReportPackage) -> Dossier:
         received_at=row.received_at,
         receipt_number=receipt.number,
         sha256=row.sha256,
-        documents=[_document(row, package, file, base) for file in manifest["files"]],
+        documents=[_document(row, package, file, base_url) for file in manifest["files"]],
         report=json.loads(package.files["report.json"]) if "report.json" in package.files else {},
         recording_url=f"/api/officer/sessions/{row.session_id}/recording",
         state=row.state,
@@ -112,13 +130,13 @@ def build_dossier(row: ReceivedReport, package: ReportPackage) -> Dossier:
 
 
 def _document(
-    row: ReceivedReport, package: ReportPackage, file: dict[str, Any], base: str
+    row: ReceivedReport, package: ReportPackage, file: dict[str, Any], base_url: str
 ) -> DossierDocument:
     kind = file["name"].partition(".")[0]
     return DossierDocument(
         kind=kind,
         name=file["name"],
-        url=f"{base}/{file['name']}",
+        url=f"{base_url}/{file['name']}",
         pages=int(file.get("pages", 0)),
         sha256=file["sha256"],
         number=package.number(kind),

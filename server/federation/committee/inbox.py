@@ -4,7 +4,7 @@ import json
 from collections import Counter
 from collections.abc import Sequence
 from datetime import datetime, timedelta
-from typing import Any
+from typing import Any, NamedTuple
 
 from server.base.errors import BadInput, Conflict, NotFound, Unavailable
 from server.base.months import fitting_month
@@ -52,12 +52,16 @@ ENDED = ("closed", "adjourned", "abandoned")
 FEW_HEADERS = 10  # checking these costs less than handing them to a thread
 # A session further away than this is a mistake of the sender.
 MAX_SCHEDULE_AHEAD = timedelta(days=400)
-_NAME = Format(str, lambda text: len(text) <= 500 and "\0" not in text)
+MAX_NAME_LENGTH = 500
+MAX_ID_LENGTH = 40
+_NAME = Format(str, lambda text: len(text) <= MAX_NAME_LENGTH and "\0" not in text)
 # What the inbox stores of a report's manifest. The verdict checks the rest.
 _MANIFEST: Shape = {
     "installation": str,
-    "session": Format(str, lambda text: len(text) <= 40 and text.isascii() and text.isalnum()),
-    "cell_id": Format(str, lambda text: len(text) <= 40 and "\0" not in text),
+    "session": Format(
+        str, lambda text: len(text) <= MAX_ID_LENGTH and text.isascii() and text.isalnum()
+    ),
+    "cell_id": Format(str, lambda text: len(text) <= MAX_ID_LENGTH and "\0" not in text),
     "cell_name": _NAME,
     "title": _NAME,
     "stage": one_of(*ENDED),
@@ -68,6 +72,11 @@ _MANIFEST: Shape = {
 }
 
 
+class _VerifiedPayloads(NamedTuple):
+    key_events: list[DeviceKeyEvent]
+    recording_head: str | None  # the final hash of the recording's manifest, if it was sent
+
+
 async def store_schedule(
     services: CoreServices, peer_id: str, body: ScheduleBody, now: datetime
 ) -> None:
@@ -75,15 +84,15 @@ async def store_schedule(
 
     It does not overwrite data from the running session or from a later log entry.
     """
-    _require_sensible(body.starts_at, now)
+    _require_plausible_start(body.starts_at, now)
 
     def write(conn: Connection) -> None:
-        old = store.followed_row(conn, peer_id, body.session_id)
-        if old is None:
+        stored_row = store.followed_row(conn, peer_id, body.session_id)
+        if stored_row is None:
             _require_own(conn, peer_id, body.session_id)
-        status = old.status if old else {}
-        known = max(old.seq, status.get("scheduled_at_seq", 0)) if old else 0
-        if not status.get("opened") and body.seq >= known:
+        status = stored_row.status if stored_row else {}
+        known_seq = max(stored_row.seq, status.get("scheduled_at_seq", 0)) if stored_row else 0
+        if not status.get("opened") and body.seq >= known_seq:
             status = {**status, "scheduled_at_seq": body.seq}
             month = {"for_month": fitting_month(body.month, body.starts_at)}
             store.put_followed(conn, _followed_row(peer_id, body, status, now) | month)
@@ -91,7 +100,7 @@ async def store_schedule(
     await services.database.write(write)
 
 
-def _require_sensible(starts_at: datetime, now: datetime) -> None:
+def _require_plausible_start(starts_at: datetime, now: datetime) -> None:
     """Raises BadInput if a session's start time has no time zone or is too far away.
 
     Such a time would break the committee's dashboard for all cells.
@@ -134,11 +143,13 @@ async def countersign_head(
     Raises Conflict `history_differs` if it contradicts a known entry, Conflict `headers_missing`
     with the seq to resume from if there is a gap, and BadInput for malformed headers.
     """
-    few = len(body.headers) <= FEW_HEADERS and not body.keys
-    keys, recorded = _checked(body, now) if few else await in_thread_pool(_checked, body, now)
+    if len(body.headers) <= FEW_HEADERS and not body.keys:
+        payloads = _validate_status(body, now)
+    else:
+        payloads = await in_thread_pool(_validate_status, body, now)
     now = to_millisecond(now)
     try:
-        await services.database.write(_extend, peer_id, body, keys, recorded, now)
+        await services.database.write(_extend_log, peer_id, body, payloads, now)
     except store.WriteConflict:
         raise Unavailable("peer_busy") from None  # the same message is being received concurrently
     signing_key = services.keys.seal
@@ -153,7 +164,7 @@ async def countersign_head(
     )
 
 
-def _checked(body: RunningBody, now: datetime) -> tuple[list[DeviceKeyEvent], str | None]:
+def _validate_status(body: RunningBody, now: datetime) -> _VerifiedPayloads:
     """Validates a running session's status message; returns its key events and recording hash."""
     try:
         check_hash_chain(body.session_id, body.headers)
@@ -161,85 +172,89 @@ def _checked(body: RunningBody, now: datetime) -> tuple[list[DeviceKeyEvent], st
         raise BadInput("peer_headers", seq=error.seq) from None
     if not body.headers and body.seq == 0:
         raise BadInput("peer_headers", seq=0)
-    _require_sensible(body.starts_at, now)
+    _require_plausible_start(body.starts_at, now)
     try:
-        return reported_keys(body), reported_recording_head(body)
+        return _VerifiedPayloads(reported_keys(body), reported_recording_head(body))
     except BadKeys as error:
         raise BadInput("peer_keys", seq=error.seq) from None
 
 
-def _extend(
+def _extend_log(
     conn: Connection,
     peer_id: str,
     body: RunningBody,
-    keys: Sequence[DeviceKeyEvent],
-    recorded: str | None,
+    payloads: _VerifiedPayloads,
     now: datetime,
 ) -> None:
     """Appends received log headers and device keys, and updates the board. Raises Conflict."""
-    old = store.followed_row(conn, peer_id, body.session_id)
-    if old is None:
+    stored_row = store.followed_row(conn, peer_id, body.session_id)
+    if stored_row is None:
         _require_own(conn, peer_id, body.session_id)
-    seq = old.seq if old else 0
-    _require_continuation(conn, peer_id, body, seq)
-    new = [header for header in body.headers if header["seq"] > seq]
-    store.put_headers(conn, [_header_row(peer_id, body.session_id, header, now) for header in new])
-    rows = [key_event_row(peer_id, body.session_id, key, now) for key in keys if key.seq > seq]
-    if differs := directory.put_keys(conn, rows):
-        raise Conflict("history_differs", seq=differs)
-    if body.seq < seq:
+    stored_seq = stored_row.seq if stored_row else 0
+    _require_continuation(conn, peer_id, body, stored_seq)
+    new_headers = [header for header in body.headers if header["seq"] > stored_seq]
+    store.put_headers(
+        conn, [_header_row(peer_id, body.session_id, header, now) for header in new_headers]
+    )
+    new_keys = [key for key in payloads.key_events if key.seq > stored_seq]
+    key_rows = [key_event_row(peer_id, body.session_id, key, now) for key in new_keys]
+    if differing_seq := directory.put_keys(conn, key_rows):
+        raise Conflict("history_differs", seq=differing_seq)
+    if body.seq < stored_seq:
         return  # an old message, or one sent again: valid, but it must not revert the board
-    before = old.status if old else {}
-    was_opened = bool(before.get("opened"))
-    status = _board_status(before, body, {header["type"] for header in new}, recorded, now)
+    old_status = stored_row.status if stored_row else {}
+    was_opened = bool(old_status.get("opened"))
+    new_types = {header["type"] for header in new_headers}
+    status = _board_status(old_status, body, new_types, payloads.recording_head, now)
     values = _followed_row(peer_id, body, status, now)
-    if old and was_opened:
-        values["starts_at"] = old.starts_at
+    if stored_row and was_opened:
+        values["starts_at"] = stored_row.starts_at
     store.put_followed(conn, {**values, "seq": body.seq, "head": body.head})
-    if status["opened"] and not (old and was_opened and old.stage == values["stage"]):
+    is_same_stage = stored_row and was_opened and stored_row.stage == values["stage"]
+    if status["opened"] and not is_same_stage:
         verdicts.mark_related_stale(conn, peer_id, values["cell_id"], values["starts_at"])
-    if "number" in before:  # the report is already here
+    if "number" in old_status:  # the report is already here
         verdicts.mark_stale(conn, peer_id, body.session_id)
 
 
 def _require_continuation(conn: Connection, peer_id: str, body: RunningBody, seq: int) -> None:
     """Raises Conflict unless the headers fit the stored log, which ends at `seq`, without a gap."""
-    first = body.headers[0]["seq"] if body.headers else body.seq + 1
-    if first > seq + 1:
+    first_seq = body.headers[0]["seq"] if body.headers else body.seq + 1
+    if first_seq > seq + 1:
         raise Conflict("headers_missing", seq=seq)
-    known = store.hashes(conn, peer_id, body.session_id, first - 1, body.seq)
+    stored_hashes = store.hashes(conn, peer_id, body.session_id, first_seq - 1, body.seq)
     reported_hashes = {header["seq"]: header["hash"] for header in body.headers}
-    if body.headers and first > 1:
-        reported_hashes[first - 1] = body.headers[0]["prev"]
+    if body.headers and first_seq > 1:
+        reported_hashes[first_seq - 1] = body.headers[0]["prev"]
     for entry_seq, digest in sorted(reported_hashes.items()):
-        if known.get(entry_seq, digest) != digest:
+        if stored_hashes.get(entry_seq, digest) != digest:
             raise Conflict("history_differs", seq=entry_seq)
-    last = body.headers[-1] if body.headers else None
-    head = last["hash"] if last else known.get(body.seq)
-    if (last and last["seq"] != body.seq) or head != body.head:
+    last_header = body.headers[-1] if body.headers else None
+    head = last_header["hash"] if last_header else stored_hashes.get(body.seq)
+    if (last_header and last_header["seq"] != body.seq) or head != body.head:
         raise Conflict("history_differs", seq=body.seq)
 
 
 def _board_status(
-    before: dict[str, Any],
+    old_status: dict[str, Any],
     body: RunningBody,
     new_types: set[str],
-    recorded: str | None,
+    recording_head: str | None,
     now: datetime,
 ) -> dict[str, Any]:
     """Returns a running session's status after a message with new entries of these types."""
     fields = ("item", "present", "base", "needed", "results", "recorder")
     status = {name: getattr(body, name) for name in fields}
     # A session once opened stays opened, with that time, whatever is reported later.
-    was_opened = bool(before.get("opened"))
+    was_opened = bool(old_status.get("opened"))
     status["opened"] = was_opened or "opened" in new_types or body.opened_at is not None
-    if recorded is not None:
-        status["recorded"] = {"head": recorded, "at": to_text(now)}
+    if recording_head is not None:
+        status["recorded"] = {"head": recording_head, "at": to_text(now)}
     # The first values are kept: the number of the report, the end of the recording.
     carried_over = ["number", "recorded", "in_round"]
-    if "number" in before:  # the report is already here, and its results are final
+    if "number" in old_status:  # the report is already here, and its results are final
         carried_over += ["results", "told"]
-    return status | {name: before[name] for name in carried_over if name in before}
+    return status | {name: old_status[name] for name in carried_over if name in old_status}
 
 
 def _header_row(
@@ -264,24 +279,26 @@ async def store_report(
     Raises BadInput for what is not sealed by that peer, Conflict `report_differs`.
     """
     keys = await services.database.read(peer_keys.keys_of, peer_id)
-    known = [PublicKey.from_text(key) for key in keys]
-    package = await in_thread_pool(_verify_package, data, peer_id, known, now)
+    public_keys = [PublicKey.from_text(key) for key in keys]
+    package = await in_thread_pool(_verify_package, data, peer_id, public_keys, now)
     session_id = package.manifest["session"]
     digest = package.sha256
     await services.database.read(_require_own, peer_id, session_id)
-    old = await services.database.read(store.inbox_row, peer_id, session_id)
-    if old is not None and old.sha256 == digest:
-        if await repair(services, old.blob, data):
+    stored_row = await services.database.read(store.inbox_row, peer_id, session_id)
+    if stored_row is not None and stored_row.sha256 == digest:
+        if await repair(services, stored_row.blob, data):
             await services.database.write(verdicts.mark_stale, peer_id, session_id)
-        return _sign_with_current_key(services, ReportReceipt.model_validate_json(old.receipt))
-    if old is not None:
-        if old.state != "returned":
+        return _sign_with_current_key(
+            services, ReportReceipt.model_validate_json(stored_row.receipt)
+        )
+    if stored_row is not None:
+        if stored_row.state != "returned":
             raise Conflict("report_differs")
-        returned = await load_received_package(services, old.blob)
-        await in_thread_pool(require_correction, returned, package)
+        returned_package = await load_received_package(services, stored_row.blob)
+        await in_thread_pool(require_correction, returned_package, package)
     blob = f"inbox/{peer_id}-{digest}"
     await services.blobs.put(blob, data)
-    corrects = None if old is None else old.sha256
+    corrects = None if stored_row is None else stored_row.sha256
     try:
         return await services.database.write(
             _receive, services, peer_id, package, blob, corrects, to_millisecond(now)
@@ -341,30 +358,20 @@ def _receive(
     Raises WriteConflict unless `corrects` is the stored version's hash, or None for a first report.
     """
     manifest = package.manifest
-    keys = services.keys
     _require_own(conn, peer_id, manifest["session"])
-    old = store.inbox_row(conn, peer_id, manifest["session"], lock=True)
-    if old is not None and old.sha256 == package.sha256:
-        return _sign_with_current_key(services, ReportReceipt.model_validate_json(old.receipt))
-    if old is not None and old.state != "returned":
+    stored_row = store.inbox_row(conn, peer_id, manifest["session"], lock=True)
+    if stored_row is not None and stored_row.sha256 == package.sha256:
+        return _sign_with_current_key(
+            services, ReportReceipt.model_validate_json(stored_row.receipt)
+        )
+    if stored_row is not None and stored_row.state != "returned":
         raise Conflict("report_differs")
-    if (None if old is None else old.sha256) != corrects:
+    if (None if stored_row is None else stored_row.sha256) != corrects:
         raise store.WriteConflict
     _end_following(conn, peer_id, package, now)
     store.lock_receipts(conn)  # as late as possible: all reports wait for it
     number = store.next_number(conn)
-    label = receipts.format_receipt_number(conn, number)
-    committee = services.config.name
-    statement = statements.receipt(manifest["session"], package.sha256, label, committee, now)
-    receipt = ReportReceipt(
-        number=label,
-        session_id=manifest["session"],
-        sha256=package.sha256,
-        received_at=now,
-        committee=committee,
-        key_id=keys.seal.key_id,
-        signature=keys.seal.sign(statement),
-    )
+    receipt = _sign_receipt(services, package, receipts.format_receipt_number(conn, number), now)
     values = {
         "peer_id": peer_id,
         "session_id": manifest["session"],
@@ -378,24 +385,46 @@ def _receive(
         "reviewed_by": None,
         "reviewed_at": None,
     }
-    if old is None:
+    if stored_row is None:
         store.put_received(conn, values)
     else:
-        store.save_returned_report(conn, old)
+        store.save_returned_report(conn, stored_row)
         store.correct_received(conn, values)
     return receipt
+
+
+def _sign_receipt(
+    services: CoreServices, package: ReportPackage, number: str, now: datetime
+) -> ReportReceipt:
+    session_id = package.manifest["session"]
+    committee = services.config.name
+    signing_key = services.keys.seal
+    statement = statements.receipt(session_id, package.sha256, number, committee, now)
+    return ReportReceipt(
+        number=number,
+        session_id=session_id,
+        sha256=package.sha256,
+        received_at=now,
+        committee=committee,
+        key_id=signing_key.key_id,
+        signature=signing_key.sign(statement),
+    )
 
 
 def _end_following(conn: Connection, peer_id: str, package: ReportPackage, now: datetime) -> None:
     """Updates a session's status from its report, in case the last live status was lost."""
     manifest = package.manifest
-    old = store.followed_row(conn, peer_id, manifest["session"])
-    status = dict(old.status) if old else {}
-    live = [(str(v.get("title")), str(v["arithmetic"])) for v in status.get("results") or ()]
+    stored_row = store.followed_row(conn, peer_id, manifest["session"])
+    status = dict(stored_row.status) if stored_row else {}
+    live_results = [
+        (str(v.get("title")), str(v["arithmetic"])) for v in status.get("results") or ()
+    ]
     results = [vote for vote in manifest["votes"] if vote["sentence"]]
-    # Ignore the order: live results come as proposed, reported ones by item and as held.
-    if Counter(live) - Counter((str(vote["text"]), str(vote["sentence"])) for vote in results):
-        status["told"] = [sentence for _, sentence in live]  # these differ from the report
+    # The order is ignored: live results are in the order of proposal, the report's by agenda item.
+    if Counter(live_results) - Counter(
+        (str(vote["text"]), str(vote["sentence"])) for vote in results
+    ):
+        status["told"] = [sentence for _, sentence in live_results]  # these differ from the report
     status["results"] = [{"title": v["text"], "arithmetic": v["sentence"]} for v in results]
     if states_round(package):
         status["in_round"] = True  # the board needs it before the report is indexed
@@ -434,14 +463,14 @@ async def report_status(services: CoreServices, peer_id: str, session_id: str) -
     if status.state == "received" or status.reviewed_at is None:
         return status
     signing_key = services.keys.seal
-    at = to_millisecond(status.reviewed_at)
-    statement = statements.review(session_id, status.sha256, status.state, status.note, at)
-    signed = {
-        "reviewed_at": at,
+    reviewed_at = to_millisecond(status.reviewed_at)
+    statement = statements.review(session_id, status.sha256, status.state, status.note, reviewed_at)
+    signature_fields = {
+        "reviewed_at": reviewed_at,
         "key_id": signing_key.key_id,
         "signature": signing_key.sign(statement),
     }
-    return status.model_copy(update=signed)
+    return status.model_copy(update=signature_fields)
 
 
 async def load_received_package(services: CoreServices, blob: str) -> ReportPackage:

@@ -18,6 +18,13 @@ from server.verify.findings import Finding, finding
 from server.verify.log.amendments import names_of
 from server.verify.malformed import DATA_ERRORS
 
+# Length limits, in characters, for the values that a cell reports.
+MAX_PERSON_ID = 12
+MAX_KEY_ID = 40
+MAX_SPKI = 400
+MAX_HEAD = 64
+KEY_CERTIFIED = KEY_EVENTS[0]
+
 
 class BadKeys(Exception):
     """The payload sent for log entry `seq` is missing, malformed or has another hash."""
@@ -44,16 +51,16 @@ def reported_keys(body: RunningBody) -> list[DeviceKeyEvent]:
     Raises BadKeys.
     """
     payloads = {key.seq: key for key in body.keys}
-    reported = []
+    events = []
     for header in body.headers:
         if header["type"] not in KEY_EVENTS:
             continue
         try:
             data = _verified_payload(header, payloads.get(header["seq"]))
-            reported.append(_parse_key_event(header["seq"], header["type"], data))
+            events.append(_parse_key_event(header["seq"], header["type"], data))
         except DATA_ERRORS:
             raise BadKeys(header["seq"]) from None
-    return reported
+    return events
 
 
 def reported_recording_head(body: RunningBody) -> str | None:
@@ -65,7 +72,7 @@ def reported_recording_head(body: RunningBody) -> str | None:
     for header in body.headers:
         if header["type"] == FINISHED and header["seq"] in payloads:
             try:
-                return str(_verified_payload(header, payloads[header["seq"]])["head"])[:64]
+                return str(_verified_payload(header, payloads[header["seq"]])["head"])[:MAX_HEAD]
             except DATA_ERRORS:
                 raise BadKeys(header["seq"]) from None
     return None
@@ -85,9 +92,9 @@ def _parse_key_event(seq: int, kind: str, data: Mapping[str, Any]) -> DeviceKeyE
     person = data["person"]
     key_id = data["key_id"]
     spki = data.get("spki", "")
-    if not all(isinstance(x, str) for x in (person, key_id, spki)):
+    if not all(isinstance(value, str) for value in (person, key_id, spki)):
         raise TypeError("text")
-    if len(person) > 12 or len(key_id) > 40 or len(spki) > 400:
+    if len(person) > MAX_PERSON_ID or len(key_id) > MAX_KEY_ID or len(spki) > MAX_SPKI:
         raise ValueError("too long")
     return DeviceKeyEvent(seq, kind, person, key_id, spki)
 
@@ -120,65 +127,79 @@ def check_device_keys(
     that arrived late enough to have been rewritten, `delayed` those of the others that did not
     arrive as they were written.
     """
-    logged = [
+    logged_events = [
         _parse_key_event(entry.seq, entry.type, entry.data)
         for entry in log
         if entry.type in KEY_EVENTS and entry.data is not None
     ]
     names = names_of(log)
-    findings = [*_differences(logged, reported), *_shared_key_findings(logged, names, elsewhere)]
-    if not findings and logged and not reported:
-        return [finding("committee_keys.untold", count=len(logged))]
-    if not findings and logged:
-        certified = [key.seq for key in logged if key.type == KEY_EVENTS[0]]
-        behind = sum(seq in late for seq in certified)
-        afterwards = sum(seq in delayed for seq in certified)
-        if live := len(certified) - behind - afterwards:
-            findings.append(finding("committee_keys.same", count=live))
-        if afterwards:
-            findings.append(finding("committee_keys.same_afterwards", count=afterwards))
-        if behind:
-            findings.append(finding("committee_keys.late", count=behind))
-        unreported = len(logged) - len(reported)
-        if unreported:
-            findings.append(finding("committee_keys.untold", count=unreported))
-    return [*findings, *_further_keys(logged)]
+    findings = [
+        *_difference_findings(logged_events, reported),
+        *_shared_key_findings(logged_events, names, elsewhere),
+    ]
+    if logged_events and not findings:
+        if not reported:
+            return [finding("committee_keys.untold", count=len(logged_events))]
+        findings.extend(_arrival_findings(logged_events, late, delayed))
+        if unreported_count := len(logged_events) - len(reported):
+            findings.append(finding("committee_keys.untold", count=unreported_count))
+    return [*findings, *_further_key_findings(logged_events)]
 
 
-def _differences(
-    logged: Iterable[DeviceKeyEvent], reported: Iterable[DeviceKeyEvent]
+def _arrival_findings(
+    logged_events: Iterable[DeviceKeyEvent],
+    late_seqs: Collection[int],
+    delayed_seqs: Collection[int],
 ) -> Iterable[Finding]:
-    by_seq = {key.seq: key for key in logged}
-    for key in reported:
+    """Counts the certified keys by how promptly they reached the committee."""
+    certified_seqs = [key.seq for key in logged_events if key.type == KEY_CERTIFIED]
+    late_count = sum(seq in late_seqs for seq in certified_seqs)
+    delayed_count = sum(seq in delayed_seqs for seq in certified_seqs)
+    live_count = len(certified_seqs) - late_count - delayed_count
+    if live_count:
+        yield finding("committee_keys.same", count=live_count)
+    if delayed_count:
+        yield finding("committee_keys.same_afterwards", count=delayed_count)
+    if late_count:
+        yield finding("committee_keys.late", count=late_count)
+
+
+def _difference_findings(
+    logged_events: Iterable[DeviceKeyEvent], reported_events: Iterable[DeviceKeyEvent]
+) -> Iterable[Finding]:
+    by_seq = {key.seq: key for key in logged_events}
+    for key in reported_events:
         if by_seq.get(key.seq) != key:
             yield finding("committee_keys.differs", key.seq, line=key.seq)
 
 
 def _shared_key_findings(
-    logged: Iterable[DeviceKeyEvent], names: Mapping[str, str], elsewhere: frozenset[str]
+    logged_events: Iterable[DeviceKeyEvent], names: Mapping[str, str], elsewhere: frozenset[str]
 ) -> Iterable[Finding]:
     """Yields a finding for each device key shared by two members or seen in another session."""
-    owners: dict[str, DeviceKeyEvent] = {}
-    for key in logged:
-        first = owners.setdefault(key.key_id, key)
+    first_events: dict[str, DeviceKeyEvent] = {}
+    for key in logged_events:
+        first_event = first_events.setdefault(key.key_id, key)
         name = names.get(key.person, key.person)
-        if first.person != key.person:
-            other = names.get(first.person, first.person)
-            yield finding("committee_keys.shared", key.seq, line=key.seq, name=name, other=other)
-        elif first is key and key.key_id in elsewhere:
+        if first_event.person != key.person:
+            other_name = names.get(first_event.person, first_event.person)
+            yield finding(
+                "committee_keys.shared", key.seq, line=key.seq, name=name, other=other_name
+            )
+        elif first_event is key and key.key_id in elsewhere:
             yield finding("committee_keys.seen_elsewhere", key.seq, line=key.seq, name=name)
 
 
-def _further_keys(logged: Iterable[DeviceKeyEvent]) -> Iterable[Finding]:
+def _further_key_findings(logged_events: Iterable[DeviceKeyEvent]) -> Iterable[Finding]:
     """Yields a note, without names, if members used more than one device key.
 
     A second device is normal. The vote's own check reports whether a new key changed a ballot.
     """
-    lines = defaultdict(list)
-    for key in logged:
-        if key.type == KEY_EVENTS[0]:
-            lines[key.person].append(key.seq)
-    further = [seqs[1:] for seqs in lines.values() if len(seqs) > 1]
-    if further:
-        listed = ", ".join(map(str, sorted(seq for seqs in further for seq in seqs)))
-        yield finding("committee_keys.several", count=len(further), lines=listed)
+    seqs_by_person = defaultdict(list)
+    for key in logged_events:
+        if key.type == KEY_CERTIFIED:
+            seqs_by_person[key.person].append(key.seq)
+    further_seqs = [seqs[1:] for seqs in seqs_by_person.values() if len(seqs) > 1]
+    if further_seqs:
+        line_list = ", ".join(map(str, sorted(seq for seqs in further_seqs for seq in seqs)))
+        yield finding("committee_keys.several", count=len(further_seqs), lines=line_list)

@@ -66,45 +66,57 @@ def head_of(rows: Sequence[RegisterEntryRow]) -> str:
 def read_steps(rows: Sequence[RegisterEntryRow]) -> list[Step]:
     """Replays a cell's membership history, skipping unreadable entries; checks no signatures."""
     steps: list[Step] = []
-    before: Members = {}
+    old_members: Members = {}
     for row in rows:
         with suppress(ValidationError):
             entry = RegisterEntry.model_validate_json(row.body)
-            after = {old.id: old for old in before.values() if old.id not in entry.left}
-            after |= {new.id: new for new in entry.members}
-            steps.append(Step(entry, after, list(compare_members(before, after))))
-            before = after
+            new_members = {
+                old_member.id: old_member
+                for old_member in old_members.values()
+                if old_member.id not in entry.left
+            }
+            new_members |= {member.id: member for member in entry.members}
+            steps.append(Step(entry, new_members, list(compare_members(old_members, new_members))))
+            old_members = new_members
     return steps
 
 
 def is_intact(rows: Sequence[RegisterEntryRow], keys: Sequence[PublicKey]) -> bool:
     """Whether a cell's membership history is a hash chain, each entry signed by one of `keys`."""
     try:
-        for n, row in enumerate(rows):
+        for index, row in enumerate(rows):
             entry = RegisterEntry.model_validate_json(row.body)
-            place = row.peer_id, row.cell_id, head_of(rows[max(0, n - 1) : n])
-            signed = any(key.verify(_statement(row.body), row.signature) for key in keys)
-            if not signed or (entry.peer_id, entry.cell_id, entry.prev) != place:
+            expected_position = row.peer_id, row.cell_id, head_of(rows[max(0, index - 1) : index])
+            is_signed = any(key.verify(_statement(row.body), row.signature) for key in keys)
+            if not is_signed or (entry.peer_id, entry.cell_id, entry.prev) != expected_position:
                 return False
     except (ValidationError, VotingError):
         return False
     return True
 
 
-def compare_members(before: Members, after: Members) -> Iterator[Change]:
-    yield from (Change("left", old, old) for old in before.values() if old.id not in after)
-    for member in after.values():
-        old = before.get(member.id)
-        if old is None:
+def compare_members(old_members: Members, new_members: Members) -> Iterator[Change]:
+    yield from (
+        Change("left", old_member, old_member)
+        for old_member in old_members.values()
+        if old_member.id not in new_members
+    )
+    for member in new_members.values():
+        old_member = old_members.get(member.id)
+        if old_member is None:
             yield Change("added", member, None)
-        elif old is not member:
-            if old.name != member.name:
-                slip = is_respelling(old.name, member.name)
-                yield Change("respelled" if slip else "renamed", member, old)
-            if old.standing != member.standing:
-                yield Change("standing", member, old)
-            if (old.email, old.phone) != (member.email, member.phone):
-                yield Change("contact", member, old)
+        elif old_member is not member:
+            yield from _changes_to_member(old_member, member)
+
+
+def _changes_to_member(old_member: RosterMember, member: RosterMember) -> Iterator[Change]:
+    if old_member.name != member.name:
+        is_same_name = is_respelling(old_member.name, member.name)
+        yield Change("respelled" if is_same_name else "renamed", member, old_member)
+    if old_member.standing != member.standing:
+        yield Change("standing", member, old_member)
+    if (old_member.email, old_member.phone) != (member.email, member.phone):
+        yield Change("contact", member, old_member)
 
 
 def identities_since(steps: Sequence[Step]) -> dict[str, datetime]:

@@ -4,7 +4,8 @@ A cell gets back what it once sent, and the committee the receipts and reviews i
 """
 
 import json
-from datetime import timedelta
+from collections.abc import Sequence
+from datetime import datetime, timedelta
 from typing import Any
 
 from starlette.responses import Response
@@ -36,34 +37,34 @@ from server.store.tables.oversight import InboxRow
 from voting.signing import PublicKey
 
 MARGIN = timedelta(days=1)  # for the two clocks, and for the time that a backup takes
+PLAUSIBLE_YEARS = range(2001, 3000)
 
 
 async def receive_restores(call: Call[Restores]) -> HeldSinceBackup:
     """Stores a cell's signed restore notices and lists what it has sent since the backup."""
     peer_id = call.peer_id
     notices = call.body.restores
-    try:
-        since = min(from_text(entry.backup) for entry in notices) - MARGIN
-        in_order = all(
-            from_text(entry.backup) <= from_text(entry.restored) + MARGIN for entry in notices
-        )
-    except ValueError:
-        in_order = False
+    since = _start_of_loss(notices)
     keys = await call.services.database.read(peer_keys.keys_of, peer_id)
-    if not in_order or not all(is_signed(entry, peer_id, keys) for entry in notices):
+    if since is None or not all(is_signed(notice, peer_id, keys) for notice in notices):
         raise BadInput("restore_unusable")
 
     def write(conn: Connection) -> HeldSinceBackup:
         peers.lock_peer(conn, peer_id)
-        known = {row.restored for row in store.declared(conn, peer_id)}
-        new = {entry.restored: entry for entry in notices if entry.restored not in known}
+        known_restore_times = {row.restored for row in store.declared(conn, peer_id)}
+        new_notices = {
+            notice.restored: notice
+            for notice in notices
+            if notice.restored not in known_restore_times
+        }
         reports = store.reports_changed_since(conn, peer_id, since)
-        for notice in new.values():
+        for notice in new_notices.values():
             fields = notice.restored, notice.backup, notice.signature
             store.add_declared(conn, DeclaredRestore(peer_id, *fields, call.now))
         verdicts.forget_cell_responses(conn, peer_id)
-        for row in reports if new else ():
-            verdicts.mark_stale(conn, peer_id, row.session_id)
+        if new_notices:
+            for row in reports:
+                verdicts.mark_stale(conn, peer_id, row.session_id)
         return HeldSinceBackup(
             sessions=[_held_session(conn, row) for row in reports],
             destroyed=[json.loads(text) for text in store.cells_certificates(conn, peer_id)],
@@ -71,6 +72,21 @@ async def receive_restores(call: Call[Restores]) -> HeldSinceBackup:
         )
 
     return await call.services.database.write(write)
+
+
+def _start_of_loss(notices: Sequence[SignedRestore]) -> datetime | None:
+    """Returns the time from which the cell may have lost data.
+
+    Returns None if a time is malformed, or a backup is newer than its own restore.
+    """
+    try:
+        start = min(from_text(notice.backup) for notice in notices) - MARGIN
+        for notice in notices:
+            if from_text(notice.backup) > from_text(notice.restored) + MARGIN:
+                return None
+    except ValueError:
+        return None
+    return start
 
 
 def declared_restores(conn: Connection, peer_id: str) -> list[Restore]:
@@ -97,40 +113,42 @@ def is_signed(restore: SignedRestore, peer_id: str, keys: list[str]) -> bool:
 
 def _held_session(conn: Connection, row: InboxRow) -> HeldSession:
     key = row.peer_id, row.session_id
-    followed = peers.followed_row(conn, *key)
+    session = peers.followed_row(conn, *key)
     return HeldSession(
         session_id=row.session_id,
-        title=followed.title if followed else "",
-        reports=[*(old.sha256 for old in peers.returned_reports(conn, *key)), row.sha256],
+        title=session.title if session else "",
+        reports=[*(report.sha256 for report in peers.returned_reports(conn, *key)), row.sha256],
         documents=[document.sha256 for document in issuing.versions(conn, *key)],
     )
 
 
 async def return_file(call: Call) -> Response:
     """Returns a report, document or attachment to the restored peer that once sent it."""
-    key = (call.peer_id, call.path["session_id"])
+    session_id = call.path["session_id"]
+    key = (call.peer_id, session_id)
     sha256 = call.path["sha256"]
     services = call.services
     read = call.services.database.read
-    newest = await read(peers.inbox_row, *key)
-    if newest is None or not await read(store.declared, key[0]):
+    newest_report = await read(peers.inbox_row, *key)
+    if newest_report is None or not await read(store.declared, call.peer_id):
         raise NotFound
     blobs = {row.sha256: row.blob for row in await read(peers.returned_reports, *key)}
-    blobs[newest.sha256] = newest.blob
-    if not await read(disposals.destroyed, key[1], "papers"):
+    blobs[newest_report.sha256] = newest_report.blob
+    if not await read(disposals.destroyed, session_id, "papers"):
         blobs |= await read(attachments.received, *key)
     documents = {row.sha256: row.sealed for row in await read(issuing.versions, *key)}
     if sha256 not in blobs and sha256 not in documents:
         raise NotFound
-    sealed = documents.get(sha256)
+    signed_record = documents.get(sha256)
     try:
         data = await services.blobs.get(
-            Record.from_signed_json(sealed).blob_name() if sealed else blobs[sha256]
+            Record.from_signed_json(signed_record).blob_name() if signed_record else blobs[sha256]
         )
     except BlobMissing:
         raise NotFound from None
     return Response(
-        sealed.encode() + b"\n" + data if sealed else data, media_type="application/octet-stream"
+        signed_record.encode() + b"\n" + data if signed_record else data,
+        media_type="application/octet-stream",
     )
 
 
@@ -138,14 +156,14 @@ async def list_holdings(call: Call) -> Holdings:
     read = call.services.database.read
     peer_id = call.peer_id
     documents = [row.sha256 for row in await read(issuing.delivered, peer_id)]
-    paused, on_hold = await read(
+    pause_reasons, on_hold = await read(
         lambda conn: (gate.reasons(conn), disposals.on_hold(conn, peer_id))
     )
     return Holdings(
         reports=await read(holdings.report_states, peer_id),
         documents=documents,
         on_hold=tuple(on_hold),
-        restore_unreviewed=bool(paused),
+        restore_unreviewed=bool(pause_reasons),
         disposed=tuple(await read(disposals.sessions_without, peer_id, "documents")),
     )
 
@@ -159,35 +177,49 @@ async def restore_signed_statements(call: Call[OwnWords]) -> Done:
     receipt = body.receipt
     review = body.review
     report = receipt.session_id, receipt.sha256
-    at = review.reviewed_at if review else None
+    reviewed_at = review.reviewed_at if review else None
 
     def require_ours(statement: dict[str, Any], signature: str) -> None:
         if not any(key.verify(statement, signature) for key in call.services.keys.public_keys):
             raise BadInput("not_our_words")
 
-    if any(
-        time and (time.tzinfo is None or not 2000 < time.year < 3000)
-        for time in (receipt.received_at, at)
-    ):
+    if not _is_plausible(receipt.received_at) or (reviewed_at and not _is_plausible(reviewed_at)):
         raise BadInput("not_our_words")
     statement = statements.receipt(*report, receipt.number, receipt.committee, receipt.received_at)
     require_ours(statement, receipt.signature)
-    if review and at:
-        require_ours(statements.review(*report, review.state, review.note, at), review.signature)
+    if review and reviewed_at:
+        require_ours(
+            statements.review(*report, review.state, review.note, reviewed_at), review.signature
+        )
 
     def write(conn: Connection) -> None:
         row = peers.inbox_row(conn, call.peer_id, receipt.session_id, True)
         if row is None or row.sha256 != receipt.sha256:
             raise NotFound
         if receipt.received_at < row.received_at:
-            first = {"received_at": receipt.received_at, "receipt": receipt.model_dump_json()}
-            holdings.restore(conn, row, first)
+            receipt_fields = {
+                "received_at": receipt.received_at,
+                "receipt": receipt.model_dump_json(),
+            }
+            holdings.restore(conn, row, receipt_fields)
             receipts.begin_series(conn, receipt.received_at, call.now)
-        known = row.reviewed_at
-        if review and at and row.state != "accepted" and (known is None or known < at):
-            decided = {"state": review.state, "review_note": review.note, "reviewed_at": at}
-            holdings.restore(conn, row, decided | {"reviewed_by": None})
+        if review and reviewed_at and _is_superseded(row, reviewed_at):
+            review_fields = {
+                "state": review.state,
+                "review_note": review.note,
+                "reviewed_at": reviewed_at,
+            }
+            holdings.restore(conn, row, review_fields | {"reviewed_by": None})
             sign_decision(conn, call.services.keys, row)
 
     await call.services.database.write(write)
     return Done()
+
+
+def _is_plausible(time: datetime) -> bool:
+    return time.tzinfo is not None and time.year in PLAUSIBLE_YEARS
+
+
+def _is_superseded(row: InboxRow, reviewed_at: datetime) -> bool:
+    """Checks if a review of this time replaces the stored one. An acceptance is final."""
+    return row.state != "accepted" and (row.reviewed_at is None or row.reviewed_at < reviewed_at)

@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from datetime import date
+from typing import NamedTuple
 
 from server.accounts.identity.access_grants import notify_accounts
 from server.base.errors import BadInput
@@ -23,6 +24,11 @@ from server.store.bodies.history import TreeHistory, cell_periods, cells_with_se
 from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.federation import peers, verdicts
+
+
+class _CellPlacement(NamedTuple):
+    body_id: str
+    since: date
 
 
 async def compare_tree(call: Call[tree_protocol.TreeQuestion]) -> tree_protocol.TreeAnswer:
@@ -46,12 +52,13 @@ async def compare_tree(call: Call[tree_protocol.TreeQuestion]) -> tree_protocol.
 
 
 def _require_consistent(claim: tree_protocol.Claim) -> None:
-    seen = {""}
+    """Requires unique ids, parents listed before their children, and cells in listed bodies."""
+    listed_ids = {""}  # the parent of a top body
     for body in claim.bodies:
-        if body.id in seen or body.parent not in seen:
+        if body.id in listed_ids or body.parent not in listed_ids:
             raise BadInput("tree_claim_unfit")
-        seen.add(body.id)
-    if not seen.issuperset(claim.cells.values()):
+        listed_ids.add(body.id)
+    if not listed_ids.issuperset(claim.cells.values()):
         raise BadInput("tree_claim_unfit")
 
 
@@ -61,30 +68,37 @@ def _version(conn: Connection, keys: Keyring, peer_id: str, digest: str, today: 
     Unlike a counter, it also detects a restore.
     """
     tree = store.tree_on(conn, today)
-    above = [peer.id for peer in peers.committees_above(conn)]
+    upper_ids = [peer.id for peer in peers.committees_above(conn)]
+    placements = _current_placements(conn, tree, peer_id, today)
+    # The hash covers the `repr`, so placements are plain tuples: a class name would change it.
     state = (
         digest,
         store.body_of_cell(conn, (peer_id, ""), today),
         sorted(tree.bodies.items()),
         sorted(tree.parents.items()),
-        sorted(_placed(conn, tree, peer_id, today).items()),
+        sorted((cell_id, tuple(placement)) for cell_id, placement in placements.items()),
         tree_matching.stored(conn, peer_id),
         rulings.standing_ids(conn),
-        [(received.links(conn, upper), received.rulings(conn, upper)) for upper in above],
+        [
+            (received.links(conn, upper_id), received.rulings(conn, upper_id))
+            for upper_id in upper_ids
+        ],
     )
     return keys.mac("tree", repr(state).encode())
 
 
-def _placed(conn: Connection, tree: Tree, peer_id: str, today: date) -> dict[str, tuple[str, date]]:
+def _current_placements(
+    conn: Connection, tree: Tree, peer_id: str, today: date
+) -> dict[str, _CellPlacement]:
     """Maps each of a peer's cells to its current Party body and the date it joined that body."""
-    placed = {}
+    placements = {}
     for (_, cell_id), periods in cell_periods(conn, peer_id).items():
         if period := period_on(periods, today):
             body = tree.bodies[period.body_id]
             heir = tree.heir(period.body_id)
             if tree.bodies[heir].exists_on(today):
-                placed[cell_id] = heir, body.until or period.since
-    return placed
+                placements[cell_id] = _CellPlacement(heir, body.until or period.since)
+    return placements
 
 
 def _answer(
@@ -98,88 +112,104 @@ def _answer(
     store.lock_tree(conn)
     today = actor.today
     tree = store.tree_on(conn, today)
-    paired = tree.heir(store.body_of_cell(conn, (peer_id, ""), today))
-    placed = _placed(conn, tree, peer_id, today)
-    homes = {body_id for cell_id, (body_id, _) in placed.items() if cell_id in claim.cells}
-    matches = match_bodies(tree, paired, _above(tree, {paired, *homes}), claim.bodies, peer_id)
-    new = {
-        cell_id: matches.homes[claimed]
-        for cell_id, claimed in claim.cells.items()
-        if cell_id not in placed and matches.homes[claimed] != paired
+    paired_id = tree.heir(store.body_of_cell(conn, (peer_id, ""), today))
+    placements = _current_placements(conn, tree, peer_id, today)
+    home_ids = {body_id for cell_id, (body_id, _) in placements.items() if cell_id in claim.cells}
+    matches = match_bodies(
+        tree, paired_id, _with_ancestors(tree, {paired_id, *home_ids}), claim.bodies, peer_id
+    )
+    new_homes = {
+        cell_id: matches.homes[claimed_id]
+        for cell_id, claimed_id in claim.cells.items()
+        if cell_id not in placements and matches.homes[claimed_id] != paired_id
     }
     # A peer that keeps inventing cells cannot fill the table.
-    if len(placed) + len(new) > 2 * MAX_CELLS:
+    if len(placements) + len(new_homes) > 2 * MAX_CELLS:
         raise BadInput("register_full", most=MAX_CELLS)
-    placed |= _place(conn, actor, tree, peer_id, new)
+    placements |= _place_new_cells(conn, actor, tree, peer_id, new_homes)
     cells = {
-        cell_id: tree_protocol.Placement(body=at[0], since=at[1])
-        for cell_id, at in placed.items()
+        cell_id: tree_protocol.Placement(body=placement.body_id, since=placement.since)
+        for cell_id, placement in placements.items()
         if cell_id in claim.cells
     }
     tree_matching.remember(conn, peer_id, claim, matches, actor.now)
-    shown = _shown(tree, {paired, *(at.body for at in cells.values())}, claim, matches)
-    bodies = _describe(conn, tree, shown, today)
+    shown_ids = _bodies_to_show(
+        tree, {paired_id, *(placement.body for placement in cells.values())}, claim, matches
+    )
+    bodies = _describe_bodies(conn, tree, shown_ids, today)
     return tree_protocol.TreeAbove(
         receiver=peer_id,
         nonce=nonce,
         version=_version(conn, keys, peer_id, claim.digest(), today),
-        paired=paired,
+        paired=paired_id,
         stand_in=matches.stand_in,
-        joined={claimed: local for claimed, local in matches.joined.items() if local in shown},
+        joined={
+            claimed_id: local_id
+            for claimed_id, local_id in matches.joined.items()
+            if local_id in shown_ids
+        },
         bodies=bodies,
         cells=cells,
         rulings=binding_rulings(conn, tree, {id_ for body in bodies for id_ in body.bound_by}),
     )
 
 
-def _place(
-    conn: Connection, actor: Actor, tree: Tree, peer_id: str, new: Mapping[str, str]
-) -> dict[str, tuple[str, date]]:
+def _place_new_cells(
+    conn: Connection, actor: Actor, tree: Tree, peer_id: str, new_homes: Mapping[str, str]
+) -> dict[str, _CellPlacement]:
     """Assigns a peer's newly listed cells to Party bodies; past sessions keep their former body."""
-    if not new:
+    if not new_homes:
         return {}
     peer = peers.peer_by_id(conn, peer_id)
-    with_sessions = cells_with_sessions(conn, peer_id)
+    cells_that_met = cells_with_sessions(conn, peer_id)
     assert peer is not None
-    by_body = defaultdict[str, list[str]](list)
-    placed = {}
-    for cell_id, body_id in new.items():
-        placed[cell_id] = body_id, actor.today if cell_id in with_sessions else ALWAYS
-        store.place_cell(conn, (peer_id, cell_id), *placed[cell_id])
-        by_body[body_id].append(cell_id)
-    for body_id, cells in by_body.items():
+    cells_by_body = defaultdict[str, list[str]](list)
+    placements = {}
+    for cell_id, body_id in new_homes.items():
+        since = actor.today if cell_id in cells_that_met else ALWAYS
+        placements[cell_id] = _CellPlacement(body_id, since)
+        store.place_cell(conn, (peer_id, cell_id), body_id, since)
+        cells_by_body[body_id].append(cell_id)
+    for body_id, cells in cells_by_body.items():
         words = {"count": len(cells), "peer": peer.name, "body": tree.bodies[body_id].name}
-        actor.audit(conn, "tree.claimed", subject := say("tree_sync.placed", **words))
-        if with_sessions.intersection(cells):
+        subject = say("tree_sync.placed", **words)
+        actor.audit(conn, "tree.claimed", subject)
+        if cells_that_met.intersection(cells):
             staff = staff_of(conn, STAFF, [body_id, peer.body_id or tree.root])
             params = {"committee": peer.name, "subject": subject}
             notify_accounts(conn, "tree_received", staff, params, actor.now)
-    if with_sessions.intersection(new):
+    if cells_that_met.intersection(new_homes):
         verdicts.mark_undecided_stale(conn, peer_id=peer_id)
-    return placed
+    return placements
 
 
-def _above(tree: Tree, bodies: Collection[str]) -> set[str]:
+def _with_ancestors(tree: Tree, bodies: Collection[str]) -> set[str]:
     return {upper for body_id in bodies for upper in tree.chain(body_id)}
 
 
-def _shown(tree: Tree, holding: set[str], claim: tree_protocol.Claim, matches: Matches) -> set[str]:
+def _bodies_to_show(
+    tree: Tree, home_ids: set[str], claim: tree_protocol.Claim, matches: Matches
+) -> set[str]:
     """Returns the bodies to show a peer: those above its cells, and those it already knows."""
-    known = {b.known_as for b in claim.bodies if matches.joined.get(b.id) == b.known_as}
-    shown = _above(tree, holding | {tree.heir(body_id) for body_id in known})
-    return shown | {body_id for body_id in matches.joined.values() if tree.heir(body_id) in shown}
+    known_ids = {
+        body.known_as for body in claim.bodies if matches.joined.get(body.id) == body.known_as
+    }
+    shown_ids = _with_ancestors(tree, home_ids | {tree.heir(body_id) for body_id in known_ids})
+    return shown_ids | {
+        body_id for body_id in matches.joined.values() if tree.heir(body_id) in shown_ids
+    }
 
 
-def _describe(
-    conn: Connection, tree: Tree, shown: set[str], today: date
+def _describe_bodies(
+    conn: Connection, tree: Tree, body_ids: set[str], today: date
 ) -> list[tree_protocol.BodyAbove]:
     book = rulings.RuleBook(conn)
     history = TreeHistory(conn)
-    described = []
-    for body in (tree.bodies[body_id] for body_id in sorted(shown)):
+    descriptions = []
+    for body in (tree.bodies[body_id] for body_id in sorted(body_ids)):
         period = history.parent_period(body.id, today)
         heir = tree.heir(body.id)
-        described.append(
+        descriptions.append(
             tree_protocol.BodyAbove.from_row(
                 body,
                 parent=tree.parents.get(body.id, ""),
@@ -188,7 +218,7 @@ def _describe(
                 bound_by=bound_by(book, tree.chain(heir)),
             )
         )
-    return described
+    return descriptions
 
 
 def bound_by(book: rulings.RuleBook, chain: Sequence[str]) -> list[str]:
@@ -196,8 +226,8 @@ def bound_by(book: rulings.RuleBook, chain: Sequence[str]) -> list[str]:
 
     `chain` is that body followed by its ancestors.
     """
-    above = book.binding_of(chain)
-    return [*(above.bound_by if above else ()), *reversed(chain)]
+    upper_binding = book.binding_of(chain)
+    return [*(upper_binding.bound_by if upper_binding else ()), *reversed(chain)]
 
 
 def binding_rulings(conn: Connection, tree: Tree, bodies: Collection[str]) -> list[BindingRuling]:
@@ -205,36 +235,38 @@ def binding_rulings(conn: Connection, tree: Tree, bodies: Collection[str]) -> li
 
     They include those received from higher committees.
     """
-    passed_on = [
+    received_rulings = [
         BindingRuling.from_row(row, body=row.remote_id)
-        for above in peers.committees_above(conn)
-        for row in received.rulings(conn, above.id)
+        for committee in peers.committees_above(conn)
+        for row in received.rulings(conn, committee.id)
         if row.remote_id in bodies
     ]
-    return passed_on + _own(conn, tree, bodies)
+    return received_rulings + _own_binding_rulings(conn, tree, bodies)
 
 
-def _own(conn: Connection, tree: Tree, bodies: Collection[str]) -> list[BindingRuling]:
+def _own_binding_rulings(
+    conn: Connection, tree: Tree, bodies: Collection[str]
+) -> list[BindingRuling]:
     """Returns the binding rulings entered here for these Party bodies, even ended or withdrawn.
 
     Each lasts until the body's next unwithdrawn ruling on that rule.
     """
     reasons = rulings.withdrawal_reasons(conn)
-    binding = []
-    following: dict[tuple[str, str], date] = {}
-    in_order = sorted(rulings.rulings_of(conn, bodies), key=lambda row: row.effective_from)
-    for row in reversed(in_order):
+    results = []
+    next_start_dates: dict[tuple[str, str], date] = {}
+    oldest_first = sorted(rulings.rulings_of(conn, bodies), key=lambda row: row.effective_from)
+    for row in reversed(oldest_first):
         if row.binding:
-            binding.append(
+            results.append(
                 BindingRuling.from_row(
                     row,
                     body=row.body_id,
                     body_name=tree.bodies[row.body_id].name,
-                    until=following.get((row.body_id, row.key)),
+                    until=next_start_dates.get((row.body_id, row.key)),
                     source=rulings.cited(row),
                     withdrawn=reasons.get(row.id),
                 )
             )
         if row.id not in reasons:
-            following[row.body_id, row.key] = row.effective_from
-    return binding
+            next_start_dates[row.body_id, row.key] = row.effective_from
+    return results

@@ -46,45 +46,85 @@ def match_bodies(
     Only bodies within `paired` and those `shown` to the peer anyway can match. The sender's root
     has the id `sender` and the installation's name, so only a code identifies it.
     """
-    within = tree.subtree([paired])
-    allowed = within.union(shown)
-    candidates = {key: body for key, body in tree.bodies.items() if tree.heir(key) in allowed}
-    by_code = defaultdict[str, list[Body]](list)
-    by_name = defaultdict[str, list[Body]](list)
-    for body in candidates.values():
-        by_code[body.code].append(body)
-        if body.until is None:
-            by_name[canonical_spelling(body.name)].append(body)
-    joined: dict[str, str] = {}
+    paired_subtree = tree.subtree([paired])
+    matcher = _Matcher(tree, paired, sender, allowed_ids=paired_subtree.union(shown))
+    has_single_top = sum(not claim.parent for claim in claimed) == 1
     homes: dict[str, str] = {}
-    only_top = sum(not body.parent for body in claimed) == 1
-    stand_in = ""
-
-    def by_path(claim: ClaimedBody) -> list[Body]:
-        parent = tree.heir(joined[claim.parent]) if claim.parent in joined else None
-        parent = parent or (paired if claim.parent in ("", stand_in) else None)
-        named = [b for b in by_name[canonical_spelling(claim.name)] if not (b.code and claim.code)]
-        below = [body for body in named if parent and tree.parents.get(body.id) == parent]
-        return below or [body for body in named if body.id == paired and claim.parent not in joined]
-
     for claim in claimed:
-        coded = by_code[claim.code] if claim.code else []
-        matches = [body for body in coded if body.until is None] or coded
-        if claim.id != sender:
-            matches = (
-                [candidates[claim.known_as]]
-                if claim.known_as in candidates
-                else matches or by_path(claim)
-            )
-        if len(matches) == 1:
-            joined[claim.id] = tree.heir(matches[0].id) if claim.id == sender else matches[0].id
-        elif claim.id == sender or (
-            only_top and not claim.parent and claim.level == tree.bodies[paired].level
-        ):
-            stand_in = claim.id
-        heir = tree.heir(joined[claim.id]) if claim.id in joined else None
-        homes[claim.id] = heir if heir and heir in within else homes.get(claim.parent, paired)
-    return Matches(joined, homes, stand_in)
+        matcher.match(claim, is_single_top=has_single_top and not claim.parent)
+        heir = matcher.heir_of_match(claim.id)
+        if heir and heir in paired_subtree:
+            homes[claim.id] = heir
+        else:
+            homes[claim.id] = homes.get(claim.parent, paired)
+    return Matches(matcher.joined, homes, matcher.stand_in)
+
+
+class _Matcher:
+    """Matches a peer's bodies one at a time. A match by name builds on the parent's match.
+
+    `joined` and `stand_in` have the same meaning as in `Matches`.
+    """
+
+    def __init__(
+        self, tree: Tree, paired_id: str, sender_id: str, allowed_ids: Collection[str]
+    ) -> None:
+        self.tree = tree
+        self.paired_id = paired_id
+        self.sender_id = sender_id
+        self.joined: dict[str, str] = {}
+        self.stand_in = ""
+        self.bodies_by_id = {
+            key: body for key, body in tree.bodies.items() if tree.heir(key) in allowed_ids
+        }
+        self.bodies_by_code = defaultdict[str, list[Body]](list)
+        self.bodies_by_name = defaultdict[str, list[Body]](list)
+        for body in self.bodies_by_id.values():
+            self.bodies_by_code[body.code].append(body)
+            if body.until is None:
+                self.bodies_by_name[canonical_spelling(body.name)].append(body)
+
+    def match(self, claim: ClaimedBody, is_single_top: bool) -> None:
+        """Joins a claimed body to ours if exactly one fits, or else may make it the stand-in."""
+        is_sender = claim.id == self.sender_id
+        candidates = self._find_by_code(claim) if is_sender else self._find_candidates(claim)
+        if len(candidates) == 1:
+            body_id = candidates[0].id
+            self.joined[claim.id] = self.tree.heir(body_id) if is_sender else body_id
+        elif is_sender or (is_single_top and claim.level == self.tree.bodies[self.paired_id].level):
+            self.stand_in = claim.id
+
+    def heir_of_match(self, claimed_id: str) -> str | None:
+        """Returns the id of our matching body or of its successor, if there is a match."""
+        return self.tree.heir(self.joined[claimed_id]) if claimed_id in self.joined else None
+
+    def _find_candidates(self, claim: ClaimedBody) -> list[Body]:
+        if claim.known_as in self.bodies_by_id:
+            return [self.bodies_by_id[claim.known_as]]
+        return self._find_by_code(claim) or self._find_by_path(claim)
+
+    def _find_by_code(self, claim: ClaimedBody) -> list[Body]:
+        """Returns our bodies with the claimed code; dissolved ones only if there is no other."""
+        bodies = self.bodies_by_code[claim.code] if claim.code else []
+        return [body for body in bodies if body.until is None] or bodies
+
+    def _find_by_path(self, claim: ClaimedBody) -> list[Body]:
+        """Returns our bodies with the claimed name below the match of the claimed parent."""
+        parent_id = self.heir_of_match(claim.parent)
+        if not parent_id and claim.parent in ("", self.stand_in):
+            parent_id = self.paired_id
+        # If both bodies have a code, the codes decide and the name does not count.
+        namesakes = [
+            body
+            for body in self.bodies_by_name[canonical_spelling(claim.name)]
+            if not (body.code and claim.code)
+        ]
+        children = [
+            body for body in namesakes if parent_id and self.tree.parents.get(body.id) == parent_id
+        ]
+        if children or claim.parent in self.joined:
+            return children
+        return [body for body in namesakes if body.id == self.paired_id]
 
 
 class UnmatchedBody(Model):
@@ -109,44 +149,59 @@ def stored(conn: Connection, peer_id: str) -> list[dict[str, Any]]:
 
 def remember(conn: Connection, peer_id: str, claim: Claim, matches: Matches, now: datetime) -> None:
     cells = defaultdict[str, list[str]](list)
-    for cell_id, claimed in claim.cells.items():
-        cells[claimed].append(cell_id)
-    unmatched = [
-        {"name": b.name, "code": b.code, "home": matches.homes[b.id], "cells": cells[b.id]}
-        for b in claim.bodies
-        if cells[b.id] and not matches.is_matched(b.id)
+    for cell_id, claimed_id in claim.cells.items():
+        cells[claimed_id].append(cell_id)
+    entries = [
+        {
+            "name": body.name,
+            "code": body.code,
+            "home": matches.homes[body.id],
+            "cells": cells[body.id],
+        }
+        for body in claim.bodies
+        if cells[body.id] and not matches.is_matched(body.id)
     ]
-    if unmatched != stored(conn, peer_id):
-        key_values.put(conn, PREFIX + peer_id, unmatched, now)
+    if entries != stored(conn, peer_id):
+        key_values.put(conn, PREFIX + peer_id, entries, now)
 
 
 async def list_unmatched(call: Call) -> UnmatchedBodies:
     """Lists peers' Party bodies that match none of ours, with their cells not yet reassigned."""
     arguments = call.principal.account_id, call.actor.today
-    return UnmatchedBodies(bodies=await call.services.database.read(_unmatched, *arguments))
+    return UnmatchedBodies(
+        bodies=await call.services.database.read(_read_unmatched_bodies, *arguments)
+    )
 
 
-def _unmatched(conn: Connection, account_id: str | None, today: date) -> list[UnmatchedBody]:
-    claimed = {key: value for key, value in key_values.with_prefix(conn, PREFIX).items() if value}
-    if not claimed:
+def _read_unmatched_bodies(
+    conn: Connection, account_id: str | None, today: date
+) -> list[UnmatchedBody]:
+    entries_by_peer = {
+        key: value for key, value in key_values.with_prefix(conn, PREFIX).items() if value
+    }
+    if not entries_by_peer:
         return []
-    managed = managed_by(conn, account_id, today)
+    managed_bodies = managed_by(conn, account_id, today)
     placements = placements_on(conn, today)
     names = assignments.cells(conn)
     bodies = []
     for peer in peers.peers(conn):
-        for entry in [] if peer.removed_at else claimed.get(peer.id, []):
-            keys = [(peer.id, cell_id) for cell_id in entry["cells"]]
-            waiting = [key for key in keys if placements.body_of(key) == entry["home"]]
-            if waiting and entry["home"] in managed:
-                bodies.append(
-                    UnmatchedBody(
-                        peer_name=peer.name,
-                        name=entry["name"],
-                        code=entry["code"],
-                        body_name=managed.tree.bodies[entry["home"]].name,
-                        count=len(waiting),
-                        cells=sorted((names[k] for k in waiting if k in names), key=title_order),
-                    )
-                )
+        if peer.removed_at:
+            continue
+        for entry in entries_by_peer.get(peer.id, []):
+            home_id = entry["home"]
+            cell_keys = [(peer.id, cell_id) for cell_id in entry["cells"]]
+            waiting_cells = [key for key in cell_keys if placements.body_of(key) == home_id]
+            if not waiting_cells or home_id not in managed_bodies:
+                continue
+            cell_names = [names[key] for key in waiting_cells if key in names]
+            body = UnmatchedBody(
+                peer_name=peer.name,
+                name=entry["name"],
+                code=entry["code"],
+                body_name=managed_bodies.tree.bodies[home_id].name,
+                count=len(waiting_cells),
+                cells=sorted(cell_names, key=title_order),
+            )
+            bodies.append(body)
     return sorted(bodies, key=lambda body: title_order(body.name))

@@ -56,25 +56,28 @@ def _reporting(conn: Connection, actor: Actor) -> Reporting:
         return Reporting(committees=[], bodies=[])
     routes = routing.routing_on(conn, actor.today)
     tree = routes.tree
-    cells = Counter[str]()
-    unclear = Counter[str]()
-    placed = Counter(routing.bodies_of_cells(conn, actor.today, tree.root).values())
-    for body_id, count in placed.items():
-        within = dict.fromkeys(tree.chain(tree.heir(body_id)), count)
-        cells.update(within)
-        unclear.update({} if routes.committee_of(body_id) else within)
-    bodies = [
-        ReportingBody.from_row(
-            body := tree.bodies[body_id],
-            parent_id=tree.parents.get(body_id),
-            chosen=body.peer_id,
-            committee_id=routes.committee_of(body_id),
-            cells=cells[body_id],
-            unclear=unclear[body_id],
-            revision=revision_of(body.peer_id),
+    cell_counts = Counter[str]()
+    unclear_counts = Counter[str]()
+    direct_counts = Counter(routing.bodies_of_cells(conn, actor.today, tree.root).values())
+    for body_id, count in direct_counts.items():
+        counts_up_the_chain = dict.fromkeys(tree.chain(tree.heir(body_id)), count)
+        cell_counts.update(counts_up_the_chain)
+        if not routes.committee_of(body_id):
+            unclear_counts.update(counts_up_the_chain)
+    bodies = []
+    for body_id in (tree.root, *tree.parents):
+        body = tree.bodies[body_id]
+        bodies.append(
+            ReportingBody.from_row(
+                body,
+                parent_id=tree.parents.get(body_id),
+                chosen=body.peer_id,
+                committee_id=routes.committee_of(body_id),
+                cells=cell_counts[body_id],
+                unclear=unclear_counts[body_id],
+                revision=revision_of(body.peer_id),
+            )
         )
-        for body_id in (tree.root, *tree.parents)
-    ]
     return Reporting(committees=committees, bodies=bodies)
 
 
@@ -99,22 +102,41 @@ def set_committee(conn: Connection, actor: Actor, body_id: str, choice: Committe
     require_revision(choice.revision, revision_of(body.peer_id))
     if choice.committee_id == body.peer_id:
         return
-    before = routing.committees_of_cells(conn, actor.today)
-    change_body(conn, body_id, {"peer_id": choice.committee_id})
-    moved = defaultdict[str | None, list[str]](list)
-    for cell_id, to in routing.committees_of_cells(conn, actor.today).items():
-        if to != before.get(cell_id):
-            moved[to].append(cell_id)
-    if None in moved and not choice.committee_id:
-        raise Conflict("committee_needed", name=body.name, count=len(moved[None]))
-    for to, cells in moved.items():
-        leaders = {leader for cell_id in cells for leader in accounts.leaders_of(conn, cell_id)}
-        code, words = ("committee_chosen", {"peer": names[to]}) if to else ("committee_unclear", {})
-        access_grants.notify_accounts(conn, code, leaders, words, actor.now)
-    old, new = (
-        names.get(id_) or say("reporting.inherited") for id_ in (body.peer_id, choice.committee_id)
-    )
+    moved_cells = _change_committee(conn, actor, body_id, choice.committee_id)
+    if None in moved_cells and not choice.committee_id:
+        raise Conflict("committee_needed", name=body.name, count=len(moved_cells[None]))
+    for committee_id, cell_ids in moved_cells.items():
+        _notify_leaders(conn, actor, cell_ids, names[committee_id] if committee_id else None)
+    old_name = names.get(body.peer_id) or say("reporting.inherited")
+    new_name = names.get(choice.committee_id) or say("reporting.inherited")
     access_grants.notify_administrators(
-        conn, access_grants.PEER_BODY, actor, name=body.name, peer=new
+        conn, access_grants.PEER_BODY, actor, name=body.name, peer=new_name
     )
-    actor.audit(conn, "peer.choose", f"{body.name}: {old} → {new}")
+    actor.audit(conn, "peer.choose", f"{body.name}: {old_name} → {new_name}")
+
+
+def _change_committee(
+    conn: Connection, actor: Actor, body_id: str, committee_id: str
+) -> dict[str | None, list[str]]:
+    """Stores the choice, and returns the ids of the cells that it moves, by their new committee.
+
+    The key None has the cells that are left without a committee.
+    """
+    old_committees = routing.committees_of_cells(conn, actor.today)
+    change_body(conn, body_id, {"peer_id": committee_id})
+    moved_cells = defaultdict[str | None, list[str]](list)
+    for cell_id, new_committee in routing.committees_of_cells(conn, actor.today).items():
+        if new_committee != old_committees.get(cell_id):
+            moved_cells[new_committee].append(cell_id)
+    return moved_cells
+
+
+def _notify_leaders(
+    conn: Connection, actor: Actor, cell_ids: list[str], committee_name: str | None
+) -> None:
+    leaders = {leader for cell_id in cell_ids for leader in accounts.leaders_of(conn, cell_id)}
+    if committee_name is None:
+        access_grants.notify_accounts(conn, "committee_unclear", leaders, {}, actor.now)
+    else:
+        params = {"peer": committee_name}
+        access_grants.notify_accounts(conn, "committee_chosen", leaders, params, actor.now)

@@ -65,15 +65,15 @@ def acknowledged(conn: Connection, peer_id: str, sessions: Ids) -> Sequence[Sent
 
 def report_states(conn: Connection, peer_id: str) -> dict[str, str]:
     """Returns the state of each of the peer's reports, by its SHA-256."""
-    former = conn.execute(select(inbox_former.c.sha256).filter_by(peer_id=peer_id)).scalars()
-    returned = dict.fromkeys(former, "returned")
-    newest = conn.execute(select(inbox.c.sha256, inbox.c.state).filter_by(peer_id=peer_id))
-    return returned | {row.sha256: row.state for row in newest}
+    former_hashes = conn.execute(select(inbox_former.c.sha256).filter_by(peer_id=peer_id)).scalars()
+    former_states = dict.fromkeys(former_hashes, "returned")
+    newest_rows = conn.execute(select(inbox.c.sha256, inbox.c.state).filter_by(peer_id=peer_id))
+    return former_states | {row.sha256: row.state for row in newest_rows}
 
 
 def restore(conn: Connection, row: InboxRow, values: Mapping[str, Any]) -> None:
-    same = {"peer_id": row.peer_id, "session_id": row.session_id, "sha256": row.sha256}
-    conn.execute(update(inbox).filter_by(**same).values(**values))
+    report_key = {"peer_id": row.peer_id, "session_id": row.session_id, "sha256": row.sha256}
+    conn.execute(update(inbox).filter_by(**report_key).values(**values))
 
 
 def sent_reports(conn: Connection, peer_id: str, sessions: Ids) -> Held:
@@ -83,17 +83,23 @@ def sent_reports(conn: Connection, peer_id: str, sessions: Ids) -> Held:
 def received_reports(conn: Connection, peer_id: str, sessions: Ids) -> Held:
     """Lists the received reports, omitting a damaged newest one so that it is sent again."""
     for table in (inbox_former, inbox):
-        intact = [is_intact(inbox.c.blob)] if table is inbox else []
-        rows = _rows(conn, table, sessions, "sha256", where=[table.c.peer_id == peer_id, *intact])
+        damage_filter = [is_intact(inbox.c.blob)] if table is inbox else []
+        rows = _rows(
+            conn, table, sessions, "sha256", where=[table.c.peer_id == peer_id, *damage_filter]
+        )
         yield from ((row.session_id, row.sha256) for row in rows)
 
 
 def last_schedules(conn: Connection, peer_id: str, sessions: Ids) -> dict[str, dict[str, Any]]:
     """Returns the newest schedule delivered to the peer for each session."""
-    sent = outbox.c.peer_id == peer_id, outbox.c.kind == "schedule", outbox.c.state != "waiting"
+    conditions = (
+        outbox.c.peer_id == peer_id,
+        outbox.c.kind == "schedule",
+        outbox.c.state != "waiting",
+    )
     bodies = [
         {"seq": 1} | json.loads(row.body)
-        for row in _rows(conn, outbox, sessions, "body", where=sent)
+        for row in _rows(conn, outbox, sessions, "body", where=conditions)
     ]
     return {body["session_id"]: body for body in sorted(bodies, key=lambda body: body["seq"])}
 
@@ -114,11 +120,15 @@ def received_schedules(conn: Connection, peer_id: str, sessions: Ids) -> Held:
 def signed_documents(conn: Connection, sessions: Ids, disposable: Collection[str]) -> Held:
     """Yields our fully signed documents, except delivered ones that the committee destroyed."""
     col = issued_document.c
-    signed = col.peer_id == "", col.send_at.is_not(None) | col.received_at.is_not(None)
-    destroyed = destroyed_by_peer(conn, sessions)
-    for row in _rows(conn, issued_document, sessions, "name", "sha256", "send_at", where=signed):
-        unwanted = row.name in disposable and (row.session_id, "committee-documents") in destroyed
-        if row.send_at or not unwanted:
+    conditions = col.peer_id == "", col.send_at.is_not(None) | col.received_at.is_not(None)
+    destroyed_items = destroyed_by_peer(conn, sessions)
+    for row in _rows(
+        conn, issued_document, sessions, "name", "sha256", "send_at", where=conditions
+    ):
+        is_unwanted = (
+            row.name in disposable and (row.session_id, "committee-documents") in destroyed_items
+        )
+        if row.send_at or not is_unwanted:
             yield row.session_id, row.sha256
 
 
@@ -126,22 +136,22 @@ def received_documents(conn: Connection, peer_id: str, sessions: Ids) -> Held:
     """Lists the received documents, omitting damaged ones so that they are sent again."""
     col = issued_document.c
     blob = literal("issued/") + col.session_id + "-" + col.sha256 + ".pdf"
-    of_peer = [col.peer_id == peer_id, is_intact(blob)]
+    conditions = [col.peer_id == peer_id, is_intact(blob)]
     return [
         (row.session_id, row.sha256)
-        for row in _rows(conn, issued_document, sessions, "sha256", where=of_peer)
+        for row in _rows(conn, issued_document, sessions, "sha256", where=conditions)
     ]
 
 
 def disposed(conn: Connection, sessions: Ids, kind: str) -> set[str]:
     """Returns the sessions whose documents or attachments (`kind`) were destroyed here."""
-    done = disposal.c.kind == kind, disposal.c.destroyed.is_not(None)
-    return {row.session_id for row in _rows(conn, disposal, sessions, where=done)}
+    conditions = disposal.c.kind == kind, disposal.c.destroyed.is_not(None)
+    return {row.session_id for row in _rows(conn, disposal, sessions, where=conditions)}
 
 
 def destroyed_recordings(conn: Connection, sessions: Ids) -> set[str]:
-    done = [kept_recording.c.certificate != ""]
-    return {row.session_id for row in _rows(conn, kept_recording, sessions, where=done)}
+    conditions = [kept_recording.c.certificate != ""]
+    return {row.session_id for row in _rows(conn, kept_recording, sessions, where=conditions)}
 
 
 def destroyed_by_peer(conn: Connection, sessions: Ids) -> set[tuple[str, str]]:
@@ -155,19 +165,21 @@ def own_attachments(conn: Connection, _peer_id: str, sessions: Ids) -> Held:
 
 def received_attachments(conn: Connection, peer_id: str, sessions: Ids) -> Held:
     """Lists the received attachments, omitting damaged ones so that they are sent again."""
-    destroyed = disposed(conn, sessions, "papers")
-    intact = received_paper.c.peer_id == peer_id, INTACT
-    rows = _rows(conn, received_paper, set(sessions) - destroyed, "sha256", where=intact)
-    return for_each_session(destroyed, EVERYTHING) + [(row.session_id, row.sha256) for row in rows]
+    destroyed_ids = disposed(conn, sessions, "papers")
+    conditions = received_paper.c.peer_id == peer_id, INTACT
+    rows = _rows(conn, received_paper, set(sessions) - destroyed_ids, "sha256", where=conditions)
+    return for_each_session(destroyed_ids, EVERYTHING) + [
+        (row.session_id, row.sha256) for row in rows
+    ]
 
 
 def finished_recordings(conn: Connection, _peer_id: str, sessions: Ids) -> Held:
     """Lists the finished recordings, except those destroyed or truncated by a restore."""
-    finished = _rows(conn, recording, sessions, where=[recording.c.finished_at.is_not(None)])
-    lost = _rows(conn, recovered_session, sessions, where=[recovered_session.c.recording_lost])
-    gone = destroyed_recordings(conn, sessions) | {row.session_id for row in lost}
+    finished_rows = _rows(conn, recording, sessions, where=[recording.c.finished_at.is_not(None)])
+    lost_rows = _rows(conn, recovered_session, sessions, where=[recovered_session.c.recording_lost])
+    unavailable_ids = destroyed_recordings(conn, sessions) | {row.session_id for row in lost_rows}
     return for_each_session(
-        (row.session_id for row in finished if row.session_id not in gone), PRESENT
+        (row.session_id for row in finished_rows if row.session_id not in unavailable_ids), PRESENT
     )
 
 
@@ -176,13 +188,13 @@ def received_recordings(conn: Connection, peer_id: str, sessions: Ids) -> Held:
 
     A separate transfer fetches their media files.
     """
-    destroyed = destroyed_recordings(conn, sessions)
+    destroyed_ids = destroyed_recordings(conn, sessions)
     col = handed_file.c
-    manifests = col.peer_id == peer_id, col.name == MANIFEST
+    conditions = col.peer_id == peer_id, col.name == MANIFEST
     # With `kept_at` in the condition, SQLite would take that index and read every file's row.
-    rows = _rows(conn, handed_file, set(sessions) - destroyed, "kept_at", where=manifests)
-    stored = (row.session_id for row in rows if row.kept_at)
-    return for_each_session(destroyed, EVERYTHING) + for_each_session(stored, PRESENT)
+    rows = _rows(conn, handed_file, set(sessions) - destroyed_ids, "kept_at", where=conditions)
+    stored_ids = (row.session_id for row in rows if row.kept_at)
+    return for_each_session(destroyed_ids, EVERYTHING) + for_each_session(stored_ids, PRESENT)
 
 
 def deposited_keys(conn: Connection, _peer_id: str, sessions: Ids) -> Held:
@@ -197,9 +209,9 @@ def held_access_heads(conn: Connection, _peer_id: str, sessions: Ids) -> Held:
 
 def last_access_entries(conn: Connection, peer_id: str, sessions: Ids) -> Held:
     entries = select(access_line.c.hash).where(access_line.c.session_id == inbox.c.session_id)
-    last = entries.order_by(access_line.c.seq.desc()).limit(1).scalar_subquery()
-    of_peer = inbox.c.peer_id == peer_id, one_of(inbox.c.session_id, sessions)
-    rows = conn.execute(select(inbox.c.session_id, last).where(*of_peer))
+    last_hash = entries.order_by(access_line.c.seq.desc()).limit(1).scalar_subquery()
+    conditions = inbox.c.peer_id == peer_id, one_of(inbox.c.session_id, sessions)
+    rows = conn.execute(select(inbox.c.session_id, last_hash).where(*conditions))
     return [(session_id, digest) for session_id, digest in rows if digest]
 
 
