@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable, Mapping
+from typing import NamedTuple
 
 from server.accounts.bodies import editing, staff
 from server.accounts.identity.queries import approvals
@@ -20,8 +21,14 @@ from server.store.caller import Actor
 from server.store.database import Connection
 
 MAX_BODIES = 2000  # each gets the same checks as a manual entry
-MAX_OFFICERS = 2000  # likewise
+MAX_OFFICERS = 2000  # each gets the same checks as a manual entry
 MAX_ALIKE = 10  # notes about names that differ only in diacritics
+_NEW_NAMES_LENGTH = 400  # characters of the note that lists the new bodies
+
+
+class _OfficerRequest(NamedTuple):
+    account_id: str | None
+    body_id: str
 
 
 class BodyImport:
@@ -30,20 +37,26 @@ class BodyImport:
     `ids` maps each accepted body of the list to its database id.
     """
 
-    def __init__(self, conn: Connection, actor: Actor, listed: Organisation, outcome: Outcome):
+    def __init__(
+        self, conn: Connection, actor: Actor, organisation: Organisation, outcome: Outcome
+    ):
         self._conn = conn
         self._actor = actor
-        self._listed = listed
+        self._organisation = organisation
         self._outcome = outcome
         self.managed = managed_by(conn, actor.account_id, actor.today)
         self.ids: dict[Place, str] = {}
-        self._new: set[str] = set()
+        self._new_ids: set[str] = set()
 
     def manages(self, body_id: str) -> bool:
-        return body_id in self.managed.bodies or body_id in self._new
+        return body_id in self.managed.bodies or body_id in self._new_ids
 
     def write_bodies(self) -> None:
-        places = {place: at for place, at in self._listed.places.items() if place.cell is None}
+        places = {
+            place: source
+            for place, source in self._organisation.places.items()
+            if place.cell is None
+        }
         if len(places) > MAX_BODIES:
             self._outcome.add("error", Source(), "too_many_bodies", most=MAX_BODIES)
             return
@@ -52,33 +65,35 @@ class BodyImport:
         communes = [place for place in places if place.base is None]
         for place, source in places.items():
             try:
-                self._write_body(place, source, alone=len(communes) == 1)
+                self._write_body(place, source, is_only_commune=len(communes) == 1)
             except Refused as refusal:
                 self._outcome.refuse(source, refusal.message)
-        self._name_new_bodies(places)
+        self._report_new_bodies(places)
 
-    def _name_new_bodies(self, places: Mapping[Place, Source]) -> None:
+    def _report_new_bodies(self, places: Mapping[Place, Source]) -> None:
         """Notes the new Party bodies by name, and warns of near-duplicates that may be typos."""
         tree = self.managed.tree
         names = list[str]()
-        alike = list[str]()
-        first: dict[tuple[str, str], str] = {}
+        warnings = list[str]()
+        first_spellings: dict[tuple[str, str], str] = {}
         for body_id in self.managed.bodies & tree.parents.keys():
             name = tree.bodies[body_id].name
-            first[tree.parents[body_id], fold_for_matching(body_key(name))] = name
+            first_spellings[tree.parents[body_id], fold_for_matching(body_key(name))] = name
         for place, source in places.items():
-            if (unit := place.base or place.commune) and self.ids.get(place) in self._new:
+            if (unit := place.base or place.commune) and self.ids.get(place) in self._new_ids:
                 names.append(unit.name)
                 parent = self.ids[Place(place.commune)] if place.base else tree.root
-                other = first.setdefault((parent, fold_for_matching(unit.key)), unit.name)
-                if other != unit.name:
-                    words = {"name": unit.name, "where": str(source), "other": other}
-                    alike.append(say("list.body_alike", **words))
+                first_spelling = first_spellings.setdefault(
+                    (parent, fold_for_matching(unit.key)), unit.name
+                )
+                if first_spelling != unit.name:
+                    words = {"name": unit.name, "where": str(source), "other": first_spelling}
+                    warnings.append(say("list.body_alike", **words))
         if names:
-            new = say("list.new_bodies", names=shorten("; ".join(names), 400))
-            self._outcome.notes[:0] = [*alike[:MAX_ALIKE], new]
+            summary = say("list.new_bodies", names=shorten("; ".join(names), _NEW_NAMES_LENGTH))
+            self._outcome.notes[:0] = [*warnings[:MAX_ALIKE], summary]
 
-    def _write_body(self, place: Place, source: Source, *, alone: bool) -> None:
+    def _write_body(self, place: Place, source: Source, *, is_only_commune: bool) -> None:
         tree = self.managed.tree
         unit = place.base or place.commune
         code = self._code(place)
@@ -86,49 +101,51 @@ class BodyImport:
         parent = self.ids.get(Place(place.commune)) if place.base else tree.root
         if unit is None or parent is None:
             return
-        known = self._find(unit, level, code, parent, alone=alone)
-        if known and known.id != tree.root and known.id not in tree.parents:
+        existing_body = self._find(unit, level, code, parent, is_only_commune=is_only_commune)
+        if existing_body and existing_body.id != tree.root and existing_body.id not in tree.parents:
             self._outcome.add("error", source, "body_ended", name=unit.name)
-        elif known:
-            self.ids[place] = known.id
-            if known.id in self.managed.bodies:
-                self._compare(known, unit, code, parent, source)
+        elif existing_body:
+            self.ids[place] = existing_body.id
+            if existing_body.id in self.managed.bodies:
+                self._compare(existing_body, unit, code, parent, source)
         elif not self.manages(parent):
             self._outcome.add("error", source, "outside", place=str(place))
         else:
-            if level == "commune" and not self._new and tree.bodies[parent].level == "commune":
-                root = tree.bodies[parent]
-                editing.rename_body(
-                    self._conn, self._actor, parent, "province", root.name, root.code
-                )
-                self._outcome.notes.append(say("list.root_raised", name=root.name))
-            name = committee_name(unit.name)
-            self.ids[place] = editing.create_body(
-                self._conn, self._actor, parent, level, name, code
-            )
-            self._new.add(self.ids[place])
-            self._outcome.counts["bodies"] += 1
+            self._create_body(place, unit, level, code, parent)
+
+    def _create_body(self, place: Place, unit: Unit, level: Level, code: str, parent: str) -> None:
+        """Creates a Party body. A top body that gets a commune below it becomes a province."""
+        tree = self.managed.tree
+        if level == "commune" and not self._new_ids and tree.bodies[parent].level == "commune":
+            root = tree.bodies[parent]
+            editing.rename_body(self._conn, self._actor, parent, "province", root.name, root.code)
+            self._outcome.notes.append(say("list.root_raised", name=root.name))
+        name = committee_name(unit.name)
+        self.ids[place] = editing.create_body(self._conn, self._actor, parent, level, name, code)
+        self._new_ids.add(self.ids[place])
+        self._outcome.counts["bodies"] += 1
 
     def _code(self, place: Place) -> str:
-        return self._listed.codes.get(place, "")
+        return self._organisation.codes.get(place, "")
 
     def _find(
-        self, unit: Unit, level: Level, code: str, parent: str, *, alone: bool
+        self, unit: Unit, level: Level, code: str, parent: str, *, is_only_commune: bool
     ) -> Body | None:
         """Finds a Party body by code, else by name below its parent. Ended ones are tried last."""
         tree = self.managed.tree
-        near = [parent, *tree.children(parent)] if parent in tree.bodies else []
-        if level == "commune" and not alone:
-            near.remove(tree.root)
-        existing = [tree.bodies[body_id] for body_id in (tree.root, *tree.parents)]
-        ended = [tree.bodies[body_id] for body_id in sorted(self.managed.ended)]
-        candidates = [
-            *(body for body in existing if code and body.code == code),
-            *(tree.bodies[id_] for id_ in near if body_key(tree.bodies[id_].name) == unit.key),
-            *(body for body in ended if code and body.code == code),
-            *(body for body in ended if level == "commune" and body_key(body.name) == unit.key),
-        ]
-        if level == "commune" and alone and self._is_root(unit):
+        nearby_ids = [parent, *tree.children(parent)] if parent in tree.bodies else []
+        if level == "commune" and not is_only_commune:
+            nearby_ids.remove(tree.root)
+        active_bodies = [tree.bodies[body_id] for body_id in (tree.root, *tree.parents)]
+        ended_bodies = [tree.bodies[body_id] for body_id in sorted(self.managed.ended)]
+        nearby_bodies = [tree.bodies[body_id] for body_id in nearby_ids]
+
+        candidates = [body for body in active_bodies if code and body.code == code]
+        candidates += [body for body in nearby_bodies if body_key(body.name) == unit.key]
+        candidates += [body for body in ended_bodies if code and body.code == code]
+        if level == "commune":
+            candidates += [body for body in ended_bodies if body_key(body.name) == unit.key]
+        if level == "commune" and is_only_commune and self._is_root(unit):
             candidates.append(tree.bodies[tree.root])
         return next((body for body in candidates if body.level == level), None)
 
@@ -145,71 +162,88 @@ class BodyImport:
         names_area = re.search(r"\b(tinh|thanh pho|thanh uy|xa|phuong|dac khu)\b", name)
         return not names_area and committees <= {unit.key} and not tree.children(tree.root)
 
-    def _compare(self, known: Body, unit: Unit, code: str, parent: str, source: Source) -> None:
+    def _compare(self, body: Body, unit: Unit, code: str, parent: str, source: Source) -> None:
         """Compares an existing Party body with its imported entry, and reports differences.
 
         It only fills in a missing code or the top body's name. Renaming or moving a body needs a
         dated decision, which a list does not have.
         """
         tree = self.managed.tree
-        moved = known.id not in (parent, tree.root) and tree.parents[known.id] != parent
-        renamed = known.id != tree.root and body_key(known.name) != unit.key
-        if moved or renamed or (code and known.code and code != known.code):
-            self._outcome.add("skipped", source, "body_differs", name=known.name)
-        elif known.id == tree.root and body_key(known.name) != unit.key:
+        is_moved = body.id not in (parent, tree.root) and tree.parents[body.id] != parent
+        is_renamed = body.id != tree.root and body_key(body.name) != unit.key
+        if is_moved or is_renamed or (code and body.code and code != body.code):
+            self._outcome.add("skipped", source, "body_differs", name=body.name)
+        elif body.id == tree.root and body_key(body.name) != unit.key:
             name = committee_name(unit.name)
-            code = code or known.code
-            editing.rename_body(self._conn, self._actor, known.id, known.level, name, code)
+            code = code or body.code
+            editing.rename_body(self._conn, self._actor, body.id, body.level, name, code)
             self._outcome.notes.append(say("list.root_named", name=name))
-        elif code and not known.code:
-            editing.rename_body(self._conn, self._actor, known.id, known.level, known.name, code)
-            self._outcome.add("changed", source, "code_added", name=known.name, value=code)
+        elif code and not body.code:
+            editing.rename_body(self._conn, self._actor, body.id, body.level, body.name, code)
+            self._outcome.add("changed", source, "code_added", name=body.name, value=code)
             self._outcome.counts["corrected"] += 1
 
     def write_officers(self) -> None:
-        officers = self._listed.people
+        officers = self._organisation.people
         outcome = self._outcome
         if len(officers) > MAX_OFFICERS:
             outcome.add("error", Source(), "too_many_officers", most=MAX_OFFICERS)
             return
         roles = [row for row in staff_in(self._conn, self.managed.bodies) if row.role == "officer"]
-        requested = {
-            (row.account_id, row.change["body_id"])
-            for state in ("waiting", "refused")
-            for row in approvals.find(self._conn, kind="staff", state=state)
-            if row.change["role"] == "officer"
-        }
-        listed = {officer.phone for officer in officers}
+        requests = self._officer_requests()
+        listed_phones = {officer.phone for officer in officers}
         for person in officers:
             if (body_id := self.ids.get(person.place)) is None:
                 continue
             colleagues = [role for role in roles if role.body_id == body_id]
-            namesakes = [role for role in colleagues if same_name(role.name, person.name)]
-            known = people.account_by_phone(self._conn, person.phone)
-            if not self.manages(body_id):
-                outcome.add("error", person.source, "outside", place=str(person.place))
-            elif known and (
-                known.id in {role.account_id for role in namesakes}
-                or (known.id, body_id) in requested
-            ):
-                outcome.counts["unchanged"] += 1
-            elif any(role.phone not in listed for role in namesakes):
-                outcome.add("skipped", person.source, "officer_number")
-            elif known and same_name(known.name, person.name) and known.password_hash:
-                outcome.add("skipped", person.source, "officer_enrolled")
-            else:
-                self._add_officer(person, body_id)
+            self._write_officer(person, body_id, colleagues, requests, listed_phones)
         if officers:
             self._report_unlisted(roles)
 
+    def _officer_requests(self) -> set[_OfficerRequest]:
+        """Returns the appointments of officers that await approval or were refused."""
+        return {
+            _OfficerRequest(row.account_id, row.change["body_id"])
+            for state in ("waiting", "refused")
+            for row in approvals.find(self._conn, kind="staff", state=state)
+            if row.change["role"] == "officer"
+        }
+
+    def _write_officer(
+        self,
+        person: Person,
+        body_id: str,
+        colleagues: list[StaffRoleHeld],
+        requests: set[_OfficerRequest],
+        listed_phones: set[str],
+    ) -> None:
+        """Adds one listed officer, or records in the outcome why nothing is added."""
+        outcome = self._outcome
+        namesakes = [role for role in colleagues if same_name(role.name, person.name)]
+        account = people.account_by_phone(self._conn, person.phone)
+        is_officer = account and any(role.account_id == account.id for role in namesakes)
+        is_requested = account and _OfficerRequest(account.id, body_id) in requests
+        if not self.manages(body_id):
+            outcome.add("error", person.source, "outside", place=str(person.place))
+        elif is_officer or is_requested:
+            outcome.counts["unchanged"] += 1
+        elif any(role.phone not in listed_phones for role in namesakes):
+            outcome.add("skipped", person.source, "officer_number")
+        elif account and same_name(account.name, person.name) and account.password_hash:
+            outcome.add("skipped", person.source, "officer_enrolled")
+        else:
+            self._add_officer(person, body_id)
+
     def _report_unlisted(self, officers: Iterable[StaffRoleHeld]) -> None:
         """Reports existing officers who are missing from the list. An import ends no such role."""
-        listed: dict[str, list[str]] = {self.ids[key]: [] for key in self.ids if key != Place()}
-        for person in self._listed.people:
+        names_by_body: dict[str, list[str]] = {
+            self.ids[key]: [] for key in self.ids if key != Place()
+        }
+        for person in self._organisation.people:
             if person.place in self.ids:
-                listed.setdefault(self.ids[person.place], []).append(person.name)
+                names_by_body.setdefault(self.ids[person.place], []).append(person.name)
         for officer in officers:
-            names = listed.get(officer.body_id)
+            names = names_by_body.get(officer.body_id)
             if names is not None and not any(same_name(officer.name, name) for name in names):
                 body = self.managed.tree.bodies[officer.body_id].name
                 self._outcome.add(
@@ -221,20 +255,20 @@ class BodyImport:
             self._outcome.refuse(person.source, say("csv.phone_missing"))
             return
         try:
-            _, waits = staff.add_staff(
+            _, awaits_approval = staff.add_staff(
                 self._conn, self._actor, body_id, "officer", person.name, person.phone
             )
         except Refused as refusal:
             self._outcome.refuse(person.source, refusal.message)
             return
-        self._outcome.counts["proposals" if waits else "officers"] += 1
-        if waits:
+        self._outcome.counts["proposals" if awaits_approval else "officers"] += 1
+        if awaits_approval:
             self._outcome.add("proposed", person.source, "officer_waits")
 
 
-def committee_name(written: str) -> str:
+def committee_name(area_name: str) -> str:
     """Turns an area's name into its committee's: “Xã Mường Tha” to “Đảng ủy xã Mường Tha”."""
-    if re.match(r"(dang (bo|uy)|db|du) ", fold_for_matching(written)):
-        return written
-    name = re.sub(r"^(Xã|Phường|Đặc khu|Thị trấn) ", lambda area: area[0].lower(), written)
+    if re.match(r"(dang (bo|uy)|db|du) ", fold_for_matching(area_name)):
+        return area_name
+    name = re.sub(r"^(Xã|Phường|Đặc khu|Thị trấn) ", lambda area: area[0].lower(), area_name)
     return say("list.committee", name=name)

@@ -32,63 +32,65 @@ def handle_list(database: Database, keys: Keyring, list_id: str, now: datetime) 
 
     It needs no second factor, because the importer gave one when confirming.
     """
-    due = database.write_blocking(list_imports.find, id=list_id)
-    sealed = database.write_blocking(list_imports.content, list_id, "file")
-    if due is None or sealed is None or due.state not in list_imports.BUSY:
+    stored_list = database.write_blocking(list_imports.find, id=list_id)
+    ciphertext = database.write_blocking(list_imports.content, list_id, "file")
+    if stored_list is None or ciphertext is None or stored_list.state not in list_imports.BUSY:
         return
-    data = keys.decrypt(sealed, f"list/{due.id}")
+    data = keys.decrypt(ciphertext, f"list/{stored_list.id}")
     file = ListFile(
-        name=due.file_name,
+        name=stored_list.file_name,
         data=data,
-        kind=KINDS.get(due.kind),
-        offices=due.offices,
-        cell_name=due.cell_name,
-        cell_id=due.cell_id,
+        kind=KINDS.get(stored_list.kind),
+        offices=stored_list.offices,
+        cell_name=stored_list.cell_name,
+        cell_id=stored_list.cell_id,
     )
-    actor = Actor(due.account_id, now, new_id, stepped_up_at=now)
+    actor = Actor(stored_list.account_id, now, new_id, stepped_up_at=now)
 
     def record_imported(conn: Connection, outcome: Outcome) -> None:
-        if not _record(conn, keys, due, "imported", outcome, now):
+        if not _record(conn, keys, stored_list, "imported", outcome, now):
             raise Refused("list_overtaken")
 
     try:
-        if due.state == "checking":
+        if stored_list.state == "checking":
             outcome = check_list(database, actor, file)
-            written = False
+            is_written = False
         else:
-            expected = ListSummary.model_validate(due.summary).counts
-            outcome, written = import_list(database, actor, file, expected, record_imported)
+            expected_counts = ListSummary.model_validate(stored_list.summary).counts
+            outcome, is_written = import_list(
+                database, actor, file, expected_counts, record_imported
+            )
     except Refused as refusal:
         outcome = Outcome()
-        written = False
+        is_written = False
         outcome.refuse(Source(), refusal.message)
-    if not written:
-        database.write_blocking(_record, keys, due, "checked", outcome, now)
+    if not is_written:
+        database.write_blocking(_record, keys, stored_list, "checked", outcome, now)
 
 
-def findings_of(keys: Keyring, list_id: str, sealed: bytes) -> bytes:
-    return zlib.decompress(keys.decrypt(sealed, f"findings/{list_id}"))
+def findings_of(keys: Keyring, list_id: str, ciphertext: bytes) -> bytes:
+    return zlib.decompress(keys.decrypt(ciphertext, f"findings/{list_id}"))
 
 
 def _record(
     conn: Connection,
     keys: Keyring,
-    due: StoredList,
+    stored_list: StoredList,
     state: list_imports.State,
     outcome: Outcome,
     now: datetime,
 ) -> bool:
     """Stores an import's state and findings, and deletes the file if it is no longer needed."""
-    packed = zlib.compress(sheets.findings_sheet(outcome.ordered()))
+    compressed_sheet = zlib.compress(sheets.findings_sheet(outcome.ordered()))
     values: dict[str, object] = {
         "state": state,
         "summary": outcome.summary().model_dump(mode="json"),
-        "findings": keys.encrypt(packed, f"findings/{due.id}"),
+        "findings": keys.encrypt(compressed_sheet, f"findings/{stored_list.id}"),
         "changed_at": now,
     }
     if state == "imported" or outcome.has_errors:
         values["file"] = None
-    return list_imports.advance(conn, due.id, due.state, values)
+    return list_imports.advance(conn, stored_list.id, stored_list.state, values)
 
 
 def main() -> None:
