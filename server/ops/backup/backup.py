@@ -70,7 +70,7 @@ from server.store.schema import head
 from voting.translatable import join
 
 MIN_LENGTH = 12  # characters
-MARK = "\ufeff"
+BYTE_ORDER_MARK = "\ufeff"
 
 
 def make_backup(
@@ -88,21 +88,21 @@ def make_backup(
     if target.exists():
         raise BackupFailed(say("backup_command.exists", file=target))
     part = target.with_name(f".{target.name}.part")
-    listed: dict[str, str] = {}
+    digests: dict[str, str] = {}
     try:
         with scratch_folder(config.data_dir) as work:
             database = copy_database(config, work)
             with tarfile.open(part, "w") as archive:
-                _add(archive, f"database/{database.name}", database, listed)
+                _add(archive, f"database/{database.name}", database, digests)
                 for name, path in files(config):
                     if pool is None:
-                        _add(archive, name, path, listed)
+                        _add(archive, name, path, digests)
                     else:
                         with suppress(FileNotFoundError):  # the file may just have been renamed
-                            listed[name] = pool.store(name, path)
+                            digests[name] = pool.store(name, path)
                 if passphrase_file:
-                    _add_keys(archive, config, passphrase_file, listed)
-                _add_list(archive, listed, pool, config)
+                    _add_keys(archive, config, passphrase_file, digests)
+                _add_list(archive, digests, pool, config)
         _sync(part)
         if check:
             check(part)
@@ -110,9 +110,9 @@ def make_backup(
     finally:
         part.unlink(missing_ok=True)
     code = "with_keys" if passphrase_file else "without_keys"
-    done = say(f"backup_command.{code}", count=len(listed), file=target)
-    elsewhere = (sentence for _, sentence in stores_left_out(config))
-    return join([done, *elsewhere, "" if passphrase_file else say("vault.backup_keys")])
+    summary = say(f"backup_command.{code}", count=len(digests), file=target)
+    warnings = (sentence for _, sentence in stores_left_out(config))
+    return join([summary, *warnings, "" if passphrase_file else say("vault.backup_keys")])
 
 
 def stores_left_out(config: Config) -> Iterator[tuple[str, str]]:
@@ -136,31 +136,32 @@ def restore_backup(config: Config, source: Path, passphrase_file: Path | None) -
     """
     if not is_empty(config.data_dir):
         raise BackupFailed(_explain_not_empty(config))
-    # Never into a folder that the operator maintains: a root removed there must not come back.
+    # Trust files are never restored into a folder that the operator maintains, because a root
+    # certificate that was removed there must not come back.
     trust = (config.data_dir / TRUST).resolve()
     work = config.data_dir / ".restoring"
     try:
-        with RestoreWriter(config.data_dir) as unpacking, open_archive(source) as archive:
-            listed = archive.listed
+        with RestoreWriter(config.data_dir) as writer, open_archive(source) as archive:
+            digests = archive.listed
             archive.require_pool()
-            # These first, so that a refusal does not cost hours of copying.
-            copy = _unpack_database_and_keys(archive, source, work, unpacking)
-            if passphrase_file and KEYS in listed:
+            # The database and keys are unpacked first, so that a refusal does not come only
+            # after hours of copying.
+            copy = _unpack_database_and_keys(archive, source, work, writer)
+            if passphrase_file and KEYS in digests:
                 keys = decrypt_keys((work / KEYS).read_bytes(), passphrase_file)
-                _restore_keys(config, keys, unpacking)
-            folders = {"blobs": config.data_dir / "blobs", TRUST: trust} | dict(
-                copied_folders(config)
-            )
-            damaged = _unpack_files(archive, folders, unpacking)
+                _restore_keys(config, keys, writer)
+            folders = {"blobs": config.data_dir / "blobs", TRUST: trust}
+            folders.update(copied_folders(config))
+            damaged_files = _unpack_files(archive, folders, writer)
             # The database comes last, because a failure does not empty PostgreSQL again.
             restore_database(config, copy)
             _record_restore(config, archive)
             contents = read_contents(config)
-            size = format_file_size(unpacking.written_bytes())
+            size = format_file_size(writer.written_bytes())
             lines = [
                 say("restore.backup", file=source.name, at=hour_vi(archive.made_at), size=size),
                 describe_contents(contents),
-                *_report(config, len(listed), damaged),
+                *_report(config, len(digests), damaged_files),
             ]
         shutil.rmtree(work)
     except (OSError, tarfile.TarError, BackupFailed) as error:
@@ -169,9 +170,23 @@ def restore_backup(config: Config, source: Path, passphrase_file: Path | None) -
         )
         lines = [reason, *describe_neighbours(source), say("backup_command.do_not_start")]
         raise BackupFailed(join(lines, "\n")) from error
-    if not local_folder(config.blob_url) and any(name.startswith("blobs/") for name in listed):
+    lines += _next_steps(config, archive, trust, passphrase_file)
+    installation = contents.installation_id[:SHORT_ID] if contents else ""
+    # The warning that this may be the wrong backup comes last, where the operator reads it.
+    if neighbours := describe_neighbours(source, installation, archive.made_at):
+        lines += [*neighbours, _explain_starting_again(config)]
+    return Restored(join(lines, "\n"), list(damaged_files))
+
+
+def _next_steps(
+    config: Config, archive: BackupArchive, trust: Path, passphrase_file: Path | None
+) -> list[str]:
+    """Says what the operator still has to do after a restore."""
+    lines = []
+    has_blobs = any(name.startswith("blobs/") for name in archive.listed)
+    if has_blobs and not local_folder(config.blob_url):
         lines.append(say("restore.to_bucket", url=(config.data_dir / "blobs").resolve().as_uri()))
-    if not (passphrase_file and KEYS in listed):
+    if not (passphrase_file and KEYS in archive.listed):
         lines.append(say("backup_command.copy_keys", folder=config.keys_dir))
     if trust.exists() and trust != config.signing.trust_dir:
         lines.append(say("backup.trust", here=trust, used=config.signing.trust_dir))
@@ -179,11 +194,7 @@ def restore_backup(config: Config, source: Path, passphrase_file: Path | None) -
         lines.append(wrong_kind)
     elif not config.demo:
         lines.append(say("copy.next", command=start_command()))
-    installation = contents.installation_id[:SHORT_ID] if contents else ""
-    # Last, where the operator reads it: this may be the wrong backup.
-    if neighbours := describe_neighbours(source, installation, archive.made_at):
-        lines += [*neighbours, _explain_starting_again(config)]
-    return Restored(join(lines, "\n"), list(damaged))
+    return lines
 
 
 def _explain_not_empty(config: Config) -> str:
@@ -211,14 +222,14 @@ def _is_essential(name: str) -> bool:
 
 
 def _unpack_database_and_keys(
-    archive: BackupArchive, source: Path, work: Path, unpacking: RestoreWriter
+    archive: BackupArchive, source: Path, work: Path, writer: RestoreWriter
 ) -> Path:
     """Writes both into `work`, and returns the database's file. Raises BackupFailed."""
     copy = None
     for name in filter(_is_essential, archive.listed):
         path = work / Path(name).name
-        actual = unpacking.write_file(path, archive.readable_part(name))
-        require_digest(name, actual, archive.listed[name])
+        actual_digest = writer.write_file(path, archive.readable_part(name))
+        require_digest(name, actual_digest, archive.listed[name])
         if name != KEYS:
             copy = path
     if copy is None:
@@ -227,42 +238,41 @@ def _unpack_database_and_keys(
 
 
 def _unpack_files(
-    archive: BackupArchive, folders: Mapping[str, Path], unpacking: RestoreWriter
+    archive: BackupArchive, folders: Mapping[str, Path], writer: RestoreWriter
 ) -> dict[str, str]:
     """Writes the intact files, and returns the hashes that the others should have, by name.
 
     A damaged pack is written too, because its readers check each segment's own hash.
     """
-    damaged = {}
+    damaged_files = {}
     for name, digest in archive.listed.items():
         if _is_essential(name):
             continue
-        kind, _, rest = name.partition("/")
+        kind, _, relative_path = name.partition("/")
         if kind not in folders:  # the name itself is damaged
-            damaged[name] = digest
-        elif (
-            unpacking.write_file(path := folders[kind] / rest, archive.readable_part(name))
-            != digest
-        ):
-            damaged[name] = digest
+            damaged_files[name] = digest
+            continue
+        path = folders[kind] / relative_path
+        if writer.write_file(path, archive.readable_part(name)) != digest:
+            damaged_files[name] = digest
             if path.parent.name != packs.FOLDER or not path.stat().st_size:
                 path.unlink()
-    return damaged
+    return damaged_files
 
 
-def _report(config: Config, count: int, damaged: Mapping[str, str]) -> list[str]:
+def _report(config: Config, count: int, damaged_files: Mapping[str, str]) -> list[str]:
     """Records any damage in the restored installation, and words the restore's result."""
-    if not damaged:
+    if not damaged_files:
         with closing(Database(config.database_url)) as database:
             # The backup may record damage that was repaired before its files were copied.
             database.write_blocking(stored_files.note_repair, datetime.now(UTC))
         return [say("restore.done", count=count, folder=config.data_dir)]
-    lines = [say("restore.partly", count=count, damaged=len(damaged), folder=config.data_dir)]
+    lines = [say("restore.partly", count=count, damaged=len(damaged_files), folder=config.data_dir)]
     with closing(Database(config.database_url)) as database:
-        lines += database.write_blocking(record_damage, config, damaged, datetime.now(UTC))
-    if any(Path(name).parent.name == packs.FOLDER for name in damaged):
+        lines += database.write_blocking(record_damage, config, damaged_files, datetime.now(UTC))
+    if any(Path(name).parent.name == packs.FOLDER for name in damaged_files):
         lines.append(say("restore.packs"))
-    return [*lines, say("restore.asks_peer", file=write_list(config, damaged))]
+    return [*lines, say("restore.asks_peer", file=write_list(config, damaged_files))]
 
 
 def _record_restore(config: Config, archive: BackupArchive) -> None:
@@ -270,9 +280,8 @@ def _record_restore(config: Config, archive: BackupArchive) -> None:
     restore = restores.Restore(archive.begun_at, datetime.now(UTC))
     with closing(Database(config.database_url)) as database:
         database.write_blocking(mark_copy, made_at, archive.kind)
-        database.write_blocking(
-            record_outcome, "", made_at
-        )  # the restored database knows only of the previous backup
+        # The restored database knows only of the backup before this one.
+        database.write_blocking(record_outcome, "", made_at)
         database.write_blocking(receipts.begin_series, made_at, restore.restored_at)
         database.write_blocking(restores.record_own, restore, config.installation_kind == "cell")
         database.write_blocking(restores.record_backup_schema, archive.schema, restore.restored_at)
@@ -286,28 +295,28 @@ def check_backup(
     test_restore: bool,
 ) -> None:
     """Verifies a backup's hashes, except the `skipped` ones. Raises BackupFailed."""
-    damaged = []
+    damaged_names = []
     with open_archive(source) as archive, scratch_folder(data_dir) as work:
         for name, digest in archive.listed.items():
-            in_tar = _is_essential(name)
-            if digest in skipped and not in_tar:
+            is_essential = _is_essential(name)
+            if digest in skipped and not is_essential:
                 continue
             path = work / Path(name).name
             with archive.file(name) as file:
-                extract = in_tar and test_restore
-                actual = write_file(path, file) if extract else file_sha256(file)
-            if actual != digest and not in_tar:
-                damaged.append(name)
+                is_extracted = is_essential and test_restore
+                actual_digest = write_file(path, file) if is_extracted else file_sha256(file)
+            if actual_digest != digest and not is_essential:
+                damaged_names.append(name)
                 continue
-            require_digest(name, actual, digest)
-            if extract and name != KEYS:
+            require_digest(name, actual_digest, digest)
+            if is_extracted and name != KEYS:
                 check_database_copy(path)
-            elif extract and passphrase_file:
+            elif is_extracted and passphrase_file:
                 decrypt_keys(path.read_bytes(), passphrase_file)
-        for name in damaged:
+        for name in damaged_names:
             archive.forget(name)
-    if damaged:
-        raise PoolDamaged(say("backup.changed", names=shorten_list(damaged, 3)))
+    if damaged_names:
+        raise PoolDamaged(say("backup.changed", names=shorten_list(damaged_names, 3)))
 
 
 def copied_folders(config: Config) -> Iterator[tuple[str, Path]]:
@@ -363,7 +372,7 @@ def _leads_to(path: Path, keys: Path | None) -> bool:
     return keys is not None and (target.is_relative_to(keys) or keys.is_relative_to(target))
 
 
-def _add(archive: tarfile.TarFile, name: str, path: Path, listed: dict[str, str]) -> None:
+def _add(archive: tarfile.TarFile, name: str, path: Path, digests: dict[str, str]) -> None:
     """Adds the file at its current length: a recording may be growing while we read it."""
     try:
         file = path.open("rb")
@@ -372,7 +381,7 @@ def _add(archive: tarfile.TarFile, name: str, path: Path, listed: dict[str, str]
     with file:
         reader = HashingReader(file)
         archive.addfile(_entry(name, os.fstat(file.fileno()).st_size), reader)
-    listed[name] = reader.hash.hexdigest()
+    digests[name] = reader.hash.hexdigest()
 
 
 def _add_bytes(archive: tarfile.TarFile, name: str, data: bytes) -> None:
@@ -393,10 +402,10 @@ def _installation_id(config: Config) -> str:
 
 
 def _add_list(
-    archive: tarfile.TarFile, listed: dict[str, str], pool: BackupPool | None, config: Config
+    archive: tarfile.TarFile, digests: dict[str, str], pool: BackupPool | None, config: Config
 ) -> None:
-    made = datetime.now(UTC).isoformat()
-    facts = {"format": FORMAT, "schema": head(), "made_at": made, "files": listed}
+    made_at = datetime.now(UTC).isoformat()
+    facts = {"format": FORMAT, "schema": head(), "made_at": made_at, "files": digests}
     facts["installation"] = _installation_id(config)
     facts["kind"] = config.installation_kind
     if pool is not None:
@@ -407,27 +416,27 @@ def _add_list(
 
 
 def _add_keys(
-    archive: tarfile.TarFile, config: Config, passphrase_file: Path, listed: dict[str, str]
+    archive: tarfile.TarFile, config: Config, passphrase_file: Path, digests: dict[str, str]
 ) -> None:
     # Keys are restored into one folder. If two share a name, keep the one the server reads.
     deepest_first = sorted(_files(config.keys_dir), key=lambda path: -len(path.parts))
     by_name = {path.name: path for path in deepest_first}
-    if missing := sorted(set(FILES) - by_name.keys()):
-        params = {"folder": config.keys_dir, "missing": ", ".join(missing)}
+    if missing_names := sorted(set(FILES) - by_name.keys()):
+        params = {"folder": config.keys_dir, "missing": ", ".join(missing_names)}
         raise BackupFailed(say("backup.no_keys", **params))
-    inner = io.BytesIO()
-    with tarfile.open(fileobj=inner, mode="w") as keys:
+    buffer = io.BytesIO()
+    with tarfile.open(fileobj=buffer, mode="w") as keys:
         for name, path in by_name.items():
             _add_bytes(keys, name, path.read_bytes())
-    encrypted = encrypt_keys(passphrase_file, inner.getvalue())
-    _add_bytes(archive, KEYS, encrypted)
-    listed[KEYS] = hashlib.sha256(encrypted).hexdigest()
+    ciphertext = encrypt_keys(passphrase_file, buffer.getvalue())
+    _add_bytes(archive, KEYS, ciphertext)
+    digests[KEYS] = hashlib.sha256(ciphertext).hexdigest()
 
 
-def _restore_keys(config: Config, packed: bytes, unpacking: RestoreWriter) -> None:
-    with tarfile.open(fileobj=io.BytesIO(packed)) as keys:
+def _restore_keys(config: Config, tar_bytes: bytes, writer: RestoreWriter) -> None:
+    with tarfile.open(fileobj=io.BytesIO(tar_bytes)) as keys:
         for entry in keys.getmembers():
-            unpacking.write_file(config.keys_dir / Path(entry.name).name, member(keys, entry.name))
+            writer.write_file(config.keys_dir / Path(entry.name).name, member(keys, entry.name))
 
 
 def _sync(path: Path) -> None:
@@ -436,8 +445,8 @@ def _sync(path: Path) -> None:
 
 
 def encrypt_keys(file: Path, keys: bytes) -> bytes:
-    encrypted: bytes = pyrage.passphrase.encrypt(keys, _spellings(file)[0])
-    return encrypted
+    ciphertext: bytes = pyrage.passphrase.encrypt(keys, _spellings(file)[0])
+    return ciphertext
 
 
 def decrypt_keys(sealed: bytes, file: Path) -> bytes:
@@ -457,9 +466,11 @@ def _spellings(file: Path) -> list[str]:
         text = decode_text(file.read_bytes(), file)
     except BadSettings as error:
         raise BackupFailed(error_text(error)) from None
-    typed = text.strip()
-    if len(typed) < MIN_LENGTH:
+    passphrase = text.strip()
+    if len(passphrase) < MIN_LENGTH:
         raise BackupFailed(say("backup_command.short_passphrase", least=MIN_LENGTH))
-    plain = [normalize("NFC", typed), typed, normalize("NFD", typed)]
-    marked = [MARK + spelling for spelling in (text.rstrip(), *plain)]
-    return list(dict.fromkeys(plain + marked))
+    plain_spellings = [normalize("NFC", passphrase), passphrase, normalize("NFD", passphrase)]
+    spellings_with_mark = [
+        BYTE_ORDER_MARK + spelling for spelling in (text.rstrip(), *plain_spellings)
+    ]
+    return list(dict.fromkeys(plain_spellings + spellings_with_mark))

@@ -40,9 +40,10 @@ from server.store.federation import restores
 from server.store.schema import current, head
 from voting.translatable import join
 
-STAMPS = ("%Y%m%d-%H%M", "%Y%m%d-%H%M%S")  # the second for another one in the same minute
+MINUTE_STAMP = "%Y%m%d-%H%M"
+SECOND_STAMP = "%Y%m%d-%H%M%S"  # for a further backup in the same minute
 INTERIM_KEPT = 3
-KEYS = "backup_keys"  # key; its value has the public keys of the last backup
+KEYS = "backup_keys"  # names the stored entry that has the public keys of the last backup
 SPARE = 1024**3  # bytes that a backup leaves free on its disk
 
 
@@ -76,10 +77,10 @@ def back_up(config: Config, now: datetime, interim: bool = False) -> str:
 def record_manual_backup(config: Config, now: datetime) -> None:
     """Records a manual backup, so that an operator's own schedule raises no alarm."""
     with closing(Database(config.database_url)) as database:
-        database.write_blocking(_note, now)
+        database.write_blocking(_record_if_schema_is_current, now)
 
 
-def _note(conn: Connection, now: datetime) -> None:
+def _record_if_schema_is_current(conn: Connection, now: datetime) -> None:
     if current(conn) == head():  # before an upgrade there is nowhere to write it
         record_outcome(conn, "", now)
 
@@ -103,49 +104,51 @@ class _Series:
         self.folder = folder
         self.name = f"chibo-{installation[:SHORT_ID]}"
         self.interim_name = f"{self.name}-interim"
-        self._written: dict[str, str] = {}  # the listing of the backup that was just made
+        self._new_listing: dict[str, str] = {}  # the listing of the backup that was just made
         self.takeovers = database.write_blocking(restores.own, restores.TAKEOVERS)
         self.takeovers += database.write_blocking(restores.own)  # all that 0.3.0 recorded
 
     def add(self, now: datetime) -> str:
-        earlier, unreadable = self._earlier()
+        intact_backups, damaged_backups = self._classify_nightly_backups()
         pool = self._pool(self._newest_listing())
         target, message = self._write(self.name, now, pool)
-        if unreadable:  # reported once, last: a bad old backup must not prevent a new one
-            aside = [path.replace(path.with_suffix(".damaged")).name for path in unreadable]
-            raise BackupFailed(say("backup.old_damaged", files=", ".join(aside)))
-        interim = list(self.made(self.interim_name).values())
-        if lost := self._lost_folders([*earlier, *interim]):
-            if earlier:
-                self._drop_repeat(target, earlier[-1])
-            raise BackupFailed(say("backup.folder_away", folder=min(lost.values())))
-        paused = self._prune([*interim, *self._expired(now)], pool)
+        if damaged_backups:  # reported once, last: a bad old backup must not prevent a new one
+            new_names = [
+                path.replace(path.with_suffix(".damaged")).name for path in damaged_backups
+            ]
+            raise BackupFailed(say("backup.old_damaged", files=", ".join(new_names)))
+        interim_backups = list(self.made(self.interim_name).values())
+        if lost_folders := self._lost_folders([*intact_backups, *interim_backups]):
+            if intact_backups:
+                self._drop_repeat(target, intact_backups[-1])
+            raise BackupFailed(say("backup.folder_away", folder=min(lost_folders.values())))
+        pruning_note = self._prune([*interim_backups, *self._expired_backups(now)], pool)
         message = join([message, say("backup.checked", left=len(self.made()))])
-        if kept := ", ".join(path.name for path in self._of_original_server()):
-            message = join([message, say("recovery.newer_backups_kept", files=kept)])
-        return join([message, paused], "\n")
+        if kept_names := ", ".join(path.name for path in self._backups_of_original_server()):
+            message = join([message, say("recovery.newer_backups_kept", files=kept_names)])
+        return join([message, pruning_note], "\n")
 
     def add_interim(self, now: datetime) -> str:
         """Makes a backup between the nightly ones, and deletes old backups of that kind.
 
         Only the nightly run prunes the files that the backups share.
         """
-        earlier = self.made(self.interim_name)
-        known = self._newest_listing()
-        target, message = self._write(self.interim_name, now, self._pool(known))
-        last_night = sorted(self.made().values())[-1:]
-        lost = self._lost_folders([*last_night, *earlier.values()])
+        previous_backups = self.made(self.interim_name)
+        newest_listing = self._newest_listing()
+        target, message = self._write(self.interim_name, now, self._pool(newest_listing))
+        last_nightly_backup = sorted(self.made().values())[-1:]
+        lost_folders = self._lost_folders([*last_nightly_backup, *previous_backups.values()])
         # Drop backups dated in the future: a restore would mistake them for the newest.
-        recent = sorted(time for time in earlier if time <= now)[1 - INTERIM_KEPT :]
-        old = {path for time, path in earlier.items() if time not in recent}
-        message = join([message, self._prune(old - {target, *lost})], "\n")
-        if lost:
-            raise BackupFailed(say("backup.folder_away", folder=min(lost.values())))
+        times_to_keep = sorted(time for time in previous_backups if time <= now)[1 - INTERIM_KEPT :]
+        old_backups = {path for time, path in previous_backups.items() if time not in times_to_keep}
+        message = join([message, self._prune(old_backups - {target, *lost_folders})], "\n")
+        if lost_folders:
+            raise BackupFailed(say("backup.folder_away", folder=min(lost_folders.values())))
         return message
 
-    def _pool(self, known: dict[str, str]) -> BackupPool:
+    def _pool(self, known_digests: dict[str, str]) -> BackupPool:
         self.folder.mkdir(parents=True, exist_ok=True, mode=0o700)
-        pool = BackupPool(self.folder / f"{self.name}-files", known)
+        pool = BackupPool(self.folder / f"{self.name}-files", known_digests)
         pool.folder.mkdir(exist_ok=True, mode=0o700)
         return pool
 
@@ -163,70 +166,80 @@ class _Series:
         self._require_room(pool)
         minute = now.replace(second=0, microsecond=0)
         # The name must show that this backup is later than any other, and than a takeover.
-        earlier = self.made() | self.made(self.interim_name)
-        ambiguous = minute in {time.replace(second=0) for time in earlier} or self._is_lost(minute)
-        target = self.folder / f"{name}-{now.astimezone(VIETNAM):{STAMPS[ambiguous]}}.tar"
+        previous_backups = self.made() | self.made(self.interim_name)
+        needs_seconds = minute in {
+            time.replace(second=0) for time in previous_backups
+        } or self._is_in_lost_period(minute)
+        stamp_format = SECOND_STAMP if needs_seconds else MINUTE_STAMP
+        target = self.folder / f"{name}-{now.astimezone(VIETNAM):{stamp_format}}.tar"
 
         def check(archive: Path) -> None:
-            nightly = name == self.name
-            skipped = pool.reused()
-            if nightly:
-                skipped -= pool.due_for_rereading(now.astimezone(VIETNAM).date())
-            check_backup(archive, passphrase, config.data_dir, skipped, test_restore=nightly)
+            is_nightly = name == self.name
+            skipped_digests = pool.reused()
+            if is_nightly:
+                skipped_digests -= pool.due_for_rereading(now.astimezone(VIETNAM).date())
+            check_backup(
+                archive, passphrase, config.data_dir, skipped_digests, test_restore=is_nightly
+            )
 
-        emptied = not any(self.folder.glob("*.tar")) and not any(pool.folder.iterdir())
-        if passphrase and earlier:
-            self._keep_if_keys_are_lost(earlier[max(earlier)])
+        folder_was_empty = not any(self.folder.glob("*.tar")) and not any(pool.folder.iterdir())
+        if passphrase and previous_backups:
+            self._keep_if_keys_are_lost(previous_backups[max(previous_backups)])
         try:
             message = make_backup(config, target, passphrase, pool, check)
         except PoolDamaged as damage:
             make_backup(config, target, passphrase, pool, check)
             raise BackupFailed(say("backup.copied_again", damage=damage)) from None
-        if self.database.write_blocking(self._record_folder, now) and emptied:
+        if self.database.write_blocking(self._record_folder, now) and folder_was_empty:
             raise BackupFailed(say("backup.earlier_gone", folder=self.folder))
         if passphrase:
             self.database.write_blocking(key_values.put, KEYS, sorted(public_keys(config)), now)
-        self._written = read_listing(target)
+        self._new_listing = read_listing(target)
         return target, message
 
-    def _keep_if_keys_are_lost(self, last: Path) -> None:
+    def _keep_if_keys_are_lost(self, last_backup: Path) -> None:
         """Renames the last backup, so that it is never pruned, and raises BackupFailed once."""
-        before = self.database.write_blocking(key_values.get, KEYS)
-        if before and not public_keys(self.config).issuperset(before[0]):
-            kept = last.replace(last.with_stem(f"{last.stem}-old-keys"))
+        stored_entry = self.database.write_blocking(key_values.get, KEYS)
+        if stored_entry and not public_keys(self.config).issuperset(stored_entry[0]):
+            renamed_backup = last_backup.replace(
+                last_backup.with_stem(f"{last_backup.stem}-old-keys")
+            )
             self.database.write_blocking(key_values.forget, KEYS)
-            raise BackupFailed(say("backup.keys_lost", folder=self.config.keys_dir, file=kept.name))
+            raise BackupFailed(
+                say("backup.keys_lost", folder=self.config.keys_dir, file=renamed_backup.name)
+            )
 
     def _record_folder(self, conn: Connection, now: datetime) -> bool:
         """Returns whether the previous backup since any restore went to the same folder."""
         place = {"folder": str(self.folder), "restores": len(self.takeovers)}
-        before = key_values.get(conn, "backup_folder")
+        stored_entry = key_values.get(conn, "backup_folder")
         key_values.put(conn, "backup_folder", place, now)
-        return before is not None and before[0] == place
+        return stored_entry is not None and stored_entry[0] == place
 
     def made(self, name: str = "") -> dict[datetime, Path]:
         """Returns the backups of this database's history by time; the nightly ones by default."""
         archives = self._archives(name or self.name)
-        return {time: path for time, path in archives.items() if not self._is_lost(time)}
+        return {time: path for time, path in archives.items() if not self._is_in_lost_period(time)}
 
-    def _of_original_server(self) -> list[Path]:
+    def _backups_of_original_server(self) -> list[Path]:
         """Returns the backups made after a restored one. Only the operator may delete them."""
         archives = [*self._archives(self.name).items(), *self._archives(self.interim_name).items()]
-        return [path for time, path in sorted(archives) if self._is_lost(time)]
+        return [path for time, path in sorted(archives) if self._is_in_lost_period(time)]
 
-    def _is_lost(self, time: datetime) -> bool:
+    def _is_in_lost_period(self, time: datetime) -> bool:
+        """Checks if the time lies between a restored backup and its restore."""
         return any(period.backup_at < time < period.restored_at for period in self.takeovers)
 
     def _archives(self, name: str) -> dict[datetime, Path]:
         archives = {}
         for path in self.folder.glob(f"{name}-*-*.tar"):
             stamp = path.stem.removeprefix(f"{name}-")
-            form = STAMPS[len(stamp) > len("20261203-0230")]
+            form = SECOND_STAMP if len(stamp) > len("20261203-0230") else MINUTE_STAMP
             with suppress(ValueError):
                 archives[datetime.strptime(stamp, form).replace(tzinfo=VIETNAM)] = path
         return archives
 
-    def _earlier(self) -> tuple[list[Path], list[Path]]:
+    def _classify_nightly_backups(self) -> tuple[list[Path], list[Path]]:
         """Returns the intact nightly backups, oldest first, and the damaged ones.
 
         Skips a file that cannot be opened: that stops the pruning, but not the backup.
@@ -244,29 +257,31 @@ class _Series:
                 intact.append(path)
         return intact, unreadable
 
-    def _lost_folders(self, earlier: list[Path]) -> dict[Path, Path]:
+    def _lost_folders(self, backups: list[Path]) -> dict[Path, Path]:
         """Finds data folders whose files are in an earlier backup but all missing now.
 
         Returns {backup: folder}. The folder's disk is lost or not mounted, so that backup may hold
         the only copies.
         """
-        stored = {f"blobs/{name}" for name in self.database.write_blocking(stored_files.hashes)}
-        there = self._written
-        lost = {}
-        for path in earlier:  # one at a time: years of segments make long lists
+        blob_names = {f"blobs/{name}" for name in self.database.write_blocking(stored_files.hashes)}
+        current_listing = self._new_listing
+        lost_folders = {}
+        for path in backups:  # one at a time: years of segments make long lists
             try:
                 names = read_listing(path)
             except (BackupUnreadable, PermissionError):
                 continue
-            lasting = {
-                "blobs": stored.intersection(names),
+            lasting_names = {
+                "blobs": blob_names.intersection(names),
                 # Manifests outlast the moving and the destruction of a recording.
                 "recordings": set(fnmatch.filter(names, "recordings/*/manifest.jsonl")),
             }
             for kind, folder in copied_folders(self.config):
-                if lasting[kind] and not any(name in there for name in lasting[kind]):
-                    lost[path] = folder
-        return lost
+                if lasting_names[kind] and not any(
+                    name in current_listing for name in lasting_names[kind]
+                ):
+                    lost_folders[path] = folder
+        return lost_folders
 
     def _drop_repeat(self, new: Path, last: Path) -> None:
         """Deletes the same day's previous backup if this hourly retry contains all its files."""
@@ -276,71 +291,73 @@ class _Series:
 
     def _require_room(self, pool: BackupPool) -> None:
         """Raises BackupFailed if the disk is too full, even after pruning unused pool files."""
-        needed = SPARE
+        needed_bytes = SPARE
         for name, path in files(self.config):
             with suppress(FileNotFoundError):  # a running recorder renames its parts
-                needed += 0 if pool.unchanged_digest(name, path) else path.stat().st_size
-        if shutil.disk_usage(self.folder).free < needed:
+                needed_bytes += 0 if pool.unchanged_digest(name, path) else path.stat().st_size
+        if shutil.disk_usage(self.folder).free < needed_bytes:
             self._prune((), pool)
-        if (free := shutil.disk_usage(self.folder).free) < needed:
+        if (free_bytes := shutil.disk_usage(self.folder).free) < needed_bytes:
             raise BackupFailed(
-                say("backup.no_room", needed=format_size(needed), free=format_size(free))
+                say(
+                    "backup.no_room", needed=format_size(needed_bytes), free=format_size(free_bytes)
+                )
             )
 
-    def _expired(self, now: datetime) -> list[Path]:
+    def _expired_backups(self, now: datetime) -> list[Path]:
         """Backups dated in the future are kept, and do not count towards the retention limits."""
         backups = {time: path for time, path in self.made().items() if time <= now}
         keep = backups_to_keep(backups, self.config.upkeep.backup_keep)
         return [path for time, path in backups.items() if time not in keep]
 
-    def _prune(self, old: Collection[Path], pool: BackupPool | None = None) -> str:
+    def _prune(self, old_backups: Collection[Path], pool: BackupPool | None = None) -> str:
         """Deletes these backups, and the files of `pool` that no other needs, if the gate allows.
 
         Otherwise returns the reasons, to append to the summary. Nothing else deletes a backup.
         """
-        last_copies = self._last_copies(old)
-        old = set(old) - self._needed_for_repair() - last_copies.keys()
-        used = set[str]()
-        unreadable = []
+        last_copies = self._last_copies(old_backups)
+        old_backups = set(old_backups) - self._needed_for_repair() - last_copies.keys()
+        used_digests = set[str]()
+        unreadable_names = []
         for path in self._sharing_pool():
             try:
                 listing = read_listing(path)
             except (BackupUnreadable, OSError):
-                unreadable.append(path.name)
+                unreadable_names.append(path.name)
             else:
-                if pool and path not in old:
-                    used.update(listing.values())
-        self.database.write_blocking(gate.record_unreadable_backups, unreadable)
+                if pool and path not in old_backups:
+                    used_digests.update(listing.values())
+        self.database.write_blocking(gate.record_unreadable_backups, unreadable_names)
         if reasons := self.database.write_blocking(gate.reasons, pruning=True):
             return say("gate.not_pruned", reasons=join(describe_gate(reasons), "\n"))
-        for path in old:
+        for path in old_backups:
             path.unlink()
         if pool:
-            pool.prune(used)
-        kept = (
+            pool.prune(used_digests)
+        notes = (
             say("backup.last_copy", file=path.name, names=shorten_list(names, 3))
             for path, names in last_copies.items()
             if names
         )
-        return join(kept, "\n")
+        return join(notes, "\n")
 
-    def _last_copies(self, old: Collection[Path]) -> dict[Path, list[str]]:
+    def _last_copies(self, old_backups: Collection[Path]) -> dict[Path, list[str]]:
         """Selects a backup for each file that the installation has lost, with the files' names."""
-        if not old:
+        if not old_backups:
             return {}
-        lost = LostFiles(self.config, self.database, self._pool({}), self._written)
-        kept = dict[Path, list[str]]()
-        covered = set[tuple[str, str]]()
-        for path in sorted(old, reverse=True):
+        lost_files = LostFiles(self.config, self.database, self._pool({}), self._new_listing)
+        names_by_backup = dict[Path, list[str]]()
+        covered_files = set[tuple[str, str]]()
+        for path in sorted(old_backups, reverse=True):
             try:
                 listing = read_listing(path)
             except (BackupUnreadable, OSError):
-                kept[path] = []  # not compared, even if the next read succeeds
+                names_by_backup[path] = []  # not compared, even if the next read succeeds
                 continue
-            if more := lost.among(listing) - covered:
-                kept[path] = sorted(name for name, _ in more)
-                covered |= more
-        return kept
+            if uncovered_files := lost_files.among(listing) - covered_files:
+                names_by_backup[path] = sorted(name for name, _ in uncovered_files)
+                covered_files |= uncovered_files
+        return names_by_backup
 
     def _needed_for_repair(self) -> set[Path]:
         """While files are damaged, a backup from before the last restore may have the only copy."""
@@ -353,10 +370,10 @@ class _Series:
     def _sharing_pool(self) -> list[Path]:
         """Returns the folder's archives, except those named after another installation's pool."""
         pools = {path.name.removesuffix("files") for path in self.folder.glob("chibo-??????-files")}
-        others = tuple(pools - {f"{self.name}-"})
+        other_prefixes = tuple(pools - {f"{self.name}-"})
         paths = self.folder.iterdir()  # `glob` would take an unreadable folder for an empty one
         return [
             path
             for path in paths
-            if path.suffix in (".tar", ".damaged") and not path.name.startswith(others)
+            if path.suffix in (".tar", ".damaged") and not path.name.startswith(other_prefixes)
         ]
