@@ -8,6 +8,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import asdict
 from datetime import date, datetime
 from functools import partial
+from typing import Any
 
 from sqlalchemy import Connection, delete, insert, select, union, update
 
@@ -47,82 +48,95 @@ from server.store.tables.people import cell, member, role
 from server.store.tables.recordings import checkpoint
 
 
-def _member(conn: Connection, lost: RevocationRow, now: datetime) -> Outcome | None:
-    member = people.member_by_id(conn, lost.subject)
+def _member(conn: Connection, revocation: RevocationRow, now: datetime) -> Outcome | None:
+    member = people.member_by_id(conn, revocation.subject)
     if member is None or member.left_at:
         return None
-    day = date.fromisoformat(lost.detail["day"]) if "day" in lost.detail else vietnam_day(lost.at)
-    left = {"left_at": day, "left_reason": lost.detail.get("reason", "unknown")}
-    people.change_member(conn, member.id, left)
+    day = (
+        date.fromisoformat(revocation.detail["day"])
+        if "day" in revocation.detail
+        else vietnam_day(revocation.at)
+    )
+    departure = {"left_at": day, "left_reason": revocation.detail.get("reason", "unknown")}
+    people.change_member(conn, member.id, departure)
     offices = update(role).filter_by(account_id=member.account_id, cell_id=member.cell_id)
     conn.execute(offices.filter_by(ended_at=None).values(ended_at=now))
     for request in approvals.find(conn, account_id=member.named_account, state="waiting"):
         if request.change.get("member_id") == member.id:
             approvals.settle(conn, request.id, "replaced", None, now)
     # A departure that was read from the committee's register has a day and no reason.
-    what = "unregistered" if lost.detail.keys() == {"day"} else "left"
-    return Outcome(what, member.name, (member.cell_id,))
+    outcome_code = "unregistered" if revocation.detail.keys() == {"day"} else "left"
+    return Outcome(outcome_code, member.name, (member.cell_id,))
 
 
-def _role(conn: Connection, lost: RevocationRow, _now: datetime) -> Outcome | None:
-    row = conn.execute(select(role).filter_by(id=lost.subject, ended_at=None)).first()
+def _role(conn: Connection, revocation: RevocationRow, _now: datetime) -> Outcome | None:
+    row = conn.execute(select(role).filter_by(id=revocation.subject, ended_at=None)).first()
     if row is None:
         return None
-    conn.execute(update(role).filter_by(id=row.id).values(ended_at=lost.at))
+    conn.execute(update(role).filter_by(id=row.id).values(ended_at=revocation.at))
     cell_ids = (row.cell_id,) if row.cell_id else ()
     return Outcome("role", accounts.name_of(conn, row.account_id), cell_ids)
 
 
-def _password(conn: Connection, lost: RevocationRow, now: datetime) -> Outcome | None:
-    if _was_reset_since(conn, lost.subject, lost.at):
+def _password(conn: Connection, revocation: RevocationRow, now: datetime) -> Outcome | None:
+    if _was_reset_since(conn, revocation.subject, revocation.at):
         return None
-    _end_additions(conn, lost.subject, lost.at, now)
-    return _require_reset(conn, lost.subject, now)
+    _end_additions(conn, revocation.subject, revocation.at, now)
+    return _require_reset(conn, revocation.subject, now)
 
 
-def _reset(conn: Connection, lost: RevocationRow, now: datetime) -> Outcome | None:
-    usable = update(factor).filter_by(account_id=lost.subject, revoked_at=None)
-    if _was_reset_since(conn, lost.subject, lost.at):  # a recovery may have kept an older card
-        conn.execute(usable.where(factor.c.created_at <= lost.at).values(revoked_at=now))
+def _reset(conn: Connection, revocation: RevocationRow, now: datetime) -> Outcome | None:
+    update_factors = update(factor).filter_by(account_id=revocation.subject, revoked_at=None)
+    if _was_reset_since(
+        conn, revocation.subject, revocation.at
+    ):  # a recovery may have kept an older card
+        conn.execute(
+            update_factors.where(factor.c.created_at <= revocation.at).values(revoked_at=now)
+        )
         return None
-    conn.execute(usable.values(revoked_at=now))
-    conn.execute(delete(outside_identity).filter_by(account_id=lost.subject))
-    return _password(conn, lost, now)
+    conn.execute(update_factors.values(revoked_at=now))
+    conn.execute(delete(outside_identity).filter_by(account_id=revocation.subject))
+    return _password(conn, revocation, now)
 
 
-def _factor(conn: Connection, lost: RevocationRow, now: datetime) -> Outcome | None:
-    account_id = conn.scalar(select(factor.c.account_id).filter_by(id=lost.subject))
-    conn.execute(update(factor).filter_by(id=lost.subject).values(revoked_at=lost.at))
-    if account_id is None or _was_reset_since(conn, account_id, lost.at):
+def _factor(conn: Connection, revocation: RevocationRow, now: datetime) -> Outcome | None:
+    account_id = conn.scalar(select(factor.c.account_id).filter_by(id=revocation.subject))
+    conn.execute(update(factor).filter_by(id=revocation.subject).values(revoked_at=revocation.at))
+    if account_id is None or _was_reset_since(conn, account_id, revocation.at):
         return None
-    _end_additions(conn, account_id, lost.at, now)
+    _end_additions(conn, account_id, revocation.at, now)
     # Without any factor, the password alone would enrol a new one.
     return None if factors.confirmed(conn, account_id) else _require_reset(conn, account_id, now)
 
 
-def _recovery_code(conn: Connection, lost: RevocationRow, _now: datetime) -> None:
-    conn.execute(update(recovery_code).filter_by(id=lost.subject).values(used_at=lost.at))
+def _recovery_code(conn: Connection, revocation: RevocationRow, _now: datetime) -> None:
+    conn.execute(
+        update(recovery_code).filter_by(id=revocation.subject).values(used_at=revocation.at)
+    )
 
 
-def _outside_identity(conn: Connection, lost: RevocationRow, now: datetime) -> None:
-    linked = delete(outside_identity).filter_by(account_id=lost.subject)
-    if not _was_reset_since(conn, lost.subject, lost.at) and conn.execute(linked).rowcount:
-        sign_ins.revoke_all(conn, lost.subject, now)
+def _outside_identity(conn: Connection, revocation: RevocationRow, now: datetime) -> None:
+    delete_links = delete(outside_identity).filter_by(account_id=revocation.subject)
+    if (
+        not _was_reset_since(conn, revocation.subject, revocation.at)
+        and conn.execute(delete_links).rowcount
+    ):
+        sign_ins.revoke_all(conn, revocation.subject, now)
 
 
 def _was_reset_since(conn: Connection, account_id: str, since: datetime) -> bool:
     """Returns whether an approved reset has voided the account's credentials after `since`."""
-    approved = reset.c.approved_at > since, reset.c.administrator_id.is_not(None)
-    return bool(conn.scalar(select(reset.c.id).filter_by(account_id=account_id).where(*approved)))
+    conditions = reset.c.approved_at > since, reset.c.administrator_id.is_not(None)
+    return bool(conn.scalar(select(reset.c.id).filter_by(account_id=account_id).where(*conditions)))
 
 
 def _end_additions(conn: Connection, account_id: str, since: datetime, now: datetime) -> None:
     """Revokes an account's sign-ins, and second factors or SSO links added after `since`."""
     sign_ins.revoke_all(conn, account_id, now)
-    usable = update(factor).filter_by(account_id=account_id, revoked_at=None)
-    conn.execute(usable.where(factor.c.created_at > since).values(revoked_at=now))
-    linked = delete(outside_identity).filter_by(account_id=account_id)
-    conn.execute(linked.where(outside_identity.c.linked_at > since))
+    update_factors = update(factor).filter_by(account_id=account_id, revoked_at=None)
+    conn.execute(update_factors.where(factor.c.created_at > since).values(revoked_at=now))
+    delete_links = delete(outside_identity).filter_by(account_id=account_id)
+    conn.execute(delete_links.where(outside_identity.c.linked_at > since))
 
 
 def _require_reset(conn: Connection, account_id: str, now: datetime) -> Outcome | None:
@@ -134,73 +148,82 @@ def _require_reset(conn: Connection, account_id: str, now: datetime) -> Outcome 
     if owner is None or owner.password_hash is None:
         return None
     conn.execute(update(account).filter_by(id=account_id).values(password_hash=None))
-    done = {"reason": say("recovery.reset_reason"), "requested_at": now, "approved_at": now}
-    accounts.request_reset(conn, {"id": new_id(), "account_id": account_id, **done})
+    reset_fields = {"reason": say("recovery.reset_reason"), "requested_at": now, "approved_at": now}
+    accounts.request_reset(conn, {"id": new_id(), "account_id": account_id, **reset_fields})
     cell_ids = tuple(member.cell_id for member in people.members_of_account(conn, account_id))
     return Outcome("locked", owner.name, cell_ids)
 
 
-def _reading_grant(conn: Connection, lost: RevocationRow, _now: datetime) -> None:
-    conn.execute(update(reading_grant).filter_by(id=lost.subject).values(ended_at=lost.at))
+def _reading_grant(conn: Connection, revocation: RevocationRow, _now: datetime) -> None:
+    conn.execute(
+        update(reading_grant).filter_by(id=revocation.subject).values(ended_at=revocation.at)
+    )
 
 
-def _member_device(conn: Connection, lost: RevocationRow, _now: datetime) -> None:
-    device = update(member_device).filter_by(id=lost.subject)
-    conn.execute(device.filter_by(revoked_at=None).values(revoked_at=lost.at))
-    member_id = conn.scalar(select(member_device.c.member_id).filter_by(id=lost.subject))
-    if lost.detail.get("disowned") and (member := register.member(conn, member_id or "")):
+def _member_device(conn: Connection, revocation: RevocationRow, _now: datetime) -> None:
+    device = update(member_device).filter_by(id=revocation.subject)
+    conn.execute(device.filter_by(revoked_at=None).values(revoked_at=revocation.at))
+    member_id = conn.scalar(select(member_device.c.member_id).filter_by(id=revocation.subject))
+    if revocation.detail.get("disowned") and (member := register.member(conn, member_id or "")):
         conn.execute(device.values(disowned=True))
         for session_id in devices.sessions_of_cell(conn, member.peer_id, member.cell_id):
             verdicts.mark_stale(conn, member.peer_id, session_id)
 
 
-def _verified_contact(conn: Connection, lost: RevocationRow, _now: datetime) -> None:
-    contact = delete(verified_contact).filter_by(member_id=lost.subject)
-    conn.execute(contact.where(verified_contact.c.verified_at <= lost.at))
+def _verified_contact(conn: Connection, revocation: RevocationRow, _now: datetime) -> None:
+    contact = delete(verified_contact).filter_by(member_id=revocation.subject)
+    conn.execute(contact.where(verified_contact.c.verified_at <= revocation.at))
 
 
-def _peer(conn: Connection, lost: RevocationRow, _now: datetime) -> Outcome | None:
-    row = peers.peer_by_id(conn, lost.subject)
+def _peer(conn: Connection, revocation: RevocationRow, _now: datetime) -> Outcome | None:
+    row = peers.peer_by_id(conn, revocation.subject)
     if row is None or row.removed_at:
         return None
-    conn.execute(update(peer).filter_by(id=row.id).values(confirmed_at=None, removed_at=lost.at))
+    conn.execute(
+        update(peer).filter_by(id=row.id).values(confirmed_at=None, removed_at=revocation.at)
+    )
     conn.execute(update(body).filter_by(peer_id=row.id).values(peer_id=""))
     return Outcome("peer", row.name)
 
 
-def _room_system(conn: Connection, lost: RevocationRow, now: datetime) -> None:
-    room_systems.remove(conn, lost.subject, now)
+def _room_system(conn: Connection, revocation: RevocationRow, now: datetime) -> None:
+    room_systems.remove(conn, revocation.subject, now)
 
 
-def _notice(conn: Connection, lost: RevocationRow, _now: datetime) -> None:
-    if row := notices.get(conn, lost.subject):
-        member_notices.withdraw(conn, row, lost.at)
+def _notice(conn: Connection, revocation: RevocationRow, _now: datetime) -> None:
+    if row := notices.get(conn, revocation.subject):
+        member_notices.withdraw(conn, row, revocation.at)
 
 
-def _paper(conn: Connection, lost: RevocationRow, _now: datetime) -> None:
+def _paper(conn: Connection, revocation: RevocationRow, _now: datetime) -> None:
     """Deletes an attachment again, unless its session has opened with it since the restore.
 
     The job `notice_files` destroys its blobs, as an unused file's.
     """
-    session_id = lost.detail.get("session", "")
+    session_id = revocation.detail.get("session", "")
     convening.lock_session(conn, session_id)
-    row = convening.document_by_id(conn, session_id, lost.subject)
+    row = convening.document_by_id(conn, session_id, revocation.subject)
     if row and not conn.scalar(select(session.c.opened_at).filter_by(id=session_id)):
         convening.delete_document(conn, row.id)
         notices.add_file(
             conn,
             NoticeFileRow(
-                id=row.id, name="", pages=0, size=row.size, sha256=row.sha256, uploaded_at=lost.at
+                id=row.id,
+                name="",
+                pages=0,
+                size=row.size,
+                sha256=row.sha256,
+                uploaded_at=revocation.at,
             ),
         )
 
 
-def _card_code(conn: Connection, lost: RevocationRow, _now: datetime) -> None:
-    factors.use_counter(conn, lost.subject, int(lost.detail["number"]))
+def _card_code(conn: Connection, revocation: RevocationRow, _now: datetime) -> None:
+    factors.use_counter(conn, revocation.subject, int(revocation.detail["number"]))
 
 
-def _peer_key(conn: Connection, lost: RevocationRow, _now: datetime) -> Outcome | None:
-    row = peers.lock_peer(conn, lost.subject)
+def _peer_key(conn: Connection, revocation: RevocationRow, _now: datetime) -> Outcome | None:
+    row = peers.lock_peer(conn, revocation.subject)
     return Outcome("peer_key", row.name) if row and peer_keys.replace_again(conn, row.id) else None
 
 
@@ -235,38 +258,72 @@ REAPPLY: dict[RevocationKind, Callable[[Connection, RevocationRow, datetime], Ou
 
 def put_session(conn: Connection, state: State, now: datetime) -> None:
     """Rebuilds a session's row, agenda and summonses from its state, skipping unknown members."""
-    first = state.convened
+    convening_event = state.convened
     session_id = state.session
-    if conn.execute(select(cell.c.id).filter_by(id=first.cell_id)).first() is None:
-        cell_row = {"id": first.cell_id, "name": first.cell_name, "committee": first.committee}
+    if conn.execute(select(cell.c.id).filter_by(id=convening_event.cell_id)).first() is None:
+        cell_row = {
+            "id": convening_event.cell_id,
+            "name": convening_event.cell_name,
+            "committee": convening_event.committee,
+        }
         conn.execute(insert(cell).values(**cell_row, created_at=now))
-    values = {name: getattr(first, name) for name in ("cell_id", "title", "mode", "kind")}
-    values |= {"starts_at": state.starts_at, "place": state.place, "for_month": first.month}
-    chair = state.members[first.chair].line
-    chosen = chair.title == TITLES["deputy"] and first.kind != "group"
-    if first.round:
-        others = (line.member_id for line in first.roster if line.id != first.chair)
-        values |= {"round": asdict(first.round), "participants": [chair.member_id, *others]}
-    values["chair_id"] = chair.member_id if chosen or first.round else None
-    values["minute_taker_id"] = first.minute_taker_id
+    values = _session_columns(state)
     if convening.lock_session(conn, session_id) is None:
         convening.create_session(
             conn, values | {"id": session_id, "stage": "draft", "created_at": now}
         )
     else:
         convening.change_session(conn, session_id, values)
-    undated = update(session).filter_by(id=session_id, convened_at=None)
-    conn.execute(undated.values(convened_at=state.starts_at))
-    convening.put_agenda(conn, session_id, [asdict(item) for item in first.items])
-    people = {entry.line.member_id: person for person, entry in state.members.items()}
-    here = set(conn.execute(select(member.c.id).filter_by(cell_id=first.cell_id)).scalars())
-    summoned = conn.execute(select(summons).filter_by(session_id=session_id)).all()
-    kept = {row.member_id for row in summoned if people.get(row.member_id) == row.person}
+    update_if_undated = update(session).filter_by(id=session_id, convened_at=None)
+    conn.execute(update_if_undated.values(convened_at=state.starts_at))
+    convening.put_agenda(conn, session_id, [asdict(item) for item in convening_event.items])
+    _put_summonses(conn, state)
+
+
+def _session_columns(state: State) -> dict[str, Any]:
+    convening_event = state.convened
+    values = {name: getattr(convening_event, name) for name in ("cell_id", "title", "mode", "kind")}
+    values |= {
+        "starts_at": state.starts_at,
+        "place": state.place,
+        "for_month": convening_event.month,
+    }
+    chair = state.members[convening_event.chair].line
+    deputy_chairs = chair.title == TITLES["deputy"] and convening_event.kind != "group"
+    if convening_event.round:
+        other_member_ids = (
+            line.member_id for line in convening_event.roster if line.id != convening_event.chair
+        )
+        values |= {
+            "round": asdict(convening_event.round),
+            "participants": [chair.member_id, *other_member_ids],
+        }
+    values["chair_id"] = chair.member_id if deputy_chairs or convening_event.round else None
+    values["minute_taker_id"] = convening_event.minute_taker_id
+    return values
+
+
+def _put_summonses(conn: Connection, state: State) -> None:
+    """Makes the session's summonses match its log, and leaves those that already do."""
+    session_id = state.session
+    cell_id = state.convened.cell_id
+    person_by_member = {entry.line.member_id: person for person, entry in state.members.items()}
+    local_member_ids = set(conn.execute(select(member.c.id).filter_by(cell_id=cell_id)).scalars())
+    summonses = conn.execute(select(summons).filter_by(session_id=session_id)).all()
+    correct_ids = {
+        row.member_id for row in summonses if person_by_member.get(row.member_id) == row.person
+    }
     conn.execute(
-        delete(summons).filter_by(session_id=session_id).where(summons.c.member_id.not_in(kept))
+        delete(summons)
+        .filter_by(session_id=session_id)
+        .where(summons.c.member_id.not_in(correct_ids))
     )
-    for member_id in sorted(people.keys() & here - kept):
-        row = {"session_id": session_id, "member_id": member_id, "person": people[member_id]}
+    for member_id in sorted(person_by_member.keys() & (local_member_ids - correct_ids)):
+        row = {
+            "session_id": session_id,
+            "member_id": member_id,
+            "person": person_by_member[member_id],
+        }
         conn.execute(insert(summons).values(**row, sent_at=state.starts_at))
 
 
@@ -277,9 +334,9 @@ def replace_log(conn: Connection, state: State, entries: Sequence[Entry], common
         conn.execute(delete(table).filter_by(session_id=session_id).where(table.c.seq > common))
     head = {"head_seq": common, "head_hash": entries[common - 1].hash if common else ""}
     convening.change_session(conn, session_id, head)
-    more = {"corrections": len(state.corrections), "witnessed_seq": state.witnessed_seq}
+    further_columns = {"corrections": len(state.corrections), "witnessed_seq": state.witnessed_seq}
     times = state.opened_at, state.ended_at
-    events.append(conn, session_id, entries[common:], state.stage.value, *times, more)
+    events.append(conn, session_id, entries[common:], state.stage.value, *times, further_columns)
     conn.execute(delete(summary).filter_by(session_id=session_id))  # so that it is indexed again
 
 
@@ -293,19 +350,23 @@ def forget_checkpoints(conn: Connection, session_id: str) -> None:
 
 def number_draft(conn: Connection, session_id: str, name: str, number: int | None) -> None:
     """Sets a draft's document number, so that the next version keeps that number."""
-    this = update(issued_draft).filter_by(session_id=session_id, name=name)
-    conn.execute(this.values(number=number))
+    update_draft = update(issued_draft).filter_by(session_id=session_id, name=name)
+    conn.execute(update_draft.values(number=number))
 
 
 def sessions_returned_since(conn: Connection, restored_at: datetime) -> Sequence[str]:
     """Returns the sessions from before a restore whose report a peer has sent since."""
-    ours = select(recovered_session.c.session_id)
-    same = (followed.c.peer_id == inbox.c.peer_id) & (followed.c.session_id == inbox.c.session_id)
-    reported = select(inbox.c.session_id).join(followed, same)
+    own_sessions = select(recovered_session.c.session_id)
+    same_session = (followed.c.peer_id == inbox.c.peer_id) & (
+        followed.c.session_id == inbox.c.session_id
+    )
+    reported_sessions = select(inbox.c.session_id).join(followed, same_session)
     return conn.scalars(
         union(
-            ours.where(recovered_session.c.recovered_at >= restored_at),
-            reported.where(followed.c.heard_at >= restored_at, meets_at(followed) < restored_at),
+            own_sessions.where(recovered_session.c.recovered_at >= restored_at),
+            reported_sessions.where(
+                followed.c.heard_at >= restored_at, meets_at(followed) < restored_at
+            ),
         )
     ).all()
 

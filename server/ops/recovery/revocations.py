@@ -1,7 +1,8 @@
 """Replicates revocations and restrictions to peers, and reapplies those lost in a restore.
 
 A record is encrypted under its author's master key, so a peer can neither read nor forge it.
-Both sides take records alike: one that decrypts is our own, and any other is held for the peer.
+Both sides treat a received record in the same way: one that decrypts is our own, and any other
+is stored for the peer.
 """
 
 from collections.abc import Callable, Collection, Iterable, Sequence
@@ -45,8 +46,9 @@ from server.store.federation.subjects import Subjects
 from server.store.tables.federation import RevocationRow, StateKind
 
 PATH = "/api/peer/revocations"
-SHORT = 256  # padded size in bytes, so that a record's length tells little
-LONG = 960  # likewise
+# A record is padded to one of two sizes, so that its length reveals little.
+SHORT_RECORD_BYTES = 256
+LONG_RECORD_BYTES = 960
 _JSON = TypeAdapter(RevocationRow)
 CHECKED = "access_checked/"  # key prefix of a peer id; the value names the preceding comparison
 MAX_GUESSES = 5000  # rosters: any 3 departures from 30 members, or 2 from 99
@@ -54,26 +56,28 @@ MAX_SUSPENSION_GUESSES = 500  # any 2 of 30 members
 
 
 def _encrypt(keys: Keyring, row: RevocationRow) -> str:
-    plain = _JSON.dump_json(row)
-    padded = plain.ljust(SHORT if len(plain) <= SHORT else LONG)
-    return keys.encrypt(padded, f"revocation/{row.month}/{row.id}").hex()
+    plaintext = _JSON.dump_json(row)
+    padded_text = plaintext.ljust(
+        SHORT_RECORD_BYTES if len(plaintext) <= SHORT_RECORD_BYTES else LONG_RECORD_BYTES
+    )
+    return keys.encrypt(padded_text, f"revocation/{row.month}/{row.id}").hex()
 
 
-def _decrypt(keys: Keyring, month: str, record_id: str, encrypted: str) -> RevocationRow | None:
+def _decrypt(keys: Keyring, month: str, record_id: str, ciphertext: str) -> RevocationRow | None:
     """Decrypts a record of revoked access that this installation wrote.
 
     Returns None if another installation wrote it, or if only a later release knows its kind.
     """
     try:
-        plain = keys.decrypt(bytes.fromhex(encrypted), f"revocation/{month}/{record_id}")
-        return _JSON.validate_json(plain)
+        plaintext = keys.decrypt(bytes.fromhex(ciphertext), f"revocation/{month}/{record_id}")
+        return _JSON.validate_json(plaintext)
     except (KeysUnusable, ValidationError):
         return None
 
 
-def reapply(conn: Connection, lost: Iterable[RevocationRow], now: datetime) -> None:
+def reapply(conn: Connection, lost_records: Iterable[RevocationRow], now: datetime) -> None:
     effects = []
-    for row in lost:
+    for row in lost_records:
         if row.kind in get_args(StateKind) and not store.settle_state(conn, row):
             continue
         if outcome := REAPPLY[row.kind](conn, row, now):
@@ -83,38 +87,38 @@ def reapply(conn: Connection, lost: Iterable[RevocationRow], now: datetime) -> N
     notices.tell_reapplied(conn, now, effects)
 
 
-def _take(
-    conn: Connection, keys: Keyring, peer_id: str, sent: MonthsRevocations, now: datetime
+def _receive(
+    conn: Connection, keys: Keyring, peer_id: str, batch: MonthsRevocations, now: datetime
 ) -> None:
-    lost = []
-    for record_id, encrypted in sent.records.items():
-        if (row := _decrypt(keys, sent.month, record_id, encrypted)) is None:
-            store.hold(conn, peer_id, sent.month, record_id, encrypted)
-        elif store.add_returned(conn, row) and (whole := store.whole(conn, row)):
-            lost.append(whole)
-    reapply(conn, sorted(lost, key=lambda row: row.at), now)
+    lost_records = []
+    for record_id, ciphertext in batch.records.items():
+        if (row := _decrypt(keys, batch.month, record_id, ciphertext)) is None:
+            store.hold(conn, peer_id, batch.month, record_id, ciphertext)
+        elif store.add_returned(conn, row) and (full_record := store.whole(conn, row)):
+            lost_records.append(full_record)
+    reapply(conn, sorted(lost_records, key=lambda row: row.at), now)
 
 
 def _offer(
-    conn: Connection, keys: Keyring, peer_id: str, month: str, remote: Collection[str] | None
+    conn: Connection, keys: Keyring, peer_id: str, month: str, remote_ids: Collection[str] | None
 ) -> MonthsRevocations:
     """Returns a month's revocation ids and a batch of the records the peer is known to lack."""
-    local = store.shared_ids(conn, peer_id, month)
-    lacking = [] if remote is None else sorted(local.difference(remote))[:BATCH]
-    records = store.held(conn, peer_id, month, lacking)
-    records |= {row.id: _encrypt(keys, row) for row in store.own(conn, month, lacking)}
-    return MonthsRevocations(month=month, ids=sorted(local), records=records)
+    local_ids = store.shared_ids(conn, peer_id, month)
+    missing_ids = [] if remote_ids is None else sorted(local_ids.difference(remote_ids))[:BATCH]
+    records = store.held(conn, peer_id, month, missing_ids)
+    records |= {row.id: _encrypt(keys, row) for row in store.own(conn, month, missing_ids)}
+    return MonthsRevocations(month=month, ids=sorted(local_ids), records=records)
 
 
 async def exchange_revocations(call: Call[MonthsRevocations]) -> MonthsRevocations:
     """Stores a peer's revocations of one month and returns a batch that it lacks. Idempotent."""
     database = call.services.database
     keys = call.services.keys
-    sent = call.body
+    batch = call.body
     peer_id = call.peer_id
-    if sent.records:
-        await database.write(_take, keys, peer_id, sent, call.now)
-    return await database.read(_offer, keys, peer_id, sent.month, sent.ids)
+    if batch.records:
+        await database.write(_receive, keys, peer_id, batch, call.now)
+    return await database.read(_offer, keys, peer_id, batch.month, batch.ids)
 
 
 async def compare_revocations(call: Call[RevocationDigests]) -> RevocationDigests:
@@ -140,17 +144,19 @@ async def _exchange_month(link: Link, month: str, _digest: str = "") -> None:
         if offer.ids == remote_ids:
             return
         answer = await link.post(PATH, offer, MonthsRevocations)
-        await database.write(_take, keys, link.peer.id, answer, link.services.clock())
+        await database.write(_receive, keys, link.peer.id, answer, link.services.clock())
         remote_ids = answer.ids
 
 
 async def exchange_all(link: Link) -> bool:
     """Synchronises all revocations with a peer. Returns True if they were already in sync."""
-    local = await link.services.database.read(store.all_digests, link.peer.id)
-    remote = await link.post(f"{PATH}/digests", RevocationDigests(months=local), RevocationDigests)
-    for month in sorted({month for month, _ in local.items() ^ remote.months.items()}):
+    local_digests = await link.services.database.read(store.all_digests, link.peer.id)
+    answer = await link.post(
+        f"{PATH}/digests", RevocationDigests(months=local_digests), RevocationDigests
+    )
+    for month in sorted({month for month, _ in local_digests.items() ^ answer.months.items()}):
         await _exchange_month(link, month)
-    return local == remote.months
+    return local_digests == answer.months
 
 
 REVOCATIONS = Replica(
@@ -169,17 +175,22 @@ def access_check_kind(link_to: Callable[[Peer], Link]) -> Kind[str]:
     """Defines the outgoing message that resyncs access revocations after a restore."""
     return Kind(
         "access_check",
-        _pending,
+        _pending_checks,
         lambda peer, restart: _check(link_to(peer), restart),
         receivers=peers.committees_above,
     )
 
 
-def _pending(conn: Connection, peer: Peer) -> Sequence[Message[str]]:
+def _pending_checks(conn: Connection, peer: Peer) -> Sequence[Message[str]]:
     restart = comparisons.last_restart(conn, peer.id)
-    checked = key_values.get(conn, CHECKED + peer.id)
-    waits = restore_waits.is_awaited(conn, peer.id) or restore_waits.rosters_wait(conn, peer.id)
-    return [Message("", restart)] if waits or restart != (checked[0] if checked else "") else []
+    entry = key_values.get(conn, CHECKED + peer.id)
+    last_checked_restart = entry[0] if entry else ""
+    is_waiting = restore_waits.is_awaited(conn, peer.id) or restore_waits.rosters_wait(
+        conn, peer.id
+    )
+    if is_waiting or restart != last_checked_restart:
+        return [Message("", restart)]
+    return []
 
 
 async def _check(link: Link, restart: str) -> None:
@@ -187,10 +198,11 @@ async def _check(link: Link, restart: str) -> None:
     peer_id = link.peer.id
     formats = await exchange_formats(services, link.client, link.peer)
     is_current = not formats.lacks(ACCESS_REVOCATIONS)
+    # The first exchange may find differences and repair them. The second must then find none.
     if is_current and not (await exchange_all(link) or await exchange_all(link)):
         raise RetryLater(say("recovery.revocations_differ"))
-    restored = await services.database.read(restore_waits.rosters_wait, peer_id)
-    if restored and not formats.lacks(REGISTER):
+    rosters_are_waiting = await services.database.read(restore_waits.rosters_wait, peer_id)
+    if rosters_are_waiting and not formats.lacks(REGISTER):
         await _follow_register(link, formats)
 
     def finish(conn: Connection) -> None:
@@ -210,70 +222,76 @@ async def _follow_register(link: Link, formats: Formats) -> None:
     """
     database = link.services.database
     now = link.services.clock()
-    registered = await link.get(ROSTERS_PATH, RostersHeld)
+    register = await link.get(ROSTERS_PATH, RostersHeld)
     for cell_id in await database.read(routing.cells_of_committee, link.peer.id, vietnam_day(now)):
-        roster = registered.cells.get(cell_id)
-        known = await database.read(last_entries, link.peer.id, cell_id)
-        if roster is None or roster.entries <= known.get(link.peer.id, 0):
+        roster = register.cells.get(cell_id)
+        entry_counts = await database.read(last_entries, link.peer.id, cell_id)
+        if roster is None or roster.entries <= entry_counts.get(link.peer.id, 0):
             continue
-        departed = await _departures(link, formats, cell_id, roster.digest)
-        await database.write(_depart, cell_id, departed, now)
-        if suspended := await database.read(_suspended_in, cell_id, roster.digest):
-            await database.write(_suspend, suspended, now)
+        departures = await _departures(link, formats, cell_id, roster.digest)
+        await database.write(_depart, cell_id, departures, now)
+        if suspended_ids := await database.read(_guess_suspensions, cell_id, roster.digest):
+            await database.write(_suspend, suspended_ids, now)
 
 
 async def _departures(link: Link, formats: Formats, cell_id: str, digest: str) -> dict[str, date]:
     """Returns the members who have left according to the committee's register, with the day."""
     database = link.services.database
     if formats.lacks(ACCESS_REVOCATIONS):
-        missing = await database.read(_missing_from, cell_id, digest)
-        return dict.fromkeys(missing, vietnam_day(link.services.clock()))
+        departed_ids = await database.read(_guess_departures, cell_id, digest)
+        return dict.fromkeys(departed_ids, vietnam_day(link.services.clock()))
     has_records = await database.read(restores.backup_records_departures)
     if has_records and formats.lacks(EXACT_DEPARTURES):
         # The list also names those whom an older backup lacked. Real departures have records.
         return {}
-    listed = await link.get(f"{ROSTERS_PATH}/{cell_id}/departures", Departures)
-    return listed.members
+    answer = await link.get(f"{ROSTERS_PATH}/{cell_id}/departures", Departures)
+    return answer.members
 
 
 def _members_in_backup(conn: Connection, cell_id: str) -> set[str]:
     """Returns the ids of the cell's current members, except those added since the restore."""
-    last = restores.own(conn)[-1:]
+    own_restores = restores.own(conn)
     members = people.current_members(conn, cell_id)
-    return {row.id for row in members if not last or row.created_at < last[0].restored_at}
+    if not own_restores:
+        return {row.id for row in members}
+    return {row.id for row in members if row.created_at < own_restores[-1].restored_at}
 
 
-def _missing_from(conn: Connection, cell_id: str, digest: str) -> Sequence[str]:
+def _guess_departures(conn: Connection, cell_id: str, digest: str) -> Sequence[str]:
     """Finds who has left a cell, by omitting members until the roster's hash equals `digest`.
 
     A committee on release 0.3.0 reveals only that hash.
     """
     roster = build_roster(conn, cell_id)
     ids = _members_in_backup(conn, cell_id)
-    guesses = (left for count in range(len(ids)) for left in combinations(sorted(ids), count))
-    for left in islice(guesses, MAX_GUESSES):
-        staying = [row for row in roster.members if row.id in ids and row.id not in left]
-        if roster.model_copy(update={"members": staying}).digest == digest:
-            return left
+    guesses = (guess for count in range(len(ids)) for guess in combinations(sorted(ids), count))
+    for guess in islice(guesses, MAX_GUESSES):
+        remaining_members = [row for row in roster.members if row.id in ids and row.id not in guess]
+        if roster.model_copy(update={"members": remaining_members}).digest == digest:
+            return guess
     return ()
 
 
-def _suspended_in(conn: Connection, cell_id: str, digest: str) -> Sequence[str]:
+def _guess_suspensions(conn: Connection, cell_id: str, digest: str) -> Sequence[str]:
     """Finds unrecorded suspensions, by trying members until the roster's hash equals `digest`."""
     roster = build_roster(conn, cell_id)
     ids = _members_in_backup(conn, cell_id)
     members = [row for row in roster.members if row.id in ids]
-    suspended = {
+    suspended_variants = {
         row.id: row.model_copy(
             update={"standing": row.standing.model_copy(update={"suspended": True})}
         )
         for row in members
         if not store.history(conn, "suspended", row.id)
     }
-    guesses = (some for n in range(len(suspended) + 1) for some in combinations(suspended, n))
+    guesses = (
+        subset
+        for n in range(len(suspended_variants) + 1)
+        for subset in combinations(suspended_variants, n)
+    )
     for guess in islice(guesses, MAX_SUSPENSION_GUESSES):
-        tried = [suspended[row.id] if row.id in guess else row for row in members]
-        if roster.model_copy(update={"members": tried}).digest == digest:
+        trial_members = [suspended_variants[row.id] if row.id in guess else row for row in members]
+        if roster.model_copy(update={"members": trial_members}).digest == digest:
             return guess
     return ()
 
@@ -285,9 +303,9 @@ def _suspend(conn: Connection, member_ids: Sequence[str], now: datetime) -> None
     reapply(conn, [store.history(conn, "suspended", id_)[-1] for id_ in member_ids], now)
 
 
-def _depart(conn: Connection, cell_id: str, left: dict[str, date], now: datetime) -> None:
-    lost = [
-        store.record(conn, "member", member_id, now, day=str(left[member_id]))
-        for member_id in sorted(left.keys() & _members_in_backup(conn, cell_id))
+def _depart(conn: Connection, cell_id: str, departure_days: dict[str, date], now: datetime) -> None:
+    lost_records = [
+        store.record(conn, "member", member_id, now, day=str(departure_days[member_id]))
+        for member_id in sorted(departure_days.keys() & _members_in_backup(conn, cell_id))
     ]
-    reapply(conn, lost, now)
+    reapply(conn, lost_records, now)

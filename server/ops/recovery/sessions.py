@@ -42,6 +42,7 @@ from server.ops.recovery import queries
 from server.session.log import events as log_events
 from server.session.log.chain import Entry
 from server.session.log.received import parse_log_entries
+from server.session.log.state import State
 from server.session.minutes.numbers import register_years
 from server.store.accounts.rulings import rules_of_cell
 from server.store.archive import disposals
@@ -67,58 +68,75 @@ class _Version:
 
 
 async def recover_report(
-    services: CoreServices, committee_id: str, held: HeldSession, fetch: Fetch
+    services: CoreServices, committee_id: str, held_session: HeldSession, fetch: Fetch
 ) -> bool:
     """Restores a session's log and reports from the committee; False if not needed.
 
     Raises NotOurs. The worker then continues as after any close: it logs the seal, sends the
     report, gets the same receipt and asks for the decision.
     """
-    session_id = held.session_id
-    read = services.database.read
-    local = await read(events.entries_after, session_id, 0)
-    sealed = {
-        event.sha256 for event in _events(local) if isinstance(event, log_events.ReportSealed)
+    session_id = held_session.session_id
+    database = services.database
+    local_entries = await database.read(events.entries_after, session_id, 0)
+    sealed_hashes = {
+        event.sha256
+        for event in _events(local_entries)
+        if isinstance(event, log_events.ReportSealed)
     }
-    if held.reports[-1] in sealed:
+    if held_session.reports[-1] in sealed_hashes:
         return False
-    if sealed - set(held.reports):
+    if sealed_hashes - set(held_session.reports):
         raise NotOurs
     versions = [
         await in_thread_pool(_verify_report, services, session_id, sha256, await fetch(sha256))
-        for sha256 in held.reports
+        for sha256 in held_session.reports
     ]
     entries = await in_thread_pool(parse_log_entries, versions[-1].package.files[LOG])
     state = (await in_thread_pool(fold_history, entries)).state
-    common = sum(own.hash == other.hash for own, other in zip(local, entries, strict=False))
-    if common < min(len(local), len(entries)):  # the restored server has written on meanwhile
-        aside = f"set-aside/{session_id}-{local[-1].hash}.jsonl"
-        await services.blobs.put(aside, log_as_jsonl(local[common:]))
+    common_count = sum(
+        own.hash == other.hash for own, other in zip(local_entries, entries, strict=False)
+    )
+    if common_count < min(
+        len(local_entries), len(entries)
+    ):  # the restored server has written on meanwhile
+        blob_name = f"set-aside/{session_id}-{local_entries[-1].hash}.jsonl"
+        await services.blobs.put(blob_name, log_as_jsonl(local_entries[common_count:]))
     for version in versions:
         number = version.package.manifest.get("version", 1)
         await services.blobs.put(package_blob(session_id, number), version.data)
     files = await store_report_files(services, session_id, number, versions[-1].package)
-    logged = {document.id for document in state.documents}
-    for document in await read(convening.documents, session_id, None):
-        if document.id not in logged:  # it was withdrawn, and so destroyed, after the backup
-            await services.blobs.clear(attachment_folder(document.id))
-            await services.database.write(convening.delete_document, document.id)
+    await _delete_withdrawn_attachments(services, session_id, state)
 
     def write(conn: Connection) -> None:
         queries.put_session(conn, state, services.clock())
         convening.change_session(conn, session_id, {"committee_id": committee_id})
-        if common < len(entries):
-            queries.replace_log(conn, state, entries, common)
+        if common_count < len(entries):
+            queries.replace_log(conn, state, entries, common_count)
         reports.put_files(conn, session_id, files)
         _put_earlier_deliveries(conn, services, committee_id, entries)
-        for event in _events(entries):
-            if isinstance(event, log_events.DocumentsNumbered):
-                for kind, taken in event.numbers:
-                    register.keep(conn, session_id, state.convened.cell_id, event.year, kind, taken)
+        _register_logged_numbers(conn, state, entries)
         restores.mark_recovered(conn, session_id, services.clock())
 
-    await services.database.write(write)
+    await database.write(write)
     return True
+
+
+async def _delete_withdrawn_attachments(
+    services: CoreServices, session_id: str, state: State
+) -> None:
+    """Deletes the attachments that the log lacks: they were withdrawn after the backup."""
+    logged_ids = {document.id for document in state.documents}
+    for document in await services.database.read(convening.documents, session_id, None):
+        if document.id not in logged_ids:
+            await services.blobs.clear(attachment_folder(document.id))
+            await services.database.write(convening.delete_document, document.id)
+
+
+def _register_logged_numbers(conn: Connection, state: State, entries: Sequence[Entry]) -> None:
+    for event in _events(entries):
+        if isinstance(event, log_events.DocumentsNumbered):
+            for kind, number in event.numbers:
+                register.keep(conn, state.session, state.convened.cell_id, event.year, kind, number)
 
 
 def _events(entries: Sequence[Entry]) -> list[log_events.Event]:
@@ -152,12 +170,16 @@ def _put_earlier_deliveries(
 ) -> None:
     """Rebuilds the outbox rows of earlier report versions from logged receipts and reviews."""
     session_id = entries[0].session
-    logged = _events(entries)
+    logged_events = _events(entries)
     receipts = {
-        event.sha256: event for event in logged if isinstance(event, log_events.ReportReceived)
+        event.sha256: event
+        for event in logged_events
+        if isinstance(event, log_events.ReportReceived)
     }
     reviews = {
-        event.sha256: event for event in logged if isinstance(event, log_events.ReportReviewed)
+        event.sha256: event
+        for event in logged_events
+        if isinstance(event, log_events.ReportReviewed)
     }
     queries.forget_reports(conn, session_id)
     for version, (sha256, logged_receipt) in enumerate(receipts.items(), 1):
@@ -165,9 +187,19 @@ def _put_earlier_deliveries(
         review = reviews.get(sha256)
         ids = {"session_id": session_id, "sha256": sha256}
         receipt = ReportReceipt.model_validate(log_events.to_data(logged_receipt) | ids)
-        queued = min(from_text(logged_receipt.received_at), services.clock() - timedelta(seconds=1))
-        about = message_id, committee_id, "report", session_id, queued
-        outbox.queue(conn, *about, sha256=sha256, blob=package_blob(session_id, version))
+        queued_at = min(
+            from_text(logged_receipt.received_at), services.clock() - timedelta(seconds=1)
+        )
+        outbox.queue(
+            conn,
+            message_id,
+            committee_id,
+            "report",
+            session_id,
+            queued_at,
+            sha256=sha256,
+            blob=package_blob(session_id, version),
+        )
         outbox.acknowledge(conn, message_id, receipt.model_dump_json())
         outbox.finish(conn, message_id)
         if review:
@@ -175,39 +207,50 @@ def _put_earlier_deliveries(
             reports.put_review(conn, message_id, status.model_dump_json())
 
 
-async def recover_documents(services: CoreServices, held: HeldSession, fetch: Fetch) -> int:
+async def recover_documents(services: CoreServices, held_session: HeldSession, fetch: Fetch) -> int:
     """Restores a session's missing signed documents and returns their count. Raises NotOurs."""
-    session_id = held.session_id
-    read = services.database.read
-    known = {row.sha256 for row in await read(issuing.versions, issuing.OURS, session_id)}
-    if not (missing := [sha256 for sha256 in held.documents if sha256 not in known]):
+    session_id = held_session.session_id
+    database = services.database
+    local_hashes = {
+        row.sha256 for row in await database.read(issuing.versions, issuing.OURS, session_id)
+    }
+    if not (
+        missing_hashes := [
+            sha256 for sha256 in held_session.documents if sha256 not in local_hashes
+        ]
+    ):
         return 0
-    history = await in_thread_pool(fold_history, await read(events.entries_after, session_id, 0))
+    history = await in_thread_pool(
+        fold_history, await database.read(events.entries_after, session_id, 0)
+    )
     count = 0
-    for sha256 in missing:
-        sealed, _, pdf = (await fetch(sha256)).partition(b"\n")
-        record = await in_thread_pool(_verify_document, services, session_id, sealed, pdf)
-        if await read(_is_wanted, services, history, record):
+    for sha256 in missing_hashes:
+        signed_json, _, pdf = (await fetch(sha256)).partition(b"\n")
+        record = await in_thread_pool(_verify_document, services, session_id, signed_json, pdf)
+        if await database.read(_is_wanted, services, history, record):
             for form, data in (await _other_forms(services, history, record)).items():
                 await services.blobs.put(record.blob_name(form), data)
             await services.blobs.put(record.blob_name(), pdf)
-            row = record.columns(issuing.OURS, sealed.decode()) | await _state(
-                services, record, pdf
-            )
-            await services.database.write(_put_document, history, record, row)
+            row = record.columns(issuing.OURS, signed_json.decode())
+            row = row | await _status_columns(services, record, pdf)
+            await database.write(_put_document, history, record, row)
             count += 1
-        await services.database.write(_keep_number, history, record)
+        await database.write(_keep_number, history, record)
     return count
 
 
-def _verify_document(services: CoreServices, session_id: str, sealed: bytes, pdf: bytes) -> Record:
+def _verify_document(
+    services: CoreServices, session_id: str, signed_json: bytes, pdf: bytes
+) -> Record:
     try:
-        signed = Sealed.model_validate_json(sealed)
-        record = Record.from_signed_json(sealed)
-        own = any(key.verify(signed.record, signed.signature) for key in services.keys.public_keys)
+        envelope = Sealed.model_validate_json(signed_json)
+        record = Record.from_signed_json(signed_json)
+        is_signed_by_us = any(
+            key.verify(envelope.record, envelope.signature) for key in services.keys.public_keys
+        )
     except (ValueError, VotingError):
         raise NotOurs from None
-    if not (own and record.session == session_id and record.matches_pdf(pdf)):
+    if not (is_signed_by_us and record.session == session_id and record.matches_pdf(pdf)):
         raise NotOurs
     return record
 
@@ -227,8 +270,10 @@ def _is_wanted(
     today = services.clock().astimezone(VIETNAM).date()
     rules = rules_of_cell(conn, history.state.convened.cell_id, today)
     terms = retention_schedule(rules, history.state.starts_at)
-    expired = any(term.kind == "documents" and term.until and term.until < today for term in terms)
-    return not expired and not disposals.destroyed(conn, record.session, "documents")
+    has_expired = any(
+        term.kind == "documents" and term.until and term.until < today for term in terms
+    )
+    return not has_expired and not disposals.destroyed(conn, record.session, "documents")
 
 
 async def _other_forms(
@@ -250,7 +295,7 @@ def _render(history: SessionHistory, record: Record) -> dict[str, bytes]:
     return {}
 
 
-async def _state(services: CoreServices, record: Record, pdf: bytes) -> dict[str, object]:
+async def _status_columns(services: CoreServices, record: Record, pdf: bytes) -> dict[str, object]:
     """Returns a recovered document's status columns, scheduling a time stamp renewal."""
     now = services.clock()
     settings = services.config.signing
@@ -266,8 +311,10 @@ def _put_document(
     conn: Connection, history: SessionHistory, record: Record, values: dict[str, object]
 ) -> None:
     rows = issuing.versions(conn, issuing.OURS, record.session)
-    old = next((r for r in rows if (r.name, r.version) == (record.name, record.version)), None)
-    issuing.put(conn, old, values)
+    existing_row = next(
+        (r for r in rows if (r.name, r.version) == (record.name, record.version)), None
+    )
+    issuing.put(conn, existing_row, values)
     if record.name not in IN_SEALED_REPORT:
         draft = issuing.drafts(conn, record.session).get(record.name)
         revision = draft.revision if draft else 0
