@@ -102,10 +102,10 @@ def evaluate_alarms(health: HealthStatus, now: datetime) -> list[Alarm]:
 def _urgent_alarms(health: HealthStatus, now: datetime) -> list[Alarm]:
     """Returns the alarms that prevent sessions from being held."""
     codes = []
-    full = [place for place, free in health.disks.items() if free < MIN_DISK_FREE]
+    full_disks = [place for place, free in health.disks.items() if free < MIN_DISK_FREE]
     if health.app != "ok":
         codes.append("app_away")
-    if full or health.database == "full":
+    if full_disks or health.database == "full":
         codes.append("disk_full")
     if health.database == "away":
         codes.append("database_away")
@@ -126,16 +126,33 @@ def _urgent_alarms(health: HealthStatus, now: datetime) -> list[Alarm]:
 
 def _non_urgent_alarms(health: HealthStatus, now: datetime) -> list[Alarm]:
     """Returns the warnings, which do not prevent sessions from being held."""
+    return [
+        *_storage_alarms(health, now),
+        *_service_alarms(health),
+        *_certificate_alarms(health, now),
+        *_delivery_alarms(health, now),
+        *_integrity_alarms(health),
+        *_peer_alarms(health),
+        *_upkeep_alarms(health, now),
+    ]
+
+
+def _storage_alarms(health: HealthStatus, now: datetime) -> list[Alarm]:
     alarms = []
-    low = [free for free in health.disks.values() if MIN_DISK_FREE <= free < DISK_LOW]
-    if low:
-        alarms.append(Alarm("disk_low", params={"free": min(low)}))
+    low_free_bytes = [free for free in health.disks.values() if MIN_DISK_FREE <= free < DISK_LOW]
+    if low_free_bytes:
+        alarms.append(Alarm("disk_low", params={"free": min(low_free_bytes)}))
     elif DISK_LOW <= (free := health.disks.get("recordings", 0)) < health.disk_needed:
         alarms.append(Alarm("disk_short", params={"free": free, "needed": health.disk_needed}))
     if health.upload_waits and now - health.upload_waits > UPLOAD_WAITS:
         alarms.append(Alarm("upload_waits", params={"since": health.upload_waits}))
     if health.storage != "ok":
         alarms.append(Alarm("storage_away"))
+    return alarms
+
+
+def _service_alarms(health: HealthStatus) -> list[Alarm]:
+    alarms = []
     if health.worker in ("away", "idle"):
         alarms.append(Alarm("worker_away"))
     if health.gateway == "away":
@@ -144,14 +161,25 @@ def _non_urgent_alarms(health: HealthStatus, now: datetime) -> list[Alarm]:
         alarms.append(Alarm("scribe_away"))
     elif health.scribe_problem:
         alarms.append(Alarm("scribe_fails", params={"problem": health.scribe_problem}))
+    return alarms
+
+
+def _certificate_alarms(health: HealthStatus, now: datetime) -> list[Alarm]:
+    alarms = []
     # Not urgent: users may connect through a proxy that has its own certificate.
-    others = {code: text for code, text in health.certificate_faults.items() if code != EXPIRED}
-    alarms += [Alarm(code, params={"problem": problem}) for code, problem in others.items()]
-    ends = health.certificate_ends
-    if ends and now < ends <= now + CERTIFICATE_SOON:
-        alarms.append(Alarm("certificate_soon", params={"ends": ends}))
+    for code, problem in health.certificate_faults.items():
+        if code != EXPIRED:
+            alarms.append(Alarm(code, params={"problem": problem}))
+    expires_at = health.certificate_ends
+    if expires_at and now < expires_at <= now + CERTIFICATE_SOON:
+        alarms.append(Alarm("certificate_soon", params={"ends": expires_at}))
     if health.bad_trust_files:
         alarms.append(Alarm("trust_file_bad", params={"names": ", ".join(health.bad_trust_files)}))
+    return alarms
+
+
+def _delivery_alarms(health: HealthStatus, now: datetime) -> list[Alarm]:
+    alarms = []
     if health.waiting_since and now - health.waiting_since > WAITS_LONG:
         alarms.append(Alarm("report_waiting", params={"since": health.waiting_since}))
     if health.unsendable:
@@ -160,11 +188,21 @@ def _non_urgent_alarms(health: HealthStatus, now: datetime) -> list[Alarm]:
         alarms.append(Alarm(f"{channel}_failing", params={"problem": problem}))
     if health.committee_away and now - health.committee_away > UNWITNESSED:
         alarms.append(Alarm("committee_away", params={"since": health.committee_away}))
+    return alarms
+
+
+def _integrity_alarms(health: HealthStatus) -> list[Alarm]:
+    alarms = []
     if health.history_differs:
         alarms.append(Alarm("history_differs"))
     if health.security_log_changed:
         alarms.append(Alarm("security_log_changed"))
     alarms += gate_alarms(health.gate_reasons)
+    return alarms
+
+
+def _peer_alarms(health: HealthStatus) -> list[Alarm]:
+    alarms = []
     if health.ruling_missing:
         alarms.append(Alarm("ruling_missing"))
     if health.unclear_cells:
@@ -175,14 +213,21 @@ def _non_urgent_alarms(health: HealthStatus, now: datetime) -> list[Alarm]:
         )
     if health.newer_cells:
         alarms.append(Alarm("cell_newer", params={"names": ", ".join(health.newer_cells)}))
-    if silent := health.silent_peers:
-        names = shorten_list(silent, NAMED_PEERS)
-        alarms.append(Alarm("peers_silent", params={"count": len(silent), "names": names}))
+    if silent_peers := health.silent_peers:
+        names = shorten_list(silent_peers, NAMED_PEERS)
+        alarms.append(Alarm("peers_silent", params={"count": len(silent_peers), "names": names}))
     if health.moved_peers:
         names = shorten_list(health.moved_peers, NAMED_PEERS)
         alarms.append(Alarm("peer_moved", params={"names": names}))
-    if health.clock_jumped and now - health.clock_jumped[0] < CLOCK_REMEMBERED:
-        alarms.append(Alarm("clock_jumped", params={"seconds": round(health.clock_jumped[1])}))
+    return alarms
+
+
+def _upkeep_alarms(health: HealthStatus, now: datetime) -> list[Alarm]:
+    alarms = []
+    if health.clock_jumped:
+        jumped_at, jump_seconds = health.clock_jumped
+        if now - jumped_at < CLOCK_REMEMBERED:
+            alarms.append(Alarm("clock_jumped", params={"seconds": round(jump_seconds)}))
     if health.overloaded_at and now - health.overloaded_at < OVERLOAD_REMEMBERED:
         alarms.append(Alarm("overloaded", params={"at": health.overloaded_at}))
     if health.damaged:
@@ -191,7 +236,7 @@ def _non_urgent_alarms(health: HealthStatus, now: datetime) -> list[Alarm]:
         params = {"receivers": ", ".join(health.unsent), "since": min(health.unsent.values())}
         alarms.append(Alarm("alarm_unsent", params=params))
     if health.backups:
-        alarms += _backups(health.backups, now)
+        alarms += _backup_alarms(health.backups, now)
     return alarms
 
 
@@ -199,7 +244,7 @@ def gate_alarms(reasons: Mapping[str, str]) -> list[Alarm]:
     return [Alarm(code, params={"names": names}) for code, names in reasons.items()]
 
 
-def _backups(status: BackupStatus, now: datetime) -> list[Alarm]:
+def _backup_alarms(status: BackupStatus, now: datetime) -> list[Alarm]:
     if status.problem:
         return [Alarm("backup_bad", params={"problem": status.problem})]
     if status.good_at is None:

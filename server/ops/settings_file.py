@@ -55,10 +55,13 @@ def apply(env: MutableMapping[str, str], named: str | None, *, by_default: bool)
     file is read if it is there and the command wants it. Processes started from here inherit
     everything and read no file. Returns which was read; raises BadSettings or OSError.
     """
-    chosen = named if named is not None else env.get("CHIBO_SETTINGS")
-    env["CHIBO_SETTINGS"] = ""
-    file = Path(chosen) if chosen else DEFAULT
-    if chosen == "" or (chosen is None and not (by_default and _should_read(file, env))):
+    file_name = named if named is not None else env.get("CHIBO_SETTINGS")
+    env["CHIBO_SETTINGS"] = ""  # an empty name tells child processes to read no file
+    if file_name:
+        file = Path(file_name)
+    elif file_name is None and by_default and _should_read(DEFAULT, env):
+        file = DEFAULT
+    else:
         return None
     for name, value in read(file).items():
         env.setdefault(name, value)
@@ -110,12 +113,12 @@ def parse_entries(text: str, file: Path) -> Iterator[Entry]:
         if not line or line[0] in "#;":
             continue
         try:
-            name, value = _setting(line, _value)
+            name, value = _parse_setting(line, _unquote)
         except _Refused as refusal:
-            message = say(f"settings.{refusal.code}", file=file, line=number + 1, **refusal.more)
+            message = say(f"settings.{refusal.code}", file=file, line=number + 1, **refusal.params)
             raise BadSettings(message) from None
-        typed = line.partition("=")[2].strip(INVISIBLE)
-        yield Entry(name, value, number, value != _as_typed(typed))
+        raw_value = line.partition("=")[2].strip(INVISIBLE)
+        yield Entry(name, value, number, value != _unquote_if_wrapped(raw_value))
 
 
 def parse_assignments(words: Iterable[str]) -> dict[str, str]:
@@ -125,17 +128,17 @@ def parse_assignments(words: Iterable[str]) -> dict[str, str]:
         word = word.strip(INVISIBLE + "\r\n")
         try:
             if "\n" in word or "\r" in word:
-                settings |= _lines(word)
+                settings |= _parse_lines(word)
             elif word:
-                name, value = _setting(word, _as_typed)
+                name, value = _parse_setting(word, _unquote_if_wrapped)
                 settings[name] = value
         except _Refused as refusal:
-            message = say(f"argument.{refusal.code}", number=number, **refusal.more)
+            message = say(f"argument.{refusal.code}", number=number, **refusal.params)
             raise BadSettings(message) from None
     return settings
 
 
-def _lines(text: str) -> dict[str, str]:
+def _parse_lines(text: str) -> dict[str, str]:
     """Parses a multi-line argument as a settings file. One value may not span several lines."""
     try:
         return {
@@ -147,61 +150,63 @@ def _lines(text: str) -> dict[str, str]:
 
 
 class _Refused(Exception):
-    def __init__(self, code: str, **more: str) -> None:
+    def __init__(self, code: str, **params: str) -> None:
         self.code = code
-        self.more = more
+        self.params = params
 
 
-def _setting(line: str, value_of: Callable[[str], str]) -> tuple[str, str]:
-    name, equals, rest = line.partition("=")
+def _parse_setting(line: str, value_of: Callable[[str], str]) -> tuple[str, str]:
+    name, equals, raw_value = line.partition("=")
     name = _EXPORT.sub("", name, count=1).strip(INVISIBLE)
     if not equals or not _NAME.fullmatch(name) or "\0" in line:
         raise _Refused("no_setting")
     if name.upper().startswith("CHIBO_") and not is_known_setting(name):
-        meant = closest_setting(name.upper())
-        raise _Refused("unknown_like" if meant else "unknown", name=name, meant=meant)
-    value = value_of(rest.strip(INVISIBLE))
+        suggestion = closest_setting(name.upper())
+        raise _Refused("unknown_like" if suggestion else "unknown", name=name, meant=suggestion)
+    value = value_of(raw_value.strip(INVISIBLE))
     if value[:1] in _TYPOGRAPHIC and value[-1:] in _TYPOGRAPHIC and value:
         raise _Refused("typographic", name=name)
     return name, value
 
 
-def _as_typed(text: str) -> str:
+def _unquote_if_wrapped(text: str) -> str:
     """Returns the value as typed, unquoted only if one pair of quotes encloses all of it."""
-    return _value(text) if _WRAPPED.fullmatch(text) else text
+    return _unquote(text) if _WRAPPED.fullmatch(text) else text
 
 
-def _value(text: str) -> str:
+def _unquote(text: str) -> str:
     """Unquotes and unescapes a setting's value as systemd does.
 
-    Quotes count where the value begins, and again after a closing one. Systemd lets a value go on
-    in the next line and takes a comment behind it for a part of it; we refuse both.
+    A quote opens only at the start of the value or after a closing quote: `"a" 'b'` is `ab`, but
+    `a"b"` stays as it is. Systemd lets a value continue on the next line, and treats a trailing
+    comment as part of the value. This function refuses both.
     """
     value = ""
-    quote = ""
-    begun = False
-    escaped = False
-    for at, char in enumerate(text):
-        if escaped:
-            value += char if not quote or char in '"\\`$' else "\\" + char
-            escaped = False
-        elif char == "\\" and quote != "'":
-            escaped = True
-            begun = True
-        elif quote:
-            if char == quote:
-                quote = ""
-                begun = False
+    open_quote = ""
+    in_unquoted_text = False
+    after_backslash = False
+    for index, char in enumerate(text):
+        if after_backslash:
+            # Inside double quotes, a backslash stays unless it escapes one of four characters.
+            value += char if not open_quote or char in '"\\`$' else "\\" + char
+            after_backslash = False
+        elif char == "\\" and open_quote != "'":
+            after_backslash = True
+            in_unquoted_text = True
+        elif open_quote:
+            if char == open_quote:
+                open_quote = ""
+                in_unquoted_text = False
             else:
                 value += char
-        elif char in "'\"" and not begun:
-            quote = char
-        elif char == "#" and text[at - 1 : at] in tuple(INVISIBLE):
+        elif char in "'\"" and not in_unquoted_text:
+            open_quote = char
+        elif char == "#" and text[index - 1 : index] in tuple(INVISIBLE):
             raise _Refused("comment")
-        elif begun or char not in INVISIBLE:
+        elif in_unquoted_text or char not in INVISIBLE:
             value += char
-            begun = True
-    if quote or escaped:
+            in_unquoted_text = True
+    if open_quote or after_backslash:
         raise _Refused("open_end")
     return value
 
@@ -216,11 +221,13 @@ def quote_value(value: str) -> str:
 def apply_changes(text: str, changes: Mapping[str, str | None], file: Path) -> str:
     """Returns the file's text with these settings changed, or removed where the value is None."""
     lines: list[str | None] = list(text.split("\n"))
-    left = {name: value for name, value in changes.items() if value is not None}
+    unwritten_values = {name: value for name, value in changes.items() if value is not None}
     for entry in parse_entries(text, file):
         if entry.name in changes:
-            new = left.pop(entry.name, None)
-            lines[entry.line] = None if new is None else f"{entry.name}={quote_value(new)}"
+            new_value = unwritten_values.pop(entry.name, None)
+            lines[entry.line] = (
+                None if new_value is None else f"{entry.name}={quote_value(new_value)}"
+            )
     body = "\n".join(line for line in lines if line is not None).rstrip("\n")
-    added = [f"{name}={quote_value(value)}" for name, value in left.items()]
-    return "\n".join([body, *added] if body else added) + "\n"
+    new_lines = [f"{name}={quote_value(value)}" for name, value in unwritten_values.items()]
+    return "\n".join([body, *new_lines] if body else new_lines) + "\n"

@@ -36,6 +36,7 @@ MAX_BACKOFF = 10.0  # seconds
 STEADY_SECONDS = 10.0  # a child that lived this long is restarted without any delay
 PROBE_EVERY = 0.1  # seconds; rarer as a start takes longer
 PROBE_AT_LEAST_EVERY = 2.0  # seconds
+PROBE_INTERVAL_DIVISOR = 30  # between those limits, the pause is this fraction of the time waited
 WATCH_EVERY = 15.0  # probe interval in seconds
 HUNG = 3  # failures in a row that mean a hang
 MAX_FAILED_STARTS = 3  # failed starts of a child before giving up
@@ -43,7 +44,8 @@ START_CPU_SECONDS = 60.0  # a start takes about 3; a process that has used this 
 
 # The command that runs chibo. -P ignores any `server` package in the working directory.
 CHIBO = (sys.executable, "-P", "-m", "server.cli")
-# The others need little of the preloaded code, and a new process gets a new address layout.
+# Only these commands are forked from a process with preloaded code. The other commands need
+# little of that code, and a newly started process gets an address layout of its own.
 FORKED = (("app",), ("worker",))
 
 Process = asyncio.subprocess.Process | ForkedProcess
@@ -97,9 +99,9 @@ class Supervisor:
         self, programs: list[Program], output: BinaryIO | None = None, forker: Forker | None = None
     ) -> None:
         self.children = [Child(program) for program in programs]
-        self._output = output  # of the children; None: ours
+        self._output = output  # where the children write; with None they share our output
         self._forker = forker
-        self._compiled: tempfile.TemporaryDirectory[str] | None = None
+        self._bytecode_cache: tempfile.TemporaryDirectory[str] | None = None
         self._stopping = False
         self._name = secrets.token_hex(8)
 
@@ -118,18 +120,29 @@ class Supervisor:
 
     async def wait_until_ready(self, within: float = math.inf) -> None:
         """Returns when every child is ready. Raises NotHealthy with the names of the others."""
-        begun = time.monotonic()
-        waiting = list(self.children)
-        allowed = {child.program.name: child.restarts + MAX_FAILED_STARTS for child in waiting}
-        while waiting:
-            waiting = [child for child in waiting if not await _probe_readiness(child)]
-            if ended := [c for c in waiting if c.restarts >= allowed[c.program.name]]:
-                raise NotHealthy([child.program.name for child in ended], ended=True)
-            waited = time.monotonic() - begun
-            if waiting and waited > within:
-                raise NotHealthy([child.program.name for child in waiting], ended=False)
-            pause = min(max(PROBE_EVERY, waited / 30), PROBE_AT_LEAST_EVERY)
-            await asyncio.sleep(pause if waiting else 0)
+        started_at = time.monotonic()
+        unready_children = list(self.children)
+        restart_limits = {
+            child.program.name: child.restarts + MAX_FAILED_STARTS for child in unready_children
+        }
+        while unready_children:
+            unready_children = [
+                child for child in unready_children if not await _probe_readiness(child)
+            ]
+            if not unready_children:
+                await asyncio.sleep(0)
+                return
+            failing_names = [
+                child.program.name
+                for child in unready_children
+                if child.restarts >= restart_limits[child.program.name]
+            ]
+            if failing_names:
+                raise NotHealthy(failing_names, ended=True)
+            elapsed_seconds = time.monotonic() - started_at
+            if elapsed_seconds > within:
+                raise NotHealthy([child.program.name for child in unready_children], ended=False)
+            await asyncio.sleep(_probe_interval(elapsed_seconds))
 
     async def kill_hung_children(self) -> None:
         """Kills children that hang, until it is cancelled."""
@@ -142,17 +155,17 @@ class Supervisor:
         for child in self.children:
             for sock in child.held:
                 sock.close()
-        running = [c for c in self.children if c.process and c.process.returncode is None]
-        for child in running:
+        running_children = [child for child in self.children if _is_running(child)]
+        for child in running_children:
             _send_signal(child, signal.SIGTERM)
         tasks = [child.task for child in self.children if child.task]
         for child in self.children:
-            if child.process is None and child.task:
+            if child.process is None and child.task:  # it is waiting to be restarted
                 child.task.cancel()
         if tasks:
             await asyncio.wait(tasks, timeout=STOP_SECONDS)
-        for child in running:
-            if child.process and child.process.returncode is None:
+        for child in running_children:
+            if _is_running(child):
                 log.warning("killed", child=child.program.name)
                 _send_signal(child, signal.SIGKILL)
         for task in tasks:
@@ -164,10 +177,10 @@ class Supervisor:
         while not self._stopping:
             child.started_at = time.monotonic()
             code = await self._run_once(child)
-            if self._told_to_stop():
+            if self._is_stopping():
                 return
-            lived = time.monotonic() - child.started_at
-            pause = restart_backoff(lived, pause)
+            lifetime = time.monotonic() - child.started_at
+            pause = restart_backoff(lifetime, pause)
             child.restarts += 1
             log.error("ended", child=child.program.name, status=code, again_in=round(pause, 1))
             child.process = None
@@ -182,18 +195,18 @@ class Supervisor:
             return None
         return await child.process.wait()
 
-    def _told_to_stop(self) -> bool:
+    def _is_stopping(self) -> bool:
         return self._stopping  # it may have changed during an await, which mypy cannot know
 
-    def _compiled_env(self) -> dict[str, str]:
+    def _bytecode_cache_env(self) -> dict[str, str]:
         """Returns the variables that give children a temporary bytecode cache, if none is kept.
 
         Many containers disable the cache, which would double the time that a restart takes.
         """
         if not sys.dont_write_bytecode:
             return {}
-        self._compiled = self._compiled or tempfile.TemporaryDirectory(prefix="chibo-")
-        cache_dir = sys.pycache_prefix or self._compiled.name
+        self._bytecode_cache = self._bytecode_cache or tempfile.TemporaryDirectory(prefix="chibo-")
+        cache_dir = sys.pycache_prefix or self._bytecode_cache.name
         return {"PYTHONDONTWRITEBYTECODE": "", "PYTHONPYCACHEPREFIX": cache_dir}
 
     def slot_id(self, program: Program) -> str:
@@ -206,7 +219,7 @@ class Supervisor:
     async def _spawn(self, program: Program, fds: list[int]) -> Process:
         env = {
             **os.environ,
-            **self._compiled_env(),
+            **self._bytecode_cache_env(),
             **program.env,
             "CHIBO_PROCESS": program.name,
             "CHIBO_SEAT": self.slot_id(program),
@@ -226,11 +239,21 @@ class Supervisor:
         )
 
 
+def _probe_interval(elapsed_seconds: float) -> float:
+    """Returns the pause between readiness probes, which grows as a start takes longer."""
+    interval = elapsed_seconds / PROBE_INTERVAL_DIVISOR
+    return min(max(PROBE_EVERY, interval), PROBE_AT_LEAST_EVERY)
+
+
+def _is_running(child: Child) -> bool:
+    return child.process is not None and child.process.returncode is None
+
+
 async def _probe_readiness(child: Child) -> bool:
     restarts = child.restarts
-    if ready := await child.program.ready():
+    if is_ready := await child.program.ready():
         child.last_ready = restarts
-    return ready
+    return is_ready
 
 
 def cpu_seconds(pid: int) -> float:
@@ -250,36 +273,36 @@ async def _watch(child: Child) -> None:
     restarted process is still computing.
     """
     failed_probes = 0
-    probe_took = 0.0
+    probe_seconds = 0.0
     while child.program.hangs is not None:
         process = child.process
-        used = cpu_seconds(process.pid) if process else 0.0
-        await asyncio.sleep(max(WATCH_EVERY - probe_took, WATCH_EVERY / 3))
+        cpu_before = cpu_seconds(process.pid) if process else 0.0
+        await asyncio.sleep(max(WATCH_EVERY - probe_seconds, WATCH_EVERY / 3))
         if process is None or child.last_ready is None:
             failed_probes = 0
             continue
         probed_at = time.monotonic()
-        failed = await child.program.hangs()
-        probe_took = time.monotonic() - probed_at
+        seems_hung = await child.program.hangs()
+        probe_seconds = time.monotonic() - probed_at
         if child.process is not process:  # the answer may be about its predecessor
-            failed = False
-        elif child.last_ready != child.restarts:
-            if not failed:
+            seems_hung = False
+        elif child.last_ready != child.restarts:  # it has not been ready since its restart
+            if not seems_hung:
                 await _probe_readiness(child)
-            elif used < cpu_seconds(process.pid) < START_CPU_SECONDS:
-                failed = False
-        failed_probes = failed_probes + 1 if failed else 0
+            elif cpu_before < cpu_seconds(process.pid) < START_CPU_SECONDS:
+                seems_hung = False  # it is still computing, so its start is only slow
+        failed_probes = failed_probes + 1 if seems_hung else 0
         if failed_probes >= HUNG:
             log.error("hangs", child=child.program.name)
             _send_signal(child, signal.SIGKILL)
             failed_probes = 0
 
 
-def restart_backoff(lived: float, pause: float) -> float:
+def restart_backoff(lifetime: float, previous_delay: float) -> float:
     """The restart delay in seconds, from the child's lifetime and the previous delay."""
-    if lived > STEADY_SECONDS:
+    if lifetime > STEADY_SECONDS:
         return 0.0
-    return min(MAX_BACKOFF, max(FIRST_BACKOFF, pause * 2))
+    return min(MAX_BACKOFF, max(FIRST_BACKOFF, previous_delay * 2))
 
 
 def _send_signal(child: Child, number: signal.Signals) -> None:
@@ -312,8 +335,8 @@ def bind_errno(host: str, port: int, kind: socket.SocketKind = socket.SOCK_STREA
             probe.bind((host, port))
         except PermissionError as error:  # raised even if the port is also in use
             probe.settimeout(1)
-            taken = kind == socket.SOCK_STREAM and probe.connect_ex((host, port)) == 0
-            return errno.EADDRINUSE if taken else error.errno or errno.EACCES
+            is_taken = kind == socket.SOCK_STREAM and probe.connect_ex((host, port)) == 0
+            return errno.EADDRINUSE if is_taken else error.errno or errno.EACCES
         except OSError as error:
             return error.errno or errno.EADDRINUSE
     return 0

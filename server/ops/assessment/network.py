@@ -32,15 +32,15 @@ def ports(config: Config, media: MediaConfig | None) -> Iterator[str]:
 def _media_udp_port(media: MediaConfig) -> str:
     """An engine on loopback may bind UDP to every address, and filter the senders."""
     try:
-        bound = plan_addresses(media.host, media.node_ips)
+        addresses = plan_addresses(media.host, media.node_ips)
     except OSError as error:
         raise ConfigError([say("serve.media_settings", reason=f"{media.host}: {error}")]) from None
-    purpose = "media" if bound.admitted is None else "media_local"
-    return _port(purpose, "UDP", bound.udp_host, media.udp_port, media.workers)
+    purpose = "media" if addresses.admitted is None else "media_local"
+    return _port(purpose, "UDP", addresses.udp_host, media.udp_port, media.workers)
 
 
-def _port(purpose: str, protocol: str, host: str, first: int, count: int = 1) -> str:
-    span = f"{first}-{first + count - 1}" if count > 1 else str(first)
+def _port(purpose: str, protocol: str, host: str, first_port: int, count: int = 1) -> str:
+    span = f"{first_port}-{first_port + count - 1}" if count > 1 else str(first_port)
     port = f"{protocol} {span}" if protocol in ("UDP", "TCP") else f"TCP {span} ({protocol})"
     return say(f"description.port.{purpose}", port=port, host=host)
 
@@ -50,26 +50,38 @@ def flows(config: Config, media: MediaConfig | None, peers: Iterable[PeerRow]) -
     if config.tls and not config.tls_cert:
         yield say("description.flow.proxy")
     if config.installation_kind == "cell":
-        public = _origin(config.livekit_url)
-        internal = _origin(config.livekit_internal_url)
-        yield say("description.flow.media", to=public, internal=internal)
+        public_origin = _origin(config.livekit_url)
+        internal_origin = _origin(config.livekit_internal_url)
+        yield say("description.flow.media", to=public_origin, internal=internal_origin)
         if media is None:
             yield say("description.flow.other_media")
-    for peer in peers:
-        if not peer.removed_at:
-            kind = "witness" if peer.witness and peer.kind != "lower_committee" else "summaries"
-            code = kind if peer.confirmed_at else "unconfirmed"
-            yield say(f"description.peer.{code}", name=peer.name, to=_origin(peer.url))
-    unused = []
+    yield from (_peer_flow(peer) for peer in peers if not peer.removed_at)
+    yield from _service_flows(config, media)
+
+
+def _peer_flow(peer: PeerRow) -> str:
+    if not peer.confirmed_at:
+        code = "unconfirmed"
+    elif peer.witness and peer.kind != "lower_committee":
+        code = "witness"
+    else:
+        code = "summaries"
+    return say(f"description.peer.{code}", name=peer.name, to=_origin(peer.url))
+
+
+def _service_flows(config: Config, media: MediaConfig | None) -> Iterator[str]:
+    """Describes each optional service that is configured, then names the others."""
+    unused_names = []
     for service, addresses in _services(config, media).items():
         name = say(f"description.service.{service}.name")
-        if to := join(dict.fromkeys(addresses), ", "):
-            yield join([name, " (", to, "): ", say(f"description.service.{service}.data")], "")
+        if destinations := join(dict.fromkeys(addresses), ", "):
+            data_sent = say(f"description.service.{service}.data")
+            yield join([name, " (", destinations, "): ", data_sent], "")
         else:
-            unused.append(name)
+            unused_names.append(name)
     yield say("description.flow.downloads")
-    if unused:
-        yield say("description.flow.unused", names=join(unused, "; "))
+    if unused_names:
+        yield say("description.flow.unused", names=join(unused_names, "; "))
 
 
 def _services(config: Config, media: MediaConfig | None) -> dict[str, Iterable[str]]:
@@ -77,7 +89,7 @@ def _services(config: Config, media: MediaConfig | None) -> dict[str, Iterable[s
     mail = config.mail
     sso = config.sso
     sip = config.gateway
-    words = config.words
+    transcription = config.words
     upkeep = config.upkeep
     signing = config.signing
     endpoints = astuple(sso.endpoints) if sso and sso.endpoints else ()
@@ -86,12 +98,14 @@ def _services(config: Config, media: MediaConfig | None) -> dict[str, Iterable[s
         "mail": [f"{mail.host}:{mail.port}", security] if mail else [],
         "sms": [_origin(config.sms.url)] if config.sms else [],
         "push": config.push.hosts if config.push else [],
-        "alarms": [*upkeep.mail_to, *([_origin(upkeep.webhook)] if upkeep.webhook else [])],
+        "alarms": [*upkeep.mail_to, *_origins(upkeep.webhook)],
         "sso": [_origin(url) for url in (sso.issuer, *endpoints)] if sso else [],
-        "stamps": [_origin(signing.stamp_url)] if signing.stamp_url else [],
+        "stamps": _origins(signing.stamp_url),
         "revocation": [say("description.in_certificates")] if signing.revocation_cache else [],
-        "speech": [_origin(words.recogniser.url)] if words.recogniser else [],
-        "language": [_origin(words.language_model.url)] if words.language_model else [],
+        "speech": [_origin(transcription.recogniser.url)] if transcription.recogniser else [],
+        "language": [_origin(transcription.language_model.url)]
+        if transcription.language_model
+        else [],
         "exchange": [str(network) for network in sip.exchanges],
         "room_systems": [say("description.registered")] if sip.tls_cert else [],
     }
@@ -117,6 +131,10 @@ def stores(config: Config, environ: Mapping[str, str]) -> Iterator[str]:
     if folder := config.upkeep.backup_dir:
         code = "backups_with_keys" if config.upkeep.backup_passphrase_file else "backups"
         yield say(f"description.store.{code}", place=folder)
+
+
+def _origins(url: str | None) -> list[str]:
+    return [_origin(url)] if url else []
 
 
 def _origin(url: str) -> str:

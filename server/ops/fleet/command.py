@@ -36,6 +36,7 @@ from server.store.tables.federation import PeerRow
 from voting.signing import from_base64url
 
 NEEDS_ATTENTION = 3  # exit status; 1 is a refusal and 2 a wrong argument
+_QUOTED_LENGTH = 80  # characters of a wrong fingerprint that the error message repeats
 Row = dict[str, Any]
 
 
@@ -72,7 +73,7 @@ async def run_action(services: CoreServices, options: Namespace) -> int:
         case "join":
             rows = await _join(services, actor, options)
         case "confirm":
-            fingerprints = [*options.fingerprints, *_lines(options)]
+            fingerprints = [*options.fingerprints, *_fingerprints_from_file(options)]
             ids = await database.write(_confirm, actor, fingerprints, options)
             rows = await database.read(_peer_rows, actor, ids)
         case _:
@@ -93,13 +94,13 @@ def _print(rows: Sequence[Row], as_json: bool) -> None:
 
 def _find_body(tree: Tree, query: str) -> str:
     """Returns the id of the Party body with this id, code or name. Raises BadInput."""
-    existing = [tree.bodies[body_id] for body_id in (tree.root, *tree.parents)]
-    wanted = one_line(query)
+    bodies = [tree.bodies[body_id] for body_id in (tree.root, *tree.parents)]
+    term = one_line(query)
     for matches in (
-        [body.id for body in existing if body.id == wanted],
-        [body.id for body in existing if body.code == wanted != ""],
-        [body.id for body in existing if body.name == wanted],
-        [body.id for body in existing if body_key(body.name) == body_key(wanted)],
+        [body.id for body in bodies if body.id == term],
+        [body.id for body in bodies if body.code == term != ""],
+        [body.id for body in bodies if body.name == term],
+        [body.id for body in bodies if body_key(body.name) == body_key(term)],
     ):
         if len(matches) > 1:
             raise BadInput("pair_body_ambiguous", name=query)
@@ -108,15 +109,21 @@ def _find_body(tree: Tree, query: str) -> str:
     raise BadInput("pair_body_unknown", name=query)
 
 
+def _bodies_for_codes(conn: Connection, tree: Tree, options: Namespace) -> list[str]:
+    """Returns the ids of the bodies that get a pairing code. A code for no body has an empty id."""
+    named_ids = [_find_body(tree, name) for name in options.body or ()]
+    if not options.all:
+        return named_ids or [""]
+    paired_ids = {row.body_id for row in peers.peers(conn) if row.confirmed_at}
+    unpaired_ids = [child for child in tree.children(tree.root) if child not in paired_ids]
+    if not unpaired_ids:
+        raise BadInput("pair_no_bodies")
+    return sorted(unpaired_ids, key=lambda body_id: title_order(tree.bodies[body_id].name))
+
+
 def _issue_codes(conn: Connection, actor: Actor, options: Namespace) -> list[Row]:
     tree = tree_on(conn, actor.today)
-    chosen = [_find_body(tree, name) for name in options.body] if options.body else [""]
-    if options.all:
-        paired = {row.body_id for row in peers.peers(conn) if row.confirmed_at}
-        chosen = [child for child in tree.children(tree.root) if child not in paired]
-        chosen.sort(key=lambda body_id: title_order(tree.bodies[body_id].name))
-        if not chosen:
-            raise BadInput("pair_no_bodies")
+    body_ids = _bodies_for_codes(conn, tree, options)
     expires_at = actor.now + (timedelta(hours=options.hours or 0) or pairing.CODE_TTL)
     return [
         {
@@ -125,7 +132,7 @@ def _issue_codes(conn: Connection, actor: Actor, options: Namespace) -> list[Row
             "body_code": tree.bodies[body_id].code if body_id else "",
             "body": tree.bodies[body_id].name if body_id else "",
         }
-        for body_id in dict.fromkeys(chosen)
+        for body_id in dict.fromkeys(body_ids)
     ]
 
 
@@ -142,7 +149,7 @@ async def _join(services: CoreServices, actor: Actor, options: Namespace) -> lis
     return await services.database.read(_peer_rows, actor, [peer_id])
 
 
-def _lines(options: Namespace) -> list[str]:
+def _fingerprints_from_file(options: Namespace) -> list[str]:
     text = options.file.read_text("utf-8-sig", "replace") if options.file else ""
     return [line for line in text.splitlines() if line.strip()]
 
@@ -152,7 +159,7 @@ def _confirm(
     actor: Actor,
     fingerprints: Sequence[str],
     options: Namespace,
-    among: str = "",
+    only_peer_id: str | None = None,
 ) -> list[str]:
     """Confirms the pairing of installations by their key fingerprints; returns their ids.
 
@@ -163,22 +170,23 @@ def _confirm(
     tree = tree_on(conn, actor.today)
     body_name = tree.root if options.all else options.body
     body_id = _find_body(tree, body_name) if body_name else None
-    known = [row for row in peers.peers(conn) if among in ("", row.id)]
-    keys = [(normalise_typed_code(_fingerprint(row)), row) for row in known]
-    confirmed = []
-    for entered in fingerprints:
-        typed = normalise_typed_code(entered)
-        matches = [row for key, row in keys if key == typed]
+    candidates = [row for row in peers.peers(conn) if only_peer_id in (None, row.id)]
+    keys = [(normalise_typed_code(_fingerprint(row)), row) for row in candidates]
+    confirmed_ids = []
+    for text in fingerprints:
+        typed_key = normalise_typed_code(text)
+        matches = [row for key, row in keys if key == typed_key]
         if len(matches) != 1:
-            raise BadInput("pair_fingerprint", fingerprint=one_line(entered)[:80])
-        if matches[0].removed_at:
-            raise BadInput("pair_removed", name=one_line(matches[0].name))
-        request = SeenKeyBody(fingerprint=typed, body_id=body_id, level=options.level)
-        pairing.confirm(conn, actor, matches[0].id, request)
+            raise BadInput("pair_fingerprint", fingerprint=one_line(text)[:_QUOTED_LENGTH])
+        [peer] = matches
+        if peer.removed_at:
+            raise BadInput("pair_removed", name=one_line(peer.name))
+        request = SeenKeyBody(fingerprint=typed_key, body_id=body_id, level=options.level)
+        pairing.confirm(conn, actor, peer.id, request)
         if body_id:
-            _require_body(conn, actor, matches[0].id, body_id, tree.root)
-        confirmed.append(matches[0].id)
-    return confirmed
+            _require_body(conn, actor, peer.id, body_id, tree.root)
+        confirmed_ids.append(peer.id)
+    return confirmed_ids
 
 
 def _require_body(conn: Connection, actor: Actor, peer_id: str, body_id: str, root: str) -> None:
@@ -199,15 +207,17 @@ def _fingerprint(row: PeerRow) -> str:
     return fingerprint(from_base64url(row.spki))
 
 
-def _peer_rows(conn: Connection, actor: Actor, only: Sequence[str] | None) -> list[Row]:
+def _pairing_state(row: PeerRow) -> str:
+    if row.removed_at:
+        return "removed"
+    return "confirmed" if row.confirmed_at else "waiting"
+
+
+def _peer_rows(conn: Connection, actor: Actor, peer_ids: Sequence[str] | None) -> list[Row]:
     bodies = tree_on(conn, actor.today).bodies
     return [
         {
-            "state": "removed"
-            if row.removed_at
-            else "confirmed"
-            if row.confirmed_at
-            else "waiting",
+            "state": _pairing_state(row),
             "kind": row.kind,
             "fingerprint": _fingerprint(row),
             "url": row.url,
@@ -215,17 +225,19 @@ def _peer_rows(conn: Connection, actor: Actor, only: Sequence[str] | None) -> li
             "body": bodies[row.body_id].name if row.body_id in bodies else "",
         }
         for row in peers.peers(conn)
-        if only is None or row.id in only
+        if peer_ids is None or row.id in peer_ids
     ]
 
 
 async def _show_health(services: CoreServices, as_json: bool) -> int:
     fleet = (await services.database.read(fleet_health, services.clock(), {})).installations
-    _print([row.model_dump(mode="json") if as_json else _in_words(row) for row in fleet], as_json)
+    _print(
+        [row.model_dump(mode="json") if as_json else _readable_row(row) for row in fleet], as_json
+    )
     return 0 if all(row.state == "good" for row in fleet) else NEEDS_ATTENTION
 
 
-def _in_words(peer: PeerHealth) -> Row:
+def _readable_row(peer: PeerHealth) -> Row:
     facts = {
         "seen": peer.seen_at and hour_vi(peer.seen_at),
         "backup": peer.backup_at and hour_vi(peer.backup_at),

@@ -21,9 +21,10 @@ from server.store.database import Connection
 from server.store.tables.accounts import AuditRow
 
 STATE = "security_log/chain"
-FAULT = "log.fault"  # an action
-RESTORED = "log.restored"  # an action
-EXPIRED = "log.expire"  # an action
+# The actions of the entries that this module logs.
+FAULT = "log.fault"
+RESTORED = "log.restored"
+EXPIRED = "log.expire"
 BATCH = 1000  # rows in one transaction
 MAX_NEW_FAULTS = 20  # that one check logs
 ALARM_LASTS = timedelta(days=7)
@@ -43,9 +44,9 @@ class Chain:
 
 
 def row_hash(keys: Keyring, row: AuditRow, seq: int, prev: str) -> str:
-    what = to_text(row.at), row.action, row.subject, row.times
-    who = row.account_id, row.about_id, row.address, row.origin
-    return keys.mac("security-log", json.dumps([seq, prev, *what, *who]).encode())
+    event_fields = to_text(row.at), row.action, row.subject, row.times
+    actor_fields = row.account_id, row.about_id, row.address, row.origin
+    return keys.mac("security-log", json.dumps([seq, prev, *event_fields, *actor_fields]).encode())
 
 
 def _state_mac(keys: Keyring, fields: object) -> str:
@@ -59,20 +60,21 @@ def save(conn: Connection, keys: Keyring, chain: Chain, now: datetime) -> None:
 
 def load(conn: Connection, keys: Keyring) -> Chain | None:
     """Returns the stored state, unless it is missing or forged."""
-    value = stored[0] if (stored := key_values.get(conn, STATE)) else None
+    entry = key_values.get(conn, STATE)
+    value = entry[0] if entry else None
     if isinstance(value, dict) and value.get("mac") == _state_mac(keys, value.get("chain")):
         return Chain(**value["chain"])
     return None
 
 
 def lock(conn: Connection, keys: Keyring, now: datetime) -> Chain:
-    """Locks and returns the state. One that does not fit the rows is a fault, and is replaced."""
-    stored = queries.lock_value(conn, STATE, now)
+    """Locks and returns the state. A state that does not fit the rows is logged and replaced."""
+    stored_state = queries.lock_value(conn, STATE, now)
     chain = load(conn, keys)
-    ends = queries.ends(conn)
-    if chain and all(chain.expired < (row.seq or 0) <= chain.seq for row in ends):
+    end_rows = queries.ends(conn)
+    if chain and all(chain.expired < (row.seq or 0) <= chain.seq for row in end_rows):
         return chain
-    if stored or ends:
+    if stored_state or end_rows:
         write_audit(conn, now, None, FAULT, say("security_log.fault.state"))
     return restart(conn, keys, now)
 
@@ -81,10 +83,11 @@ def restart(conn: Connection, keys: Keyring, now: datetime) -> Chain:
     """Continues the chain after its last row. The rows up to there are no longer checked."""
     chain = Chain(to_text(now))
     if ends := queries.ends(conn):
-        first = ends[0].seq or 0
-        seq = ends[1].seq or 0
-        head = ends[1].hash or FIRST_PREV
-        chain = Chain(chain.started, seq, head, expired=first - 1, base=seq, base_hash=head)
+        first_row, last_row = ends
+        first_seq = first_row.seq or 0
+        seq = last_row.seq or 0
+        head = last_row.hash or FIRST_PREV
+        chain = Chain(chain.started, seq, head, expired=first_seq - 1, base=seq, base_hash=head)
     save(conn, keys, chain, now)
     return chain
 
@@ -122,26 +125,36 @@ def check_batch(
 
 
 def record_check(
-    conn: Connection, keys: Keyring, checked: Chain, faults: Iterable[Range], now: datetime
+    conn: Connection, keys: Keyring, checked_chain: Chain, faults: Iterable[Range], now: datetime
 ) -> None:
     chain = lock(conn, keys, now)
-    if chain.base != checked.base:
+    if chain.base != checked_chain.base:
         return  # another worker deleted expired rows meanwhile
-    merged: list[Range] = []
-    for first, last in faults:
-        adjacent = merged and merged[-1][1] + 1 == first
-        merged.append((merged.pop()[0] if adjacent else first, last))
-    if len(merged) > MAX_NEW_FAULTS:
-        merged = [(merged[0][0], merged[-1][1])]
-    for first, last in merged:
+    for first, last in _merge_ranges(faults):
         log_once(conn, FAULT, say("security_log.fault.rows", first=first, last=last), now)
-    save(conn, keys, replace(chain, checked=checked.seq, checked_at=to_text(now)), now)
+    save(conn, keys, replace(chain, checked=checked_chain.seq, checked_at=to_text(now)), now)
+
+
+def _merge_ranges(faults: Iterable[Range]) -> list[Range]:
+    """Joins adjacent ranges. If too many remain, returns one range that spans them all."""
+    ranges: list[Range] = []
+    previous_last = None
+    for first, last in faults:
+        if previous_last == first - 1:
+            first, _ = ranges.pop()
+        ranges.append((first, last))
+        previous_last = last
+    if len(ranges) > MAX_NEW_FAULTS:
+        overall_first, _ = ranges[0]
+        _, overall_last = ranges[-1]
+        return [(overall_first, overall_last)]
+    return ranges
 
 
 def log_once(conn: Connection, action: str, subject: str, now: datetime) -> bool:
     """Logs a finding unless the log has it. Returns whether its entry is already chained."""
-    if known := queries.latest(conn, action=action, subject=subject):
-        return known.seq is not None
+    if entry := queries.latest(conn, action=action, subject=subject):
+        return entry.seq is not None
     write_audit(conn, now, None, action, subject)
     return False
 
@@ -161,26 +174,36 @@ def expire(conn: Connection, keys: Keyring, now: datetime, days: int) -> bool:
     cutoff = (now - timedelta(days=days)).replace(hour=0, minute=0, second=0, microsecond=0)
     if from_text(chain.started) >= cutoff or gate.reasons(conn):
         return False
-    last = None
-    reached = chain.expired
-    prev = chain.base_hash
-    while last is None and (rows := queries.chained(conn, reached, chain.checked, BATCH)):
-        for row in rows:
-            reached = row.seq or 0
-            genuine = reached <= chain.base or row.hash == row_hash(keys, row, reached, prev)
-            prev = row.hash or ""
-            if genuine and row.at < cutoff:
-                last = row
-            elif genuine and row.at <= now + gate.LARGE_JUMP:
-                reached = chain.checked
-                break
-    if last is None:
+    last_row = _last_expired_row(conn, keys, chain, cutoff, now)
+    if last_row is None:
         return False
-    seq = last.seq or 0
+    seq = last_row.seq or 0
     queries.delete_through(conn, seq)
     subject = say("security_log.expired", first=chain.expired + 1, last=seq, days=days)
     write_audit(conn, now, None, EXPIRED, subject)
     if seq > chain.base:
-        chain = replace(chain, base=seq, base_hash=last.hash or "")
+        chain = replace(chain, base=seq, base_hash=last_row.hash or "")
     save(conn, keys, replace(chain, expired=seq), now)
     return True
+
+
+def _last_expired_row(
+    conn: Connection, keys: Keyring, chain: Chain, cutoff: datetime, now: datetime
+) -> AuditRow | None:
+    """Returns the last genuine row before `cutoff` in the first batch that has one.
+
+    The search ends at the first genuine row that has not expired and is not dated in the future.
+    """
+    expired_row = None
+    seq = chain.expired
+    prev = chain.base_hash
+    while expired_row is None and (rows := queries.chained(conn, seq, chain.checked, BATCH)):
+        for row in rows:
+            seq = row.seq or 0
+            is_genuine = seq <= chain.base or row.hash == row_hash(keys, row, seq, prev)
+            prev = row.hash or ""
+            if is_genuine and row.at < cutoff:
+                expired_row = row
+            elif is_genuine and row.at <= now + gate.LARGE_JUMP:
+                return expired_row
+    return expired_row

@@ -1,6 +1,7 @@
-"""Paired installations hold each other's signed head of the security log, as for access logs.
+"""Exchanges signed heads of the security log between paired installations, as for access logs.
 
-That shows a log which was rolled back, or rewritten by somebody who has the keys.
+The peer's copy of our head reveals a log that was rolled back, or rewritten by somebody who has
+the keys.
 """
 
 from dataclasses import replace
@@ -35,18 +36,23 @@ def heads_kind(services: CoreServices, client: PeerClient) -> Kind[None]:
     return replace(kind, receivers=peers.committees_above)
 
 
-async def _exchange(services: CoreServices, client: PeerClient, to: Peer) -> None:
-    """Shows what we hold. A second request, if either log has grown, hands over the new heads."""
-    ours = SecurityLogHeads(held=await services.database.read(_held, to.id))
+async def _exchange(services: CoreServices, client: PeerClient, peer: Peer) -> None:
+    """Sends the peer the head of its log that we store, and checks the head that it has of ours.
+
+    If either log has grown, a second request hands over the new heads.
+    """
+    request = SecurityLogHeads(held=await services.database.read(_stored_peer_head, peer.id))
     for _ in range(2):
         try:
-            theirs = await client.post_model(address(to), PATH, ours, SecurityLogHeads)
+            response = await client.post_model(address(peer), PATH, request, SecurityLogHeads)
         except PeerRefused as refusal:
             if refusal.is_unknown_route:
                 return
             raise
-        ours = await services.database.write(answer, services.keys, to.id, theirs, services.clock())
-        if not (ours.own or theirs.own):
+        request = await services.database.write(
+            answer, services.keys, peer.id, response, services.clock()
+        )
+        if not (request.own or response.own):
             return
 
 
@@ -56,41 +62,46 @@ async def exchange_heads(call: Call[SecurityLogHeads]) -> SecurityLogHeads:
     return await services.database.write(answer, services.keys, peer_id, call.body, call.now)
 
 
-def _held(conn: Connection, peer_id: str) -> AccessHead | None:
-    stored = key_values.get(conn, HELD + peer_id)
-    return AccessHead.model_validate(stored[0]) if stored else None
+def _stored_peer_head(conn: Connection, peer_id: str) -> AccessHead | None:
+    entry = key_values.get(conn, HELD + peer_id)
+    return AccessHead.model_validate(entry[0]) if entry else None
 
 
 def answer(
-    conn: Connection, keys: Keyring, peer_id: str, theirs: SecurityLogHeads, now: datetime
+    conn: Connection, keys: Keyring, peer_id: str, peer_heads: SecurityLogHeads, now: datetime
 ) -> SecurityLogHeads:
     """Stores the peer's head, checks the one that it holds of us, and offers a newer one."""
     state = chain.lock(conn, keys, now)
-    if theirs.own:
-        key_values.put(conn, HELD + peer_id, theirs.own.model_dump(), now)
-    shown = theirs.held if theirs.held and is_own_head(keys, NAME, theirs.held) else None
-    offer = state.seq > 0
-    if shown:
-        offer = _compare(conn, state, shown, now) and offer and shown.head != state.head
-    own = sign_head(keys, NAME, state.seq, state.head, now) if offer else None
-    return SecurityLogHeads(held=_held(conn, peer_id), own=own)
+    if peer_heads.own:
+        key_values.put(conn, HELD + peer_id, peer_heads.own.model_dump(), now)
+    offers_new_head = state.seq > 0
+    if peer_heads.held and is_own_head(keys, NAME, peer_heads.held):
+        may_replace = _compare(conn, state, peer_heads.held, now)
+        offers_new_head = offers_new_head and may_replace and peer_heads.held.head != state.head
+    new_head = sign_head(keys, NAME, state.seq, state.head, now) if offers_new_head else None
+    return SecurityLogHeads(held=_stored_peer_head(conn, peer_id), own=new_head)
 
 
-def _compare(conn: Connection, state: chain.Chain, shown: AccessHead, now: datetime) -> bool:
-    """Logs a head that the log lacks. Returns whether the peer may replace it.
+def _compare(
+    conn: Connection, state: chain.Chain, witnessed_head: AccessHead, now: datetime
+) -> bool:
+    """Checks the peer's copy of our head, and returns whether the peer may replace that copy.
 
-    It may once that entry is chained: removing the entry then contradicts the newer head.
+    If our log lacks that head, an entry about the mismatch is logged. The peer keeps its copy until
+    this entry is part of the chain, because removing the entry then contradicts the newer head.
     """
-    row = queries.latest(conn, seq=shown.seq)
-    signed_at = from_text(shown.at)
-    if shown.head == (row.hash if row else state.base_hash):
-        key_values.put(conn, WITNESSED, {"seq": shown.seq}, now)
+    row = queries.latest(conn, seq=witnessed_head.seq)
+    signed_at = from_text(witnessed_head.at)
+    if witnessed_head.head == (row.hash if row else state.base_hash):
+        key_values.put(conn, WITNESSED, {"seq": witnessed_head.seq}, now)
         return True
-    if shown.seq <= state.expired and now - signed_at > timedelta(days=MIN_SECURITY_LOG_DAYS):
+    if witnessed_head.seq <= state.expired and now - signed_at > timedelta(
+        days=MIN_SECURITY_LOG_DAYS
+    ):
         return True
-    known = (*restores.own(conn), *restores.own(conn, restores.TAKEOVERS))
-    if restore := next((each for each in known if each.covers(signed_at)), None):
+    own_restores = (*restores.own(conn), *restores.own(conn, restores.TAKEOVERS))
+    if restore := next((period for period in own_restores if period.covers(signed_at)), None):
         subject = say("security_log.restored", at=hour_vi(restore.backup_at))
         return chain.log_once(conn, chain.RESTORED, subject, now)
-    subject = say("security_log.fault.head", seq=shown.seq, at=hour_vi(signed_at))
+    subject = say("security_log.fault.head", seq=witnessed_head.seq, at=hour_vi(signed_at))
     return chain.log_once(conn, chain.FAULT, subject, now)

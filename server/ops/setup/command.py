@@ -43,7 +43,7 @@ from server.ops.setup.stored_state import (
 from signaling.config import default_workers
 from voting.translatable import join
 
-ANSWERS = 10  # timeout in seconds
+READINESS_TIMEOUT = 10  # seconds
 YES = ("c", "có", "co", "y", "yes")
 
 
@@ -52,53 +52,80 @@ def set_up(options: argparse.Namespace) -> int:
     path = getattr(options, "settings", None) or os.environ.get("CHIBO_SETTINGS")
     file = Path(path or DEFAULT).resolve()
     text = decode_text(file.read_bytes(), file) if file.exists() else f"# {say('setup.head')}\n"
-    before = {entry.name: entry.value for entry in parse_entries(text, file)}
-    extra = parse_assignments(options.more)
-    # The server starts in another folder than this command.
-    extra |= {name: os.path.abspath(v) for name, v in extra.items() if v and is_path(name)}
+    old_settings = {entry.name: entry.value for entry in parse_entries(text, file)}
+    extra_settings = _command_line_settings(options.more)
     flags = {spec.flag: getattr(options, spec.flag.replace("-", "_")) for spec in QUESTIONS}
-    inherited = dict(os.environ)
-    require_known_language(before | extra)
-    if language := (before | extra).get("CHIBO_LANG"):
+    original_environ = dict(os.environ)
+    require_known_language(old_settings | extra_settings)
+    if language := (old_settings | extra_settings).get("CHIBO_LANG"):
         os.environ.setdefault("CHIBO_LANG", language)
     ask = _prompt if sys.stdin.isatty() else None
     if ask:
         show(say("setup.intro", file=file))
-    after = {**collect_answers({**before, **extra}, flags, ask), **extra}
-    os.environ.update({n: v for n, v in after.items() if n.startswith("SSL_CERT_")})  # as in serve
-    config = Config.load(after, at_work=False)
+    settings = {**collect_answers({**old_settings, **extra_settings}, flags, ask), **extra_settings}
+    os.environ.update(
+        {n: v for n, v in settings.items() if n.startswith("SSL_CERT_")}
+    )  # as in serve
+    config = Config.load(settings, at_work=False)
     user = machine.service_user(config.data_dir)
-    changes = {
-        name: after.get(name) or None
-        for name in {**before, **after}
-        if after.get(name, "") != before.get(name)
-    }
+    changes = _changed_settings(old_settings, settings)
     save(file, apply_changes(text, changes, file), user)
     make_folder(config.data_dir, user)
     show(say("setup.written", file=file), flush=True)
     if ask and offer_speech_model(config, file, user, ask):
-        config = Config.load(after, at_work=False)
-    plan = plan_from_environment(after, at_work=False)
-    findings = [*checks.check_settings_file(file, after), *run_offline_checks(config)]
-    findings += checks.check_overrides(file, inherited)
+        config = Config.load(settings, at_work=False)
+    plan = plan_from_environment(settings, at_work=False)
+    findings = [*checks.check_settings_file(file, settings), *run_offline_checks(config)]
+    findings += checks.check_overrides(file, original_environ)
     if config.upkeep.backup_dir is None:
         findings.append(note("no_backups"))
-    runs = _is_running(config) or fetch_readiness(config.app_url, ANSWERS) is not None
-    if not runs:
+    is_running = (
+        _is_running(config) or fetch_readiness(config.app_url, READINESS_TIMEOUT) is not None
+    )
+    if not is_running:
         findings += checks.check_free_ports(plan)
-    passed = print_findings(findings)
-    if is_loopback_only(after) and is_here(plan.env.get("CHIBO_MEDIA_HOST") or "localhost"):
+    all_passed = print_findings(findings)
+    _show_open_ports(settings, plan)
+    if config.gateway.enabled:
+        _set_up_gateway_proxy(config, user)
+    start = start_command(file, is_running)
+    copy_hint = _restored_copy_hint(config, file, start)
+    show(copy_hint or say("setup.start" if all_passed else "setup.mend", command=start))
+    return 0 if all_passed else 1
+
+
+def _command_line_settings(assignments: list[str]) -> dict[str, str]:
+    """Parses NAME=value arguments. Paths become absolute: the server starts in another folder."""
+    settings = parse_assignments(assignments)
+    return {
+        name: os.path.abspath(value) if value and is_path(name) else value
+        for name, value in settings.items()
+    }
+
+
+def _changed_settings(
+    old_settings: Mapping[str, str], new_settings: Mapping[str, str]
+) -> dict[str, str | None]:
+    """Returns the new value of each changed setting, or None for one that is now empty."""
+    return {
+        name: new_settings.get(name) or None
+        for name in {**old_settings, **new_settings}
+        if new_settings.get(name, "") != old_settings.get(name)
+    }
+
+
+def _show_open_ports(settings: Mapping[str, str], plan: Plan) -> None:
+    if is_loopback_only(settings) and is_here(plan.env.get("CHIBO_MEDIA_HOST") or "localhost"):
         show(say("setup.loopback_only"))
     else:
         show(say("setup.open_ports", ports=firewall_ports(plan)))
-    if config.gateway.enabled:
-        make_folder(config.data_dir / PROXY_FOLDER, user)
-        written = write_proxy_config(config.gateway, config.data_dir / PROXY_FOLDER)
-        show(say("setup.gateway", file=written, ports=_gateway_ports(config.gateway)))
-    start = start_command(file, runs)
-    copy = _restored_copy_hint(config, file, start)
-    show(copy or say("setup.start" if passed else "setup.mend", command=start))
-    return 0 if passed else 1
+
+
+def _set_up_gateway_proxy(config: Config, user: str) -> None:
+    folder = config.data_dir / PROXY_FOLDER
+    make_folder(folder, user)
+    proxy_file = write_proxy_config(config.gateway, folder)
+    show(say("setup.gateway", file=proxy_file, ports=_gateway_ports(config.gateway)))
 
 
 def run_offline_checks(config: Config) -> Iterator[CheckResult]:
@@ -117,9 +144,12 @@ def run_offline_checks(config: Config) -> Iterator[CheckResult]:
     yield from check_single_sign_on(config)
 
 
-def _prompt(question: str, usual: str) -> str:
+def _prompt(question: str, default: str) -> str:
+    prompt = for_operator(question)
+    if default:
+        prompt += f" [{for_operator(default)}]"
     try:
-        return input(f"{for_operator(question)}{f' [{for_operator(usual)}]' if usual else ''}: ")
+        return input(f"{prompt}: ")
     except EOFError:  # Ctrl-D
         raise KeyboardInterrupt from None
 
@@ -127,16 +157,15 @@ def _prompt(question: str, usual: str) -> str:
 def save(file: Path, text: str, user: str) -> None:
     """Writes the settings file atomically, readable only by root and the server's user."""
     make_folder(file.parent, user, readable=True)
-    new = file.with_name(f".{file.name}.new")
-    new.unlink(missing_ok=True)
-    with open(
-        os.open(new, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "w", encoding="utf-8"
-    ) as out:
-        out.write(text)
-        out.flush()
-        os.fsync(out.fileno())
-    _share(new, user, 0o640)
-    new.replace(file)
+    draft = file.with_name(f".{file.name}.new")
+    draft.unlink(missing_ok=True)
+    descriptor = os.open(draft, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
+    with open(descriptor, "w", encoding="utf-8") as stream:
+        stream.write(text)
+        stream.flush()
+        os.fsync(stream.fileno())
+    _share(draft, user, 0o640)
+    draft.replace(file)
 
 
 def _share(path: Path, user: str, mode: int) -> None:
@@ -161,66 +190,75 @@ def make_folder(folder: Path, user: str, *, readable: bool = False) -> None:
 
 def print_findings(findings: Iterable[CheckResult]) -> bool:
     """Prints the results as they arrive. True if none is a fault."""
-    passed = True
+    all_passed = True
     for finding in findings:
         show(join([finding.mark, finding.text]), flush=True)
-        passed = passed and finding.mark != FAULT
-    return passed
+        all_passed = all_passed and finding.mark != FAULT
+    return all_passed
 
 
 def firewall_ports(plan: Plan) -> str:
     """Returns the TCP and UDP ports to open in the firewall, as text."""
     config = plan.config
     env = plan.env
-    proxied = config.tls and not config.tls_cert
-    tcp = [] if proxied else [str(config.port)]
+    is_proxied = config.tls and not config.tls_cert
+    tcp = [] if is_proxied else [str(config.port)]
     if not plan.media:
         return f"TCP {', '.join(tcp or ['443'])}"
-    if proxied:
+    if is_proxied:
         tcp.append("443")
     else:
         tcp.append(env.get("CHIBO_MEDIA_PORT") or "7880")
-    more = int(env.get("CHIBO_MEDIA_WORKERS") or default_workers()) - 1
+    further_workers = int(env.get("CHIBO_MEDIA_WORKERS") or default_workers()) - 1
 
-    def span(name: str, usual: int) -> str:
-        first = int(env.get(name) or usual)
-        return f"{first}-{first + more}" if more else str(first)
+    def span(name: str, default_port: int) -> str:
+        first_port = int(env.get(name) or default_port)
+        return (
+            f"{first_port}-{first_port + further_workers}" if further_workers else str(first_port)
+        )
 
     tcp.append(span("CHIBO_MEDIA_TCP_PORT", 7881))
     return f"TCP {', '.join(tcp)}; UDP {span('CHIBO_MEDIA_UDP_PORT', 7882)}"
 
 
 def _gateway_ports(settings: GatewaySettings) -> str:
-    sip = (f"{'UDP' if by == 'udp' else 'TCP'} {port}" for by, port in settings.listeners.items())
+    sip = (
+        f"{'UDP' if transport == 'udp' else 'TCP'} {port}"
+        for transport, port in settings.listeners.items()
+    )
     return "; ".join((*sip, f"UDP {settings.rtp_ports[0]}-{settings.rtp_ports[-1]}"))
 
 
-def start_command(file: Path, runs: bool) -> str:
+def start_command(file: Path, is_running: bool) -> str:
     if file == DEFAULT and machine.has_service():
-        return f"systemctl {'restart' if runs else 'enable --now'} chibo && journalctl -fu chibo"
+        return (
+            f"systemctl {'restart' if is_running else 'enable --now'} chibo && journalctl -fu chibo"
+        )
     return _with_settings("serve", file)
 
 
 def check(environ: Mapping[str, str], file: Path | None) -> int:
     """Checks the machine, and the installation if it runs. Returns 1 if something needs fixing."""
     config = Config.load(environ, at_work=False)
-    ok = True
+    all_passed = True
     if file and file.is_file():
-        ok = print_findings(checks.check_settings_file(file, environ))
+        all_passed = print_findings(checks.check_settings_file(file, environ))
         print_findings(checks.check_overrides(file, environ))
-    ok = print_findings(run_offline_checks(config)) and ok
-    ok = print_findings(peers.check_peers(config, read_stored_status(config))) and ok
-    readiness = fetch_readiness(config.app_url, ANSWERS)
+    all_passed = print_findings(run_offline_checks(config)) and all_passed
+    all_passed = (
+        print_findings(peers.check_peers(config, read_stored_status(config))) and all_passed
+    )
+    readiness = fetch_readiness(config.app_url, READINESS_TIMEOUT)
     if readiness is None:
         print_findings(_explain_no_answer(config, environ, file))
         return 1
-    ok = print_findings(checks.check_components(config, readiness)) and ok
+    all_passed = print_findings(checks.check_components(config, readiness)) and all_passed
     (config.keys_dir / "installation.id").read_bytes()  # fail here rather than create new keys
     serving_config = plan_from_environment(environ).config
-    ok = print_findings(checks.check_media_room(serving_config, readiness)) and ok
-    if unrestored := read_unrestored_warning(config):
-        print_findings([CheckResult(NOTE, unrestored)])
-    return 0 if ok else 1
+    all_passed = print_findings(checks.check_media_room(serving_config, readiness)) and all_passed
+    if warning := read_unrestored_warning(config):
+        print_findings([CheckResult(NOTE, warning)])
+    return 0 if all_passed else 1
 
 
 def _is_running(config: Config) -> bool:
@@ -235,12 +273,12 @@ def _explain_no_answer(
         yield fault("starting", url=config.app_url)
         return
     yield from checks.check_free_ports(plan_from_environment(environ, at_work=False))
-    usual = file in (None, DEFAULT)
-    start = machine.start_command() if usual else _with_settings("serve", file)
-    if copy := _restored_copy_hint(config, file, start):
-        yield CheckResult(FAULT, copy)
-    elif unrestored := read_unrestored_warning(config):
-        yield CheckResult(FAULT, unrestored)
+    is_default_file = file in (None, DEFAULT)
+    start = machine.start_command() if is_default_file else _with_settings("serve", file)
+    if copy_hint := _restored_copy_hint(config, file, start):
+        yield CheckResult(FAULT, copy_hint)
+    elif warning := read_unrestored_warning(config):
+        yield CheckResult(FAULT, warning)
     else:
         yield fault("not_running", url=config.app_url, command=start)
         for alarm in read_stored_status(config).gate_alarms:
@@ -249,10 +287,10 @@ def _explain_no_answer(
 
 def _restored_copy_hint(config: Config, file: Path | None, start: str) -> str:
     """Returns take-over instructions if the database is a restored copy, else an empty string."""
-    stored = read_stored_status(config)
-    if (backup_at := stored.copy_of) is None:
+    status = read_stored_status(config)
+    if (backup_at := status.copy_of) is None:
         return ""
-    if wrong_kind := explain_wrong_kind(config, stored.copy_kind):
+    if wrong_kind := explain_wrong_kind(config, status.copy_kind):
         return wrong_kind
     take_over = _with_settings("take-over", file)
     return say("check.copy", made=hour_vi(backup_at), take_over=take_over, command=start)
@@ -263,13 +301,11 @@ def _with_settings(command: str, file: Path | None) -> str:
     return f"chibo {command}{flag}"
 
 
-def send(environ: Mapping[str, str], named: Iterable[str]) -> int:
+def send(environ: Mapping[str, str], recipients: Iterable[str]) -> int:
     """Sends test messages, whether or not the server runs. Returns 1 if any fails."""
-    return (
-        0
-        if print_findings(send_check.send_test_messages(Config.load(environ, at_work=False), named))
-        else 1
-    )
+    config = Config.load(environ, at_work=False)
+    all_passed = print_findings(send_check.send_test_messages(config, recipients))
+    return 0 if all_passed else 1
 
 
 def check_speech_model(config: Config) -> Iterator[CheckResult]:
@@ -277,19 +313,21 @@ def check_speech_model(config: Config) -> Iterator[CheckResult]:
     if voice := voice_in(config.voice.folder):
         name = voice.stem
         yield good("voice", name=name) if piper_program() else note("voice_no_program", name=name)
-    words = config.words
-    if not words.enabled:
+    transcription = config.words
+    if not transcription.enabled:
         return
-    if words.recogniser:
-        yield good("speech_server", name=words.recogniser.model, url=words.recogniser.url)
-    if words.folder and (record := read_model_record(words.folder)):
+    if transcription.recogniser:
+        yield good(
+            "speech_server", name=transcription.recogniser.model, url=transcription.recogniser.url
+        )
+    if transcription.folder and (record := read_model_record(transcription.folder)):
         yield good("speech_fetched", **asdict(record))
-    elif words.folder:
-        yield good("speech_folder", folder=words.folder)
-    elif words.captions:
+    elif transcription.folder:
+        yield good("speech_folder", folder=transcription.folder)
+    elif transcription.captions:
         yield note("speech_embedded")
     else:
-        yield note("speech_no_captions" if words.recogniser else "speech_none")
+        yield note("speech_no_captions" if transcription.recogniser else "speech_none")
 
 
 def offer_speech_model(
@@ -302,12 +340,12 @@ def offer_speech_model(
         return False
     # As the server's user, who must read the files: `chibo setup` runs as root.
     account = pwd.getpwnam(user)
-    other = account.pw_uid != os.geteuid()
-    done = subprocess.run(
+    is_other_user = account.pw_uid != os.geteuid()
+    result = subprocess.run(
         [sys.executable, "-P", "-m", "server.cli", "model", "fetch", "--settings", str(file)],
-        user=account.pw_uid if other else None,
-        group=account.pw_gid if other else None,
-        extra_groups=os.getgrouplist(user, account.pw_gid) if other else None,
+        user=account.pw_uid if is_other_user else None,
+        group=account.pw_gid if is_other_user else None,
+        extra_groups=os.getgrouplist(user, account.pw_gid) if is_other_user else None,
         check=False,
     )
-    return done.returncode == 0
+    return result.returncode == 0
