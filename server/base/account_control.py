@@ -47,8 +47,8 @@ class Account:
 
         It remains so after the member leaves, until another cell takes over.
         """
-        managing = [entry for entry in self.entries if entry.control == "manages"]
-        return managing[0] if len(managing) == 1 else None
+        managing_entries = [entry for entry in self.entries if entry.control == "manages"]
+        return managing_entries[0] if len(managing_entries) == 1 else None
 
     @property
     def managing_cell(self) -> str | None:
@@ -66,8 +66,11 @@ class Account:
         """Whether a new cell may take over the account without consent: it holds no roles, and its
         member was transferred out or belongs to no cell.
         """
-        free = self.home.left == "transferred" if self.home else not (self.cells or self.home_lost)
-        return free and not self.staff_roles and not self.offices
+        if self.staff_roles or self.offices:
+            return False
+        if self.home:
+            return self.home.left == "transferred"
+        return not self.cells and not self.home_lost
 
 
 @dataclass(frozen=True, slots=True)
@@ -84,33 +87,46 @@ class Giver:
 
 def may(giver: Giver, power: Power, account: Account) -> bool:
     """Returns whether the actor (`giver`) has the permission `power` over the account."""
-    own = giver.id == account.id
-    administers = _administers(giver, account)
-    home = account.home.cell_id if account.home else ""
-    stays = bool(account.managing_cell)
-    secretary = ("secretary", home)
-    deputy = ("deputy", home)
-    rights = {secretary, deputy} if secretary in giver.offices else {deputy} & giver.offices
-    leads = bool(rights)
-    outranks = leads and not account.staff_roles and account.offices <= rights
+    is_own_account = giver.id == account.id
+    is_administrator = _administers(giver, account)
+    home_cell_id = account.home.cell_id if account.home else ""
+    is_in_home_cell = bool(account.managing_cell)
+    secretary = ("secretary", home_cell_id)
+    deputy = ("deputy", home_cell_id)
+    # A secretary may act on holders of either office of the cell, and a deputy only on deputies.
+    covered_offices = (
+        {secretary, deputy} if secretary in giver.offices else {deputy} & giver.offices
+    )
+    leads_home_cell = bool(covered_offices)
+    outranks_holder = (
+        leads_home_cell and not account.staff_roles and account.offices <= covered_offices
+    )
     match power:
         case "own":
-            return own
+            return is_own_account
         case "card":
-            return own or (outranks and stays)
+            return is_own_account or (outranks_holder and is_in_home_cell)
         case "link":
-            return own or administers or (outranks and stays)
+            return is_own_account or is_administrator or (outranks_holder and is_in_home_cell)
         case "contact":
-            return own or administers or (outranks and (stays or not account.cells))
+            return (
+                is_own_account
+                or is_administrator
+                or (outranks_holder and (is_in_home_cell or not account.cells))
+            )
         case "vouch":
-            colleagues = giver.is_staff and bool(account.staff_roles) and not account.cells
-            return own or colleagues or (leads and stays)
+            are_colleagues = giver.is_staff and bool(account.staff_roles) and not account.cells
+            return is_own_account or are_colleagues or (leads_home_cell and is_in_home_cell)
         case "recover":
-            return not own and stays and (outranks or administers)
+            return not is_own_account and is_in_home_cell and (outranks_holder or is_administrator)
         case "administer":
-            return administers
+            return is_administrator
         case "consent":
-            return own or leads or (administers and not (stays and account.home_has_leader))
+            return (
+                is_own_account
+                or leads_home_cell
+                or (is_administrator and not (is_in_home_cell and account.home_has_leader))
+            )
 
 
 def _administers(giver: Giver, account: Account) -> bool:
@@ -120,7 +136,7 @@ def _administers(giver: Giver, account: Account) -> bool:
     if any(role == "administrator" for role, _ in account.staff_roles):
         return False
     bodies = {body_id for _, body_id in account.staff_roles}
-    only_staff = bodies and not account.cells
-    cells = {account.home.cell_id} if account.home and not only_staff else account.cells
+    is_only_staff = bodies and not account.cells
+    cells = {account.home.cell_id} if account.home and not is_only_staff else account.cells
     cells |= {cell_id for _, cell_id in account.offices}
     return bool(cells or bodies) and cells <= giver.cells and bodies <= giver.bodies

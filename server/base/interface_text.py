@@ -34,9 +34,8 @@ class _Mark:
 
 
 InterfaceText = Annotated[str, _Mark]
-Interface = Annotated[
-    T, _Mark
-]  # a dataclass or collection, all of whose sentences are interface text
+# A dataclass or collection, all of whose sentences are interface text.
+Interface = Annotated[T, _Mark]
 
 
 def stored(*prefixes: str, nested: Collection[str] = ()) -> AfterValidator:
@@ -102,21 +101,27 @@ def attach_english(model: M, english: Mapping[int, str]) -> M:
     return cast(M, _map_texts(model, attach))
 
 
-def _map_texts(value: Any, change: Callable[[str], str], marked: bool = False) -> Any:
+def _map_texts(value: Any, convert: Callable[[str], str], is_marked: bool = False) -> Any:
+    """Returns a copy of `value` with `convert` applied to each interface text in it.
+
+    `is_marked` says whether the enclosing field is marked. A nested model uses its own marks.
+    """
     if isinstance(value, str):
-        return change(value) if marked else value
+        return convert(value) if is_marked else value
     if value is None or isinstance(value, int):
         return value
     if type(value) in (list, tuple):
-        return type(value)(_map_texts(item, change, marked) for item in value)
+        return type(value)(_map_texts(item, convert, is_marked) for item in value)
     if isinstance(value, dict):
-        return {key: _map_texts(item, change, marked) for key, item in value.items()}
+        return {key: _map_texts(item, convert, is_marked) for key, item in value.items()}
     if isinstance(value, BaseModel):
-        own = _fields_with_texts(type(value))
-        changed = {name: _map_texts(getattr(value, name), change, mark) for name, mark in own}
-        return value.model_copy(update=changed) if changed else value
-    if marked and is_dataclass(value) and not isinstance(value, type):
-        parts = {f.name: _map_texts(getattr(value, f.name), change, True) for f in fields(value)}
+        text_fields = _fields_with_texts(type(value))
+        new_values = {
+            name: _map_texts(getattr(value, name), convert, mark) for name, mark in text_fields
+        }
+        return value.model_copy(update=new_values) if new_values else value
+    if is_marked and is_dataclass(value) and not isinstance(value, type):
+        parts = {f.name: _map_texts(getattr(value, f.name), convert, True) for f in fields(value)}
         return replace(value, **parts)
     return value
 
@@ -124,12 +129,12 @@ def _map_texts(value: Any, change: Callable[[str], str], marked: bool = False) -
 @cache
 def _fields_with_texts(model: type[BaseModel]) -> list[tuple[str, bool]]:
     """Returns the fields that are marked (True) or hold other models (False)."""
-    return [
-        (name, marked)
-        for name, field in model.model_fields.items()
-        if (marked := _Mark in field.metadata or _mentions(field.annotation, _Mark))
-        or _mentions(field.annotation, BaseModel)
-    ]
+    text_fields = []
+    for name, field in model.model_fields.items():
+        is_marked = _Mark in field.metadata or _mentions(field.annotation, _Mark)
+        if is_marked or _mentions(field.annotation, BaseModel):
+            text_fields.append((name, is_marked))
+    return text_fields
 
 
 def _mentions(annotation: Any, kind: type) -> bool:

@@ -41,36 +41,41 @@ def follow_key_changes(
     `seals` are our installation's keys, which sign manually accepted changes.
     """
     changes = [Rotation(**fields) for fields in announced["rotations"]]
-    before = _predecessors(key, changes)
-    signed = _successors(key, changes)
-    accepted = list[PublicKey]()
-    acceptance = None
-    current = (key, *signed)[-1]
-    while _text(current) != announced["spki"]:
-        vouched = _find_acceptance(current, announced.get("acceptances", ()), seals)
-        step = (
-            (PublicKey.from_text(vouched["spki"]),)
-            if vouched
-            else _successors(current, changes)[:1]
-        )
-        if not step or step[0] in (key, *signed, *accepted):
-            return KeyChain(before, signed)  # it does not lead to the announced key
-        acceptance = vouched or acceptance
-        current = step[0]
-        accepted.append(current)
-    return KeyChain(before, signed, tuple(accepted), acceptance)
+    predecessors = _predecessors(key, changes)
+    signed_keys = _successors(key, changes)
+    accepted_keys = list[PublicKey]()
+    last_acceptance = None
+    current_key = (key, *signed_keys)[-1]
+    while _text(current_key) != announced["spki"]:
+        acceptance = _find_acceptance(current_key, announced.get("acceptances", ()), seals)
+        if acceptance:
+            next_key: PublicKey | None = PublicKey.from_text(acceptance["spki"])
+        else:
+            next_key = next(iter(_successors(current_key, changes)), None)
+        if next_key is None or next_key in (key, *signed_keys, *accepted_keys):
+            return KeyChain(
+                predecessors, signed_keys
+            )  # the chain does not lead to the announced key
+        last_acceptance = acceptance or last_acceptance
+        current_key = next_key
+        accepted_keys.append(current_key)
+    return KeyChain(predecessors, signed_keys, tuple(accepted_keys), last_acceptance)
 
 
 def _successors(key: PublicKey, changes: Sequence[Rotation]) -> tuple[PublicKey, ...]:
     chain = [key]
     while True:
-        steps = (
-            _step(change, chain[-1]) for change in changes if change.former == _text(chain[-1])
+        candidates = (
+            _verified_successor(change, chain[-1])
+            for change in changes
+            if change.former == _text(chain[-1])
         )
-        new = next((step for step in steps if step and step not in chain), None)
-        if new is None:
+        next_key = next(
+            (candidate for candidate in candidates if candidate and candidate not in chain), None
+        )
+        if next_key is None:
             return tuple(chain[1:])
-        chain.append(new)
+        chain.append(next_key)
 
 
 def _predecessors(key: PublicKey, changes: Sequence[Rotation]) -> tuple[PublicKey, ...]:
@@ -78,16 +83,16 @@ def _predecessors(key: PublicKey, changes: Sequence[Rotation]) -> tuple[PublicKe
     for change in reversed(changes):
         if change.spki == _text(chain[-1]):
             try:
-                old = PublicKey.from_text(change.former)
+                former_key = PublicKey.from_text(change.former)
             except VotingError:
                 break
-            if _step(change, old) != chain[-1]:
+            if _verified_successor(change, former_key) != chain[-1]:
                 break
-            chain.append(old)
+            chain.append(former_key)
     return tuple(chain[1:])
 
 
-def _step(change: Rotation, key: PublicKey) -> PublicKey | None:
+def _verified_successor(change: Rotation, key: PublicKey) -> PublicKey | None:
     try:
         return change.successor(key)
     except BrokenSuccession:

@@ -9,6 +9,9 @@ from typing import Literal, Protocol
 DEFAULT_INSTALLATION_NAME = "Sinh hoạt chi bộ trực tuyến"
 UNNAMED_COMMITTEE = "Cấp ủy cấp trên"
 MAX_MARKS = 30  # on one letter
+_MIN_NAME_LENGTH = 2  # characters
+_MAX_NAME_LENGTH = 80
+_FOREIGN_LETTER_RANK = 100  # added to a code point, so that it sorts after all of _LETTERS
 _LETTERS = "aăâbcdđeêfghijklmnoôơpqrstuưvwxyz"
 _MARKS = "\u0306\u0302\u031b"  # breve, circumflex, horn: they make another letter
 _TONES = "\u0300\u0309\u0303\u0301\u0323"  # huyền, hỏi, ngã, sắc, nặng: in dictionary order
@@ -42,10 +45,10 @@ def normalized(form: Literal["NFC", "NFD", "NFKC"], text: str) -> str:
     if text.isascii():
         return text
     chars = []
-    run = 0
+    marks_in_a_row = 0
     for char in text:
-        run = run + 1 if unicodedata.combining(char) else 0
-        if run <= MAX_MARKS:
+        marks_in_a_row = marks_in_a_row + 1 if unicodedata.combining(char) else 0
+        if marks_in_a_row <= MAX_MARKS:
             chars.append(char)
     return unicodedata.normalize(form, "".join(chars))
 
@@ -53,7 +56,11 @@ def normalized(form: Literal["NFC", "NFD", "NFKC"], text: str) -> str:
 def normalise_name(text: str) -> str | None:
     """Returns a person's name in NFC with single spaces, or None if it is invalid."""
     name = " ".join(_HIDDEN.sub("", normalized("NFC", text)).translate(ETH).split())
-    return name if 2 <= len(name) <= 80 and _NAME.fullmatch(name) else None
+    return (
+        name
+        if _MIN_NAME_LENGTH <= len(name) <= _MAX_NAME_LENGTH and _NAME.fullmatch(name)
+        else None
+    )
 
 
 def same_name(first: str, second: str) -> bool:
@@ -67,20 +74,30 @@ def is_respelling(first: str, second: str) -> bool:
     Diacritics, the order of words and a namesake's letter may differ, or one word by a slip: two
     letters swapped or, except in the given name, one letter wrong, missing or added.
     """
-    old, new = (
-        fold_for_matching(without_namesake_letter(name)).split() for name in (first, second)
-    )
-    if sorted(old) == sorted(new):
+    first_words = fold_for_matching(without_namesake_letter(first)).split()
+    second_words = fold_for_matching(without_namesake_letter(second)).split()
+    if sorted(first_words) == sorted(second_words):
         return True
-    differing = [(a, b) for a, b in zip(old, new, strict=False) if a != b]
-    if len(old) != len(new) or len(differing) != 1:
+    if len(first_words) != len(second_words):
         return False
-    short, long = sorted(differing[0], key=len)
-    if sorted(short) == sorted(long):
+    differing_pairs = [(a, b) for a, b in zip(first_words, second_words, strict=True) if a != b]
+    if len(differing_pairs) != 1:
+        return False
+    shorter_word, longer_word = sorted(differing_pairs[0], key=len)
+    if sorted(shorter_word) == sorted(longer_word):
         return True
-    shortened = ((i, long[:i] + long[i + 1 :]) for i in range(len(long)))
-    one_letter = any(rest in (short, short[:i] + short[i + 1 :]) for i, rest in shortened)
-    return one_letter and old[-1] == new[-1]
+    has_same_given_name = first_words[-1] == second_words[-1]
+    return has_same_given_name and _differ_by_one_letter(shorter_word, longer_word)
+
+
+def _differ_by_one_letter(shorter_word: str, longer_word: str) -> bool:
+    """Checks if one letter was added (`van`, `vang`) or replaced (`van`, `vin`)."""
+    for index in range(len(longer_word)):
+        longer_rest = longer_word[:index] + longer_word[index + 1 :]
+        shorter_rest = shorter_word[:index] + shorter_word[index + 1 :]
+        if longer_rest in (shorter_word, shorter_rest):
+            return True
+    return False
 
 
 def canonical_spelling(name: str) -> str:
@@ -91,8 +108,8 @@ def canonical_spelling(name: str) -> str:
 
 def without_namesake_letter(name: str) -> str:
     """Strips the letter that tells namesakes apart: in `Lò Văn An B`, but not `Vàng Thị A`."""
-    lettered = _LETTERED.fullmatch(name)
-    return lettered[1] if lettered else name
+    match = _LETTERED.fullmatch(name)
+    return match[1] if match else name
 
 
 class Listed(Protocol):
@@ -123,16 +140,16 @@ def namesake_labels(people: Collection[Listed]) -> dict[str, str]:
 
 def name_order(name: str) -> tuple[object, ...]:
     """Returns a sort key in Vietnamese order: given name (the last word), then full name."""
-    folded = _folded(name)
-    given = without_namesake_letter(folded).rpartition(" ")[2]
-    return (*_word_order(given), tuple(map(_word_order, folded.split())))
+    full_name = _fold_case(name)
+    given_name = without_namesake_letter(full_name).rpartition(" ")[2]
+    return (*_word_order(given_name), tuple(map(_word_order, full_name.split())))
 
 
 def title_order(title: str) -> tuple[object, ...]:
     """Returns a sort key for names of cells and offices: word by word, numbers by value."""
     return tuple(
         (0, int(word), ()) if word.isdecimal() else (1, 0, _word_order(word))
-        for word in _folded(title).split()
+        for word in _fold_case(title).split()
     )
 
 
@@ -142,7 +159,9 @@ def normalise_phone(text: str) -> str | None:
     Repairs spreadsheet damage: a mobile's lost 0 or +, a leading apostrophe, a trailing `.0`.
     """
     phone = _HIDDEN.sub("", normalized("NFKC", text)).strip().lstrip(_QUOTES)
-    phone = re.sub(r"[\s.\-()]", "", re.sub(r"^(\d{8,})\.0$", r"\1", phone))
+    phone = re.sub(r"^(\d{8,})\.0$", r"\1", phone)  # a spreadsheet took it for a number
+    phone = re.sub(r"[\s.\-()]", "", phone)
+    # Replaces Việt Nam's calling code with 0, and restores the lost 0 of a mobile number.
     phone = re.sub(r"^(?:\+|00)84(?:0(?=\d{9,10}$))?|^(?:84)?(?=[35789]\d{8}$)", "0", phone)
     if not phone.isascii():
         return None
@@ -150,21 +169,25 @@ def normalise_phone(text: str) -> str | None:
         return phone
     phone = re.sub(r"^00", "+", phone)
     if parts := _CALLING_CODE.fullmatch(phone):
-        phone = parts[1] + parts[2]
+        calling_code, national_number = parts.groups()
+        phone = calling_code + national_number
     return phone if _FOREIGN_PHONE.fullmatch(phone) else None
 
 
 def stored_phone_forms(phone: str) -> list[str]:
     """Lists the forms a number may be stored in; before 0.3.0 foreign ones kept a trunk zero."""
     parts = _CALLING_CODE.fullmatch(phone)
-    return [phone, f"{parts[1]}0{parts[2]}"] if parts else [phone]
+    if not parts:
+        return [phone]
+    calling_code, national_number = parts.groups()
+    return [phone, f"{calling_code}0{national_number}"]
 
 
 def pasted_mail_address(text: str) -> str:
     """Extracts the address from `Name <address>` or `mailto:address`, minus hidden characters."""
     text = _HIDDEN.sub("", text).strip()
-    named = re.fullmatch(r"[^<>@]*<([^<>]*)>", text)
-    return (named[1] if named else text).removeprefix("mailto:")
+    match = re.fullmatch(r"[^<>@]*<([^<>]*)>", text)
+    return (match[1] if match else text).removeprefix("mailto:")
 
 
 def is_generated_number(phone: str) -> bool:
@@ -200,7 +223,7 @@ def _tone_last(word: str) -> str:
     return "".join(c for c in parts if c not in _TONES) + tones
 
 
-def _folded(name: str) -> str:
+def _fold_case(name: str) -> str:
     return " ".join(normalized("NFC", name).translate(ETH).casefold().split())
 
 
@@ -213,6 +236,8 @@ def _word_order(word: str) -> tuple[tuple[int, ...], tuple[int, ...]]:
             continue  # belongs to the letter before it, which has no place of its own in the order
         parts = unicodedata.normalize("NFD", char)
         letter = unicodedata.normalize("NFC", parts[0] + "".join(c for c in parts if c in _MARKS))
-        letters.append(_LETTERS.find(letter) if letter in _LETTERS else 100 + ord(letter[0]))
+        letters.append(
+            _LETTERS.find(letter) if letter in _LETTERS else _FOREIGN_LETTER_RANK + ord(letter[0])
+        )
         tones.append(next((1 + _TONES.index(c) for c in parts if c in _TONES), 0))
     return tuple(letters), tuple(tones)

@@ -16,12 +16,15 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from functools import lru_cache
-from typing import Literal
+from itertools import pairwise
+from typing import Literal, NamedTuple
 
 from server.base.names import canonical_spelling, normalized
 
 LONGEST = 40  # characters of a word that count
 _SPACE = "[ \u00a0\u2009\u202f]"
+# A token is a number grouped by dots or commas (1.500.000), a number grouped by spaces
+# (1 500 000), any other run of digits, or a run of letters with their combining marks.
 _WORD = re.compile(
     r"[1-9]\d{0,2}(?:(?:\.\d{3})+|(?:,\d{3}){2,})(?!\d)"
     rf"|(?<![/.,-])[1-9]\d{{0,2}}(?:{_SPACE}\d{{3}}){{1,5}}(?![\d/]|\.\d{{3}})"
@@ -40,6 +43,18 @@ Kind = Literal[
 ]
 
 
+class _Terms(NamedTuple):
+    """The two index terms of a word."""
+
+    bare: str  # without diacritics
+    exact: str  # with the diacritics as they were written
+
+
+class _Span(NamedTuple):
+    start: int
+    stop: int
+
+
 def strip_diacritics(text: str) -> str:
     """Lower-cases text and strips its diacritics; composed text keeps its length."""
     return "".join(map(_letter, normalized("NFC", text)))
@@ -51,12 +66,11 @@ def _letter(char: str) -> str:
 
 
 @lru_cache(maxsize=20_000)  # the language has some seven thousand syllables
-def _terms(word: str) -> tuple[str, str]:
-    """Returns a word's two index terms: without diacritics, and as written."""
+def _terms(word: str) -> _Terms:
     if word[0].isdecimal():
         word = re.sub(r"\D", "", word).lstrip("0") or "0"
     bare = "".join(char for char in strip_diacritics(word) if not unicodedata.combining(char))
-    return _ascii(bare), _ascii(canonical_spelling(word))
+    return _Terms(_ascii(bare), _ascii(canonical_spelling(word)))
 
 
 def _ascii(word: str) -> str:
@@ -64,20 +78,23 @@ def _ascii(word: str) -> str:
     return "w" + "".join(c if c.isascii() and c.isalnum() else f"{ord(c):x}" for c in word)
 
 
-def _all_terms(text: str) -> list[tuple[str, str]]:
+def _all_terms(text: str) -> list[_Terms]:
     return [_terms(word[:LONGEST]) for word in _WORD.findall(text)]
 
 
 def index_terms(text: str) -> str:
     """Returns a text's index terms: unaccented words in order, accented ones, number variants."""
     terms = _all_terms(text)
-    marked = dict.fromkeys(written for bare, written in terms if written != bare)
-    others = (bare for form in _other_forms(text) for bare in (_GAP, *_bare_terms(form)))
-    return " ".join([*(bare for bare, _ in terms), *marked, *others])
+    bare_terms = [term.bare for term in terms]
+    accented_terms = dict.fromkeys(term.exact for term in terms if term.exact != term.bare)
+    variant_terms = []
+    for form in _other_forms(text):
+        variant_terms += [_GAP, *_bare_terms(form)]
+    return " ".join([*bare_terms, *accented_terms, *variant_terms])
 
 
 def _bare_terms(text: str) -> Phrase:
-    return tuple(bare for bare, _ in _all_terms(text))
+    return tuple(term.bare for term in _all_terms(text))
 
 
 def _other_forms(text: str) -> Iterator[str]:
@@ -89,13 +106,13 @@ def _other_forms(text: str) -> Iterator[str]:
             yield f"{''.join(groups[:n])}/{''.join(groups[n:])}"
 
 
-def parse_query(typed: str) -> list[Phrase]:
+def parse_query(query: str) -> list[Phrase]:
     """Parses a search query into required phrases: single, joined and quoted words."""
-    typed = normalized("NFC", typed)
-    quoted = _QUOTES.split(typed)[1::2]
-    typed = _ISO_DATE.sub(r"\3/\2/\1", _DATE_IN_WORDS.sub(r"\1/\2/\3", typed))
-    phrases: list[Phrase] = [(written,) for _, written in _all_terms(typed)]
-    phrases += map(_bare_terms, (*quoted, *_JOINED.findall(typed)))
+    query = normalized("NFC", query)
+    quotations = _QUOTES.split(query)[1::2]
+    query = _ISO_DATE.sub(r"\3/\2/\1", _DATE_IN_WORDS.sub(r"\1/\2/\3", query))
+    phrases: list[Phrase] = [(term.exact,) for term in _all_terms(query)]
+    phrases += map(_bare_terms, (*quotations, *_JOINED.findall(query)))
     return [phrase for phrase in dict.fromkeys(phrases) if phrase]
 
 
@@ -108,24 +125,38 @@ def matches(text: str, phrases: Sequence[Phrase]) -> bool:
 def excerpt(text: str, phrases: Sequence[Phrase], limit: int = 320) -> list[str]:
     """Returns the text around the first match, as alternating plain and matching pieces."""
     terms = {phrase[0] for phrase in phrases if len(phrase) == 1}
-    spans = [m.span() for m in _WORD.finditer(text) if terms & {*_terms(m[0][:LONGEST])}]
-    first = spans[0][0] if spans else 0
-    begin = max(0, min(first - limit // 4, len(text) - limit))
-    if begin:
-        begin = max(begin, text.find(" ", begin, first) + 1)
-    end = begin + limit
-    if end < len(text) and (space := text.rfind(" ", end - LONGEST, end)) > 0:
-        end = space
-    cuts = [begin]
-    for start, stop in (span for span in spans if span[1] <= end):
-        if len(cuts) > 1 and text[cuts[-1] : start] == " ":
-            cuts[-1] = stop
+    hits = [
+        _Span(*word.span())
+        for word in _WORD.finditer(text)
+        if terms.intersection(_terms(word.group()[:LONGEST]))
+    ]
+    begin, end = _excerpt_window(text, hits[0].start if hits else 0, limit)
+    cuts = [begin]  # the positions where plain and matching pieces alternate
+    for hit in hits:
+        if hit.stop > end:
+            break
+        if len(cuts) > 1 and text[cuts[-1] : hit.start] == " ":
+            cuts[-1] = hit.stop  # neighbouring matches form one piece
         else:
-            cuts += [start, stop]
-    pieces = [text[a:b] for a, b in zip(cuts, [*cuts[1:], end], strict=True)]
+            cuts += [hit.start, hit.stop]
+    pieces = [text[start:stop] for start, stop in pairwise([*cuts, end])]
     pieces[0] = ("… " if begin else "") + pieces[0]
     pieces[-1] += " …" if end < len(text) else ""
     return pieces
+
+
+def _excerpt_window(text: str, first_hit: int, limit: int) -> _Span:
+    """Chooses at most `limit` characters, about a quarter of them before the first match.
+
+    Both ends move inwards to a space if there is one, so that no word is cut.
+    """
+    begin = max(0, min(first_hit - limit // 4, len(text) - limit))
+    if begin:
+        begin = max(begin, text.find(" ", begin, first_hit) + 1)
+    end = begin + limit
+    if end < len(text) and (space := text.rfind(" ", end - LONGEST, end)) > 0:
+        end = space
+    return _Span(begin, end)
 
 
 @dataclass(frozen=True, slots=True)

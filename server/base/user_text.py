@@ -62,18 +62,18 @@ def one_line(text: str) -> str:
     """
     lines = _lines(text)
     if sum(line.count("\t") for line in lines) > 1:
-        return _plain(" ".join(_with_cells(lines)))
-    return _plain(" ".join(lines))
+        return _clean_line(" ".join(_replace_tabs(lines)))
+    return _clean_line(" ".join(lines))
 
 
 def paragraphs(text: str) -> str:
     """Normalises text like `one_line`, but keeps the line breaks."""
-    return _paragraphs(text, _plain)
+    return _paragraphs(text, _clean_line)
 
 
 def screen_text(text: str) -> str:
     """Normalises multi-line text but keeps joiners in emoji and scripts. Not for print."""
-    return _paragraphs(text, _plain_with_joiners)
+    return _paragraphs(text, _clean_line_keeping_joiners)
 
 
 def without_number(title: str) -> str:
@@ -84,8 +84,8 @@ def without_number(title: str) -> str:
     return re.sub(r"(?<=[^\s;,]) ?[;,]$", "", title[start:])
 
 
-def _paragraphs(text: str, plain: Callable[[str], str]) -> str:
-    return _BLANK_LINES.sub("\n\n", "\n".join(map(plain, _with_cells(_lines(text))))).strip()
+def _paragraphs(text: str, clean_line: Callable[[str], str]) -> str:
+    return _BLANK_LINES.sub("\n\n", "\n".join(map(clean_line, _replace_tabs(_lines(text))))).strip()
 
 
 def _lines(text: str) -> list[str]:
@@ -93,7 +93,7 @@ def _lines(text: str) -> list[str]:
     return [_SECOND_BULLET.sub("+ ", _SYMBOL_BULLET.sub("- ", line)) for line in lines]
 
 
-def _with_cells(lines: list[str]) -> Iterator[str]:
+def _replace_tabs(lines: list[str]) -> Iterator[str]:
     """Replaces tabs with bars in lines that form a table, and with spaces elsewhere."""
     for _, group in groupby(lines, lambda line: line.count("\t")):
         rows = [line.split("\t") for line in group]
@@ -103,36 +103,43 @@ def _with_cells(lines: list[str]) -> Iterator[str]:
 
 def _is_row(cells: list[str]) -> bool:
     """Returns whether tab-separated parts are a table row, not an indent, list item or label."""
-    filled = [cell.strip() for cell in cells if cell.strip()]
-    return len(filled) > 2 or (len(filled) == 2 and not _MARK_BEFORE_TAB.fullmatch(filled[0]))
+    filled_cells = [cell.strip() for cell in cells if cell.strip()]
+    return len(filled_cells) > 2 or (
+        len(filled_cells) == 2 and not _MARK_BEFORE_TAB.fullmatch(filled_cells[0])
+    )
 
 
-def _plain(text: str) -> str:
+def _clean_line(text: str) -> str:
     return " ".join(normalized("NFC", "".join(map(_visible_char, text))).split())
 
 
-def _plain_with_joiners(text: str) -> str:
+def _clean_line_keeping_joiners(text: str) -> str:
     text = "".join(char if _JOINING.match(char) else _visible_char(char) for char in text)
     while True:  # composing may put another character before a joiner
-        tidied = " ".join(normalized("NFC", _JOINED_OR_STRAY.sub(r"\1", text)).split())
-        if tidied == text:
+        cleaned_text = " ".join(normalized("NFC", _JOINED_OR_STRAY.sub(r"\1", text)).split())
+        if cleaned_text == text:
             return text
-        text = tidied
+        text = cleaned_text
 
 
 def _visible_char(char: str) -> str:
     category = unicodedata.category(char)
-    if category in ("Co", "Cs") or ord(char) & 0xFFFE == 0xFFFE:  # the last: not allowed in XML
+    is_noncharacter = ord(char) & 0xFFFE == 0xFFFE  # such as U+FFFF, which XML does not allow
+    if category in ("Co", "Cs") or is_noncharacter:  # private use, or a lone surrogate
         return SIGNS.get(char, UNREADABLE)
+    if category == "Cf":  # an invisible formatting character
+        return ""
+    if category == "Cc":  # a control character
+        return " "
     # A character that this Python does not know yet, such as a new emoji, stays.
-    return "" if category == "Cf" else " " if category == "Cc" else char
+    return char
 
 
 def _validator(tidy: Callable[[str], str]) -> WrapValidator:
     def validate(value: object, check: ValidatorFunctionWrapHandler) -> str:
-        typed = check(value)
-        text = tidy(typed)
-        if len(text) > len(typed):
+        raw_text = check(value)
+        text = tidy(raw_text)
+        if len(text) > len(raw_text):
             check(text)  # a replay would refuse logged text that is longer than the field allows
         return text
 
@@ -151,21 +158,21 @@ def shorten(text: str, limit: int, keep_end: int = 0) -> str:
     """
     if len(text) <= limit:
         return text
-    room = limit - len(MARK) - keep_end
-    start = len(text) - keep_end
-    if (space := text.rfind(" ", room // 2, room + 1)) > 0:
-        room = space
-    while room > 0 and unicodedata.combining(text[room]):
-        room -= 1
-    if (space := text.find(" ", start - 1, start + keep_end // 2)) > 0:
-        start = space
-    while start < len(text) and unicodedata.combining(text[start]):
-        start += 1
-    head = text[:room].rstrip(" ,;")
-    end = text[start:]
-    if len(head + MARK + end) > limit:
-        end = end[1:]  # the space before its first word
-    return head + MARK + end
+    head_length = limit - len(MARK) - keep_end
+    tail_start = len(text) - keep_end
+    if (space := text.rfind(" ", head_length // 2, head_length + 1)) > 0:
+        head_length = space
+    while head_length > 0 and unicodedata.combining(text[head_length]):
+        head_length -= 1
+    if (space := text.find(" ", tail_start - 1, tail_start + keep_end // 2)) > 0:
+        tail_start = space
+    while tail_start < len(text) and unicodedata.combining(text[tail_start]):
+        tail_start += 1
+    head = text[:head_length].rstrip(" ,;")
+    tail = text[tail_start:]
+    if len(head + MARK + tail) > limit:
+        tail = tail[1:]  # the space before its first word
+    return head + MARK + tail
 
 
 def shorten_name(name: str, limit: int) -> str:
@@ -179,10 +186,10 @@ def shorten_list(names: Sequence[str], most: int) -> str:
 
 def distinct_name(name: str, taken: Iterable[str], limit: int) -> str:
     """Shortens a name and appends (2), (3) and so on while it is taken, ignoring case."""
-    others = {other.casefold() for other in taken}
-    unique = shorten_name(name, limit)
+    taken_names = {other.casefold() for other in taken}
+    candidate = shorten_name(name, limit)
     number = 1
-    while unique.casefold() in others:
+    while candidate.casefold() in taken_names:
         number += 1
-        unique = shorten_name(f"{name} ({number})", limit)
-    return unique
+        candidate = shorten_name(f"{name} ({number})", limit)
+    return candidate

@@ -35,9 +35,13 @@ from signaling.shared.tasks import spawn
 MB = 1024 * 1024
 MAX_FILES = 20_000  # in the folder
 _TICK = 0.1  # seconds between two checks of the limits
+_FOLDER_CHECK_INTERVAL = 2 * _TICK
+_EXIT_POLL = 0.002  # seconds between checks for the exit, once all pipes are closed
+_CAUSE_LENGTH = 300  # characters of standard error that a MachineFault quotes
+_LOGGED_ERROR_BYTES = 2000  # from the end of standard error
 # Exit statuses that the input does not cause. With 127, the loader lacks a shared library.
-_EXPLAINED = (os.EX_UNAVAILABLE, 127)
-_STOPPED = (-signal.SIGTERM, -signal.SIGINT, -signal.SIGHUP, -signal.SIGKILL)
+_MACHINE_FAULT_STATUSES = (os.EX_UNAVAILABLE, 127)
+_SIGNAL_STATUSES = (-signal.SIGTERM, -signal.SIGINT, -signal.SIGHUP, -signal.SIGKILL)
 _FINISH_WITHIN = 1.0  # seconds after the end of its input
 _CHUNK = 64 * 1024
 _ENVIRONMENT = {
@@ -106,63 +110,70 @@ class MachineFault(Unavailable):
         self.cause = cause
 
 
-def run_blocking(job: Job, cancelled: threading.Event | None = None) -> Finished:
+def run_blocking(job: Job, cancellation: threading.Event | None = None) -> Finished:
     """Runs a job in a confined process. Raises NoIsolation, LimitExceeded or MachineFault."""
-    cancelled = cancelled or threading.Event()
+    cancellation = cancellation or threading.Event()
     try:
-        return _run_process(job, cancelled)
+        return _run_process(job, cancellation)
     except (OSError, MachineFault) as error:
         fault = error if isinstance(error, MachineFault) else MachineFault(str(error))
-        if not cancelled.is_set() and fault.cause != "SIGINT":  # Ctrl-C reaches children too
+        if not cancellation.is_set() and fault.cause != "SIGINT":  # Ctrl-C reaches children too
             log.warning("machine_fault", job=job.command[0], cause=fault.cause)
         raise fault from None
 
 
-def _run_process(job: Job, cancelled: threading.Event) -> Finished:
+def _run_process(job: Job, cancellation: threading.Event) -> Finished:
     home = str(job.folder.absolute()) if job.folder else "/nonexistent"
     request = _request(job)
     env = {**_ENVIRONMENT, "HOME": home, "TMPDIR": home, **job.env}
     with paths.held_open(request["readable"]), _start(job, env) as child:
         try:
-            output, errors, seconds = _exchange(child, job, request, cancelled)
+            exchange = _Exchange(child, job, request)
+            exchange.run(cancellation)
         finally:
             child.kill()
     # The first report is written before the decoder starts, so the decoder cannot forge it.
-    fault, started, errors = errors.partition(confinement.REPORT.encode())[2].partition(b"\n")
-    if not started:
+    _, _, report_and_errors = bytes(exchange.errors).partition(confinement.REPORT.encode())
+    fault, end_of_report, errors = report_and_errors.partition(b"\n")
+    if not end_of_report:
         raise MachineFault(f"ended with status {child.returncode} before it was confined")
     if fault and job.isolation == "required":
         raise NoIsolation(fault.decode(errors="replace"))
-    if child.returncode == -signal.SIGXFSZ or _overfull(job):
+    _check_exit_status(job, child.returncode, exchange.cpu_seconds, errors)
+    return Finished(child.returncode, bytes(exchange.output), errors)
+
+
+def _check_exit_status(job: Job, status: int, cpu_seconds: float, errors: bytes) -> None:
+    """Raises LimitExceeded or MachineFault if a limit or the machine ended the process."""
+    if status == -signal.SIGXFSZ or _is_folder_overfull(job):
         raise LimitExceeded("output")
     # The kernel sends SIGKILL at the time limit, but also when the machine runs out of memory.
-    if child.returncode in (-signal.SIGXCPU, -signal.SIGKILL) and seconds > job.limits.seconds / 2:
+    if status in (-signal.SIGXCPU, -signal.SIGKILL) and cpu_seconds > job.limits.seconds / 2:
         raise LimitExceeded("time")
-    if child.returncode in _STOPPED:
-        raise MachineFault(signal.Signals(-child.returncode).name)
-    if child.returncode in _EXPLAINED:
+    if status in _SIGNAL_STATUSES:
+        raise MachineFault(signal.Signals(-status).name)
+    if status in _MACHINE_FAULT_STATUSES:
         cause = _last_line(errors)
-        full = cause.startswith(tuple(f"OSError: [Errno {n}]" for n in DISK_FULL_ERRNOS))
-        raise MachineFault(cause, "disk_full" if full else "renderer_away")
-    return Finished(child.returncode, output, errors)
+        is_disk_full = cause.startswith(tuple(f"OSError: [Errno {n}]" for n in DISK_FULL_ERRNOS))
+        raise MachineFault(cause, "disk_full" if is_disk_full else "renderer_away")
 
 
 def _last_line(errors: bytes) -> str:
-    line = errors.strip().rpartition(b"\n")[2].decode(errors="replace")[:300]
+    line = errors.strip().rpartition(b"\n")[2].decode(errors="replace")[:_CAUSE_LENGTH]
     return "".join(filter(str.isprintable, line))
 
 
 async def run(job: Job) -> Finished:
     """Runs a confined job asynchronously. Cancellation waits until the process has ended."""
-    cancelled = threading.Event()
+    cancellation = threading.Event()
     thread = ThreadPoolExecutor(1, "confined")
-    running = asyncio.wrap_future(thread.submit(run_blocking, job, cancelled))
+    future = asyncio.wrap_future(thread.submit(run_blocking, job, cancellation))
     thread.shutdown(wait=False)
     try:
-        return await asyncio.shield(running)
+        return await asyncio.shield(future)
     except asyncio.CancelledError:
-        cancelled.set()
-        await asyncio.gather(running, return_exceptions=True)
+        cancellation.set()
+        await asyncio.gather(future, return_exceptions=True)
         raise
 
 
@@ -203,7 +214,7 @@ async def running(job: Job) -> AsyncIterator[asyncio.subprocess.Process]:
 async def _read_end(stream: asyncio.StreamReader) -> str:
     end = b""
     while chunk := await stream.read(_CHUNK):
-        end = (end + chunk)[-2000:]
+        end = (end + chunk)[-_LOGGED_ERROR_BYTES:]
     return end.decode(errors="replace")
 
 
@@ -233,11 +244,11 @@ def isolation_fault() -> str | None:
     """
     trial = Job([f"{__package__}.self_check"], Limits(), isolation="required", background=False)
     try:
-        finished = run_blocking(trial)
+        result = run_blocking(trial)
     except NoIsolation as error:
         return str(error)
-    if finished.status or not finished.output:
-        raise MachineFault(_last_line(finished.errors) or f"status {finished.status}")
+    if result.status or not result.output:
+        raise MachineFault(_last_line(result.errors) or f"status {result.status}")
     return None
 
 
@@ -288,48 +299,73 @@ def _request(job: Job) -> confinement.Request:
     }
 
 
-def _exchange(
-    child: subprocess.Popen[bytes],
-    job: Job,
-    request: confinement.Request,
-    cancelled: threading.Event,
-) -> tuple[bytes, bytes, float]:
-    """Writes the request and the input, and returns both outputs and the processor seconds."""
-    assert child.stdin and child.stdout and child.stderr  # noqa: PT018
-    unsent = memoryview(pack([json.dumps(request).encode()]) + job.input)
-    output = bytearray()
-    errors = bytearray()
-    seconds = 0.0
-    began = measured = time.monotonic()
-    os.set_blocking(child.stdin.fileno(), False)
-    with selectors.PollSelector() as pipes:
-        pipes.register(child.stdin, selectors.EVENT_WRITE)
-        pipes.register(child.stdout, selectors.EVENT_READ, output)
-        pipes.register(child.stderr, selectors.EVENT_READ, errors)
-        while pipes.get_map() or child.poll() is None:
-            for pipe, _ in pipes.select(_TICK if pipes.get_map() else 0.002):
-                if pipe.fileobj is child.stdin:
-                    if not (unsent := _write(pipe.fd, unsent)):
-                        pipes.unregister(child.stdin)
-                        if not job.watch:
-                            child.stdin.close()
-                elif chunk := os.read(pipe.fd, _CHUNK):
-                    pipe.data.extend(chunk)
-                else:
-                    pipes.unregister(pipe.fileobj)
-            with suppress(OSError):
-                seconds = time.clock_gettime(~child.pid << 3)  # the clock that RLIMIT_CPU reads
-            del errors[_CHUNK:-_CHUNK]
-            if job.watch and not unsent and (unsent := memoryview(job.watch(output))):
-                pipes.register(child.stdin, selectors.EVENT_WRITE)
-            now = time.monotonic()
-            if cancelled.is_set() or now - began > job.limits.waiting:
-                raise MachineFault(f"timeout after {job.limits.waiting:g} s", "renderer_busy")
-            due = now - measured >= 2 * _TICK
-            if len(output) > job.limits.output or (due and _overfull(job)):
+class _Exchange:
+    """Feeds a confined process its request and input, and collects both of its outputs."""
+
+    def __init__(
+        self, child: subprocess.Popen[bytes], job: Job, request: confinement.Request
+    ) -> None:
+        assert child.stdin is not None
+        self._child = child
+        self._stdin = child.stdin
+        self._job = job
+        self._unsent_input = memoryview(pack([json.dumps(request).encode()]) + job.input)
+        self._started_at = self._folder_checked_at = time.monotonic()
+        self.output = bytearray()
+        self.errors = bytearray()
+        self.cpu_seconds = 0.0
+
+    def run(self, cancellation: threading.Event) -> None:
+        """Returns when the process has ended. Raises LimitExceeded or MachineFault."""
+        child = self._child
+        assert child.stdout and child.stderr  # noqa: PT018
+        os.set_blocking(self._stdin.fileno(), False)
+        with selectors.PollSelector() as pipes:
+            pipes.register(self._stdin, selectors.EVENT_WRITE)
+            pipes.register(child.stdout, selectors.EVENT_READ, self.output)
+            pipes.register(child.stderr, selectors.EVENT_READ, self.errors)
+            while pipes.get_map() or child.poll() is None:
+                for pipe, _ in pipes.select(_TICK if pipes.get_map() else _EXIT_POLL):
+                    self._serve_pipe(pipes, pipe)
+                self._measure_cpu()
+                del self.errors[_CHUNK:-_CHUNK]  # keeps only the start and the end
+                self._ask_for_more_input(pipes)
+                self._enforce_limits(cancellation)
+
+    def _serve_pipe(self, pipes: selectors.BaseSelector, pipe: selectors.SelectorKey) -> None:
+        if pipe.fileobj is self._stdin:
+            self._unsent_input = _write(pipe.fd, self._unsent_input)
+            if not self._unsent_input:
+                pipes.unregister(self._stdin)
+                if not self._job.watch:  # otherwise more input may follow
+                    self._stdin.close()
+        elif chunk := os.read(pipe.fd, _CHUNK):
+            pipe.data.extend(chunk)
+        else:
+            pipes.unregister(pipe.fileobj)
+
+    def _measure_cpu(self) -> None:
+        clock_id = ~self._child.pid << 3  # Linux's id of the process's clock that RLIMIT_CPU reads
+        with suppress(OSError):
+            self.cpu_seconds = time.clock_gettime(clock_id)
+
+    def _ask_for_more_input(self, pipes: selectors.BaseSelector) -> None:
+        if self._job.watch and not self._unsent_input:
+            self._unsent_input = memoryview(self._job.watch(self.output))
+            if self._unsent_input:
+                pipes.register(self._stdin, selectors.EVENT_WRITE)
+
+    def _enforce_limits(self, cancellation: threading.Event) -> None:
+        limits = self._job.limits
+        now = time.monotonic()
+        if cancellation.is_set() or now - self._started_at > limits.waiting:
+            raise MachineFault(f"timeout after {limits.waiting:g} s", "renderer_busy")
+        if len(self.output) > limits.output:
+            raise LimitExceeded("output")
+        if now - self._folder_checked_at >= _FOLDER_CHECK_INTERVAL:
+            if _is_folder_overfull(self._job):
                 raise LimitExceeded("output")
-            measured = time.monotonic() if due else measured
-    return bytes(output), bytes(errors), seconds
+            self._folder_checked_at = time.monotonic()
 
 
 def _write(pipe: int, data: memoryview) -> memoryview:
@@ -342,7 +378,7 @@ def _write(pipe: int, data: memoryview) -> memoryview:
         return data[:0]
 
 
-def _overfull(job: Job) -> bool:
+def _is_folder_overfull(job: Job) -> bool:
     size = count = 0
     for parent, folders, files in os.walk(job.folder) if job.folder else ():
         count += len(folders) + len(files)

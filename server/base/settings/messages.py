@@ -6,12 +6,17 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from email.utils import parseaddr
 from typing import Self
-from urllib.parse import parse_qs, unquote, urlsplit
+from urllib.parse import SplitResult, parse_qs, unquote, urlsplit
 from xml.parsers import expat
 
 from server.base.texts import say
 from signaling.shared.settings import SettingsReader
 
+SMTP_PORT = 25
+SMTPS_PORT = 465
+SUBMISSION_PORT = 587  # for clients that sign in
+_MAX_LOCAL_LENGTH = 64  # RFC 5321
+_MAX_DOMAIN_LENGTH = 190
 # RFC 5321 without quoted local parts, which nobody has.
 _LOCAL = re.compile(r"[\w!#$%&'*+/=?^`{|}~-]+(\.[\w!#$%&'*+/=?^`{|}~-]+)*", re.ASCII)
 _DOMAIN = re.compile(r"([a-z0-9]([a-z0-9-]*[a-z0-9])?\.)+[a-z0-9][a-z0-9-]*[a-z0-9]")
@@ -66,21 +71,15 @@ class MailServer:
         if parts.scheme not in ("smtp", "smtps") or not host or parts.path.strip("/"):
             raise BadMailServer(say("config.mail_server"))
         user = unquote(parts.username or "")
-        tls = parse_qs(parts.query).get("tls", [""])[0]
-        if tls not in ("", "no", "starttls"):
-            raise BadMailServer(say("config.mail_security"))
-        local = host in ("localhost", "127.0.0.1", "::1")
-        security = "starttls" if tls == "starttls" or not (tls or local) else "none"
-        if parts.scheme == "smtps":
-            security = "tls"
-        if user and security == "none" and not local:
+        is_local = host in ("localhost", "127.0.0.1", "::1")
+        security = _security(parts, is_local=is_local)
+        if user and security == "none" and not is_local:
             raise BadMailServer(say("config.mail_in_clear"))
-        default_port = 465 if security == "tls" else 587 if user else 25
         name, address = _sender(sender or user)
         password = unquote(parts.password or "")
         return cls(
             host=host,
-            port=port or default_port,
+            port=port or _default_port(security, user),
             security=security,
             user=user,
             password=password,
@@ -89,22 +88,44 @@ class MailServer:
         )
 
 
+def _security(url: SplitResult, *, is_local: bool) -> str:
+    """Returns the value of `MailServer.security` that the URL asks for. Raises BadMailServer."""
+    tls_option = parse_qs(url.query).get("tls", [""])[0]
+    if tls_option not in ("", "no", "starttls"):
+        raise BadMailServer(say("config.mail_security"))
+    if url.scheme == "smtps":
+        return "tls"
+    if tls_option == "starttls":
+        return "starttls"
+    return "none" if tls_option == "no" or is_local else "starttls"
+
+
+def _default_port(security: str, user: str) -> int:
+    if security == "tls":
+        return SMTPS_PORT
+    return SUBMISSION_PORT if user else SMTP_PORT
+
+
 def _sender(text: str) -> tuple[str, str]:
+    """Splits `Name <address>` into the name and the address. Raises BadMailServer."""
     name, address = parseaddr(text)
-    if not (clean := mail_address(address)) or not text.strip().isprintable():
+    if not (valid_address := mail_address(address)) or not text.strip().isprintable():
         raise BadMailServer(say("config.mail_sender"))
-    return name, clean
+    return name, valid_address
 
 
 def mail_address(text: str) -> str | None:
     """Returns an e-mail address with its domain in ASCII, or None if it is invalid."""
-    local, _, domain = text.strip().rpartition("@")
+    local_part, _, domain = text.strip().rpartition("@")
     try:
         domain = domain.encode("idna").decode().lower()
     except UnicodeError:
         return None
-    fits = _LOCAL.fullmatch(local) and _DOMAIN.fullmatch(domain)
-    return f"{local}@{domain}" if fits and len(local) <= 64 and len(domain) <= 190 else None
+    if not _LOCAL.fullmatch(local_part) or not _DOMAIN.fullmatch(domain):
+        return None
+    if len(local_part) > _MAX_LOCAL_LENGTH or len(domain) > _MAX_DOMAIN_LENGTH:
+        return None
+    return f"{local_part}@{domain}"
 
 
 PLACEHOLDER = re.compile(r"\{(number84|number|text)\}")  # in the template of an SMS request
@@ -131,35 +152,47 @@ class Gateway:
         """Validates the SMS gateway's settings; `headers` is a JSON object. Raises BadGateway."""
         url = url.strip()
         body = body.strip()
-        try:
-            parts = urlsplit(url)
-            valid = parts.scheme in ("http", "https") and parts.hostname and parts.port != 0
-        except ValueError:
-            valid = False
-        if not valid or "{" in urlsplit(url).netloc:
-            raise BadGateway(say("config.sms_address"))
-        try:
-            parsed = json.loads(headers or "{}")
-            if not all(f"{name}{value}".isprintable() for name, value in parsed.items()):
-                raise ValueError
-        except (ValueError, AttributeError):
-            raise BadGateway(say("config.sms_headers")) from None
-        if is_json(body):
-            try:
-                json.loads(body)
-            except json.JSONDecodeError as error:
-                raise BadGateway(say("config.sms_body", line=error.lineno)) from None
-        elif is_xml(body):
-            try:
-                expat.ParserCreate().Parse(body, True)
-            except expat.ExpatError as error:
-                place = {"line": error.lineno, "column": error.offset + 1}
-                raise BadGateway(say("config.sms_xml", **place)) from None
-        used = set(PLACEHOLDER.findall(url + body))
-        if "text" not in used or len(used) < 2:
+        _check_gateway_url(url)
+        request_headers = _parse_headers(headers)
+        _check_body_syntax(body)
+        placeholders = set(PLACEHOLDER.findall(url + body))
+        if "text" not in placeholders or not placeholders & {"number", "number84"}:
             raise BadGateway(say("config.sms_places"))
-        headers_sent = {str(name).strip(): str(value).strip() for name, value in parsed.items()}
-        return cls(url, headers_sent, body, "".join(accepted.split()))
+        return cls(url, request_headers, body, "".join(accepted.split()))
+
+
+def _check_gateway_url(url: str) -> None:
+    try:
+        parts = urlsplit(url)
+        is_valid = parts.scheme in ("http", "https") and parts.hostname and parts.port != 0
+    except ValueError:
+        is_valid = False
+    if not is_valid or "{" in urlsplit(url).netloc:
+        raise BadGateway(say("config.sms_address"))
+
+
+def _parse_headers(text: str) -> dict[str, str]:
+    try:
+        headers = json.loads(text or "{}")
+        if not all(f"{name}{value}".isprintable() for name, value in headers.items()):
+            raise ValueError
+    except (ValueError, AttributeError):
+        raise BadGateway(say("config.sms_headers")) from None
+    return {str(name).strip(): str(value).strip() for name, value in headers.items()}
+
+
+def _check_body_syntax(body: str) -> None:
+    if is_json(body):
+        try:
+            json.loads(body)
+        except json.JSONDecodeError as error:
+            raise BadGateway(say("config.sms_body", line=error.lineno)) from None
+    elif is_xml(body):
+        try:
+            expat.ParserCreate().Parse(body, True)
+        except expat.ExpatError as error:
+            place = {"line": error.lineno, "column": error.offset + 1}
+            raise BadGateway(say("config.sms_xml", **place)) from None
 
 
 def is_json(body: str) -> bool:
@@ -180,11 +213,13 @@ class PushSettings:
         switch = read.text("CHIBO_PUSH", "off")
         if switch not in ("on", "off"):
             read.problems.append(say("push.setting.switch"))
-        extra = [host.lower() for host in read.items("CHIBO_PUSH_HOSTS")]
+        extra_hosts = [host.lower() for host in read.items("CHIBO_PUSH_HOSTS")]
         read.problems.extend(
-            say("push.setting.host", host=host) for host in extra if not _SETTING.fullmatch(host)
+            say("push.setting.host", host=host)
+            for host in extra_hosts
+            if not _SETTING.fullmatch(host)
         )
-        return cls((*KNOWN_HOSTS, *extra)) if switch == "on" else None
+        return cls((*KNOWN_HOSTS, *extra_hosts)) if switch == "on" else None
 
     def service_of(self, endpoint: str) -> str | None:
         """Returns a push endpoint's origin, or None if it is not an allowed push service."""
@@ -194,5 +229,5 @@ class PushSettings:
         origin = f"{scheme}://{host}"
         if scheme == "http":
             return origin if origin in self.hosts else None
-        below = (known[1:] for known in self.hosts if known.startswith("*."))
-        return origin if host in self.hosts or host.endswith(tuple(below)) else None
+        wildcard_suffixes = (pattern[1:] for pattern in self.hosts if pattern.startswith("*."))
+        return origin if host in self.hosts or host.endswith(tuple(wildcard_suffixes)) else None
