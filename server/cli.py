@@ -64,8 +64,6 @@ def _is_output_closed() -> bool:
 
 
 def _run(argv: Sequence[str] | None) -> int:
-    from server.ops.settings_file import apply
-
     try:
         require_known_language(os.environ)
     except UnknownLanguage as error:
@@ -80,27 +78,40 @@ def _run(argv: Sequence[str] | None) -> int:
     if options.run is not commands.media:  # the media engine needs short GC pauses
         gc.set_threshold(GC_THRESHOLD)
     try:
-        if options.run is not commands.setup:  # which writes the file
-            named = getattr(options, "settings", None)
-            by_default = options.command not in WITHOUT_INSTALLATION
-            options.settings_read = apply(os.environ, named, by_default=by_default)
-            require_known_language(os.environ)
-            if options.settings_read:  # so that children also hide it from confined processes
-                os.environ["CHIBO_SETTINGS_READ"] = str(options.settings_read)
+        if options.run is not commands.setup:  # setup writes the settings file itself
+            _load_settings(options)
         return _run_and_log(options)
     except ConfigError as error:
         for problem in error.problems:
             show_error(problem)
     except KeyboardInterrupt:
-        return 130
+        return 128 + signal.SIGINT
     except Exception as error:
-        from server.base.command_errors import explain_error
-
-        ours = type(error).__module__.startswith(("server.", "signaling.", "recording."))
-        if not (message := explain_error(error) or (error_text(error) if ours else "")):
+        message = _operator_message(error)
+        if not message:
             raise
         show_error(message)
     return 1
+
+
+def _load_settings(options: argparse.Namespace) -> None:
+    """Applies the settings file to the environment."""
+    from server.ops.settings_file import apply
+
+    settings_file = getattr(options, "settings", None)
+    uses_default_file = options.command not in WITHOUT_INSTALLATION
+    options.settings_read = apply(os.environ, settings_file, by_default=uses_default_file)
+    require_known_language(os.environ)
+    if options.settings_read:  # so that children also hide the file from confined processes
+        os.environ["CHIBO_SETTINGS_READ"] = str(options.settings_read)
+
+
+def _operator_message(error: Exception) -> str | None:
+    """Returns a sentence about an expected error, or nothing if the error needs a traceback."""
+    from server.base.command_errors import explain_error
+
+    is_our_error = type(error).__module__.startswith(("server.", "signaling.", "recording."))
+    return explain_error(error) or (error_text(error) if is_our_error else None)
 
 
 def _run_and_log(options: argparse.Namespace) -> int:

@@ -244,20 +244,34 @@ class Config:
 
     def problems(self, at_work: bool) -> list[str]:
         """Returns a message, with the fix, for each invalid setting or combination."""
+        return [
+            *self._service_problems(at_work),
+            *self._url_problems(),
+            *self._storage_problems(),
+            *self._plain_traffic_problems(),
+        ]
+
+    def _service_problems(self, at_work: bool) -> list[str]:
         problems = []
         if self.installation_kind not in KINDS:
             problems.append(say("config.kind", value=self.installation_kind))
         if self.installation_kind == "cell" and at_work:
             if not self.livekit_api_key:
                 problems.append(say("config.no_media_key"))
-            problems += _weak("LIVEKIT_API_SECRET", self.livekit_api_secret)
-            problems += _weak("CHIBO_SERVICE_KEY", self.recorder_service_key)
+            problems += _weak_secret_problems("LIVEKIT_API_SECRET", self.livekit_api_secret)
+            problems += _weak_secret_problems("CHIBO_SERVICE_KEY", self.recorder_service_key)
             if self.gateway.enabled:
-                problems += _weak("CHIBO_SIP_SERVICE_KEY", Secret(self.gateway.service_key))
+                problems += _weak_secret_problems(
+                    "CHIBO_SIP_SERVICE_KEY", Secret(self.gateway.service_key)
+                )
         if self.gateway.enabled and self.installation_kind != "cell":
             problems.append(say("gateway_setting.committee"))
         if bool(self.tls_cert) != bool(self.tls_key):
             problems.append(say("config.half_tls"))
+        return problems
+
+    def _url_problems(self) -> list[str]:
+        problems = []
         for name, value, schemes in (
             ("CHIBO_PUBLIC_URL", self.public_url, ("http", "https")),
             ("LIVEKIT_URL", self.livekit_url, ("ws", "wss")),
@@ -266,12 +280,15 @@ class Config:
             ("CHIBO_RECORDING_URL", self.recording_url or "file:", ("file", "s3")),
         ):
             if urlsplit(value).scheme not in schemes:
-                begins = join((f"{scheme}://" for scheme in schemes), say("command.or"))
-                problems.append(say("config.scheme", name=name, value=value, begins=begins))
+                prefixes = join((f"{scheme}://" for scheme in schemes), say("command.or"))
+                problems.append(say("config.scheme", name=name, value=value, begins=prefixes))
+        return problems
+
+    def _storage_problems(self) -> list[str]:
+        problems = []
         store = urlsplit(self.recording_url)
-        if store.scheme == "file" and Path(unquote(store.path)).resolve().is_relative_to(
-            self.recording_dir
-        ):
+        store_path = Path(unquote(store.path))
+        if store.scheme == "file" and store_path.resolve().is_relative_to(self.recording_dir):
             problems.append(say("vault.same_folder"))  # moving a file onto itself would delete it
         if not self.database_url.startswith(
             ("sqlite:///", "postgresql://", "postgresql+psycopg://")
@@ -279,6 +296,10 @@ class Config:
             problems.append(say("config.database"))
         elif _AT_IN_PASSWORD.match(self.database_url):
             problems.append(say("config.database_password"))
+        return problems
+
+    def _plain_traffic_problems(self) -> list[str]:
+        problems = []
         if self.tls and self.livekit_url.startswith("ws://"):
             problems.append(say("config.plain_media"))
         if not self.tls and not is_here(self.hostname):
@@ -295,7 +316,7 @@ def is_here(host: str) -> bool:
     return host in ("localhost", "127.0.0.1", "::1") or host.endswith(".localhost")
 
 
-def _weak(name: str, secret: Secret) -> list[str]:
+def _weak_secret_problems(name: str, secret: Secret) -> list[str]:
     if len(secret.value) >= MIN_SECRET:
         return []
     return [say("config.weak", name=name, least=MIN_SECRET)]
@@ -322,11 +343,11 @@ def _mail_server(read: SettingsReader) -> MailServer | None:
 
 def _gateway(read: SettingsReader) -> Gateway | None:
     names = ("CHIBO_SMS_URL", "CHIBO_SMS_HEADERS", "CHIBO_SMS_BODY", "CHIBO_SMS_ACCEPTED")
-    url, headers, body, accepted = map(read.secret, names)
+    url, headers, body, success_text = map(read.secret, names)
     if not url:
         return None
     try:
-        return Gateway.parse(url, headers, body, accepted)
+        return Gateway.parse(url, headers, body, success_text)
     except BadGateway as error:
         read.problems.append(error_text(error))
         return None
@@ -344,8 +365,8 @@ def _origin(read: SettingsReader, name: str, default: str) -> str:
     if parts.path.strip("/") or parts.query or parts.fragment:
         read.problems.append(say("config.below", name=name, value=text))
     host = f"[{host}]" if ":" in host else host
-    implied = {"http": 80, "https": 443}.get(parts.scheme)
-    return f"{parts.scheme}://{host}" + (f":{port}" if port not in (None, implied) else "")
+    default_port = {"http": 80, "https": 443}.get(parts.scheme)
+    return f"{parts.scheme}://{host}" + (f":{port}" if port not in (None, default_port) else "")
 
 
 def _default_session_capacity() -> int:

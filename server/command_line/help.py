@@ -27,10 +27,11 @@ GROUPS = {
     "development": ("openapi",),
 }
 _NAME_COLUMNS = 24
+_MIN_TEXT_COLUMNS = 20
 Table = dict[str, Any]
 
 
-def add_help(top: ArgumentParser, language: Language, **params: object) -> None:
+def add_help(root_parser: ArgumentParser, language: Language, **params: object) -> None:
     file = Path(__file__).with_name("texts.toml")
     texts = tomllib.loads((english_file(file) if language == "en" else file).read_text("utf-8"))
     words = texts["cli"]
@@ -45,23 +46,23 @@ def add_help(top: ArgumentParser, language: Language, **params: object) -> None:
             if isinstance(action, _SubParsersAction):
                 for name, child in action.choices.items():
                     describe(child, table[name])
-                for listed in action._choices_actions:
-                    listed.help = table[listed.dest]["about"]
+                for subcommand in action._choices_actions:
+                    subcommand.help = table[subcommand.dest]["about"]
             if text := table.get(action.dest) or words["common"].get(action.dest):
                 action.help = choose_plurals(text, params).format_map(params)
 
-    describe(top, words)
-    top.formatter_class = RawDescriptionHelpFormatter
+    describe(root_parser, words)
+    root_parser.formatter_class = RawDescriptionHelpFormatter
     groups = (_list_group(name, words) for name in GROUPS)
-    top.epilog = "\n\n".join([*groups, f"{words['languages']}\n{manual}"])
+    root_parser.epilog = "\n\n".join([*groups, f"{words['languages']}\n{manual}"])
 
 
 def _list_group(group: str, words: Table) -> str:
-    width = max(20, get_terminal_size().columns - _NAME_COLUMNS - 2)
+    width = max(_MIN_TEXT_COLUMNS, get_terminal_size().columns - _NAME_COLUMNS - 2)
     lines = [f"{words['group'][group]}:"]
     for name in GROUPS[group]:
-        about = f"\n{' ' * _NAME_COLUMNS}".join(textwrap.wrap(words[name]["about"], width))
-        lines.append(f"  {name}".ljust(_NAME_COLUMNS) + about)
+        description = f"\n{' ' * _NAME_COLUMNS}".join(textwrap.wrap(words[name]["about"], width))
+        lines.append(f"  {name}".ljust(_NAME_COLUMNS) + description)
     return "\n".join(lines)
 
 

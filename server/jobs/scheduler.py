@@ -6,6 +6,7 @@ from contextlib import aclosing, suppress
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from functools import partial
+from typing import NamedTuple
 
 import structlog
 
@@ -19,6 +20,7 @@ from signaling.shared.tasks import spawn
 
 FIRST_BACKOFF = 0.5  # seconds; doubled by each failure in a row
 MAX_BACKOFF = 30.0  # seconds
+_MAX_DOUBLINGS = 16  # keeps the power from overflowing after very many failures
 SAVE_INTERVAL = 60.0  # seconds; a failure or a recovery is saved at once
 SAVE_DELAY = 1.0  # seconds, so that jobs that end together are saved together
 FALLBACK_POLL_INTERVAL = 0.5  # seconds, while change notifications do not work
@@ -50,9 +52,22 @@ class Job:
     shared: bool = False  # every worker runs it, so `run` must claim its work in the database
 
 
+class _RunState(NamedTuple):
+    failures: int  # in a row
+    due_at: datetime
+
+
+class _Outcome(NamedTuple):
+    """The part of a job's status whose change is saved at once."""
+
+    never_succeeded: bool
+    is_failing: bool
+    last_error: str
+
+
 def retry_backoff(failures: int) -> float:
     """Returns the seconds until the next attempt after this many failures in a row."""
-    return min(MAX_BACKOFF, FIRST_BACKOFF * 2.0 ** min(failures - 1, 16))
+    return min(MAX_BACKOFF, FIRST_BACKOFF * 2.0 ** min(failures - 1, _MAX_DOUBLINGS))
 
 
 class Scheduler:
@@ -64,8 +79,8 @@ class Scheduler:
         self._clock = services.clock
         self._woken = {name: asyncio.Event() for name in self.jobs}
         self._statuses: dict[str, JobStatus] = {}
-        # By job and part (None: the job itself): failures in a row, and when it is due.
-        self._runs: dict[str, dict[str | None, tuple[int, datetime]]] = {}
+        # By job name, then by part name. The part None stands for the job itself.
+        self._runs: dict[str, dict[str | None, _RunState]] = {}
         self._save_now = asyncio.Event()
         self._listening = self._running = False
 
@@ -74,10 +89,14 @@ class Scheduler:
 
         Every job runs once at the start, because nobody may have listened until now.
         """
-        stored = {row.name: row for row in await self._database.read(queries.all_statuses)}
+        saved_statuses = {row.name: row for row in await self._database.read(queries.all_statuses)}
         now = self._clock()
-        self._statuses = {name: stored.get(name) or JobStatus(name, now) for name in self.jobs}
-        self._runs = {name: {None: (row.failures, now)} for name, row in self._statuses.items()}
+        self._statuses = {
+            name: saved_statuses.get(name) or JobStatus(name, now) for name in self.jobs
+        }
+        self._runs = {
+            name: {None: _RunState(row.failures, now)} for name, row in self._statuses.items()
+        }
         self._listening = False
         self._save_now.set()
         self._running = True
@@ -95,13 +114,17 @@ class Scheduler:
         while True:
             await asyncio.sleep(STANDBY_POLL_INTERVAL)
             for job in self.jobs.values():
-                try:
-                    while job.shared and not self._running:
-                        due = await job.run()
-                        if due is None or due > self._clock():
-                            break
-                except Exception:
-                    log.exception("job_failed", job=job.name)
+                if job.shared:
+                    await self._run_while_due(job)
+
+    async def _run_while_due(self, job: Job) -> None:
+        try:
+            while not self._running:
+                due_at = await job.run()
+                if due_at is None or due_at > self._clock():
+                    return
+        except Exception:
+            log.exception("job_failed", job=job.name)
 
     def wake(self, *names: str) -> None:
         """Makes these jobs due now; without names, all."""
@@ -119,24 +142,28 @@ class Scheduler:
             for name in set(names) - parts.keys():
                 parts[name] = asyncio.Event()
                 tasks.create_task(self._repeat(job, name, partial(job.run, name), parts[name]))
-            for woken in parts.values():
-                woken.set()
+            for wake_event in parts.values():
+                wake_event.set()
             await asyncio.sleep(job.min_interval * len(parts) / PARTS_PER_INTERVAL)
             return None
 
         async with asyncio.TaskGroup() as tasks:
             await self._repeat(job, None, run_or_wake_parts, self._woken[job.name])
 
-    async def _repeat(self, job: Job, part: str | None, run: Run, woken: asyncio.Event) -> None:
+    async def _repeat(
+        self, job: Job, part: str | None, run: Run, wake_event: asyncio.Event
+    ) -> None:
         loop = asyncio.get_running_loop()
         while True:
-            woken.clear()
-            started = loop.time()
+            wake_event.clear()
+            loop_start = loop.time()
             started_at = self._clock()
-            await _wait(woken, await self._run_once(job, part, run))
+            await _wait(wake_event, await self._run_once(job, part, run))
             # The loop's time counts too, because the services' clock can step back.
-            passed = max(loop.time() - started, (self._clock() - started_at).total_seconds())
-            await asyncio.sleep(job.min_interval - passed)
+            elapsed_seconds = max(
+                loop.time() - loop_start, (self._clock() - started_at).total_seconds()
+            )
+            await asyncio.sleep(job.min_interval - elapsed_seconds)
 
     async def _run_once(self, job: Job, part: str | None, run: Run) -> float:
         """Runs the job or a part, and records the outcome. Returns the seconds until it is due."""
@@ -144,24 +171,28 @@ class Scheduler:
         delay = job.max_interval
         failures = 0
         try:
-            due = await run()
+            due_at = await run()
         except Exception as error:
             log.exception("job_failed", job=job.name)
             now = self._clock()
-            before = self._statuses[job.name]
-            after = replace(before, last_error_at=now, last_error=_name(error))
-            failures = runs[part][0] + 1 if part in runs else 1
+            old_status = self._statuses[job.name]
+            new_status = replace(old_status, last_error_at=now, last_error=_error_name(error))
+            failures = runs[part].failures + 1 if part in runs else 1
             delay = retry_backoff(failures)
         else:
             now = self._clock()
-            before = self._statuses[job.name]
-            after = replace(before, last_success_at=now)
-            if due is not None:
-                delay = min(delay, max(0.0, (due - now).total_seconds()))
-        runs[part] = failures, now + timedelta(seconds=delay)
-        counts, times = zip(*runs.values(), strict=True)
-        self._statuses[job.name] = after = replace(after, failures=max(counts), due_at=min(times))
-        if _outcome(after) != _outcome(before):
+            old_status = self._statuses[job.name]
+            new_status = replace(old_status, last_success_at=now)
+            if due_at is not None:
+                delay = min(delay, max(0.0, (due_at - now).total_seconds()))
+        runs[part] = _RunState(failures, now + timedelta(seconds=delay))
+        new_status = replace(
+            new_status,
+            failures=max(state.failures for state in runs.values()),
+            due_at=min(state.due_at for state in runs.values()),
+        )
+        self._statuses[job.name] = new_status
+        if _outcome(new_status) != _outcome(old_status):
             self._save_now.set()
         return delay
 
@@ -173,11 +204,11 @@ class Scheduler:
             try:
                 await self._database.write(queries.replace_all, list(self._statuses.values()))
             except Exception as error:
-                log.warning("job_status_not_saved", reason=_name(error))
+                log.warning("job_status_not_saved", reason=_error_name(error))
 
     async def _listen(self) -> None:
         """Wakes jobs by change notifications, and by polling while those do not work."""
-        polling = spawn(self._poll_until_listening())
+        poller = spawn(self._poll_until_listening())
         try:
             while True:
                 try:
@@ -186,13 +217,13 @@ class Scheduler:
                         async for change in listener:
                             self._on_change(change)
                 except Exception as error:
-                    log.warning("not_listening", reason=_name(error))
+                    log.warning("not_listening", reason=_error_name(error))
                 self._listening = False
-                if polling.done():
-                    polling = spawn(self._poll_until_listening())
+                if poller.done():
+                    poller = spawn(self._poll_until_listening())
                 await asyncio.sleep(LISTEN_RETRY)
         finally:
-            polling.cancel()
+            poller.cancel()
 
     async def _poll_until_listening(self) -> None:
         while not self._listening:
@@ -221,10 +252,10 @@ async def _wait(event: asyncio.Event, seconds: float) -> None:
             await event.wait()
 
 
-def _outcome(status: JobStatus) -> tuple[bool, bool, str]:
-    return status.last_success_at is None, status.failures > 0, status.last_error
+def _outcome(status: JobStatus) -> _Outcome:
+    return _Outcome(status.last_success_at is None, status.failures > 0, status.last_error)
 
 
-def _name(error: Exception) -> str:
+def _error_name(error: Exception) -> str:
     """Returns an error's code or class name; its message might quote a session's content."""
     return error.code if isinstance(error, Refused) else type(error).__name__
