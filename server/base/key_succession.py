@@ -53,9 +53,8 @@ def follow_key_changes(
         else:
             next_key = next(iter(_successors(current_key, changes)), None)
         if next_key is None or next_key in (key, *signed_keys, *accepted_keys):
-            return KeyChain(
-                predecessors, signed_keys
-            )  # the chain does not lead to the announced key
+            # The chain does not lead to the announced key.
+            return KeyChain(predecessors, signed_keys)
         last_acceptance = acceptance or last_acceptance
         current_key = next_key
         accepted_keys.append(current_key)

@@ -74,7 +74,7 @@ def move_database(
             report(_move(source, file, address, report))
     if address != config.database_url:
         report(_switch_settings(env, settings, address, user))
-    start = start_command(settings or settings_file.DEFAULT, runs=False)
+    start = start_command(settings or settings_file.DEFAULT, is_running=False)
     report(say("move.next", command=start, file=file))
 
 

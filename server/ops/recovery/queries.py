@@ -52,11 +52,10 @@ def _member(conn: Connection, revocation: RevocationRow, now: datetime) -> Outco
     member = people.member_by_id(conn, revocation.subject)
     if member is None or member.left_at:
         return None
-    day = (
-        date.fromisoformat(revocation.detail["day"])
-        if "day" in revocation.detail
-        else vietnam_day(revocation.at)
-    )
+    if "day" in revocation.detail:
+        day = date.fromisoformat(revocation.detail["day"])
+    else:
+        day = vietnam_day(revocation.at)
     departure = {"left_at": day, "left_reason": revocation.detail.get("reason", "unknown")}
     people.change_member(conn, member.id, departure)
     offices = update(role).filter_by(account_id=member.account_id, cell_id=member.cell_id)
@@ -87,9 +86,8 @@ def _password(conn: Connection, revocation: RevocationRow, now: datetime) -> Out
 
 def _reset(conn: Connection, revocation: RevocationRow, now: datetime) -> Outcome | None:
     update_factors = update(factor).filter_by(account_id=revocation.subject, revoked_at=None)
-    if _was_reset_since(
-        conn, revocation.subject, revocation.at
-    ):  # a recovery may have kept an older card
+    if _was_reset_since(conn, revocation.subject, revocation.at):
+        # A recovery may have kept an older card.
         conn.execute(
             update_factors.where(factor.c.created_at <= revocation.at).values(revoked_at=now)
         )
@@ -117,10 +115,9 @@ def _recovery_code(conn: Connection, revocation: RevocationRow, _now: datetime) 
 
 def _outside_identity(conn: Connection, revocation: RevocationRow, now: datetime) -> None:
     delete_links = delete(outside_identity).filter_by(account_id=revocation.subject)
-    if (
-        not _was_reset_since(conn, revocation.subject, revocation.at)
-        and conn.execute(delete_links).rowcount
-    ):
+    if _was_reset_since(conn, revocation.subject, revocation.at):
+        return
+    if conn.execute(delete_links).rowcount:
         sign_ins.revoke_all(conn, revocation.subject, now)
 
 

@@ -130,10 +130,8 @@ async def _page_images(link: Link, digests: Mapping[str, str]) -> AsyncIterator[
 async def _fetch_recording(link: Link, session_id: str) -> None:
     services = link.services
     database = services.database
-    if await database.read(
-        restores.is_recording_lost, session_id
-    ):  # LOST_RECORDINGS fetches all of it
-        return
+    if await database.read(restores.is_recording_lost, session_id):
+        return  # LOST_RECORDINGS fetches all of it
     if not await database.read(retention.destroyed, session_id):
         with _ignore_if_gone():
             await deposit(services, link.client, link.peer, session_id)  # which returns the key

@@ -96,9 +96,8 @@ async def recover_report(
     common_count = sum(
         own.hash == other.hash for own, other in zip(local_entries, entries, strict=False)
     )
-    if common_count < min(
-        len(local_entries), len(entries)
-    ):  # the restored server has written on meanwhile
+    if common_count < min(len(local_entries), len(entries)):
+        # The restored server has appended entries of its own meanwhile.
         blob_name = f"set-aside/{session_id}-{local_entries[-1].hash}.jsonl"
         await services.blobs.put(blob_name, log_as_jsonl(local_entries[common_count:]))
     for version in versions:

@@ -63,9 +63,10 @@ def set_up(options: argparse.Namespace) -> int:
     if ask:
         show(say("setup.intro", file=file))
     settings = {**collect_answers({**old_settings, **extra_settings}, flags, ask), **extra_settings}
+    # `chibo serve` exports these too.
     os.environ.update(
-        {n: v for n, v in settings.items() if n.startswith("SSL_CERT_")}
-    )  # as in serve
+        {name: value for name, value in settings.items() if name.startswith("SSL_CERT_")}
+    )
     config = Config.load(settings, at_work=False)
     user = machine.service_user(config.data_dir)
     changes = _changed_settings(old_settings, settings)
