@@ -131,10 +131,10 @@ async def test_supervisor_gives_up_at_once_on_missing_executable(
 
 
 def test_restart_backoff_grows_only_for_crash_looping_child() -> None:
-    assert restart_backoff(lived=60, pause=5) == 0
+    assert restart_backoff(lifetime=60, previous_delay=5) == 0
     pauses = [0.0]
     for _ in range(9):
-        pauses.append(restart_backoff(lived=1, pause=pauses[-1]))
+        pauses.append(restart_backoff(lifetime=1, previous_delay=pauses[-1]))
     assert pauses[1:4] == [0.1, 0.2, 0.4]
     assert pauses[-1] == 10
 
