@@ -98,12 +98,12 @@ def barred_from_attending(member: MemberStanding, rules: RuleSet) -> Exclusion |
     the rule was written down bar nobody.
     """
     try:
-        barred = rules.names("attendance.barred")
+        barred_standings = rules.names("attendance.barred")
     except RuleMissing:
         return None
-    if member.suspended and Exclusion.SUSPENDED.value in barred:
+    if member.suspended and Exclusion.SUSPENDED.value in barred_standings:
         return Exclusion.SUSPENDED
-    if member.prosecuted and Exclusion.PROSECUTED.value in barred:
+    if member.prosecuted and Exclusion.PROSECUTED.value in barred_standings:
         return Exclusion.PROSECUTED
     return None
 
@@ -145,23 +145,23 @@ def voting_base(
     attend, where the rule set says so.
     Raises ValueError when a member is named twice.
     """
-    here = frozenset(present)
-    attending = here | frozenset(came) if _until_left(rules) else here
+    present_ids = frozenset(present)
+    attending_ids = present_ids | frozenset(came) if _until_left(rules) else present_ids
     clause_e = kind is BaseKind.ELECTION or rules.flag("base.clause_e_ordinary")
-    excused = frozenset(excused_throughout) - here if clause_e else frozenset()
-    silent_count = rules.flag("base.exempt_silent_counted")
-    counted: list[MemberStanding] = []
-    excluded: list[tuple[str, Exclusion]] = []
+    excused_ids = frozenset(excused_throughout) - present_ids if clause_e else frozenset()
+    counts_silent_exempt = rules.flag("base.exempt_silent_counted")
+    counted_members: list[MemberStanding] = []
+    exclusions: list[tuple[str, Exclusion]] = []
     for member in _in_order(members):
-        reason = _exclusion(member, here, attending, excused, kind, rules)
+        reason = _exclusion(member, present_ids, attending_ids, excused_ids, kind, rules)
         if reason is None:
-            counted.append(member)
+            counted_members.append(member)
         else:
-            excluded.append((member.member, reason))
+            exclusions.append((member.member, reason))
     return Base(
-        tuple(m.member for m in counted),
-        tuple(excluded),
-        tuple(m.member for m in counted if m.exempt and not silent_count),
+        tuple(m.member for m in counted_members),
+        tuple(exclusions),
+        tuple(m.member for m in counted_members if m.exempt and not counts_silent_exempt),
     )
 
 
@@ -175,30 +175,30 @@ def _until_left(rules: RuleSet) -> bool:
 
 def _exclusion(
     member: MemberStanding,
-    here: frozenset[str],
-    attending: frozenset[str],
-    excused: frozenset[str],
+    present_ids: frozenset[str],
+    attending_ids: frozenset[str],
+    excused_ids: frozenset[str],
     kind: BaseKind,
     rules: RuleSet,
 ) -> Exclusion | None:
-    if (always := exclusion_always(member, rules)) is not None:
-        return always
+    if (standing_exclusion := exclusion_always(member, rules)) is not None:
+        return standing_exclusion
     if member.exempt and kind is BaseKind.OFFICIAL_NOT_EXEMPT:
         return Exclusion.EXEMPT
-    if member.exempt and member.member not in attending:
+    if member.exempt and member.member not in attending_ids:
         return Exclusion.EXEMPT_ABSENT
-    if member.member in excused:
+    if member.member in excused_ids:
         return Exclusion.EXCUSED_THROUGHOUT
-    if kind is BaseKind.PRESENT and member.member not in here:
+    if kind is BaseKind.PRESENT and member.member not in present_ids:
         return Exclusion.ABSENT
     return None
 
 
 def _in_order(members: Iterable[MemberStanding]) -> list[MemberStanding]:
-    ordered = sorted(members, key=lambda member: member.member)
-    if len({member.member for member in ordered}) != len(ordered):
+    sorted_members = sorted(members, key=lambda member: member.member)
+    if len({member.member for member in sorted_members}) != len(sorted_members):
         raise ValueError("a member is named twice")
-    return ordered
+    return sorted_members
 
 
 def official_members(members: Iterable[MemberStanding], rules: RuleSet | None = None) -> int:
@@ -206,11 +206,11 @@ def official_members(members: Iterable[MemberStanding], rules: RuleSet | None = 
 
     Without `rules`, those who may not take part are counted, as in release 0.1.0.
     """
-    barred_too = rules is None or rules.flag("cell.min_counts_barred")
+    counts_barred = rules is None or rules.flag("cell.min_counts_barred")
     return sum(
         member.official
         and not member.temporary_here
-        and (barred_too or not (member.suspended or member.prosecuted))
+        and (counts_barred or not (member.suspended or member.prosecuted))
         for member in _in_order(members)
     )
 
@@ -249,27 +249,28 @@ class Quorum:
 
 def quorum(base: Base, present: Iterable[str], rules: RuleSet) -> Quorum:
     """Computes whether enough eligible voters are present, ignoring others and duplicates."""
-    here = len(frozenset(present) & frozenset(base.members))
-    half = Threshold.MORE_THAN_HALF.compare(here, base.size)
-    two_thirds = Threshold.AT_LEAST_TWO_THIRDS.compare(here, base.size)
+    present_count = len(frozenset(present) & frozenset(base.members))
+    half = Threshold.MORE_THAN_HALF.compare(present_count, base.size)
+    two_thirds = Threshold.AT_LEAST_TWO_THIRDS.compare(present_count, base.size)
     floor = rules.share("quorum.attendance_floor")
     floor_needed = None if floor is None else _at_least(floor, base.size)
     if share := rules.share("quorum.of_summoned"):
         # An excuse takes a member out of a congress's base, but not out of those summoned.
-        away = (Exclusion.EXCUSED_THROUGHOUT, Exclusion.ABSENT)
-        summoned = base.size + sum(reason in away for _, reason in base.excluded)
-        floor_needed = max(floor_needed or 0, _at_least(share, summoned))
+        absence_reasons = (Exclusion.EXCUSED_THROUGHOUT, Exclusion.ABSENT)
+        summoned_count = base.size + sum(reason in absence_reasons for _, reason in base.excluded)
+        floor_needed = max(floor_needed or 0, _at_least(share, summoned_count))
     return Quorum(
-        present=here,
+        present=present_count,
         base=base.size,
         needed_half=half.needed,
         needed_two_thirds=two_thirds.needed,
         half_met=half.met,
         two_thirds_met=two_thirds.met,
         floor_needed=floor_needed,
-        floor_met=floor_needed is None or here >= floor_needed,
+        floor_met=floor_needed is None or present_count >= floor_needed,
     )
 
 
 def _at_least(share: Fraction, base: int) -> int:
+    """Returns the share of `base`, rounded up, and at least 1."""
     return max(1, -(-share.numerator * base // share.denominator))

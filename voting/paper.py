@@ -88,8 +88,8 @@ class Mismatch:
 def mismatches(slip: Slip, sheet: Sheet, voters: int) -> Iterator[Mismatch]:
     """Yields each inconsistency in a tally sheet, given how many voters could get a paper."""
     papers = (sheet.issued, sheet.returned, sheet.valid, sheet.invalid)
-    shaped = [len(row) for row in sheet.marks] == [len(slip.columns)] * slip.rows
-    if not shaped or min(*papers, *map(min, sheet.marks)) < 0:
+    has_right_shape = [len(row) for row in sheet.marks] == [len(slip.columns)] * slip.rows
+    if not has_right_shape or min(*papers, *map(min, sheet.marks)) < 0:
         yield Mismatch("shape")
         return
     if sheet.issued > voters:
@@ -138,20 +138,22 @@ class PaperResult:
             case "classes":
                 return text_of("result.classes", rows=self.slip.rows, **figures)
             case "election":
-                tied = len(self.those(Verdict.TIED))
-                code = "result.tie" if tied else "result.election"
-                return text_of(code, seats=self.slip.seats, tied=tied, **figures)
+                tied_count = len(self.those(Verdict.TIED))
+                code = "result.tie" if tied_count else "result.election"
+                return text_of(code, seats=self.slip.seats, tied=tied_count, **figures)
 
     @property
     def next_round(self) -> Slip | None:
         """The ballot paper for another round on unfilled seats or ungraded members, if any."""
-        if left := self.those(Verdict.UNCLASSED):
-            return Slip("classes", left)
+        if unclassed_names := self.those(Verdict.UNCLASSED):
+            return Slip("classes", unclassed_names)
         seats = self.slip.seats - len(self.those(Verdict.ELECTED))
         if not seats:
             return None
-        tied = self.those(Verdict.TIED)
-        return Slip("election", tied or self.those(Verdict.NOT_ELECTED), seats, bool(tied))
+        tied_names = self.those(Verdict.TIED)
+        return Slip(
+            "election", tied_names or self.those(Verdict.NOT_ELECTED), seats, bool(tied_names)
+        )
 
 
 def needed_on(slip: Slip, base: int, threshold: Threshold, rules: RuleSet) -> int:
@@ -163,28 +165,41 @@ def needed_on(slip: Slip, base: int, threshold: Threshold, rules: RuleSet) -> in
 
 def count(slip: Slip, sheet: Sheet, base: int, threshold: Threshold, rules: RuleSet) -> PaperResult:
     """Computes a secret vote's result from its totals. Raises SheetImpossible if they conflict."""
-    if wrong := next(mismatches(slip, sheet, base), None):
-        raise SheetImpossible(wrong.code)
-    needed = needed_on(slip, base, threshold, rules)
+    if mismatch := next(mismatches(slip, sheet, base), None):
+        raise SheetImpossible(mismatch.code)
+    needed_votes = needed_on(slip, base, threshold, rules)
     votes = [marks[0] for marks in sheet.marks]
     match slip.form:
         case "question":
-            verdicts = [Verdict.PASSED if votes[0] >= needed else Verdict.FAILED]
+            verdicts = [Verdict.PASSED if votes[0] >= needed_votes else Verdict.FAILED]
         case "classes":
-            added = rules.flag("classes.added_downwards")
-            verdicts = [_class(marks, needed, added) for marks in sheet.marks]
+            adds_downwards = rules.flag("classes.added_downwards")
+            verdicts = [
+                _class_verdict(marks, needed_votes, adds_downwards) for marks in sheet.marks
+            ]
         case "election":
-            verdicts = [_seat(own, votes, needed, slip.seats) for own in votes]
-    return PaperResult(slip, sheet, base, needed, tuple(verdicts))
+            verdicts = [
+                _candidate_verdict(own_votes, votes, needed_votes, slip.seats)
+                for own_votes in votes
+            ]
+    return PaperResult(slip, sheet, base, needed_votes, tuple(verdicts))
 
 
-def _class(marks: Sequence[int], needed: int, added: bool) -> Verdict:
-    reached = zip(CLASSES, accumulate(marks) if added else marks, strict=True)
-    return next((grade for grade, votes in reached if votes >= needed), Verdict.UNCLASSED)
+def _class_verdict(marks: Sequence[int], needed_votes: int, adds_downwards: bool) -> Verdict:
+    """Returns the highest class that has enough votes.
+
+    With `adds_downwards`, a vote for a class also counts for every lower class.
+    """
+    votes_by_class = zip(CLASSES, accumulate(marks) if adds_downwards else marks, strict=True)
+    return next(
+        (grade for grade, votes in votes_by_class if votes >= needed_votes), Verdict.UNCLASSED
+    )
 
 
-def _seat(own: int, votes: Sequence[int], needed: int, seats: int) -> Verdict:
-    ahead = sum(other > own for other in votes)
-    if own < needed or ahead >= seats:
+def _candidate_verdict(
+    own_votes: int, votes: Sequence[int], needed_votes: int, seats: int
+) -> Verdict:
+    stronger_rivals = sum(other > own_votes for other in votes)
+    if own_votes < needed_votes or stronger_rivals >= seats:
         return Verdict.NOT_ELECTED
-    return Verdict.ELECTED if ahead + votes.count(own) <= seats else Verdict.TIED
+    return Verdict.ELECTED if stronger_rivals + votes.count(own_votes) <= seats else Verdict.TIED

@@ -8,7 +8,7 @@ _ENTRY = re.compile(r"([^:;]{1,120}): ?([0-9]{1,2})")
 
 
 def entries(written: str) -> tuple[tuple[str, int], ...]:
-    """Parses "name: points; …" into pairs; returns none if the text is malformed."""
+    """Parses "name: points; …" into pairs; returns no pairs if the text is malformed."""
     matches = [_ENTRY.fullmatch(part.strip()) for part in written.split(";")]
     if not all(matches) or len(matches) > MOST_ENTRIES or not written.isprintable():
         return ()
@@ -21,13 +21,19 @@ def scale(written: str) -> tuple[tuple[int, int], ...]:
     if not pairs or not all(least.isdecimal() for least, _ in pairs):
         return ()
     steps = tuple((int(least), points) for least, points in pairs)
-    falls = all(a[0] > b[0] and a[1] >= b[1] for a, b in pairwise(steps))
-    return steps if falls and steps[0][0] <= 100 and steps[-1][0] == 0 else ()
+    is_descending = all(
+        percent > next_percent and points >= next_points
+        for (percent, points), (next_percent, next_points) in pairwise(steps)
+    )
+    percents = [percent for percent, _ in steps]
+    return steps if is_descending and percents[0] <= 100 and percents[-1] == 0 else ()
 
 
 def worth_the_same(old: str, new: str) -> bool:
     """Whether two scoring schemes have the same maximum, which a local override must keep."""
     if steps := scale(old):
-        return [points for _, points in scale(new)[:1]] == [steps[0][1]]
-    before, after = (sum(points for _, points in entries(text)) for text in (old, new))
-    return 0 < before == after
+        _, top_points = steps[0]
+        return [points for _, points in scale(new)[:1]] == [top_points]
+    old_total = sum(points for _, points in entries(old))
+    new_total = sum(points for _, points in entries(new))
+    return 0 < old_total == new_total

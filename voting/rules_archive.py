@@ -12,36 +12,40 @@ _06HD_VPTW = date(2026, 5, 29)
 _24HD_VPTW = date(2026, 10, 3)
 
 
-def _cautious(key: str, value: int | bool, note_vi: str) -> Rule:
+def _cautious_default(key: str, value: int | bool, note_vi: str) -> Rule:
     source = "chưa thấy quy định; mặc định thận trọng"
     since = date(2022, 12, 27)
     return dated(f"archive.{key}", value, source, Confidence.DEFAULT, since, note_vi, True)
 
 
-def _kept(kind: str, years: int, what_vi: str) -> tuple[Rule, Rule]:
+def _retention_rules(kind: str, years: int, what_vi: str) -> tuple[Rule, Rule]:
     return (
-        _cautious(f"{kind}_permanent", True, f"Có lưu vĩnh viễn {what_vi} không?"),
-        _cautious(f"{kind}_years", years, f"Thời hạn lưu {what_vi}, nếu không lưu vĩnh viễn."),
+        _cautious_default(f"{kind}_permanent", True, f"Có lưu vĩnh viễn {what_vi} không?"),
+        _cautious_default(
+            f"{kind}_years", years, f"Thời hạn lưu {what_vi}, nếu không lưu vĩnh viễn."
+        ),
     )
 
 
 ARCHIVE: tuple[Rule, ...] = (
-    *_kept("record", 70, "nhật ký, biên bản, báo cáo, nghị quyết và quyết định"),
-    *_kept("documents", 20, "kết luận, thông báo và các văn bản khác của buổi họp"),
-    *_kept("papers", 10, "tài liệu họp"),
-    _cautious(
+    *_retention_rules("record", 70, "nhật ký, biên bản, báo cáo, nghị quyết và quyết định"),
+    *_retention_rules("documents", 20, "kết luận, thông báo và các văn bản khác của buổi họp"),
+    *_retention_rules("papers", 10, "tài liệu họp"),
+    _cautious_default(
         "papers_handed_over",
         True,
         "Tài liệu họp có gửi lên cấp trên sau báo cáo không? Tài liệu về nhân sự, kỷ luật, bầu cử "
         "luôn chỉ lưu ở chi bộ.",
     ),
-    _cautious(
+    _cautious_default(
         "ballots_months",
         12,
         "Phiếu kín bỏ trên máy được giữ ít nhất bấy nhiêu tháng để kiểm lại. Sau đó phiếu xếp loại "
         "tự hủy; phiếu khác chỉ hủy khi có người đề nghị và người thứ hai duyệt.",
     ),
-    _cautious("check_days", 30, "Cứ bấy nhiêu ngày máy chủ đọc lại mọi hồ sơ để tìm tệp hỏng."),
+    _cautious_default(
+        "check_days", 30, "Cứ bấy nhiêu ngày máy chủ đọc lại mọi hồ sơ để tìm tệp hỏng."
+    ),
     dated(
         "archive.election_ballots_years",
         10,

@@ -51,11 +51,13 @@ def _decision(
     The last item of `threshold` is the day from which they apply.
     """
     majority, source, confidence, since = threshold
+    electorate, base_source, base_confidence = base
+    ballot_form, ballot_source, ballot_confidence = ballot
     key = f"decision.{kind}"
     return (
         dated(f"{key}.threshold", majority, source, confidence, since, note_vi),
-        dated(f"{key}.base", base[0], base[1], base[2], since, note_vi),
-        dated(f"{key}.ballot", ballot[0], ballot[1], ballot[2], since, note_vi),
+        dated(f"{key}.base", electorate, base_source, base_confidence, since, note_vi),
+        dated(f"{key}.ballot", ballot_form, ballot_source, ballot_confidence, since, note_vi),
         dated(f"{key}.contents", contents, "mặc định thận trọng", _DEFAULT, since, note_vi),
     )
 

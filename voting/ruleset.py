@@ -17,7 +17,9 @@ _SHARES = frozenset({"quorum.attendance_floor", "kind.committee.quorum", "kind.g
 _SHARE = re.compile(r"[0-9]{1,3}(/[1-9][0-9]{0,2})?")
 DAY_LISTS = frozenset({"session.added_days_off"})  # settings such as "03/02/2028; 04/02/2028"
 _MOST_DAYS = 60
-_MOST = 7200  # two hours in seconds, five days in minutes: no number a body may set needs more
+_DIGEST_LENGTH = 12  # characters of the rules' hash in a version's name
+# This is two hours in seconds, or five days in minutes. No adjustable number needs more.
+_LARGEST_NUMBER = 7200
 
 RuleValue = int | str | bool | tuple[str, ...] | None
 
@@ -60,7 +62,7 @@ class Rule:
         """Returns whether a Party body's ruling may set or confirm this value."""
         if self.adjustable:
             return _fits(self, value)
-        return self.to_be_confirmed and _same(self.value, value)
+        return self.to_be_confirmed and _is_same_value(self.value, value)
 
 
 def dated(
@@ -86,11 +88,11 @@ class RuleSet:
 
     @classmethod
     def of(cls, label: str, entries: Iterable[Rule]) -> Self:
-        ordered = tuple(sorted(entries, key=lambda rule: rule.key))
-        keys = [rule.key for rule in ordered]
+        sorted_rules = tuple(sorted(entries, key=lambda rule: rule.key))
+        keys = [rule.key for rule in sorted_rules]
         if len(set(keys)) != len(keys):
             raise ValueError("a rule set holds each key once")
-        return cls(label, f"{label}-{_digest(ordered)}", ordered)
+        return cls(label, f"{label}-{_digest(sorted_rules)}", sorted_rules)
 
     def rule(self, key: str) -> Rule:
         for entry in self.entries:
@@ -121,7 +123,7 @@ class RuleSet:
         value = self.rule(key).value
         if value is None:
             return None
-        if (share := _share(value)) is None:
+        if (share := _parse_share(value)) is None:
             raise RuleMissing(f"{key} is not a share")
         return share
 
@@ -132,7 +134,7 @@ class RuleSet:
         return value
 
     def days(self, key: str) -> frozenset[date]:
-        if (days := _days(self.rule(key).value)) is None:
+        if (days := _parse_days(self.rule(key).value)) is None:
             raise RuleMissing(f"{key} is not a list of days")
         return days
 
@@ -146,26 +148,26 @@ class RuleSet:
         """
         entries = {rule.key: rule for rule in self.entries}
         for key, value in settings.items():
-            old = self.rule(key)
-            if not old.adjustable and not old.to_be_confirmed:
-                raise RuleNotAdjustable(f"{key} is set by {old.source}")
-            if not old.accepts(value):
+            old_rule = self.rule(key)
+            if not old_rule.adjustable and not old_rule.to_be_confirmed:
+                raise RuleNotAdjustable(f"{key} is set by {old_rule.source}")
+            if not old_rule.accepts(value):
                 raise RuleNotAdjustable(f"{key} cannot take that value")
             entries[key] = replace(
-                old,
+                old_rule,
                 value=value,
                 source=source,
                 confidence=Confidence.DECIDED,
-                effective_from=since or old.effective_from,
+                effective_from=since or old_rule.effective_from,
             )
         return type(self).of(self.label, entries.values())
 
     def completed(self, entries: Iterable[Rule]) -> Self:
         """Adds the entries whose keys are missing, keeping the version; used for older logs."""
-        known = {rule.key for rule in self.entries}
-        missing = [rule for rule in entries if rule.key not in known]
-        ordered = sorted((*self.entries, *missing), key=lambda rule: rule.key)
-        return replace(self, entries=tuple(ordered))
+        known_keys = {rule.key for rule in self.entries}
+        missing_rules = [rule for rule in entries if rule.key not in known_keys]
+        sorted_rules = sorted((*self.entries, *missing_rules), key=lambda rule: rule.key)
+        return replace(self, entries=tuple(sorted_rules))
 
     def to_data(self) -> dict[str, Any]:
         """Serialises the rules for the session's log, so that a recount needs nothing else."""
@@ -181,66 +183,68 @@ class RuleSet:
         return cls.of(data["label"], (_rule_from_data(row) for row in data["rules"]))
 
 
-def _fits(old: Rule, value: RuleValue) -> bool:
-    if old.key in _SHARES:
-        return value is None or _share(value) is not None
-    if old.key in DAY_LISTS:
-        return _days(value) is not None
-    if type(value) is not type(old.value):
+def _fits(rule: Rule, value: RuleValue) -> bool:
+    if rule.key in _SHARES:
+        return value is None or _parse_share(value) is not None
+    if rule.key in DAY_LISTS:
+        return _parse_days(value) is not None
+    if type(value) is not type(rule.value):
         return False
     match value:
         case bool():
             return True
         case int():
-            return 0 < value <= _MOST
+            return 0 < value <= _LARGEST_NUMBER
         case str():
-            return worth_the_same(str(old.value), value)
+            return worth_the_same(str(rule.value), value)
         case tuple():
-            return isinstance(old.value, tuple) and set(value) <= set(old.value)
+            return isinstance(rule.value, tuple) and set(value) <= set(rule.value)
         case _:
             return False
 
 
-def _same(old: RuleValue, value: RuleValue) -> bool:
+def _is_same_value(old: RuleValue, value: RuleValue) -> bool:
     return type(old) is type(value) and old == value  # 1 is not True
 
 
-def _share(value: RuleValue) -> Fraction | None:
+def _parse_share(value: RuleValue) -> Fraction | None:
     if not isinstance(value, str) or not _SHARE.fullmatch(value):
         return None
-    above, _, below = value.partition("/")
-    share = Fraction(int(above), int(below or 1))
+    numerator, _, denominator = value.partition("/")
+    share = Fraction(int(numerator), int(denominator or 1))
     return share if 0 < share <= 1 else None
 
 
-def _days(value: RuleValue) -> frozenset[date] | None:
+def _parse_days(value: RuleValue) -> frozenset[date] | None:
     if not isinstance(value, str):
         return None
-    written = re.findall(r"[^;,\s]+", value)
+    day_texts = re.findall(r"[^;,\s]+", value)
     try:
-        days = frozenset(datetime.strptime(f"{day} +0700", "%d/%m/%Y %z").date() for day in written)
+        days = frozenset(
+            datetime.strptime(f"{day} +0700", "%d/%m/%Y %z").date() for day in day_texts
+        )
     except ValueError:
         return None
-    return days if len(written) <= _MOST_DAYS else None
+    return days if len(day_texts) <= _MOST_DAYS else None
 
 
 def _digest(entries: tuple[Rule, ...]) -> str:
     # Notes, confidence and the last day may be completed later without changing what applied.
     content = [
-        [rule.key, _plain(rule.value), rule.source, rule.effective_from.isoformat()]
+        [rule.key, _json_value(rule.value), rule.source, rule.effective_from.isoformat()]
         for rule in entries
     ]
-    return statement_hash(content)[:12]
+    return statement_hash(content)[:_DIGEST_LENGTH]
 
 
-def _plain(value: RuleValue) -> Any:
+def _json_value(value: RuleValue) -> Any:
     return list(value) if isinstance(value, tuple) else value
 
 
 def _rule_to_data(rule: Rule) -> dict[str, Any]:
     return {
         "key": rule.key,
-        "value": _plain(rule.value),
+        "value": _json_value(rule.value),
         "source": rule.source,
         "confidence": rule.confidence.value,
         "effective_from": rule.effective_from.isoformat(),
@@ -252,14 +256,14 @@ def _rule_to_data(rule: Rule) -> dict[str, Any]:
 
 def _rule_from_data(row: Mapping[str, Any]) -> Rule:
     value = row["value"]
-    ends = row["effective_to"]
+    last_day = row["effective_to"]
     return Rule(
         key=row["key"],
         value=tuple(value) if isinstance(value, list) else value,
         source=row["source"],
         confidence=Confidence(row["confidence"]),
         effective_from=date.fromisoformat(row["effective_from"]),
-        effective_to=date.fromisoformat(ends) if ends else None,
+        effective_to=date.fromisoformat(last_day) if last_day else None,
         note_vi=row["note_vi"],
         adjustable=row["adjustable"],
     )

@@ -11,7 +11,7 @@ from voting.texts import text_of
 
 Grade = Literal["good", "fair", "average", "poor"]
 
-# The seven groups of criteria, each with its measurable parts.
+# The seven groups of criteria, each with the name of its measure, or "" if it has none.
 FRAME = {
     "time": "length",
     "attendance": "present",
@@ -21,14 +21,15 @@ FRAME = {
     "results": "tasks",
     "closing": "",
 }
-JUDGED = ("attendance", "preparation", "conduct", "principles", "closing")  # have criteria
+# The groups that have criteria which the session assesses itself.
+JUDGED = ("attendance", "preparation", "conduct", "principles", "closing")
 
 
 @dataclass(frozen=True, slots=True)
 class Measure:
     part: int
     whole: int  # 0: there was nothing to measure
-    forfeited: bool = False  # the lowest step, whatever the share
+    forfeited: bool = False  # if true, the scale's lowest step applies whatever the share
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,23 +52,29 @@ def score_lines(
     """Yields a session's points for each quality criterion, measured or else self-assessed."""
     for group, name in FRAME.items():
         if name:
-            yield _measured(rules, group, name, measures[name], claimed.get(name, 0))
+            yield _measured_line(rules, group, name, measures[name], claimed.get(name, 0))
         criteria = entries(rules.text(f"score.criteria.{group}")) if group in JUDGED else ()
-        for number, (label, most) in enumerate(criteria, 1):
+        for number, (label, top_points) in enumerate(criteria, 1):
             key = f"{group}.{number}"
-            yield ScoreLine(key, group, rule_words(label), most, claimed.get(key, 0))
+            yield ScoreLine(key, group, rule_words(label), top_points, claimed.get(key, 0))
 
 
-def _measured(rules: RuleSet, group: str, name: str, measure: Measure, claimed: int) -> ScoreLine:
+def _measured_line(
+    rules: RuleSet, group: str, name: str, measure: Measure, claimed_points: int
+) -> ScoreLine:
     steps = scale(rules.text(f"score.scale.{name}"))
     label = text_of(f"measure.{name}")
-    most = steps[0][1]
+    _, top_points = steps[0]  # a scale runs from its highest step down
     if not measure.whole:
-        return ScoreLine(name, group, label, most, claimed)
-    reached = [points for least, points in steps if measure.part * 100 >= least * measure.whole]
-    points = reached[-1 if measure.forfeited else 0]
+        return ScoreLine(name, group, label, top_points, claimed_points)
+    reached_points = [
+        points
+        for least_percent, points in steps
+        if measure.part * 100 >= least_percent * measure.whole
+    ]
+    points = reached_points[-1 if measure.forfeited else 0]
     return ScoreLine(
-        name, group, label, most, points, measure.part, measure.whole, measure.forfeited
+        name, group, label, top_points, points, measure.part, measure.whole, measure.forfeited
     )
 
 

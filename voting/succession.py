@@ -21,22 +21,24 @@ class Rotation:
 
     @classmethod
     def make(cls, installation: str, former: PrivateKey, new: PrivateKey, time: str) -> Self:
-        old = to_base64url(former.public.spki)
+        former_spki = to_base64url(former.public.spki)
         spki = to_base64url(new.public.spki)
-        statement = _statement(installation, old, spki, time)
-        return cls(installation, old, spki, time, former.sign(statement), new.sign(statement))
+        statement = _statement(installation, former_spki, spki, time)
+        return cls(
+            installation, former_spki, spki, time, former.sign(statement), new.sign(statement)
+        )
 
     def successor(self, key: PublicKey) -> PublicKey:
         """Verifies this rotation from `key` and returns the new key. Raises BrokenSuccession."""
         statement = _statement(self.installation, self.former, self.spki, self.time)
         try:
-            new = PublicKey.from_text(self.spki)
+            new_key = PublicKey.from_text(self.spki)
         except VotingError:
             raise BrokenSuccession("the new key is none") from None
-        signed = key.verify(statement, self.signature) and new.verify(statement, self.proof)
-        if not signed or self.former != to_base64url(key.spki) or new == key:
-            raise BrokenSuccession(f"{key.key_id} did not pass to {new.key_id}")
-        return new
+        is_signed = key.verify(statement, self.signature) and new_key.verify(statement, self.proof)
+        if not is_signed or self.former != to_base64url(key.spki) or new_key == key:
+            raise BrokenSuccession(f"{key.key_id} did not pass to {new_key.key_id}")
+        return new_key
 
 
 def successors(
@@ -53,10 +55,10 @@ def successors(
             continue
         if rotation.installation != installation:
             raise BrokenSuccession("of another installation")
-        new = rotation.successor(chain[-1])
-        if new in chain:
+        new_key = rotation.successor(chain[-1])
+        if new_key in chain:
             raise BrokenSuccession("back to a key that was left")
-        chain.append(new)
+        chain.append(new_key)
     return tuple(chain[1:])
 
 

@@ -25,8 +25,8 @@ class Threshold(StrEnum):
         """Checks `count` out of `base` against this threshold."""
         if not 0 <= count <= base:
             raise ValueError("the count must lie between 0 and the base")
-        needed = self.needed(base)
-        return Comparison(self, count, base, needed, count >= needed)
+        needed_count = self.needed(base)
+        return Comparison(self, count, base, needed_count, count >= needed_count)
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,12 +40,12 @@ class Share:
     def needed(self, base: int) -> int:
         if not self.numerator:
             return 0
-        whole, rest = divmod(base * self.numerator, self.denominator)
-        return max(1, whole + 1 if self.strict or rest else whole)
+        quotient, remainder = divmod(base * self.numerator, self.denominator)
+        return max(1, quotient + 1 if self.strict or remainder else quotient)
 
     def compare(self, count: int, base: int) -> "Comparison":
-        needed = self.needed(base)
-        return Comparison(self, count, base, needed, count >= needed)
+        needed_count = self.needed(base)
+        return Comparison(self, count, base, needed_count, count >= needed_count)
 
 
 def parse_share(text: str) -> Threshold | Share:
@@ -54,7 +54,8 @@ def parse_share(text: str) -> Threshold | Share:
         return Share(0, 1)
     if not (parts := re.fullmatch(r"(>?)([1-9][0-9]{0,2})/([1-9][0-9]{0,2})", text)):
         return Threshold(text)
-    share = Share(int(parts[2]), int(parts[3]), bool(parts[1]))
+    greater_sign, numerator, denominator = parts.groups()
+    share = Share(int(numerator), int(denominator), strict=bool(greater_sign))
     if share.needed(share.denominator) > share.denominator:
         raise ValueError("no count reaches this share")
     return share

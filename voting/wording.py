@@ -27,7 +27,7 @@ _WORDS: tuple[tuple[DecisionKind, str], ...] = (
     (DecisionKind.RECOGNISE_OFFICIAL, "(?:công nhận|chuyển đảng) .{0,60}chính thức"),
     (DecisionKind.ADMIT_MEMBER, "(?:đề nghị|xét) kết nạp|kết nạp (?:quần chúng|anh|chị|đồng chí)"),
 )
-_ADDRESSED = re.compile(r"(?i:\b(?:đồng chí|dong chi|đ/c|quần chúng)) (\w+(?:['\u2019]\w+)?)")
+_FORM_OF_ADDRESS = re.compile(r"(?i:\b(?:đồng chí|dong chi|đ/c|quần chúng)) (\w+(?:['\u2019]\w+)?)")
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,10 +43,14 @@ def read(text: str, names: Iterable[str] = ()) -> Reading:
     """Guesses a motion's decision kind and named person from its text, accented or not."""
     text = " ".join(unicodedata.normalize("NFKC", text).split())
     text = "".join(letter for letter in text if unicodedata.category(letter) != "Cf")
-    plain = _bare(text).casefold()
-    person = next((name for name in names if _bare(name).casefold() in plain), "")
-    addressed = (match[0] for match in _ADDRESSED.finditer(text) if match[1][0].isupper())
-    person = person or next(addressed, "")
+    plain_text = _without_diacritics(text).casefold()
+    person = next(
+        (name for name in names if _without_diacritics(name).casefold() in plain_text), ""
+    )
+    addressed_names = (
+        match[0] for match in _FORM_OF_ADDRESS.finditer(text) if match[1][0].isupper()
+    )
+    person = person or next(addressed_names, "")
     for kind, pattern in _WORDS:
         if words := _search(pattern, text):
             return Reading(kind, words, person)
@@ -55,10 +59,10 @@ def read(text: str, names: Iterable[str] = ()) -> Reading:
 
 def _search(pattern: str, text: str) -> str:
     # Keep the diacritics: "cành cao" (high branch) is not "cảnh cáo" (warning).
-    match = re.search(rf"\b(?:{pattern}|{_bare(pattern)})\b", text, re.IGNORECASE)
+    match = re.search(rf"\b(?:{pattern}|{_without_diacritics(pattern)})\b", text, re.IGNORECASE)
     return match[0] if match else ""
 
 
-def _bare(words: str) -> str:
+def _without_diacritics(words: str) -> str:
     letters = unicodedata.normalize("NFD", words.replace("đ", "d").replace("Đ", "D"))
     return "".join(letter for letter in letters if not unicodedata.combining(letter))

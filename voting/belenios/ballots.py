@@ -66,9 +66,9 @@ def make_ballot(box: Box, marks: Marks, credential: str, random: Random) -> str:
     With more candidates than seats, the mark 0 keeps a name and None strikes it out.
     """
     secret = secret_scalar(credential)
-    public = power(G, secret)
+    public_credential = power(G, secret)
     answers = [
-        _make_answer(box, public, question, bits, random)
+        _make_answer(box, public_credential, question, bits, random)
         for question, bits in zip(box.questions, _bits(box, marks), strict=True)
     ]
     return sign_ballot(box, answers, secret, random)
@@ -81,9 +81,9 @@ def sign_ballot(box: Box, answers: object, secret: int, random: Random) -> str:
         "credential": power(G, secret),
         "answers": answers,
     }
-    hashed = fingerprint(write(body))
-    proof = prove_logarithm(f"sig|{hashed}", [G], secret, random)
-    return write({**body, "signature": {"hash": hashed, "proof": proof}})
+    body_hash = fingerprint(write(body))
+    proof = prove_logarithm(f"sig|{body_hash}", [G], secret, random)
+    return write({**body, "signature": {"hash": body_hash, "proof": proof}})
 
 
 def check_ballot(box: Box, ballot: str) -> str:
@@ -91,9 +91,9 @@ def check_ballot(box: Box, ballot: str) -> str:
     value = read_ballot(box, ballot)
     credential = value["credential"]
     signature = value.pop("signature")
-    hashed = fingerprint(write(value))
-    require(signature["hash"] == hashed, "signature")
-    require(logarithm_holds(f"sig|{hashed}", [(G, credential)], signature["proof"]), "signature")
+    body_hash = fingerprint(write(value))
+    require(signature["hash"] == body_hash, "signature")
+    require(logarithm_holds(f"sig|{body_hash}", [(G, credential)], signature["proof"]), "signature")
     for question, answer in zip(box.questions, value["answers"], strict=True):
         choices = [Ciphertext(**choice) for choice in answer["choices"]]
         proofs = [*answer["individual_proofs"], answer["overall_proof"]]
@@ -111,8 +111,8 @@ def credential_of(ballot: str) -> str:
 def read_ballot(box: Box, ballot: str) -> Any:
     """Parses a ballot, checking its form, its election and that its points are in the group."""
     value = read(ballot, _BALLOT)
-    named = (value["election_uuid"], value["election_hash"])
-    require(named == (box.id, box.fingerprint), "election")
+    named_election = (value["election_uuid"], value["election_hash"])
+    require(named_election == (box.id, box.fingerprint), "election")
     check_shape(value["answers"], [_answer_shape(question) for question in box.questions])
     return value
 
@@ -132,8 +132,8 @@ def _bits(box: Box, marks: Marks) -> list[list[int]]:
     require(len(marks) == box.slip.rows, "malformed")
     require(all(mark is None or mark in columns for mark in marks), "malformed")
     if has_surplus(box.slip):
-        kept = [int(mark is not None) for mark in marks]
-        return [[int(not any(kept)), *kept]]
+        keep_bits = [int(mark is not None) for mark in marks]
+        return [[int(not any(keep_bits)), *keep_bits]]
     return [[int(mark == column) for column in columns] for mark in marks]
 
 
@@ -141,17 +141,17 @@ def _claims(
     box: Box, credential: str, question: Question, choices: Sequence[Ciphertext]
 ) -> Iterator[Claim]:
     """Yields the statements that an answer's individual, overall and blank proofs must prove."""
-    voter = f"{box.fingerprint}|{credential}"
+    voter_context = f"{box.fingerprint}|{credential}"
     for bit in choices:
-        yield Claim(f"prove|{voter}|{bit.alpha},{bit.beta}", [Case(*bit, 0), Case(*bit, 1)])
-    whole = f"{voter}|" + ",".join(f"{bit.alpha},{bit.beta}" for bit in choices)
+        yield Claim(f"prove|{voter_context}|{bit.alpha},{bit.beta}", [Case(*bit, 0), Case(*bit, 1)])
+    answer_context = f"{voter_context}|" + ",".join(f"{bit.alpha},{bit.beta}" for bit in choices)
     total = combine(choices[question.blank :])
-    allowed = [Case(*total, value) for value in range(question.least, question.most + 1)]
+    allowed_totals = [Case(*total, value) for value in range(question.least, question.most + 1)]
     if question.blank:
-        yield Claim(f"bproof1|{whole}", [Case(*choices[0], 1), *allowed])
-        yield Claim(f"bproof0|{whole}", [Case(*choices[0], 0), Case(*total, 0)])
+        yield Claim(f"bproof1|{answer_context}", [Case(*choices[0], 1), *allowed_totals])
+        yield Claim(f"bproof0|{answer_context}", [Case(*choices[0], 0), Case(*total, 0)])
     else:
-        yield Claim(f"prove|{whole}|{total.alpha},{total.beta}", allowed)
+        yield Claim(f"prove|{answer_context}|{total.alpha},{total.beta}", allowed_totals)
 
 
 def _make_answer(
@@ -161,13 +161,13 @@ def _make_answer(
     pairs = list(zip(bits, randomness, strict=True))
     choices = [Ciphertext(power(G, r), product((box.key, r), (G, bit))) for bit, r in pairs]
     total = sum(bits[question.blank :])
-    summed = sum(randomness[question.blank :])
+    total_randomness = sum(randomness[question.blank :])
     # For each claim: its true case, and the randomness of that case's ciphertext.
     if question.blank and bits[0]:
-        witnesses = [*pairs, (0, randomness[0]), (1, summed)]
+        witnesses = [*pairs, (0, randomness[0]), (1, total_randomness)]
     else:
         require(question.least <= total <= question.most, "malformed")
-        witnesses = [*pairs, (question.blank + total - question.least, summed)]
+        witnesses = [*pairs, (question.blank + total - question.least, total_randomness)]
         witnesses += [(0, randomness[0])] if question.blank else []
     claims = _claims(box, credential, question, choices)
     proofs = [

@@ -42,6 +42,7 @@ from voting.belenios.keys import (
 from voting.belenios.proofs import PROOF, Proof
 
 _VERIFICATION_KEY = {**KEY, "signature": PROOF}
+_SEED_LENGTH = 22  # base-58 digits
 
 
 def threshold(size: int) -> int:
@@ -52,7 +53,7 @@ def threshold(size: int) -> int:
 def make_seed(random: Random) -> str:
     """Generates the secret seed of a vote counter's signing and decryption keys."""
     number = int.from_bytes(random(32))
-    return "".join(BASE58[number // 58**place % 58] for place in range(22))
+    return "".join(BASE58[number // 58**place % 58] for place in range(_SEED_LENGTH))
 
 
 def make_cert(seed: str, index: int, size: int, random: Random) -> str:
@@ -74,7 +75,7 @@ def check_cert(cert: str, index: int, size: int) -> dict[str, Any]:
 def make_polynomial(seed: str, certs: Sequence[str], random: Random) -> str:
     members = _members(certs)
     signing = _signing(seed)
-    own = members[_own_index(seed, members)]["encryption"]
+    own_key = members[_own_index(seed, members)]["encryption"]
     coefficients = [random_scalar(random) for _ in range(threshold(len(certs)))]
     exponentials = [power(G, coefficient) for coefficient in coefficients]
     secrets = []
@@ -83,7 +84,7 @@ def make_polynomial(seed: str, certs: Sequence[str], random: Random) -> str:
         secrets.append(send({"secret": str(value)}, signing, member["encryption"], random))
     return write(
         {
-            "polynomial": send({"polynomial": [*map(str, coefficients)]}, signing, own, random),
+            "polynomial": send({"polynomial": [*map(str, coefficients)]}, signing, own_key, random),
             "secrets": secrets,
             "coefexps": signed({"coefexps": exponentials}, signing, random),
             "signature": signature(_view_of_certs(certs, exponentials), signing, random),
@@ -107,23 +108,25 @@ def make_verification_key(
     members = _members(certs)
     index = _own_index(seed, members)
     secret = 0
-    committed = _all_exponentials(certs, polynomials)
-    for sender, polynomial, exponentials in zip(members, polynomials, committed, strict=True):
-        sent = read(polynomial)["secrets"][index]
-        received = receive(sent, sender["verification"], _decryption(seed), {"secret": scalar})
-        value = int(received["secret"])
+    commitments = _all_exponentials(certs, polynomials)
+    for sender, polynomial, exponentials in zip(members, polynomials, commitments, strict=True):
+        encrypted_share = read(polynomial)["secrets"][index]
+        share = receive(
+            encrypted_share, sender["verification"], _decryption(seed), {"secret": scalar}
+        )
+        value = int(share["secret"])
         require(power(G, value) == _evaluate([exponentials], index), "key")
         secret = (secret + value) % Q
-    own = signature(power(G, secret), _signing(seed), random)
-    return str(secret), write({**proved_key(secret, random), "signature": own})
+    own_signature = signature(power(G, secret), _signing(seed), random)
+    return str(secret), write({**proved_key(secret, random), "signature": own_signature})
 
 
 def check_verification_key(
     key: str, index: int, certs: Sequence[str], polynomials: Sequence[str]
 ) -> str:
     """Verifies a member's published key against all polynomials; returns the public key."""
-    committed = _all_exponentials(certs, polynomials)
-    return _verification_key(read(key), index, certs, committed)
+    commitments = _all_exponentials(certs, polynomials)
+    return _verification_key(read(key), index, certs, commitments)
 
 
 def parameters(
@@ -155,15 +158,15 @@ def check_parameters(value: Any) -> tuple[str, list[str]]:
     require(size >= threshold(size) and write(value["threshold"]) == str(threshold(size)), "key")
     certs = [write(cert) for cert in value["certs"]]
     _members(certs)
-    committed = [
+    commitments = [
         _exponentials(value["coefexps"][index], value["signatures"][index], index, certs)
         for index in range(size)
     ]
     keys = [
-        _verification_key(key, index, certs, committed)
+        _verification_key(key, index, certs, commitments)
         for index, key in enumerate(value["verification_keys"])
     ]
-    return multiply(exponentials[0] for exponentials in committed), keys
+    return multiply(exponentials[0] for exponentials in commitments), keys
 
 
 def _signing(seed: str) -> int:
@@ -193,9 +196,11 @@ def _members(certs: Sequence[str]) -> list[dict[str, Any]]:
 
 
 def _own_index(seed: str, members: Sequence[dict[str, Any]]) -> int:
-    own = [n for n, keys in enumerate(members) if keys == _cert_keys(seed, n, len(members))]
-    require(bool(own), "key")
-    return own[0]
+    matching_indexes = [
+        n for n, keys in enumerate(members) if keys == _cert_keys(seed, n, len(members))
+    ]
+    require(bool(matching_indexes), "key")
+    return matching_indexes[0]
 
 
 def _signer(index: int, certs: Sequence[str]) -> str:
@@ -230,17 +235,17 @@ def _all_exponentials(certs: Sequence[str], polynomials: Sequence[str]) -> list[
     return [check_polynomial(text, index, certs) for index, text in enumerate(polynomials)]
 
 
-def _evaluate(committed: Sequence[Sequence[str]], index: int) -> str:
+def _evaluate(commitments: Sequence[Sequence[str]], index: int) -> str:
     """Evaluates the sum of the committed polynomials, in the exponent, at a member's index."""
-    by_degree = (multiply(points) for points in zip(*committed, strict=True))
+    by_degree = (multiply(points) for points in zip(*commitments, strict=True))
     return product(*((term, (index + 1) ** degree) for degree, term in enumerate(by_degree)))
 
 
 def _verification_key(
-    key: Any, index: int, certs: Sequence[str], committed: Sequence[Sequence[str]]
+    key: Any, index: int, certs: Sequence[str], commitments: Sequence[Sequence[str]]
 ) -> str:
     check_shape(key, _VERIFICATION_KEY)
-    public = known_key(key)
-    check_signature(public, key["signature"], _signer(index, certs))
-    require(public == _evaluate(committed, index), "key")
-    return public
+    public_key = known_key(key)
+    check_signature(public_key, key["signature"], _signer(index, certs))
+    require(public_key == _evaluate(commitments, index), "key")
+    return public_key

@@ -45,14 +45,15 @@ def make_share(box: Box, tally: str, secret: str, random: Random) -> str:
             "decryption_factors": [[factor for _, factor in row] for row in rows],
             "decryption_proofs": [[prove(context, total) for total, _ in row] for row in rows],
             BOUND: [
-                [prove(_bound(context, total, part), total) for total, part in row] for row in rows
+                [prove(_bound_context(context, total, part), total) for total, part in row]
+                for row in rows
             ],
         }
     )
 
 
 def check_share(box: Box, tally: str, owner: int, share: str) -> None:
-    _factors(box, _read_tally(box, tally), owner, share, bound=True)
+    _verified_factors(box, _read_tally(box, tally), owner, share, bound=True)
 
 
 def partial_decryption(share: str) -> str:
@@ -69,19 +70,21 @@ def decrypt(box: Box, tally: str, shares: Mapping[int, str], ballots: int, *, bo
     """Verifies shares and decrypts the tally; other programs' shares lack the `bound` proofs."""
     sums = _read_tally(box, tally)
     factors = {
-        owner: _factors(box, sums, owner, text, bound=bound) for owner, text in shares.items()
+        owner: _verified_factors(box, sums, owner, text, bound=bound)
+        for owner, text in shares.items()
     }
     board = sorted(owner for owner in shares if owner >= BOARD)[: box.threshold]
     require({CELL, COMMITTEE} <= set(shares) and len(board) == box.threshold, "shares_missing")
     weights = {CELL: 1, COMMITTEE: 1} | {owner: _lagrange(owner, board) for owner in board}
+    # Decryption yields G to the power of a count, so the count is looked up in a table.
     powers = accumulate([G] * ballots, lambda *two: multiply(two), initial=IDENTITY)
     logarithms = {point: votes for votes, point in enumerate(powers)}
 
     def votes(row: int, column: int) -> int:
         masks = ((factors[owner][row][column], -weight) for owner, weight in weights.items())
-        plain = product((sums[row][column].beta, 1), *masks)
-        require(plain in logarithms, "sum")
-        return logarithms[plain]
+        count_point = product((sums[row][column].beta, 1), *masks)
+        require(count_point in logarithms, "sum")
+        return logarithms[count_point]
 
     counts = [[votes(row, column) for column in range(len(line))] for row, line in enumerate(sums)]
     return write({"result": counts})
@@ -91,9 +94,13 @@ def sheet(slip: Slip, result: str, issued: int, returned: int) -> Sheet:
     """Converts a decrypted result to a tally sheet; ballots that strike all names are invalid."""
     rows = read(result, {"result": [[natural] * q.width for q in questions(slip)]})["result"]
     if has_surplus(slip):
-        invalid, *kept = rows[0]
+        invalid_count, *candidate_votes = rows[0]
         return Sheet(
-            issued, returned, returned - invalid, invalid, tuple((votes,) for votes in kept)
+            issued,
+            returned,
+            returned - invalid_count,
+            invalid_count,
+            tuple((votes,) for votes in candidate_votes),
         )
     return Sheet(issued, returned, returned, 0, tuple(map(tuple, rows)))
 
@@ -111,11 +118,11 @@ def _context(box: Box, owner: int) -> str:
     return f"decrypt|{box.fingerprint}|{box.keys[owner - 1]}"
 
 
-def _bound(context: str, total: Ciphertext, factor: str) -> str:
+def _bound_context(context: str, total: Ciphertext, factor: str) -> str:
     return f"chibo|{context}|{total.alpha},{total.beta}|{factor}"
 
 
-def _factors(
+def _verified_factors(
     box: Box, sums: list[list[Ciphertext]], owner: int, share: str, *, bound: bool
 ) -> list[list[str]]:
     require(CELL <= owner <= len(box.keys), "share")
@@ -128,12 +135,15 @@ def _factors(
     for kind in kinds:
         for row in zip(sums, factors, value[kind], strict=True):
             for total, factor, proof in zip(*row, strict=True):
-                hashed = _bound(context, total, factor) if kind == BOUND else context
-                require(logarithm_holds(hashed, [(G, key), (total.alpha, factor)], proof), "share")
+                proof_context = _bound_context(context, total, factor) if kind == BOUND else context
+                require(
+                    logarithm_holds(proof_context, [(G, key), (total.alpha, factor)], proof),
+                    "share",
+                )
     return factors
 
 
 def _lagrange(owner: int, board: Sequence[int]) -> int:
     """Returns a vote counter's Lagrange coefficient for decryption; positions count from 1."""
-    others = (other for other in board if other != owner)
-    return prod((other - COMMITTEE) * pow(other - owner, -1, Q) for other in others) % Q
+    other_owners = (other for other in board if other != owner)
+    return prod((other - COMMITTEE) * pow(other - owner, -1, Q) for other in other_owners) % Q
