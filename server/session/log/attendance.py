@@ -29,19 +29,19 @@ def in_room_without_device(state: State) -> frozenset[str]:
 
 def base_now(state: State, kind: BaseKind = BaseKind.OFFICIAL) -> Base:
     """Returns the members over whom a majority would be computed if a vote opened now."""
-    excused = [
+    excused_ids = [
         person
         for person, m in state.members.items()
         if m.attendance is Attendance.ABSENT_REASON and not m.attended
     ]
-    came = [
+    cut_off_ids = [
         person
         for person, m in state.members.items()
         if m.attended and m.attendance in (Attendance.DROPPED, Attendance.REMOVED)
     ]
     # A member whom the chair removed stays in the base: the chair must not choose who counts.
     standings = [m.standing for m in state.members.values()]
-    return voting_base(standings, present(state), state.rules, kind, excused, came)
+    return voting_base(standings, present(state), state.rules, kind, excused_ids, cut_off_ids)
 
 
 def quorum_now(state: State, kind: BaseKind = BaseKind.OFFICIAL) -> Quorum:
@@ -50,25 +50,27 @@ def quorum_now(state: State, kind: BaseKind = BaseKind.OFFICIAL) -> Quorum:
 
 def needed_for_roll(state: State, base: int) -> int:
     """Returns how many of the voting base must be present to finish the roll call."""
-    half = state.rules.flag("quorum.roll_call_half")
-    return Threshold.MORE_THAN_HALF.needed(base) if half else 1
+    needs_half = state.rules.flag("quorum.roll_call_half")
+    return Threshold.MORE_THAN_HALF.needed(base) if needs_half else 1
 
 
 def headcount(state: State, now: datetime) -> Headcount:
     """Counts the voters present against the session's quorum and any set minimum."""
     base = base_now(state)
-    here = present(state)
-    floor = quorum(base, here, state.rules).floor_needed or 0
-    needed = max(needed_for_roll(state, base.size), floor)
-    return Headcount(now, frozenset(base.members).intersection(here), base.size, needed)
+    present_ids = present(state)
+    floor = quorum(base, present_ids, state.rules).floor_needed or 0
+    needed_count = max(needed_for_roll(state, base.size), floor)
+    return Headcount(
+        now, frozenset(base.members).intersection(present_ids), base.size, needed_count
+    )
 
 
 def needed_now(state: State) -> int:
     """Returns how many must be present to decide the current item, at least the roll's quorum."""
     count = quorum_now(state)
     rule = _rule_at_hand(state)
-    needed = rule.threshold.needed(base_now(state, rule.base).size) if rule else 0
-    return max(needed_for_roll(state, count.base), count.floor_needed or 0, needed)
+    needed_for_vote = rule.threshold.needed(base_now(state, rule.base).size) if rule else 0
+    return max(needed_for_roll(state, count.base), count.floor_needed or 0, needed_for_vote)
 
 
 def _rule_at_hand(state: State) -> DecisionRule | None:
@@ -77,9 +79,11 @@ def _rule_at_hand(state: State) -> DecisionRule | None:
         return None
     line = state.items[state.current].line
     motions = state.motions_on(state.current)
-    undecided = [m for m in motions if m.stage is not MotionStage.ANNOUNCED and not m.repeated_by]
-    if undecided:
-        return undecided[-1].rule
+    undecided_motions = [
+        m for m in motions if m.stage is not MotionStage.ANNOUNCED and not m.repeated_by
+    ]
+    if undecided_motions:
+        return undecided_motions[-1].rule
     if motions or line.kind != "vote":
         return None
     return decision_rule(DecisionKind(line.decision), state.rules)

@@ -50,72 +50,75 @@ class BrokenLog(Malformed):
 def fold(session: str, log: Iterable[LoggedEvent]) -> State | None:
     """Computes a session's state from its events; None for an empty log."""
     state: State | None = None
-    for logged in log:
-        state = initial_state(session, logged) if state is None else apply(state, logged)
+    for entry in log:
+        state = initial_state(session, entry) if state is None else apply(state, entry)
     return state
 
 
-def initial_state(session: str, logged: LoggedEvent) -> State:
+def initial_state(session: str, entry: LoggedEvent) -> State:
     """The state after the first event, which must be a convening."""
-    first = logged.event
-    if not isinstance(first, events.Convened) or logged.seq != 1:
+    convening = entry.event
+    if not isinstance(convening, events.Convened) or entry.seq != 1:
         raise BrokenLog("a log begins with its convening")
-    rules = _rules(first, first.rules, first.rule_version)
+    rules = _session_rules(convening, convening.rules, convening.rule_version)
     return State(
         session=session,
-        convened=first,
+        convened=convening,
         rules=rules,
         stage=Stage.CONVENED,
         seq=1,
-        head=logged.hash,
-        time=logged.time,
-        convened_at=logged.time,
-        chair=first.chair,
-        deputy=first.deputy,
-        starts_at=from_text(first.starts_at),
-        place=first.place,
-        authorisation=first.authorisation,
-        eligibility=first.eligibility,
-        members={line.id: fold_people.member_as_convened(line, rules) for line in first.roster},
-        items={line.id: Item(line) for line in sorted(first.items, key=lambda i: i.number)},
-        ledger=LogLedger().with_head(logged.hash),
+        head=entry.hash,
+        time=entry.time,
+        convened_at=entry.time,
+        chair=convening.chair,
+        deputy=convening.deputy,
+        starts_at=from_text(convening.starts_at),
+        place=convening.place,
+        authorisation=convening.authorisation,
+        eligibility=convening.eligibility,
+        members={line.id: fold_people.member_as_convened(line, rules) for line in convening.roster},
+        items={line.id: Item(line) for line in sorted(convening.items, key=lambda i: i.number)},
+        ledger=LogLedger().with_head(entry.hash),
     )
 
 
-def _rules(first: events.Convened, data: dict[str, Any], version: str) -> RuleSet:
+def _session_rules(convening: events.Convened, data: dict[str, Any], version: str) -> RuleSet:
     rules = rules_of_log(data)
     if rules.version != version:
         raise BrokenLog("the rules do not have the version that is named")
-    return held_under(rules, first.kind, first.mode)
+    return held_under(rules, convening.kind, convening.mode)
 
 
 def apply(state: State, logged: LoggedEvent) -> State:
     """Returns the state after one event. Raises BrokenLog if it is out of sequence."""
     if logged.seq != state.seq + 1:
         raise BrokenLog(f"event {logged.seq} after {state.seq}")
-    changed = put_away_if_over(state, _changed(state, logged), logged.time)
-    changed = fold_guests.update_guests(update_calls(changed, logged), logged.time)
-    commands = changed.commands
+    new_state = _dispatch_event(state, logged)
+    new_state = put_away_if_over(state, new_state, logged.time)
+    new_state = update_calls(new_state, logged)
+    new_state = fold_guests.update_guests(new_state, logged.time)
+    commands = new_state.commands
     if logged.command is not None:
         commands = {**commands, (logged.actor, logged.command): logged.seq}
-    presides = logged.actor == changed.chair
+    actor_is_chair = logged.actor == new_state.chair
     return replace(
-        changed,
-        chair_acted_at=logged.time if presides else changed.chair_acted_at,
-        question=None if presides else _with_actor_seen(changed.question, logged.actor),
+        new_state,
+        chair_acted_at=logged.time if actor_is_chair else new_state.chair_acted_at,
+        question=None if actor_is_chair else _with_actor_seen(new_state.question, logged.actor),
         seq=logged.seq,
         head=logged.hash,
         time=logged.time,
-        ledger=changed.ledger.with_head(logged.hash),
+        ledger=new_state.ledger.with_head(logged.hash),
         commands=commands,
-        members=with_statuses(state, changed, logged.time),
-        history=history_after(state, changed, logged),
+        members=with_statuses(state, new_state, logged.time),
+        history=history_after(state, new_state, logged),
         typists=_with_typist(state, logged),
         unwitnessed=not isinstance(logged.event, events.HeadWitnessed),
     )
 
 
 def _with_typist(state: State, logged: LoggedEvent) -> Mapping[TextKey, Typist]:
+    """Notes which office the author of a typed text held when the text was entered."""
     if (key := text_key(logged)) is None:
         return state.typists
     roles: dict[str | None, Typist] = {state.secretary: "secretary", state.chair: "chair"}
@@ -126,61 +129,64 @@ def _with_actor_seen(question: ChairQuestion | None, actor: str) -> ChairQuestio
     return question and replace(question, heard=question.heard | {actor})
 
 
-def _changed(state: State, logged: LoggedEvent) -> State:
-    for part in (
+def _dispatch_event(state: State, logged: LoggedEvent) -> State:
+    """Applies the event with the first reducer that knows its type."""
+    for apply_event in (
         fold_people.apply_people_event,
         fold_items.apply_item_event,
         fold_corrections.apply_correction_event,
         fold_votes.apply_vote_event,
         fold_boxes.apply_box_event,
-        _course,
-        _record,
+        _apply_course_event,
+        _apply_record_event,
         fold_items.apply_work_event,
         fold_drafts.apply_draft_event,
         fold_guests.apply_guest_event,
         apply_showing_event,
         apply_telephone_event,
     ):
-        if (new := part(state, logged)) is not None:
-            return new
+        if (new_state := apply_event(state, logged)) is not None:
+            return new_state
     raise BrokenLog(f"no fold for {logged.event.TYPE}")
 
 
-def _to(state: State, stage: Stage, **more: Any) -> State:
-    return replace(state, stage=checked_transition(state.stage, stage), **more)
+def _enter_stage(state: State, stage: Stage, **changes: Any) -> State:
+    return replace(state, stage=checked_transition(state.stage, stage), **changes)
 
 
-def _course(state: State, logged: LoggedEvent) -> State | None:
+def _apply_course_event(state: State, logged: LoggedEvent) -> State | None:
     """Applies an event that changes the session's stage or chair; None for other events."""
     match logged.event:
         case events.WaitingOpened():
-            return _to(state, Stage.WAITING, waiting_at=logged.time)
+            return _enter_stage(state, Stage.WAITING, waiting_at=logged.time)
         case events.Opened(status):
             recorder = replace(
                 state.recorder, stage=RecorderStage(status or "off"), since=logged.time
             )
-            return _to(state, Stage.OPEN, opened_at=logged.time, recorder=recorder)
+            return _enter_stage(state, Stage.OPEN, opened_at=logged.time, recorder=recorder)
         case events.SecretaryNamed(person):
-            return replace(_succeeded(state, secretary=True), secretary=person)
+            return replace(_record_handover(state, secretary=True), secretary=person)
         case events.RollCallStarted():
-            return _to(state, Stage.ROLL_CALL, roll_seq=logged.seq)
-        case events.RollCallFinished(here, base):
-            return _to(state, Stage.AGENDA, roll=(here, base), roll_at=logged.time)
+            return _enter_stage(state, Stage.ROLL_CALL, roll_seq=logged.seq)
+        case events.RollCallFinished(present_count, base):
+            return _enter_stage(
+                state, Stage.AGENDA, roll=(present_count, base), roll_at=logged.time
+            )
         case events.AgendaApproved():
-            return _to(state, Stage.ITEMS, agenda_approved_at=logged.time)
+            return _enter_stage(state, Stage.ITEMS, agenda_approved_at=logged.time)
         case events.RecessBegun():
             recesses = (*state.recesses, Interval(logged.time, None))
-            return _to(state, Stage.RECESS, resume_to=state.stage, recesses=recesses)
+            return _enter_stage(state, Stage.RECESS, resume_to=state.stage, recesses=recesses)
         case events.Resumed():
-            back = _with_recess_over(state, logged.time)
-            return _to(back, state.resume_to or Stage.ITEMS, resume_to=None)
+            resumed_state = _with_recess_over(state, logged.time)
+            return _enter_stage(resumed_state, state.resume_to or Stage.ITEMS, resume_to=None)
         case events.Concluded(text):
-            return _to(state, Stage.CONCLUDING, conclusion=text, current=None)
+            return _enter_stage(state, Stage.CONCLUDING, conclusion=text, current=None)
         case events.MinutesRead(text, digest):
             stage = Stage.MINUTES
-            read = state if state.stage is stage else _to(state, stage)
+            reading_state = state if state.stage is stage else _enter_stage(state, stage)
             return replace(
-                read,
+                reading_state,
                 minutes_text=text,
                 minutes_hash=digest,
                 minutes_stale=False,
@@ -190,39 +196,42 @@ def _course(state: State, logged: LoggedEvent) -> State | None:
         case events.MinutesAgreed():
             return replace(state, minutes_agreed=True)
         case events.Closed(leaderless_since=since):
-            return replace(_ended(state, Stage.CLOSED, logged), leaderless_since=since or "")
+            return replace(_end_session(state, Stage.CLOSED, logged), leaderless_since=since or "")
         case events.Adjourned(reason, until):
-            ended = _ended(state, Stage.ADJOURNED, logged)
-            return replace(ended, end_reason=reason, adjourned_until=until)
+            ended_state = _end_session(state, Stage.ADJOURNED, logged)
+            return replace(ended_state, end_reason=reason, adjourned_until=until)
         case events.Abandoned(reason, since):
-            ended = _ended(state, Stage.ABANDONED, logged)
-            return replace(ended, end_reason=reason, leaderless_since=since)
+            ended_state = _end_session(state, Stage.ABANDONED, logged)
+            return replace(ended_state, end_reason=reason, leaderless_since=since)
         case events.ChairAsked():
             return replace(state, question=ChairQuestion(logged.time))
         case events.ChairAnswered():
             return state
         case events.ChairTaken(person) | events.ChairHanded(person):
-            absent_since = None if state.members[person].connected else logged.time
-            both = person == state.secretary
-            left = _succeeded(state, chair=True, secretary=both)
-            secretary = None if both else state.secretary
-            return replace(
-                left,
-                chair=person,
-                chair_away_since=absent_since,
-                chair_acted_at=logged.time,
-                question=None,
-                secretary=secretary,
-            )
+            return _change_chair(state, person, logged.time)
         case _:
             return None
+
+
+def _change_chair(state: State, person: str, now: datetime) -> State:
+    """Makes a member the chair. If that member was the session secretary, the office is vacated."""
+    absent_since = None if state.members[person].connected else now
+    was_secretary = person == state.secretary
+    return replace(
+        _record_handover(state, chair=True, secretary=was_secretary),
+        chair=person,
+        chair_away_since=absent_since,
+        chair_acted_at=now,
+        question=None,
+        secretary=None if was_secretary else state.secretary,
+    )
 
 
 def _with_recess_over(state: State, at: datetime) -> State:
     return replace(state, recesses=(*state.recesses[:-1], replace(state.recesses[-1], end=at)))
 
 
-def _succeeded(state: State, *, chair: bool = False, secretary: bool = False) -> State:
+def _record_handover(state: State, *, chair: bool = False, secretary: bool = False) -> State:
     """Records the outgoing chair or secretary, and marks unapproved minutes to be read again."""
     if chair and state.opened_at is not None:
         state = replace(state, chairs=(*state.chairs, state.chair))
@@ -231,9 +240,9 @@ def _succeeded(state: State, *, chair: bool = False, secretary: bool = False) ->
     return replace(state, minutes_stale=state.minutes_stale or not state.minutes_agreed)
 
 
-def _ended(state: State, stage: Stage, logged: LoggedEvent) -> State:
+def _end_session(state: State, stage: Stage, logged: LoggedEvent) -> State:
     """Moves the session to an ended stage and closes every member's presence interval."""
-    return _to(
+    return _enter_stage(
         state,
         stage,
         ended_at=logged.time,
@@ -244,7 +253,7 @@ def _ended(state: State, stage: Stage, logged: LoggedEvent) -> State:
     )
 
 
-def _record(state: State, logged: LoggedEvent) -> State | None:
+def _apply_record_event(state: State, logged: LoggedEvent) -> State | None:
     """Applies an event on attachments, schedule, notes, chat, recording or report; else None."""
     match logged.event:
         case events.DocumentAdded(document):
@@ -258,23 +267,31 @@ def _record(state: State, logged: LoggedEvent) -> State | None:
                 at=logged.time,
             )
             return replace(state, withdrawn=(*state.withdrawn, withdrawal))
-        case events.Rescheduled() as to:
-            return _moved(state, to, logged)
+        case events.Rescheduled() as rescheduling:
+            return _reschedule(state, rescheduling, logged)
         case events.SummonsAmended() as amendment:
             return amended(state, amendment, logged.actor, logged.time)
         case events.NoteAdded(note_id, item, person, text, kind):
-            own = kind == "reserved" and person == logged.actor
+            is_own_opinion = kind == "reserved" and person == logged.actor
             note = Note(
-                id=note_id, item=item, person=person, text=text, at=logged.time, kind=kind, own=own
+                id=note_id,
+                item=item,
+                person=person,
+                text=text,
+                at=logged.time,
+                kind=kind,
+                own=is_own_opinion,
             )
             return replace(state, notes=(*state.notes, note), minutes_stale=True)
         case events.ChatAllowed(allowed):
             return replace(state, chat_allowed=allowed)
         case events.MessageSaid(person, text):
             return replace(state, chat=(*state.chat, Message(person, text, logged.time)))
-        case events.RecorderChanged(new, reason, since):
+        case events.RecorderChanged(stage_name, reason, since):
             at = from_text(since) if since else logged.time
-            return replace(state, recorder=_recorder(state.recorder, new, reason, at))
+            return replace(
+                state, recorder=_with_recorder_stage(state.recorder, stage_name, reason, at)
+            )
         case events.ServerRestarted():
             return state  # only the history keeps it
         case events.RecordingGap() as gap:
@@ -317,47 +334,57 @@ def _record(state: State, logged: LoggedEvent) -> State | None:
             return None
 
 
-def _moved(state: State, to: events.Rescheduled, logged: LoggedEvent) -> State:
-    version = to.rule_version
-    moved = ScheduleChange(
+def _reschedule(state: State, event: events.Rescheduled, logged: LoggedEvent) -> State:
+    version = event.rule_version
+    schedule_change = ScheduleChange(
         starts_at=state.starts_at,
         place=state.place,
         by=logged.actor,
-        reason=to.reason,
+        reason=event.reason,
         at=logged.time,
         rule_version=version,
-        time_changed=from_text(to.starts_at) != state.starts_at,
-        place_changed=to.place != state.place,
+        time_changed=from_text(event.starts_at) != state.starts_at,
+        place_changed=event.place != state.place,
     )
-    first = state.convened
+    convening = state.convened
     return replace(
         state,
-        convened=replace(first, month=to.month or first.month, title=to.title or first.title),
-        starts_at=from_text(to.starts_at),
-        place=to.place,
-        authorisation=to.authorisation,
-        eligibility=to.eligibility or state.eligibility,
-        rules=state.rules if to.rules is None else _rules(state.convened, to.rules, version),
-        moves=(*state.moves, moved),
+        convened=replace(
+            convening, month=event.month or convening.month, title=event.title or convening.title
+        ),
+        starts_at=from_text(event.starts_at),
+        place=event.place,
+        authorisation=event.authorisation,
+        eligibility=event.eligibility or state.eligibility,
+        rules=state.rules
+        if event.rules is None
+        else _session_rules(state.convened, event.rules, version),
+        moves=(*state.moves, schedule_change),
     )
 
 
-def _recorder(old: Recorder, new: str, reason: str, at: datetime) -> Recorder:
-    stage = RecorderStage(new)
-    gaps = old.gaps
-    if stage is RecorderStage.STOPPED and old.stage is not RecorderStage.STOPPED:
+def _with_recorder_stage(
+    recorder: Recorder, stage_name: str, reason: str, at: datetime
+) -> Recorder:
+    """Sets the stage. A gap begins when the recorder stops, and ends when it leaves that stage."""
+    stage = RecorderStage(stage_name)
+    gaps = recorder.gaps
+    if stage is RecorderStage.STOPPED and recorder.stage is not RecorderStage.STOPPED:
         gaps = (*gaps, Gap(at, None, reason))
-    elif old.stage is RecorderStage.STOPPED and stage is not RecorderStage.STOPPED:
+    elif recorder.stage is RecorderStage.STOPPED and stage is not RecorderStage.STOPPED:
         gaps = tuple(gap if gap.end else replace(gap, end=at) for gap in gaps)
-    return replace(old, stage=stage, since=at, reason=reason, gaps=gaps)
+    return replace(recorder, stage=stage, since=at, reason=reason, gaps=gaps)
 
 
-def _with_gap(old: Recorder, event: events.RecordingGap) -> Recorder:
+def _with_gap(recorder: Recorder, event: events.RecordingGap) -> Recorder:
     """Adds a gap reported by the recorder, replacing the server's less exact overlapping ones."""
-    new = replace(old, gaps_told=event.number)
+    updated_recorder = replace(recorder, gaps_told=event.number)
     if event.track:
-        return new
-    start, end = (datetime.fromtimestamp(ms / 1000, UTC) for ms in (event.from_ms, event.to_ms))
-    others = [gap for gap in old.gaps if gap.start >= end or (gap.end and gap.end <= start)]
-    gaps = sorted((*others, Gap(start, end, event.reason)), key=lambda gap: gap.start)
-    return replace(new, gaps=tuple(gaps))
+        return updated_recorder
+    start = datetime.fromtimestamp(event.from_ms / 1000, UTC)
+    end = datetime.fromtimestamp(event.to_ms / 1000, UTC)
+    other_gaps = [
+        gap for gap in recorder.gaps if gap.start >= end or (gap.end and gap.end <= start)
+    ]
+    gaps = sorted((*other_gaps, Gap(start, end, event.reason)), key=lambda gap: gap.start)
+    return replace(updated_recorder, gaps=tuple(gaps))

@@ -17,28 +17,40 @@ def apply_draft_event(state: State, logged: LoggedEvent) -> State | None:
     """Applies a draft resolution event to the state; returns None for any other event."""
     match logged.event:
         case events.DraftRevised() as event:
-            draft = _revised(state.drafts.get(event.item), event, logged)
+            draft = _add_version(state.drafts.get(event.item), event, logged)
             if state.draft_of(event.item) is None:
-                draft = replace(draft, replaces=_without_text(state, event.item))
-            return _with(state, draft)
+                draft = replace(draft, replaces=_motions_without_draft(state, event.item))
+            return _with_draft(state, draft)
         case events.DraftWithdrawn(item):
-            gone = replace(state.drafts[item], withdrawn_at=logged.time, settled=frozenset())
-            return _with(state, gone)
+            withdrawn_draft = replace(
+                state.drafts[item], withdrawn_at=logged.time, settled=frozenset()
+            )
+            return _with_draft(state, withdrawn_draft)
         case events.AmendmentProposed() as event:
             draft = state.drafts[event.item]
-            proposed = proposed_amendment(draft, event, logged.actor, logged.time)
-            amendments = (*draft.amendments, replace(proposed, from_comment=bool(event.comment)))
-            draft = _comment(draft, event.comment, "amendment")
-            return _with(state, replace(draft, amendments=amendments))
+            amendment = proposed_amendment(draft, event, logged.actor, logged.time)
+            amendments = (*draft.amendments, replace(amendment, from_comment=bool(event.comment)))
+            draft = _set_comment_fate(draft, event.comment, "amendment")
+            return _with_draft(state, replace(draft, amendments=amendments))
         case events.CommentsReceived(item, comments):
             draft = replace(state.drafts[item], comments=tuple((key, "open") for key in comments))
-            return _with(state, draft)
+            return _with_draft(state, draft)
         case events.CommentAnswered(item, comment, answer):
-            return _with(state, _comment(state.drafts[item], comment, answer))
-        case events.AmendmentWithdrawn(name):
-            return _with(state, _amendment(_holding(state, name), name, fate="withdrawn"))
-        case events.AmendmentSetAside(name):
-            return _with(state, _amendment(_holding(state, name), name, fate="set_aside"))
+            return _with_draft(state, _set_comment_fate(state.drafts[item], comment, answer))
+        case events.AmendmentWithdrawn(amendment_id):
+            return _with_draft(
+                state,
+                _update_amendment(
+                    _draft_of_amendment(state, amendment_id), amendment_id, fate="withdrawn"
+                ),
+            )
+        case events.AmendmentSetAside(amendment_id):
+            return _with_draft(
+                state,
+                _update_amendment(
+                    _draft_of_amendment(state, amendment_id), amendment_id, fate="set_aside"
+                ),
+            )
         case _:
             return None
 
@@ -49,60 +61,68 @@ def with_vote_result(state: State, motion_id: str) -> State:
     if (question := motion.draft) is None or motion.result is None:
         return state
     draft = state.drafts[motion.item]
-    passed = motion.result.passed
+    has_passed = motion.result.passed
     if amendment := draft.amendment(question.amendment):
-        draft = _amendment(draft, amendment.id, fate="adopted" if passed else "rejected")
-        decided = {amendment.part, *(part.id for part in amendment.removes)}
-        draft = replace(draft, settled=draft.settled | decided) if passed else draft
+        draft = _update_amendment(draft, amendment.id, fate="adopted" if has_passed else "rejected")
+        decided_parts = {amendment.part, *(part.id for part in amendment.removes)}
+        draft = replace(draft, settled=draft.settled | decided_parts) if has_passed else draft
     elif question.part is not None:
-        decided = {part.id for part in branch(draft.current.text, question.part)}
-        draft = replace(draft, settled=draft.settled | decided)
-    elif passed:
+        decided_parts = {part.id for part in branch(draft.current.text, question.part)}
+        draft = replace(draft, settled=draft.settled | decided_parts)
+    elif has_passed:
         draft = replace(draft, adopted_by=motion_id)
     else:
         draft = replace(draft, rejected=question.version, settled=frozenset())
-    return _with(state, draft)
+    return _with_draft(state, draft)
 
 
-def _with(state: State, draft: Draft) -> State:
+def _with_draft(state: State, draft: Draft) -> State:
     return replace(state, drafts={**state.drafts, draft.item: draft}, minutes_stale=True)
 
 
-def _without_text(state: State, item: str) -> tuple[str, ...]:
+def _motions_without_draft(state: State, item: str) -> tuple[str, ...]:
     """Returns the ids of the item's resolution motions that refer to no draft."""
-    planned = state.items[item].line.motion
+    planned_motion_text = state.items[item].line.motion
     return tuple(
         motion.id
         for motion in state.motions_on(item)
         if motion.draft is None
-        and (motion.kind is DecisionKind.RESOLUTION or motion.text == planned)
+        and (motion.kind is DecisionKind.RESOLUTION or motion.text == planned_motion_text)
     )
 
 
-def _holding(state: State, amendment: str) -> Draft:
+def _draft_of_amendment(state: State, amendment: str) -> Draft:
     """Returns the draft that has this amendment. Raises KeyError."""
     return {row.id: draft for draft in state.drafts.values() for row in draft.amendments}[amendment]
 
 
-def _amendment(draft: Draft, name: str, **change: Any) -> Draft:
-    changed = (replace(old, **change) if old.id == name else old for old in draft.amendments)
-    return replace(draft, amendments=tuple(changed))
+def _update_amendment(draft: Draft, amendment_id: str, **change: Any) -> Draft:
+    amendments = (
+        replace(amendment, **change) if amendment.id == amendment_id else amendment
+        for amendment in draft.amendments
+    )
+    return replace(draft, amendments=tuple(amendments))
 
 
-def _comment(draft: Draft, comment: str | None, fate: CommentFate) -> Draft:
-    fates = tuple((key, fate if key == comment else old) for key, old in draft.comments)
+def _set_comment_fate(draft: Draft, comment: str | None, fate: CommentFate) -> Draft:
+    fates = tuple(
+        (comment_id, fate if comment_id == comment else old_fate)
+        for comment_id, old_fate in draft.comments
+    )
     return replace(draft, comments=fates)
 
 
-def _revised(before: Draft | None, event: events.DraftRevised, logged: LoggedEvent) -> Draft:
-    old = before.current.text if before else EMPTY
-    text = revised_text(old, event)
-    was, now = ({(part.id, part.wording) for part in own.parts} for own in (old, text))
+def _add_version(old_draft: Draft | None, event: events.DraftRevised, logged: LoggedEvent) -> Draft:
+    """Adds a version to a draft, or starts a draft, and records what became of its amendment."""
+    old_text = old_draft.current.text if old_draft else EMPTY
+    text = revised_text(old_text, event)
+    old_wordings = {(part.id, part.wording) for part in old_text.parts}
+    new_wordings = {(part.id, part.wording) for part in text.parts}
     version = DraftVersion(
         number=event.version,
         hash=event.hash,
         text=text,
-        touched=frozenset(name for name, _ in was ^ now),
+        touched=frozenset(part_id for part_id, _ in old_wordings ^ new_wordings),
         cause=event.cause,
         by=logged.actor,
         at=logged.time,
@@ -110,42 +130,50 @@ def _revised(before: Draft | None, event: events.DraftRevised, logged: LoggedEve
         reason=event.reason,
         amendment=event.amendment,
     )
-    if before is None:
+    if old_draft is None:
         return Draft(event.item, (version,), circulated=1)
-    draft = replace(before, versions=(*before.versions, version), withdrawn_at=None)
-    if before.withdrawn or event.cause == "circulated":
+    draft = replace(old_draft, versions=(*old_draft.versions, version), withdrawn_at=None)
+    if old_draft.withdrawn or event.cause == "circulated":
         draft = replace(draft, circulated=len(draft.versions))
     if amendment := draft.amendment(event.amendment):
-        as_proposed = text.wording(amendment.part) == amendment.proposed.wording(amendment.part)
-        fate = "adopted" if event.cause == "voted" else "taken" if as_proposed else "reworded"
-        draft = _amendment(draft, amendment.id, fate=fate, taken_in=len(draft.versions))
+        is_as_proposed = text.wording(amendment.part) == amendment.proposed.wording(amendment.part)
+        if event.cause == "voted":
+            fate = "adopted"
+        elif is_as_proposed:
+            fate = "taken"
+        else:
+            fate = "reworded"
+        draft = _update_amendment(draft, amendment.id, fate=fate, taken_in=len(draft.versions))
     return draft
 
 
 def proposed_amendment(
     draft: Draft, event: events.AmendmentProposed, actor: str, at: datetime
 ) -> DraftAmendment:
+    """Builds an amendment from its event, with the text that would result from adopting it."""
     text = draft.current.text
-    old: Part | None = None
-    new: Part | None = None
-    after: str | None = None
-    removes: tuple[Part, ...] = ()
+    old_part: Part | None = None
+    new_part: Part | None = None
+    preceding_part_id: str | None = None
+    removed_parts: tuple[Part, ...] = ()
     if event.action == "add":
-        part = f"added-{event.id}"
-        after = event.part
-        proposed = with_addition(text, Part(part, "point", event.text), after, bool(event.inside))
-        position = positions(proposed.parts)[part]
-        new = proposed.part(part)
+        part_id = f"added-{event.id}"
+        preceding_part_id = event.part
+        proposed_text = with_addition(
+            text, Part(part_id, "point", event.text), preceding_part_id, bool(event.inside)
+        )
+        position = positions(proposed_text.parts)[part_id]
+        new_part = proposed_text.part(part_id)
     else:
-        old = {own.id: own for own in text.parts}[event.part or ""]
-        part = old.id
-        position = positions(text.parts)[part]
+        old_part = {part.id: part for part in text.parts}[event.part or ""]
+        part_id = old_part.id
+        position = positions(text.parts)[part_id]
         if event.action == "delete":
-            proposed = without_branch(text, part)
-            removes = branch(text, part)
+            proposed_text = without_branch(text, part_id)
+            removed_parts = branch(text, part_id)
         else:
-            new = _reworded(old, event)
-            proposed = with_part(text, new)
+            new_part = _reword_part(old_part, event)
+            proposed_text = with_part(text, new_part)
     return DraftAmendment(
         id=event.id,
         person=event.person,
@@ -153,15 +181,15 @@ def proposed_amendment(
         at=at,
         version=len(draft.versions),
         action=event.action,
-        part=part,
-        after=after,
-        old=old,
-        new=new,
+        part=part_id,
+        after=preceding_part_id,
+        old=old_part,
+        new=new_part,
         position=position,
-        proposed=proposed,
-        removes=removes,
+        proposed=proposed_text,
+        removes=removed_parts,
     )
 
 
-def _reworded(part: Part, event: events.AmendmentProposed) -> Part:
+def _reword_part(part: Part, event: events.AmendmentProposed) -> Part:
     return with_cell(part, event.cell, event.text) if event.cell else replace(part, text=event.text)

@@ -9,28 +9,33 @@ from server.session.log.guest_access import bar_of
 from server.session.log.stages import RUNNING
 from server.session.log.state import Guest, GuestStage, Interval, State
 
+# An admission is identified by this many characters of its log entry's hash.
+ADMISSION_ID_LENGTH = 8
+
 
 def apply_guest_event(state: State, logged: LoggedEvent) -> State | None:
     """Applies a guest event to the state; returns None for any other event."""
     now = logged.time
     match logged.event:
         case events.GuestInvited(key, name, organisation) as invitation:
-            new = Guest(name, organisation, invitation)
+            guest = Guest(name, organisation, invitation)
         case events.GuestUninvited(key):
-            new = replace(_outside(state.guests[key], "out", now), withdrawn=True)
+            guest = replace(_end_stay(state.guests[key], "out", now), withdrawn=True)
         case events.GuestAsked(key, name, committee):
-            old = state.guests.get(key, Guest(name, committee))
-            new = replace(old, stage="asking", asked=old.asked + 1, asked_at=now)
+            old_guest = state.guests.get(key, Guest(name, committee))
+            guest = replace(old_guest, stage="asking", asked=old_guest.asked + 1, asked_at=now)
         case events.GuestAnswered(key, True):
-            old = state.guests[key]
-            stays = (*old.stays, Interval(now, None))
-            new = replace(old, stage="in", stays=stays, admission=logged.hash[:8])
-            state = replace(state, minutes_stale=state.minutes_stale or old.came_at is None)
+            old_guest = state.guests[key]
+            stays = (*old_guest.stays, Interval(now, None))
+            guest = replace(
+                old_guest, stage="in", stays=stays, admission=logged.hash[:ADMISSION_ID_LENGTH]
+            )
+            state = replace(state, minutes_stale=state.minutes_stale or old_guest.came_at is None)
         case events.GuestAnswered(key) | events.GuestLeft(key):
-            new = _outside(state.guests[key], "out", now)
+            guest = _end_stay(state.guests[key], "out", now)
         case _:
             return None
-    return _with(state, key, new)
+    return _with_guest(state, key, guest)
 
 
 def update_guests(state: State, now: datetime) -> State:
@@ -42,18 +47,21 @@ def update_guests(state: State, now: datetime) -> State:
         if guest.stage != "in" or state.stage not in RUNNING:
             continue
         if not guest.in_room and (bar := bar_of(state, guest)):
-            barred = (*guest.barred, (len(guest.stays) - 1, bar))
-            state = _with(state, key, replace(_outside(guest, "asking", now), barred=barred))
+            bars = (*guest.barred, (len(guest.stays) - 1, bar))
+            state = _with_guest(state, key, replace(_end_stay(guest, "asking", now), barred=bars))
         elif state.current and state.current not in guest.attended:
-            state = _with(state, key, replace(guest, attended=(*guest.attended, state.current)))
+            state = _with_guest(
+                state, key, replace(guest, attended=(*guest.attended, state.current))
+            )
     return state
 
 
-def _outside(guest: Guest, stage: GuestStage, now: datetime) -> Guest:
+def _end_stay(guest: Guest, stage: GuestStage, now: datetime) -> Guest:
     stays = tuple(Interval(stay.start, stay.end or now) for stay in guest.stays)
     return replace(guest, stage=stage, stays=stays)
 
 
-def _with(state: State, key: str, guest: Guest) -> State:
+def _with_guest(state: State, key: str, guest: Guest) -> State:
+    """Stores the guest. A guest who is not in the session loses their place in the queue."""
     queue = tuple(person for person in state.queue if person != key or guest.stage == "in")
     return replace(state, guests={**state.guests, key: guest}, queue=queue)

@@ -25,7 +25,9 @@ def apply_item_event(state: State, logged: LoggedEvent) -> State | None:
         case events.ItemPostponed(item, reason):
             return leave_item(state, item, now, stage=ItemStage.POSTPONED, postponed_why=reason)
         case events.FloorAsked(person):
-            return replace(_asked(state, person, now), queue=(*state.queue, person))
+            return replace(
+                _set_floor_request_time(state, person, now), queue=(*state.queue, person)
+            )
         case events.FloorWithdrawn(person):
             return leave_queue(state, person)
         case events.FloorGiven(person):
@@ -43,33 +45,33 @@ def apply_item_event(state: State, logged: LoggedEvent) -> State | None:
             return None
 
 
-def _item(state: State, item: str, **change: Any) -> State:
+def _update_item(state: State, item: str, **change: Any) -> State:
     items = {**state.items, item: replace(state.items[item], **change)}
     return replace(state, items=items)
 
 
 def enter_item(state: State, item: str, now: datetime) -> State:
-    before = state.items[item]
-    current = replace(state, current=item)
-    started = before.started_at or now
-    spans = (*before.spans, Interval(now, None))
-    return _item(
-        current, item, stage=ItemStage.CURRENT, started_at=started, ended_at=None, spans=spans
+    old_item = state.items[item]
+    new_state = replace(state, current=item)
+    started_at = old_item.started_at or now
+    spans = (*old_item.spans, Interval(now, None))
+    return _update_item(
+        new_state, item, stage=ItemStage.CURRENT, started_at=started_at, ended_at=None, spans=spans
     )
 
 
 def leave_item(state: State, item: str, now: datetime, **change: Any) -> State:
-    left = replace(state, current=None if state.current == item else state.current)
+    new_state = replace(state, current=None if state.current == item else state.current)
     spans = tuple(replace(span, end=span.end or now) for span in state.items[item].spans)
-    return _item(left, item, spans=spans, **change)
+    return _update_item(new_state, item, spans=spans, **change)
 
 
 def leave_queue(state: State, person: str) -> State:
-    queue = tuple(waiting for waiting in state.queue if waiting != person)
-    return replace(_asked(state, person, None), queue=queue)
+    queue = tuple(speaker for speaker in state.queue if speaker != person)
+    return replace(_set_floor_request_time(state, person, None), queue=queue)
 
 
-def _asked(state: State, person: str, at: Any) -> State:
+def _set_floor_request_time(state: State, person: str, at: datetime | None) -> State:
     if person in state.guests:
         return state
     member = replace(state.members[person], asked_at=at)
@@ -80,19 +82,24 @@ def apply_showing_event(state: State, logged: LoggedEvent) -> State | None:
     """Applies an event that shows or hides an attachment; returns None for any other."""
     match logged.event:
         case events.PaperShown() as place:
-            earlier = _put_away(state, logged.time).showings
-            return replace(state, showings=(*earlier, Showing(place, logged.time, None)))
+            past_showings = _put_away(state, logged.time).showings
+            return replace(state, showings=(*past_showings, Showing(place, logged.time, None)))
         case events.PaperPutAway():
             return _put_away(state, logged.time)
         case _:
             return None
 
 
-def put_away_if_over(before: State, after: State, now: datetime) -> State:
+def put_away_if_over(old_state: State, new_state: State, now: datetime) -> State:
     """Stops showing an attachment when the item or stage changes, except for a recess."""
-    moved = after.stage is not before.stage and Stage.RECESS not in (before.stage, after.stage)
-    over = moved or after.stage in ENDED or after.current != before.current
-    return _put_away(after, now) if over else after
+    has_changed_stage = new_state.stage is not old_state.stage and Stage.RECESS not in (
+        old_state.stage,
+        new_state.stage,
+    )
+    is_over = (
+        has_changed_stage or new_state.stage in ENDED or new_state.current != old_state.current
+    )
+    return _put_away(new_state, now) if is_over else new_state
 
 
 def _put_away(state: State, now: datetime) -> State:
@@ -108,8 +115,10 @@ def apply_work_event(state: State, logged: LoggedEvent) -> State | None:
         case events.TaskGiven() as task:
             tasks = {**work.tasks, task.id: task}
             return _with_work(state, tasks=tasks, tasks_given=work.tasks_given + 1)
-        case events.TaskWithdrawn(gone):
-            return _with_work(state, tasks={k: v for k, v in work.tasks.items() if k != gone})
+        case events.TaskWithdrawn(withdrawn_id):
+            return _with_work(
+                state, tasks={k: v for k, v in work.tasks.items() if k != withdrawn_id}
+            )
         case events.TaskShown():
             return state
         case events.TaskReviewed() as review:
@@ -117,22 +126,25 @@ def apply_work_event(state: State, logged: LoggedEvent) -> State | None:
         case events.PetitionMade() as petition:
             petitions = {**work.petitions, petition.id: petition}
             return _with_work(state, petitions=petitions, petitions_made=work.petitions_made + 1)
-        case events.PetitionWithdrawn(gone):
+        case events.PetitionWithdrawn(withdrawn_id):
             return _with_work(
-                state, petitions={k: v for k, v in work.petitions.items() if k != gone}
+                state, petitions={k: v for k, v in work.petitions.items() if k != withdrawn_id}
             )
         case events.ScoreClaimed() as score:
             return _with_work(state, score=score, score_agreed=False)
         case events.ScoreAgreed():
             return _with_work(state, score_agreed=True)
         case events.StepBegun(item, step):
-            taken = StepTaken(item, step, logged.time, len(state.turns))
-            return _with_work(state, steps=(*work.steps, taken))
-        case events.NoteCorrected(note, ""):
-            notes = tuple(old for old in state.notes if old.id != note)
+            step_taken = StepTaken(item, step, logged.time, len(state.turns))
+            return _with_work(state, steps=(*work.steps, step_taken))
+        case events.NoteCorrected(note, ""):  # an empty text strikes the note
+            notes = tuple(old_note for old_note in state.notes if old_note.id != note)
             return _with_work(replace(state, notes=notes), notes_struck=work.notes_struck + 1)
         case events.NoteCorrected(note, text):
-            notes = tuple(replace(old, text=text) if old.id == note else old for old in state.notes)
+            notes = tuple(
+                replace(old_note, text=text) if old_note.id == note else old_note
+                for old_note in state.notes
+            )
             return _with_work(replace(state, notes=notes))
         case _:
             return None

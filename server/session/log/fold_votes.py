@@ -22,62 +22,79 @@ def apply_vote_event(state: State, logged: LoggedEvent) -> State | None:
     """Applies a motion or vote event to the state; returns None for any other event."""
     match logged.event:
         case events.MotionProposed():
-            return _proposed(state, logged.event)
+            return _add_motion(state, logged.event)
         case events.VoteOpened():
-            return _opened(state, logged.event, logged)
+            return _open_vote(state, logged.event, logged)
         case events.VoteExtended(motion, closes_at):
-            return _motion(state, motion, closes_at=from_text(closes_at))
+            return _update_motion(state, motion, closes_at=from_text(closes_at))
         case events.BallotCast(ballot):
             return _cast(state, Ballot.from_statement(ballot), logged)
         case events.HandEntered(motion, person, choice):
-            old = state.motions[motion].hands.get(person)
+            previous_hand = state.motions[motion].hands.get(person)
             by_chair = logged.actor == state.chair
             hand = CastChoice(
                 choice=Choice(choice),
                 at=logged.time,
                 seq=logged.seq,
                 ballot_hash=None,
-                changed=old is not None,
+                changed=previous_hand is not None,
                 by_chair=by_chair,
             )
-            return _motion(state, motion, hands={**state.motions[motion].hands, person: hand})
+            return _update_motion(
+                state, motion, hands={**state.motions[motion].hands, person: hand}
+            )
         case events.HandStruck(motion, person):
             hands = {p: hand for p, hand in state.motions[motion].hands.items() if p != person}
-            return _motion(state, motion, hands=hands)
+            return _update_motion(state, motion, hands=hands)
         case events.VoteClosed(motion):
-            closed = _motion(state, motion, stage=MotionStage.CLOSED, closed_at=logged.time)
-            return _asking_recorder(_with_voters(closed, motion), logged)
+            closed_state = _update_motion(
+                state, motion, stage=MotionStage.CLOSED, closed_at=logged.time
+            )
+            return _asking_recorder(_with_voters(closed_state, motion), logged)
         case events.ObjectionRaised(motion, person, text):
             objections = (*state.motions[motion].objections, (person, text))
-            return replace(_motion(state, motion, objections=objections), minutes_stale=True)
+            return replace(_update_motion(state, motion, objections=objections), minutes_stale=True)
         case events.VoteAnnounced(motion):
             result = tally_of(state.motions[motion])
-            state = _motion(
+            state = _update_motion(
                 state, motion, stage=MotionStage.ANNOUNCED, result=result, announced_at=logged.time
             )
             state = with_vote_result(state, motion)
-            return _carried_out(state, state.motions[motion].matter) if result.passed else state
+            return (
+                _carry_out_procedure(state, state.motions[motion].matter)
+                if result.passed
+                else state
+            )
         case events.VoteVoided(motion, reason):
             box = state.motions[motion].box
             box = box and replace(box, marking=frozenset())
-            return _motion(state, motion, stage=MotionStage.VOID, void_reason=reason, box=box)
+            return _update_motion(
+                state, motion, stage=MotionStage.VOID, void_reason=reason, box=box
+            )
         case _:
-            return _on_paper(state, logged)
+            return _apply_paper_event(state, logged)
 
 
-def _on_paper(state: State, logged: LoggedEvent) -> State | None:
-    anew = {"changed_seq": logged.seq, "confirmed": {}}
+def _apply_paper_event(state: State, logged: LoggedEvent) -> State | None:
+    confirmation_reset = {"changed_seq": logged.seq, "confirmed": {}}
     match logged.event:
         case events.CountEntered(motion, sheet):
-            return _counting(state, motion, sheet=sheet, **anew)
+            return _update_counting(state, motion, sheet=sheet, **confirmation_reset)
         case events.SheetPhotographed(motion, photo):
-            taken = state.motions[motion].counting.photos + 1
-            return _counting(state, motion, photo=photo, photo_seq=logged.seq, photos=taken, **anew)
+            photo_count = state.motions[motion].counting.photos + 1
+            return _update_counting(
+                state,
+                motion,
+                photo=photo,
+                photo_seq=logged.seq,
+                photos=photo_count,
+                **confirmation_reset,
+            )
         case events.CountConfirmed(motion, person, statement):
-            return _confirmed(state, motion, person, statement["device"])
+            return _confirm_count(state, motion, person, statement["device"])
         case events.CountAnnounced(motion):
             result = paper_result(state, state.motions[motion])
-            state = _motion(
+            state = _update_motion(
                 state, motion, stage=MotionStage.ANNOUNCED, result=result, announced_at=logged.time
             )
             return with_vote_result(state, motion)
@@ -85,17 +102,21 @@ def _on_paper(state: State, logged: LoggedEvent) -> State | None:
             return None
 
 
-def _confirmed(state: State, motion: str, person: str, device: str) -> State:
+def _confirm_count(state: State, motion: str, person: str, device: str) -> State:
     counting = state.motions[motion].counting
-    confirmed = {**counting.confirmed, person: device}
-    shown = counting.shown
-    if len(confirmed) >= CONFIRMATIONS and counting.sheet and counting.sheet not in shown:
-        shown = (*shown, counting.sheet)
-    return _counting(state, motion, confirmed=confirmed, shown=shown)
+    confirmations = {**counting.confirmed, person: device}
+    shown_sheets = counting.shown
+    if (
+        len(confirmations) >= CONFIRMATIONS
+        and counting.sheet
+        and counting.sheet not in shown_sheets
+    ):
+        shown_sheets = (*shown_sheets, counting.sheet)
+    return _update_counting(state, motion, confirmed=confirmations, shown=shown_sheets)
 
 
-def _counting(state: State, motion: str, **change: Any) -> State:
-    return _motion(state, motion, counting=replace(state.motions[motion].counting, **change))
+def _update_counting(state: State, motion: str, **change: Any) -> State:
+    return _update_motion(state, motion, counting=replace(state.motions[motion].counting, **change))
 
 
 def _with_voters(state: State, motion_id: str) -> State:
@@ -103,28 +124,33 @@ def _with_voters(state: State, motion_id: str) -> State:
     if motion.slip is None:
         return state
     voters = motion.counting.voters.union(voters_now(state, motion))
-    return _counting(state, motion_id, voters=voters)
+    return _update_counting(state, motion_id, voters=voters)
 
 
-def _carried_out(state: State, passed: Matter | None) -> State:
+def _carry_out_procedure(state: State, procedure: Matter | None) -> State:
     """Applies a passed procedural motion to its target: secrecy, a nomination or a withdrawal."""
-    if passed is None or passed.of is None:
+    if procedure is None or procedure.of is None:
         return state
-    about = state.motions[passed.of].matter
-    match passed.purpose:
+    target_matter = state.motions[procedure.of].matter
+    match procedure.purpose:
         case Purpose.SECRET:
-            return _motion(state, passed.of, slip=Slip("question"))
-        case Purpose.NOMINATE if about:
-            about = replace(about, names=(*about.names, *passed.names))
-        case Purpose.WITHDRAW if about:
-            about = replace(about, names=tuple(p for p in about.names if p not in passed.names))
+            return _update_motion(state, procedure.of, slip=Slip("question"))
+        case Purpose.NOMINATE if target_matter:
+            target_matter = replace(target_matter, names=(*target_matter.names, *procedure.names))
+        case Purpose.WITHDRAW if target_matter:
+            target_matter = replace(
+                target_matter,
+                names=tuple(p for p in target_matter.names if p not in procedure.names),
+            )
         case _:
             return state
-    # A key is for one list of names.
-    return _motion(state, passed.of, matter=about, slip=about.slip, box=None)
+    # A ballot box's key is made for one list of names, so a changed list discards the box.
+    return _update_motion(
+        state, procedure.of, matter=target_matter, slip=target_matter.slip, box=None
+    )
 
 
-def _motion(state: State, motion: str, **change: Any) -> State:
+def _update_motion(state: State, motion: str, **change: Any) -> State:
     return replace(
         state, motions={**state.motions, motion: replace(state.motions[motion], **change)}
     )
@@ -140,40 +166,43 @@ def proposed_motion(state: State, event: events.MotionProposed) -> Motion:
         rule=rule,
         attempt=event.attempt,
     )
-    # A text that the cell wanted secret stays so when it is put again.
-    wanted = any(old.slip and _same_question(old, event) for old in state.motions_on(event.item))
+    # A question that was to be decided by secret ballot stays secret when it is put again.
+    was_secret = any(
+        earlier_motion.slip and _same_question(earlier_motion, event)
+        for earlier_motion in state.motions_on(event.item)
+    )
     slip = None
-    if wanted or rule.ballot is BallotForm.SECRET:
+    if was_secret or rule.ballot is BallotForm.SECRET:
         slip = event.matter.slip if event.matter else Slip("question")
     motion = replace(motion, matter=event.matter, draft=event.draft)
     return replace(motion, slip=slip, why_ordinary=event.why_ordinary)
 
 
-def _same_question(earlier: Motion, event: events.MotionProposed) -> bool:
+def _same_question(earlier_motion: Motion, event: events.MotionProposed) -> bool:
     """Whether two motions ask the same question, ignoring the draft's version."""
-    if earlier.draft and event.draft:
+    if earlier_motion.draft and event.draft:
         return (
-            replace(earlier.draft, version=event.draft.version, hash=event.draft.hash)
+            replace(earlier_motion.draft, version=event.draft.version, hash=event.draft.hash)
             == event.draft
         )
-    return earlier.hash == event.hash
+    return earlier_motion.hash == event.hash
 
 
-def _proposed(state: State, event: events.MotionProposed) -> State:
+def _add_motion(state: State, event: events.MotionProposed) -> State:
     motion = proposed_motion(state, event)
     if event.repeats is not None:
-        state = _motion(state, event.repeats, repeated_by=event.motion)
+        state = _update_motion(state, event.repeats, repeated_by=event.motion)
     return replace(state, motions={**state.motions, event.motion: motion})
 
 
-def _opened(state: State, event: events.VoteOpened, logged: LoggedEvent) -> State:
-    excluded = tuple((person, Exclusion(why)) for person, why in event.excluded)
+def _open_vote(state: State, event: events.VoteOpened, logged: LoggedEvent) -> State:
+    exclusions = tuple((person, Exclusion(reason)) for person, reason in event.excluded)
     box = state.motions[event.motion].box if event.box else None
-    opened = _motion(
+    opened_state = _update_motion(
         state,
         event.motion,
         stage=MotionStage.OPEN,
-        base=Base(event.base, excluded, event.if_voting),
+        base=Base(event.base, exclusions, event.if_voting),
         opened_at=logged.time,
         opened_seq=logged.seq,
         closes_at=from_text(event.closes_at),
@@ -183,7 +212,7 @@ def _opened(state: State, event: events.VoteOpened, logged: LoggedEvent) -> Stat
         why_unheard=event.why_unheard,
         box=box and replace(box, stage=BoxStage.OPEN),
     )
-    return _asking_recorder(_with_voters(opened, event.motion), logged)
+    return _asking_recorder(_with_voters(opened_state, event.motion), logged)
 
 
 def _asking_recorder(state: State, logged: LoggedEvent) -> State:

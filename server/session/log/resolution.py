@@ -51,7 +51,7 @@ class Part:
 
     id: str
     kind: PartKind
-    text: str  # of a table: `table_text(rows)`
+    text: str  # for a table, this is `table_text(rows)`
     parent: Annotated[str | None, OMITTED_IF_NONE] = None
     label: Annotated[str | None, OMITTED_IF_NONE] = None  # the author's; "" if there is none
     rows: Annotated[Rows | None, OMITTED_IF_NONE] = None
@@ -83,15 +83,15 @@ def with_cell(table: Part, at: tuple[int, int], words: str) -> Part:
 
 def placed_cells(rows: Rows) -> Iterator[tuple[int, int, DraftCell]]:
     """Yields each cell after the row and the column in which it begins, both from 0."""
-    free_from: dict[int, int] = {}  # by column, the first row that no cell covers
+    first_free_row: dict[int, int] = {}  # by column, the first row that no cell covers
     for row, cells in enumerate(rows):
         column = 0
         for cell in cells:
-            while free_from.get(column, 0) > row:
+            while first_free_row.get(column, 0) > row:
                 column += 1
             yield row, column, cell
-            covered = range(column, min(column + cell.columns, MAX_COLUMNS))
-            free_from |= dict.fromkeys(covered, row + cell.rows)
+            covered_columns = range(column, min(column + cell.columns, MAX_COLUMNS))
+            first_free_row |= dict.fromkeys(covered_columns, row + cell.rows)
             column += cell.columns
 
 
@@ -170,21 +170,27 @@ def lineages(parts: Iterable[Part]) -> dict[str, tuple[Part, ...]]:
 
 
 def positions(parts: Sequence[Part]) -> dict[str, Position]:
+    """Returns by id how each part is cited, such as point a of clause 2 of article 1."""
     by_id = _flat_positions(parts)
-    counted = Counter[object]()
+    counts = Counter[object]()
     for part in parts:
         if part.label is not None:
-            outer = by_id[part.parent].path if part.parent in by_id else ()
-            if outer and outer[0][0] == "paragraph" and any(map(str.isdigit, part.label)):
-                outer = outer[1:]  # the sentence that introduces numbered points is not cited
-            noun, number = _name(part, outer[0][0] if outer else "")
-            counted[part.parent, noun] += 1
-            own = (noun, number or str(counted[part.parent, noun]))
-            by_id[part.id] = replace(by_id[part.id], path=(own, *outer))
+            parent_path = by_id[part.parent].path if part.parent in by_id else ()
+            if (
+                parent_path
+                and parent_path[0][0] == "paragraph"
+                and any(map(str.isdigit, part.label))
+            ):
+                # The sentence that introduces numbered points is not cited.
+                parent_path = parent_path[1:]
+            noun, number = _noun_and_number(part, parent_path[0][0] if parent_path else "")
+            counts[part.parent, noun] += 1
+            own_step = (noun, number or str(counts[part.parent, noun]))
+            by_id[part.id] = replace(by_id[part.id], path=(own_step, *parent_path))
     return by_id
 
 
-def _name(part: Part, outer: str) -> tuple[str, str]:
+def _noun_and_number(part: Part, parent_noun: str) -> tuple[str, str]:
     """Returns a key of `drafts.place`, and the author's number if there is one."""
     label = parse_label(part.label or "")
     number = label.numeral if label else ""
@@ -192,37 +198,40 @@ def _name(part: Part, outer: str) -> tuple[str, str]:
         noun = "article" if label.style.noun == "điều" else "named"
         return noun, label.style.before.capitalize() + number
     if part.kind == "section":
-        return "subdivision" if outer else "division", number
+        return "subdivision" if parent_noun else "division", number
     if part.rows or part.footnote:
         return "table" if part.rows else "footnote", number
     if not number:
         return "bullet" if label else "paragraph", ""
-    if outer == "article" and number.isdigit():
+    if parent_noun == "article" and number.isdigit():
         return "clause", number
-    return "item" if outer in ("point", "item") else "point", number
+    return "item" if parent_noun in ("point", "item") else "point", number
 
 
 def _flat_positions(parts: Iterable[Part]) -> dict[str, Position]:
     """Counts sections, and points and paragraphs anew in each section."""
     by_id = {}
-    counted = Counter[PartKind]()
+    counts = Counter[PartKind]()
     section = ""
     for part in parts:
-        counted[part.kind] += 1
+        counts[part.kind] += 1
         if part.kind == "section":
-            section = roman(counted["section"])
-            counted["point"] = 0
-            counted["paragraph"] = 0
+            section = roman(counts["section"])
+            counts["point"] = 0
+            counts["paragraph"] = 0
             by_id[part.id] = Position(part.kind, section, "")
         else:
-            by_id[part.id] = Position(part.kind, str(counted[part.kind]), section)
+            by_id[part.id] = Position(part.kind, str(counts[part.kind]), section)
     return by_id
 
 
 def counted_labels(parts: Sequence[Part]) -> dict[str, str]:
     """The labels of a flat text, by id: `I.` for a section, `1.` for a point, else ""."""
     pairs = _flat_positions(parts).items()
-    return {name: "" if at.kind == "paragraph" else f"{at.number}." for name, at in pairs}
+    return {
+        part_id: "" if position.kind == "paragraph" else f"{position.number}."
+        for part_id, position in pairs
+    }
 
 
 def labels(parts: Sequence[Part]) -> dict[str, str]:
@@ -234,9 +243,10 @@ def with_part(text: ResolutionText, part: Part, after: Iterable[str] = ()) -> Re
 
     A new part follows the first of the ids `after` that the text has, or else comes first.
     """
-    places = {old.id: place for place, old in enumerate(text.parts)}
+    places = {old_part.id: place for place, old_part in enumerate(text.parts)}
     if part.id in places:
-        start, end = places[part.id], places[part.id] + 1
+        start = places[part.id]
+        end = start + 1
     else:
         start = end = next((places[name] + 1 for name in after if name in places), 0)
     return replace(text, parts=(*text.parts[:start], part, *text.parts[end:]))

@@ -58,49 +58,51 @@ def difference(old: ResolutionText, new: ResolutionText) -> Difference:
     )
 
 
-def _rows(old: Sequence[Row], new: Sequence[Row]) -> Iterator[RowChange[Row]]:
-    places = {row.id: place for place, row in enumerate(old)}
-    ids = {row.id for row in new}
-    unmoved = _longest_ascending([places[row.id] for row in new if row.id in places])
+def _rows(old_rows: Sequence[Row], new_rows: Sequence[Row]) -> Iterator[RowChange[Row]]:
+    places = {row.id: place for place, row in enumerate(old_rows)}
+    ids = {row.id for row in new_rows}
+    unmoved_places = _longest_ascending([places[row.id] for row in new_rows if row.id in places])
 
     def deleted_after(place: int) -> Iterator[RowChange[Row]]:
-        for later in takewhile(lambda n: n not in unmoved, range(place + 1, len(old))):
-            if (row := old[later]).id not in ids:
+        for later_place in takewhile(
+            lambda n: n not in unmoved_places, range(place + 1, len(old_rows))
+        ):
+            if (row := old_rows[later_place]).id not in ids:
                 yield RowChange(
                     row=row, old=row, change="deleted", moved=False, runs=word_runs(row.text, "")
                 )
 
     yield from deleted_after(-1)
-    for row in new:
+    for row in new_rows:
         if (place := places.get(row.id)) is None:
             yield RowChange(
                 row=row, old=None, change="inserted", moved=False, runs=word_runs("", row.text)
             )
             continue
-        was = old[place]
-        same = was == row
-        moved = place not in unmoved
+        old_row = old_rows[place]
+        is_unchanged = old_row == row
+        has_moved = place not in unmoved_places
         if isinstance(row, Part):
-            same = was.wording == row.wording
-            moved = moved or was.parent != row.parent
+            is_unchanged = old_row.wording == row.wording
+            has_moved = has_moved or old_row.parent != row.parent
         yield RowChange(
             row=row,
-            old=was,
-            change="kept" if same else "changed",
-            moved=moved,
-            runs=word_runs(was.text, row.text),
+            old=old_row,
+            change="kept" if is_unchanged else "changed",
+            moved=has_moved,
+            runs=word_runs(old_row.text, row.text),
         )
-        if place in unmoved:
+        if place in unmoved_places:
             yield from deleted_after(place)
 
 
 def _longest_ascending(numbers: Sequence[int]) -> set[int]:
     """A longest increasing subsequence, so that as few rows as possible count as moved."""
-    best: list[tuple[int, ...]] = []  # of each length, the one that ends lowest
+    best_runs: list[tuple[int, ...]] = []  # of each length, the one that ends lowest
     for number in numbers:
-        length = bisect_left(best, number, key=lambda run: run[-1])
-        best[length : length + 1] = [(*(best[length - 1] if length else ()), number)]
-    return set(best[-1]) if best else set()
+        length = bisect_left(best_runs, number, key=lambda run: run[-1])
+        best_runs[length : length + 1] = [(*(best_runs[length - 1] if length else ()), number)]
+    return set(best_runs[-1]) if best_runs else set()
 
 
 def word_runs(old: str, new: str) -> tuple[WordRun, ...]:
@@ -113,11 +115,11 @@ def word_runs(old: str, new: str) -> tuple[WordRun, ...]:
 def _word_runs(old: str, new: str) -> tuple[WordRun, ...]:
     pieces: list[tuple[RunKind, str]] = []
     old_at = new_at = 0
-    for was, word in _common_words(old, new):
-        pieces += _replacement(old[old_at : was.start()], new[new_at : word.start()])
-        pieces.append(("kept", word[0]))
-        old_at = was.end()
-        new_at = word.end()
+    for old_word, new_word in _common_words(old, new):
+        pieces += _replacement(old[old_at : old_word.start()], new[new_at : new_word.start()])
+        pieces.append(("kept", new_word[0]))
+        old_at = old_word.end()
+        new_at = new_word.end()
     pieces += _replacement(old[old_at:], new[new_at:])
     runs = groupby((piece for piece in pieces if piece[1]), lambda piece: piece[0])
     return tuple(WordRun(kind, "".join(text for _, text in run)) for kind, run in runs)
@@ -128,13 +130,15 @@ def _common_words(old: str, new: str) -> Iterator[tuple[re.Match[str], re.Match[
 
     Vietnamese writes each syllable apart, and unrelated words share syllables.
     """
-    before = list(_WORD.finditer(old))
-    after = list(_WORD.finditer(new))
-    matcher = SequenceMatcher(None, [word[0] for word in before], [word[0] for word in after])
+    old_words = list(_WORD.finditer(old))
+    new_words = list(_WORD.finditer(new))
+    matcher = SequenceMatcher(
+        None, [word[0] for word in old_words], [word[0] for word in new_words]
+    )
     for old_at, new_at, size in matcher.get_matching_blocks():
-        at_an_end = (old_at, new_at) in ((0, 0), (len(before) - 1, len(after) - 1))
+        at_an_end = (old_at, new_at) in ((0, 0), (len(old_words) - 1, len(new_words) - 1))
         if size > 1 or at_an_end:
-            yield from zip(before[old_at:], after[new_at : new_at + size], strict=False)
+            yield from zip(old_words[old_at:], new_words[new_at : new_at + size], strict=False)
 
 
 def _replacement(old: str, new: str) -> list[tuple[RunKind, str]]:

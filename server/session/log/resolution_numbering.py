@@ -1,7 +1,7 @@
 """Renumbers a resolution's lists, in the author's style, when parts are removed or inserted.
 
-Later items move by one, so the author's gaps stay. Footnotes keep their numbers, which stand in
-other parts' words.
+Later items move by one, so gaps in the author's numbering stay: removing 2 from "1, 2, 5" gives
+"1, 4". Footnotes keep their numbers, because the text of other parts cites them.
 """
 
 from collections.abc import Collection, Mapping, Sequence
@@ -11,6 +11,7 @@ from server.session.log.resolution import Part, counted_labels
 from server.session.log.resolution_labels import Label, follows, parse_label, readings
 
 NumberedList = dict[str, Label]  # by part id, in reading order
+_COMMON_LETTERS = 4  # the Vietnamese and Latin alphabets of labels differ after "d"
 
 
 def numbered_lists(parts: Sequence[Part]) -> dict[str, NumberedList]:
@@ -19,25 +20,31 @@ def numbered_lists(parts: Sequence[Part]) -> dict[str, NumberedList]:
     for part in parts:
         if part.footnote or not (label := parse_label(part.label or "")) or not label.number:
             continue
-        if group := _continued(groups[::-1], part, label):
+        if group := _continued_group(groups[::-1], part, label):
             group.append(part)
         else:
             groups.append([part])
-    return {name: items for items in map(_read_together, groups) for name in items}
+    return {part_id: items for items in map(_read_together, groups) for part_id in items}
 
 
-def _continued(groups: list[list[Part]], part: Part, label: Label) -> list[Part] | None:
-    written = part.label or ""
+def _continued_group(groups: list[list[Part]], part: Part, label: Label) -> list[Part] | None:
+    """Returns the list that a part continues, or None if it begins a new one.
+
+    A list under the part's own parent is preferred to one that runs on from another parent.
+    """
+    label_text = part.label or ""
 
     def resumes(group: list[Part]) -> bool:
         return label.number > 1 and bool(_levels(group[0]) & _levels(group[-1]) & _levels(part))
 
     for group in groups:
-        last = group[-1]
-        if last.parent == part.parent and (follows(written, last.label or "") or resumes(group)):
+        last_part = group[-1]
+        if last_part.parent == part.parent and (
+            follows(label_text, last_part.label or "") or resumes(group)
+        ):
             return group
     for group in groups if label.number > 1 and not label.outer else ():
-        if resumes(group) and (label.style.noun or follows(written, group[-1].label or "")):
+        if resumes(group) and (label.style.noun or follows(label_text, group[-1].label or "")):
             return group
     return None
 
@@ -49,92 +56,136 @@ def _levels(part: Part) -> set[object]:
 def _read_together(group: list[Part]) -> NumberedList:
     """Reads a list in the system that fits all its labels with the fewest gaps."""
     options = {part.id: readings(part.label or "") for part in group}
-    shared = set.intersection(*map(_levels, group))
-    best = next((own.style.level for own in options[group[-1].id] if own.style.level in shared), ())
+    shared_levels = set.intersection(*map(_levels, group))
+    best_level = next(
+        (
+            reading.style.level
+            for reading in options[group[-1].id]
+            if reading.style.level in shared_levels
+        ),
+        (),
+    )
     return {
-        name: next((label for label in found if label.style.level == best), found[0])
-        for name, found in options.items()
+        part_id: next(
+            (label for label in part_readings if label.style.level == best_level), part_readings[0]
+        )
+        for part_id, part_readings in options.items()
     }
 
 
-def remove_numbered(parts: Sequence[Part], gone: Collection[str]) -> tuple[Part, ...]:
-    changed = {}
-    for name, items in numbered_lists(parts).items():
-        earlier = list(items)[: list(items).index(name)]
-        if count := sum(other in gone for other in earlier):
-            changed[name] = replace(items[name], number=max(1, items[name].number - count))
-    return _relabelled([part for part in parts if part.id not in gone], changed)
+def remove_numbered(parts: Sequence[Part], removed_ids: Collection[str]) -> tuple[Part, ...]:
+    new_labels = {}
+    for part_id, items in numbered_lists(parts).items():
+        preceding_ids = list(items)[: list(items).index(part_id)]
+        if count := sum(other in removed_ids for other in preceding_ids):
+            new_labels[part_id] = replace(
+                items[part_id], number=max(1, items[part_id].number - count)
+            )
+    return _apply_labels([part for part in parts if part.id not in removed_ids], new_labels)
 
 
 def insert_numbered(
-    parts: Sequence[Part], at: int, part: Part, origin: NumberedList
+    parts: Sequence[Part], index: int, part: Part, origin: NumberedList
 ) -> tuple[Part, ...]:
     """Inserts a part at an index. `origin` is the list that it comes from, with the part in it."""
-    result = (*parts[:at], part, *parts[at:])
+    result = (*parts[:index], part, *parts[index:])
     if part.id not in origin:
         return result
     label = origin[part.id]
     lists = numbered_lists(parts)
-    beside = [row for row in parts if row.parent == part.parent and _levels(row) & _levels(part)]
-    adjacent = [row.id for row in beside if label.number > 1 or row in parts[at : at + 1]]
-    items = next((lists[name] for name in (*origin, *adjacent) if name in lists), {})
-    later = {row.id: items[row.id] for row in parts[at:] if row.id in items}
-    last = max((own.number for name, own in items.items() if name not in later), default=0)
-    lower = max((own.number for own in origin.values() if own.number < label.number), default=0)
-    number = min([last + label.number - lower, *(own.number for own in later.values())])
+    siblings = [row for row in parts if row.parent == part.parent and _levels(row) & _levels(part)]
+    adjacent_ids = [
+        row.id for row in siblings if label.number > 1 or row in parts[index : index + 1]
+    ]
+    items = next((lists[part_id] for part_id in (*origin, *adjacent_ids) if part_id in lists), {})
+    later_items = {row.id: items[row.id] for row in parts[index:] if row.id in items}
+    previous_number = max(
+        (item_label.number for part_id, item_label in items.items() if part_id not in later_items),
+        default=0,
+    )
+    previous_origin_number = max(
+        (item_label.number for item_label in origin.values() if item_label.number < label.number),
+        default=0,
+    )
+    # The part keeps the gap to its predecessor that it had in its origin, but it never gets a
+    # higher number than the item that follows it has now.
+    number = min(
+        [
+            previous_number + label.number - previous_origin_number,
+            *(item_label.number for item_label in later_items.values()),
+        ]
+    )
     style = label.style
-    if any(own.number > 4 for own in items.values()):  # from here on the alphabets differ
+    if any(item_label.number > _COMMON_LETTERS for item_label in items.values()):
         style = replace(style, system=next(iter(items.values())).style.system)
-    changed = {
-        name: Label(replace(own.style, system=style.system), own.number + 1, own.outer)
-        for name, own in later.items()
+    new_labels = {
+        part_id: Label(
+            replace(item_label.style, system=style.system), item_label.number + 1, item_label.outer
+        )
+        for part_id, item_label in later_items.items()
     }
-    return _relabelled(result, changed | {part.id: Label(style, number, label.outer)})
+    return _apply_labels(result, new_labels | {part.id: Label(style, number, label.outer)})
 
 
-def renumbered(parts: Sequence[Part], before: Sequence[Part]) -> tuple[Part, ...]:
+def renumbered(parts: Sequence[Part], old_parts: Sequence[Part]) -> tuple[Part, ...]:
     """Numbers the author's lists again after an edit by an editor that knows no labels."""
-    old = {part.id: part for part in before}
-    counted = counted_labels(before)
-    changed: dict[str, Label] = {}
-    for items in {id(items): items for items in numbered_lists(before).values()}.values():
-        if all(old[name].label == counted[name] for name in items):
+    old_parts_by_id = {part.id: part for part in old_parts}
+    automatic_labels = counted_labels(old_parts)
+    new_labels: dict[str, Label] = {}
+    for items in {id(items): items for items in numbered_lists(old_parts).values()}.values():
+        if all(old_parts_by_id[part_id].label == automatic_labels[part_id] for part_id in items):
             continue  # such an editor counts these itself
-        places = {(old[name].parent, old[name].kind) for name in items}
-        first = next(iter(items.values()))
-        now = [
+        places = {
+            (old_parts_by_id[part_id].parent, old_parts_by_id[part_id].kind) for part_id in items
+        }
+        first_label = next(iter(items.values()))
+        current_ids = [
             part.id
             for part in parts
-            if (part.parent, part.kind) in places and part.id not in changed
-            if part.id in items or part.id not in old or old[part.id].parent != part.parent
-            if part.kind != "paragraph" or first.style.level in _levels(part)
+            if (part.parent, part.kind) in places and part.id not in new_labels
+            if part.id in items
+            or part.id not in old_parts_by_id
+            or old_parts_by_id[part.id].parent != part.parent
+            if part.kind != "paragraph" or first_label.style.level in _levels(part)
         ]
-        anew = {name: replace(first, number=n) for n, name in enumerate(now, first.number)}
-        changed |= items if now == list(items) else anew
-    return follow_parents(_relabelled(parts, changed), before)
+        consecutive_labels = {
+            part_id: replace(first_label, number=n)
+            for n, part_id in enumerate(current_ids, first_label.number)
+        }
+        new_labels |= items if current_ids == list(items) else consecutive_labels
+    return follow_parents(_apply_labels(parts, new_labels), old_parts)
 
 
-def _relabelled(parts: Sequence[Part], changed: Mapping[str, Label]) -> tuple[Part, ...]:
+def _apply_labels(parts: Sequence[Part], new_labels: Mapping[str, Label]) -> tuple[Part, ...]:
     return tuple(
-        replace(row, label=str(changed[row.id])) if row.id in changed else row for row in parts
+        replace(row, label=str(new_labels[row.id])) if row.id in new_labels else row
+        for row in parts
     )
 
 
-def follow_parents(parts: Sequence[Part], *earlier: Sequence[Part]) -> tuple[Part, ...]:
+def follow_parents(parts: Sequence[Part], *source_texts: Sequence[Part]) -> tuple[Part, ...]:
     """Makes `2.1` into `3.1` if its parent was 2 in the text that it comes from and is 3 now."""
-    if not any((own := parse_label(part.label or "")) and own.outer for part in parts):
+    if not any((own_label := parse_label(part.label or "")) and own_label.outer for part in parts):
         return tuple(parts)
-    tied = set()
-    for text in earlier:
-        old = {part.id: parse_label(part.label or "") for part in text}
+    dependent_ids = set()
+    for text in source_texts:
+        old_labels = {part.id: parse_label(part.label or "") for part in text}
         for part in text:
-            own = old[part.id]
-            above = old.get(part.parent or "")
-            if own and above and own.outer == f"{above.numeral}.":
-                tied.add(part.id)
-    new: dict[str, Label] = {}
+            own_label = old_labels[part.id]
+            parent_label = old_labels.get(part.parent or "")
+            if own_label and parent_label and own_label.outer == f"{parent_label.numeral}.":
+                dependent_ids.add(part.id)
+    new_labels: dict[str, Label] = {}
     for part in parts:
         if label := parse_label(part.label or ""):
-            above = new.get(part.parent or "") if part.id in tied and label.outer else None
-            new[part.id] = replace(label, outer=f"{above.numeral}.") if above else label
-    return _relabelled(parts, {name: new[name] for name in tied if name in new})
+            parent_label = (
+                new_labels.get(part.parent or "")
+                if part.id in dependent_ids and label.outer
+                else None
+            )
+            new_labels[part.id] = (
+                replace(label, outer=f"{parent_label.numeral}.") if parent_label else label
+            )
+    return _apply_labels(
+        parts, {part_id: new_labels[part_id] for part_id in dependent_ids if part_id in new_labels}
+    )

@@ -60,21 +60,25 @@ Targets = Mapping[str, Sequence[tuple[Reference, Sequence[str]]]]
 
 @lru_cache(maxsize=2048)
 def references(words: str) -> tuple[Reference, ...]:
-    found = [Reference((("", mark),), mark) for mark in re.findall(r"\[\w+\]", words)]
-    for typed in words.splitlines():
-        line = _BRACKETED_ITEM.sub(r"\1", _LIST_SEPARATOR.sub(", ", " ".join(typed.split())))
+    all_references = [Reference((("", mark),), mark) for mark in re.findall(r"\[\w+\]", words)]
+    for typed_line in words.splitlines():
+        line = _BRACKETED_ITEM.sub(r"\1", _LIST_SEPARATOR.sub(", ", " ".join(typed_line.split())))
         for phrase in _PHRASE.finditer(line):
             if not phrase["compound"] and not _of_other_document(line, phrase.end()):
-                found += _phrase_references(phrase[0])
-    return tuple(found)
+                all_references += _phrase_references(phrase[0])
+    return tuple(all_references)
 
 
 def _of_other_document(words: str, end: int) -> bool:
     """Many names of documents are verbs too: "điểm 3, báo cáo chi ủy" cites no report."""
     if not (match := _OTHER_DOCUMENT.match(words, end)):
         return False
-    named = re.search("của|trong|tại|thuộc|điều lệ|luật|ước", match[0]) or not match[0].islower()
-    return bool(named or re.match(r" (?:(?:số )?\d|đó|(?:nêu|nói) trên)", words[match.end() :]))
+    is_document_name = (
+        re.search("của|trong|tại|thuộc|điều lệ|luật|ước", match[0]) or not match[0].islower()
+    )
+    return bool(
+        is_document_name or re.match(r" (?:(?:số )?\d|đó|(?:nêu|nói) trên)", words[match.end() :])
+    )
 
 
 def _phrase_references(phrase: str) -> Iterator[Reference]:
@@ -85,19 +89,25 @@ def _phrase_references(phrase: str) -> Iterator[Reference]:
     ]
     if " và " not in phrase and all(left[0] > right[0] for left, right in pairwise(steps)):
         steps.reverse()
-    for at, (rank, noun, numerals) in enumerate(steps):
-        outer = []
-        reached = rank
-        for other, name, numbers in steps[at + 1 :]:
-            if other > reached:
-                outer.append((name, numbers[0]))
-                reached = other
-        qualifies = at > 0 and steps[at - 1][0] < rank
-        for numeral in numerals[qualifies:]:
-            chain = ((noun, numeral), *outer)
+    for index, (rank, noun, numerals) in enumerate(steps):
+        outer_steps = []
+        outermost_rank = rank
+        for later_rank, later_noun, later_numerals in steps[index + 1 :]:
+            if later_rank > outermost_rank:
+                outer_steps.append((later_noun, later_numerals[0]))
+                outermost_rank = later_rank
+        qualifies_previous_step = index > 0 and steps[index - 1][0] < rank
+        # In "điểm a khoản 1, 2", khoản 1 only locates điểm a and is no reference of its own.
+        first_cited = 1 if qualifies_previous_step else 0
+        for numeral in numerals[first_cited:]:
+            chain = ((noun, numeral), *outer_steps)
             if numeral != "này":
-                named = tuple((name.lower(), own) for name, own in chain if own != "này")
-                yield Reference(named, " ".join(map(" ".join, chain)))
+                cited_steps = tuple(
+                    (later_noun.lower(), step_numeral)
+                    for later_noun, step_numeral in chain
+                    if step_numeral != "này"
+                )
+                yield Reference(cited_steps, " ".join(map(" ".join, chain)))
 
 
 class _Index:
@@ -107,85 +117,102 @@ class _Index:
         parts = implied_tree(text).parts
         self.lines = lineages(parts)
         self.labels = labels(parts)
-        self._found: dict[tuple[Step, ...], list[str]] = {}
+        self._matches_by_steps: dict[tuple[Step, ...], list[str]] = {}
 
     def resolve(self, reference: Reference, row: str) -> list[str]:
-        """Returns the matching parts that are nearest to the citing row."""
-        (noun, numeral), *outer = reference.steps
-        dotted = [("", own) for own in re.findall(r"\d+|[^\W\d]+", numeral)[::-1]]  # "II.1", "2a"
-        found = self._matching(reference.steps)
-        if not found and noun and len(dotted) > 1:
-            found = self._matching((*dotted, *outer))
-        around = {part.id for part in self.lines.get(row, ())[1:]}
+        """Returns the ids of the matching parts that are nearest to the citing row.
+
+        Another part is preferred to the citing row itself, then the part that shares the most
+        ancestors with the row, then the least deeply nested one.
+        """
+        (noun, numeral), *outer_steps = reference.steps
+        # A compound numeral such as "II.1" or "2a" may name several levels, outermost first.
+        components = re.findall(r"\d+|[^\W\d]+", numeral)
+        numeral_steps = [("", component) for component in reversed(components)]
+        candidates = self._matching(reference.steps)
+        if not candidates and noun and len(numeral_steps) > 1:
+            candidates = self._matching((*numeral_steps, *outer_steps))
+        citing_ancestors = {part.id for part in self.lines.get(row, ())[1:]}
         distance = {}
-        for name in found:
-            shared = sum(part.id in around for part in self.lines[name][1:])
-            distance[name] = (name == row, -shared, len(self.lines[name]))
-        nearest = min(distance.values(), default=None)
-        return [name for name in found if distance[name] == nearest]
+        for part_id in candidates:
+            shared_ancestors = sum(part.id in citing_ancestors for part in self.lines[part_id][1:])
+            distance[part_id] = (part_id == row, -shared_ancestors, len(self.lines[part_id]))
+        least_distance = min(distance.values(), default=None)
+        return [part_id for part_id in candidates if distance[part_id] == least_distance]
 
     def _matching(self, steps: tuple[Step, ...]) -> list[str]:
-        if steps not in self._found:
-            self._found[steps] = [name for name in self.lines if self._fits(name, steps)]
-        return self._found[steps]
+        if steps not in self._matches_by_steps:
+            self._matches_by_steps[steps] = [
+                part_id for part_id in self.lines if self._fits(part_id, steps)
+            ]
+        return self._matches_by_steps[steps]
 
-    def _fits(self, name: str, steps: Sequence[Step]) -> bool:
-        line = iter(self.lines[name])
-        return self._named(next(line), steps[0]) and all(
-            any(self._named(part, step) for part in line) for step in steps[1:]
+    def _fits(self, part_id: str, steps: Sequence[Step]) -> bool:
+        """Whether the part matches the first step, and its ancestors match the others in order."""
+        lineage = iter(self.lines[part_id])
+        return self._matches_step(next(lineage), steps[0]) and all(
+            any(self._matches_step(part, step) for part in lineage) for step in steps[1:]
         )
 
-    def _named(self, part: Part, step: Step) -> bool:
-        return _names(self.labels[part.id], *step)
+    def _matches_step(self, part: Part, step: Step) -> bool:
+        return _label_matches(self.labels[part.id], *step)
 
 
 @lru_cache(maxsize=4096)
-def _names(label: str, noun: str, numeral: str) -> bool:
+def _label_matches(label: str, noun: str, numeral: str) -> bool:
     if label.startswith("[") or numeral.startswith("["):
         return label == numeral
-    found = readings(label)
-    cited = readings(numeral)
-    if not found or not cited:
+    label_readings = readings(label)
+    cited_readings = readings(numeral)
+    if not label_readings or not cited_readings:
         return False
-    if own := found[0].style.noun:  # "Chương II" is also cited as "Chương 2"
-        return noun in ("", own) and (found[0].number, found[0].outer) == (
-            cited[0].number,
-            cited[0].outer,
+    if label_noun := label_readings[0].style.noun:  # "Chương II" is also cited as "Chương 2"
+        return noun in ("", label_noun) and (label_readings[0].number, label_readings[0].outer) == (
+            cited_readings[0].number,
+            cited_readings[0].outer,
         )
-    return noun not in ("điều", "chương", "phụ lục") and found[0].numeral == numeral
+    return noun not in ("điều", "chương", "phụ lục") and label_readings[0].numeral == numeral
 
 
 def _rows(text: ResolutionText) -> dict[str, str]:
     return {row.id: row.text for rows in (text.parts, text.tasks) for row in rows}
 
 
-def with_targets(known: Targets, text: ResolutionText, read: ResolutionText) -> Targets:
-    """Adds the references that are new in `text`. `read` is the text that their author saw."""
-    targets = dict(known)
+def with_targets(
+    known_targets: Targets, text: ResolutionText, seen_text: ResolutionText
+) -> Targets:
+    """Adds the references that are new in `text`. `seen_text` is the text that their author saw."""
+    targets = dict(known_targets)
     index = None
     for row, words in _rows(text).items():
-        old = known.get(row, ())
-        cited = references(words)
-        if cited == tuple(reference for reference, _ in old):
+        old_bindings = known_targets.get(row, ())
+        row_references = references(words)
+        if row_references == tuple(reference for reference, _ in old_bindings):
             continue
-        index = index or _Index(read)
-        bound = []
-        for at, reference in enumerate(cited):
+        index = index or _Index(seen_text)
+        bindings = []
+        for position, reference in enumerate(row_references):
             # When "điểm 3 và 4" is corrected to "điểm 2 và 3", the 3 is a new reference.
-            same = dict(old[at : at + 1] if len(old) == len(cited) else old)
-            bound.append((reference, same.get(reference) or index.resolve(reference, row)))
-        targets[row] = bound
+            reusable_bindings = dict(
+                old_bindings[position : position + 1]
+                if len(old_bindings) == len(row_references)
+                else old_bindings
+            )
+            bindings.append(
+                (reference, reusable_bindings.get(reference) or index.resolve(reference, row))
+            )
+        targets[row] = bindings
     return targets
 
 
 def stale_references(targets: Targets, text: ResolutionText) -> list[StaleReference]:
     """Returns the references that no longer name the part that they were written for."""
     index = _Index(text)
-    stale = (
+    mismatches = (
         StaleReference(row, reference.words, target)
         for row in _rows(text)
-        for reference, meant in targets.get(row, ())
-        for target in meant
+        for reference, intended_parts in targets.get(row, ())
+        for target in intended_parts
         if target not in index.resolve(reference, row)
     )
-    return list(dict.fromkeys(stale))
+    return list(dict.fromkeys(mismatches))

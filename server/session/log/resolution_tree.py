@@ -18,24 +18,26 @@ from server.session.log.resolution_numbering import (
 
 def subtree(parts: Sequence[Part], part_id: str) -> list[Part]:
     """Returns a part and its descendants; [] if it is unknown."""
-    found: dict[str | None, Part] = {}
+    parts_by_id: dict[str | None, Part] = {}
     for part in parts:
-        if part.id == part_id or part.parent in found:
-            found[part.id] = part
-    return list(found.values())
+        if part.id == part_id or part.parent in parts_by_id:
+            parts_by_id[part.id] = part
+    return list(parts_by_id.values())
 
 
 def branch(text: ResolutionText, part_id: str) -> tuple[Part, ...]:
     """Returns a part, its descendants, and the footnotes that only they cite."""
-    own = subtree(text.parts, part_id)
-    ids = {part.id for part in own}
-    rest = (row.text for row in text.parts if row.id not in ids)
-    elsewhere = "\n".join((text.title, *rest, *(task.text for task in text.tasks)))
-    notes = (note for note in _cited(text, own) if str(note.label) not in elsewhere)
-    return (*own, *(part for note in notes for part in subtree(text.parts, note.id)))
+    own_parts = subtree(text.parts, part_id)
+    ids = {part.id for part in own_parts}
+    other_texts = (row.text for row in text.parts if row.id not in ids)
+    remaining_text = "\n".join((text.title, *other_texts, *(task.text for task in text.tasks)))
+    notes = (
+        note for note in _cited_footnotes(text, own_parts) if str(note.label) not in remaining_text
+    )
+    return (*own_parts, *(part for note in notes for part in subtree(text.parts, note.id)))
 
 
-def _cited(text: ResolutionText, parts: Sequence[Part]) -> list[Part]:
+def _cited_footnotes(text: ResolutionText, parts: Sequence[Part]) -> list[Part]:
     words = "\n".join(part.text for part in parts)
     notes = (row for row in text.parts if row.footnote and row not in parts)
     return [note for note in notes if str(note.label) in words]
@@ -58,32 +60,45 @@ def with_branch(text: ResolutionText, source: ResolutionText, part: Part) -> Res
     If the text has the part, only its words change. Otherwise it comes with its descendants and
     their footnotes; the text must have its parent and none of its descendants.
     """
-    if standing := text.part(part.id):
-        label = standing.label if standing.kind == part.kind else part.label
-        return with_part(text, replace(part, parent=standing.parent, label=label))
-    own = subtree(source.parts, part.id)
-    notes = (row for note in _cited(source, own) for row in subtree(source.parts, note.id))
-    below = {row.id for row in own[1:]}
+    if existing_part := text.part(part.id):
+        label = existing_part.label if existing_part.kind == part.kind else part.label
+        return with_part(text, replace(part, parent=existing_part.parent, label=label))
+    own_parts = subtree(source.parts, part.id)
+    notes = (
+        row
+        for note in _cited_footnotes(source, own_parts)
+        for row in subtree(source.parts, note.id)
+    )
+    descendant_ids = {row.id for row in own_parts[1:]}
     parts = text.parts
     lists = numbered_lists(source.parts)
-    for row in (*own, *(note for note in notes if not text.part(note.id))):
-        at = _index_for(parts, row, ids_up_to(source, row.id))
+    for row in (*own_parts, *(note for note in notes if not text.part(note.id))):
+        index = _index_for(parts, row, ids_up_to(source, row.id))
         origin = lists.get(row.id, {})  # a list that comes back whole keeps its numbers
-        parts = insert_numbered(parts, at, row, {} if origin.keys() <= below else origin)
+        parts = insert_numbered(
+            parts, index, row, {} if origin.keys() <= descendant_ids else origin
+        )
     return replace(text, parts=follow_parents(parts, source.parts, text.parts))
 
 
-def _index_for(parts: Sequence[Part], part: Part, earlier: Sequence[str]) -> int:
-    """Behind the last descendant of the nearest of `earlier` that is a sibling, or else first."""
+def _index_for(parts: Sequence[Part], part: Part, preceding_ids: Sequence[str]) -> int:
+    """Returns the index at which to insert a part.
+
+    The part goes after the nearest sibling among `preceding_ids` and its descendants. Without such
+    a sibling, it becomes the first child of its parent. A top-level footnote goes to the other
+    footnotes, or else to the end.
+    """
     siblings = {row.id for row in parts if row.parent == part.parent}
-    if after := next((name for name in earlier if name in siblings), None):
-        at = parts.index(subtree(parts, after)[-1]) + 1
+    if previous_sibling := next(
+        (part_id for part_id in preceding_ids if part_id in siblings), None
+    ):
+        index = parts.index(subtree(parts, previous_sibling)[-1]) + 1
     else:
-        at = next((n for n, row in enumerate(parts, 1) if row.id == part.parent), 0)
-    if part.footnote and part.parent is None and not (at and parts[at - 1].footnote):
-        notes = (n for n, row in enumerate(parts) if row.footnote and not row.parent and n >= at)
+        index = next((n for n, row in enumerate(parts, 1) if row.id == part.parent), 0)
+    if part.footnote and part.parent is None and not (index and parts[index - 1].footnote):
+        notes = (n for n, row in enumerate(parts) if row.footnote and not row.parent and n >= index)
         return next(notes, len(parts))
-    return at
+    return index
 
 
 def with_addition(
@@ -97,16 +112,22 @@ def with_addition(
     if not text.is_tree:
         return with_part(text, part, ids_up_to(text, after))
     parts = text.parts
-    parent, at = _place_of_addition(text, text.part(after), inside)
-    nearest = (*parts[:at][::-1], *parts[at:])
-    model = next((row for row in nearest if row.parent == parent and _is_item(row)), None)
+    parent, index = _place_of_addition(text, text.part(after), inside)
+    parts_by_distance = (*parts[:index][::-1], *parts[index:])
+    model = next((row for row in parts_by_distance if row.parent == parent and _is_item(row)), None)
     if model is None:
-        return replace(text, parts=(*parts[:at], _first_item(text, part, parent), *parts[at:]))
-    added = replace(part, kind=model.kind, parent=parent, label=model.label)
+        return replace(
+            text, parts=(*parts[:index], _first_item(text, part, parent), *parts[index:])
+        )
+    new_part = replace(part, kind=model.kind, parent=parent, label=model.label)
     origin = numbered_lists(parts).get(model.id, {})
-    if own := origin.get(model.id):
-        origin = origin | {part.id: replace(own, number=own.number + (model in parts[:at]))}
-    return replace(text, parts=follow_parents(insert_numbered(parts, at, added, origin), parts))
+    if model_label := origin.get(model.id):
+        origin = origin | {
+            part.id: replace(model_label, number=model_label.number + (model in parts[:index]))
+        }
+    return replace(
+        text, parts=follow_parents(insert_numbered(parts, index, new_part, origin), parts)
+    )
 
 
 def _is_item(part: Part) -> bool:
@@ -123,15 +144,15 @@ def _place_of_addition(
         inside = False
     if anchor is None:
         return None, 0
-    above = text.part(anchor.parent)
+    parent = text.part(anchor.parent)
     holder = _list_holder(parts, anchor) if inside or anchor.kind == "section" else anchor
     points = [n for n, row in enumerate(parts) if row.parent == holder.id and row.kind == "point"]
     if inside:
         anchor = holder
     elif points and not holder.label:
         return holder.id, points[0]
-    if not inside and not anchor.label and above and above.kind != "section":
-        return _place_of_addition(text, above, inside)  # a point's own paragraph or table
+    if not inside and not anchor.label and parent and parent.kind != "section":
+        return _place_of_addition(text, parent, inside)  # a point's own paragraph or table
     end = parts.index(subtree(parts, anchor.id)[-1]) + 1
     if anchor.kind == "section" and not inside:
         children = (n for n, row in enumerate(parts) if row.parent == anchor.id and row.label)
@@ -147,8 +168,13 @@ def _list_holder(parts: Sequence[Part], part: Part) -> Part:
 
 
 def _first_item(text: ResolutionText, part: Part, parent: str | None) -> Part:
-    above = text.part(parent)
-    if above is None or above.kind == "section":
+    parent_part = text.part(parent)
+    if parent_part is None or parent_part.kind == "section":
         return replace(part, parent=parent, label="1.")
-    label = "a)" if above.kind == "point" else "+" if above.label == "-" else "-"
+    if parent_part.kind == "point":
+        label = "a)"
+    elif parent_part.label == "-":
+        label = "+"
+    else:
+        label = "-"
     return replace(part, kind="paragraph", parent=parent, label=label)

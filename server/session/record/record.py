@@ -35,10 +35,10 @@ class Vote:
 
     motion: Motion
     period: Period
-    present: int  # voters, when it opened
-    joined: int  # further ones who voted, or were there at its close
+    present: int  # the number of voters present when the vote opened
+    joined: int  # further voters who cast a ballot or were present at the close
     away: tuple[str, ...]
-    not_cast: tuple[str, ...]  # they, and those who were present and did not vote
+    not_cast: tuple[str, ...]  # all voters without a ballot, whether away or present
     base: int  # all voters, even if the majority is one of those present
     at_close: Headcount
 
@@ -85,7 +85,7 @@ class SessionRecord:
         state = self.state
         if state.ended_at is None:
             return state.time
-        acts = (
+        act_times = (
             step.at
             for step in state.history.steps
             if step.actor in state.members
@@ -93,11 +93,11 @@ class SessionRecord:
         )
         if self.approval is None:
             since = state.leaderless_since
-            return max([from_text(since), *acts]) if since else state.ended_at
+            return max([from_text(since), *act_times]) if since else state.ended_at
         end = self.approval.at
-        for at in (*acts, *([] if state.leaderless_since else [state.ended_at])):
-            if end < at <= end + CLOSING_WORDS:
-                end = at
+        for act_time in (*act_times, *([] if state.leaderless_since else [state.ended_at])):
+            if end < act_time <= end + CLOSING_WORDS:
+                end = act_time
         return end
 
     @property
@@ -106,8 +106,8 @@ class SessionRecord:
         return self.approval.at if self.approval else self.ended_at
 
     def _recesses_until(self, end: datetime) -> list[Period]:
-        begun = (pause for pause in self.state.recesses if pause.start <= end)
-        return [Period(pause.start, min(pause.end or end, end)) for pause in begun]
+        begun_recesses = (pause for pause in self.state.recesses if pause.start <= end)
+        return [Period(pause.start, min(pause.end or end, end)) for pause in begun_recesses]
 
     @cached_property
     def recesses(self) -> list[Period]:
@@ -115,10 +115,16 @@ class SessionRecord:
 
     def idle_until(self, end: datetime) -> list[Period]:
         """The hours without a step of the proceedings, as in a room left open overnight."""
-        acts = (step.at for step in self.state.history.steps if step.actor in self.state.members)
-        times = sorted(at for at in {self.opened_at, *acts, end} if self.opened_at <= at <= end)
-        quiet = (Period(a, b) for a, b in pairwise(times) if b - a >= IDLE)
-        return without(quiet, self._recesses_until(end))
+        act_times = (
+            step.at for step in self.state.history.steps if step.actor in self.state.members
+        )
+        times = sorted(
+            at for at in {self.opened_at, *act_times, end} if self.opened_at <= at <= end
+        )
+        quiet_periods = (
+            Period(start, stop) for start, stop in pairwise(times) if stop - start >= IDLE
+        )
+        return without(quiet_periods, self._recesses_until(end))
 
     @cached_property
     def idle(self) -> list[Period]:
@@ -126,8 +132,8 @@ class SessionRecord:
 
     def outages_until(self, end: datetime) -> list[Period]:
         """The time outside recesses in which the server was down."""
-        down = (Period(*outage) for outage in self.state.history.outages)
-        return without(within(down, [Period(self.opened_at, end)]), self._recesses_until(end))
+        downtimes = (Period(*outage) for outage in self.state.history.outages)
+        return without(within(downtimes, [Period(self.opened_at, end)]), self._recesses_until(end))
 
     @cached_property
     def outages(self) -> list[Period]:
@@ -135,10 +141,13 @@ class SessionRecord:
 
     def is_reconnection(self, absence: Absence) -> bool:
         """Whether a restart disconnected a member, who was soon back."""
-        away = absence.period
+        period = absence.period
         outages = self.state.history.outages
-        soon = any(since <= away.start and away.end <= back + BRIEF for since, back in outages)
-        return soon and absence.cause == "disconnected" and not absence.lasting
+        was_soon_back = any(
+            outage_start <= period.start and period.end <= outage_end + BRIEF
+            for outage_start, outage_end in outages
+        )
+        return was_soon_back and absence.cause == "disconnected" and not absence.lasting
 
     @cached_property
     def _reconnections(self) -> list[Period]:
@@ -151,8 +160,8 @@ class SessionRecord:
 
     @cached_property
     def working(self) -> list[Period]:
-        held = without([Period(self.opened_at, self.ended_at)], self.recesses)
-        return without(without(held, self.idle), self.outages)
+        periods_in_session = without([Period(self.opened_at, self.ended_at)], self.recesses)
+        return without(without(periods_in_session, self.idle), self.outages)
 
     @property
     def minutes(self) -> int:
@@ -162,18 +171,20 @@ class SessionRecord:
 
     def corrected(self, count: Headcount, at: datetime) -> Headcount:
         """Returns a headcount with the mistakes corrected that were noticed later."""
-        if not (self.state.struck or self._overlooked):
+        if not (self.state.struck or self._overlooked_voters):
             return count
-        wrong = {p for p, period in self.state.struck if period.start <= at < (period.end or at)}
-        overlooked = {p for p, until in self._overlooked.items() if at < until}
-        return replace(count, voters=(count.voters - wrong) | overlooked)
+        struck_voters = {
+            p for p, period in self.state.struck if period.start <= at < (period.end or at)
+        }
+        overlooked_voters = {p for p, until in self._overlooked_voters.items() if at < until}
+        return replace(count, voters=(count.voters - struck_voters) | overlooked_voters)
 
     @cached_property
     def _voters(self) -> frozenset[str]:
         return frozenset().union(*(count.voters for count in self.state.history.counts))
 
     @cached_property
-    def _overlooked(self) -> dict[str, datetime]:
+    def _overlooked_voters(self) -> dict[str, datetime]:
         """The voters in the base whom the roll call wrongly marked absent, and until when."""
         voters = (self.state.members[person] for person in self._voters)
         until = self.state.absence_corrected_at
@@ -215,10 +226,16 @@ class SessionRecord:
         end = self.business_ended_at
         spans = pairwise((*(min(count.at, end) for count in counts), end))
         periods = zip(counts, (Period(*span) for span in spans), strict=True)
-        counted = without(self.working, self._reconnections) if self.outages else self.working
-        held = [count for count, period in periods if duration(within([period], counted))]
-        corrected = (self.corrected(count, count.at) for count in held or counts[:1])
-        return min(corrected, key=lambda count: count.present - count.needed, default=None)
+        counted_periods = (
+            without(self.working, self._reconnections) if self.outages else self.working
+        )
+        working_counts = [
+            count for count, period in periods if duration(within([period], counted_periods))
+        ]
+        corrected_counts = (
+            self.corrected(count, count.at) for count in working_counts or counts[:1]
+        )
+        return min(corrected_counts, key=lambda count: count.present - count.needed, default=None)
 
     @cached_property
     def votes(self) -> dict[str, Vote]:
@@ -228,24 +245,27 @@ class SessionRecord:
         return {m.id: self._vote(m, steps) for m in motions if m.opened_at}
 
     def _vote(self, motion: Motion, steps: list[Step]) -> Vote:
-        opening, *later = (step for step in steps if step.seq >= motion.opened_seq)
-        at_close = self.count_at((*later, opening)[0])
-        first, last = self.count_at(opening).voters, at_close.voters
-        absent = left_out(motion, Exclusion.ABSENT)  # they get no ballot when they return
-        base = (*(motion.base.members if motion.base else ()), *absent)
-        last = last - set(absent)
-        cast = motion.counting.voters if motion.on_paper else set(filter(motion.has_voted, base))
-        not_cast = tuple(person for person in base if person not in cast)
-        away = tuple(person for person in not_cast if person not in last)
-        period = Period(opening.at, later[0].at if later else self.state.time)
-        joined = len(set(base) - first - set(away))
-        present = len(first.intersection(base))
+        opening, *later_steps = (step for step in steps if step.seq >= motion.opened_seq)
+        at_close = self.count_at(later_steps[0] if later_steps else opening)
+        opening_voters = self.count_at(opening).voters
+        closing_voters = at_close.voters
+        absent_voters = left_out(motion, Exclusion.ABSENT)  # they get no ballot when they return
+        base = (*(motion.base.members if motion.base else ()), *absent_voters)
+        closing_voters = closing_voters - set(absent_voters)
+        ballot_casters = (
+            motion.counting.voters if motion.on_paper else set(filter(motion.has_voted, base))
+        )
+        not_cast = tuple(person for person in base if person not in ballot_casters)
+        away_voters = tuple(person for person in not_cast if person not in closing_voters)
+        period = Period(opening.at, later_steps[0].at if later_steps else self.state.time)
+        joined_count = len(set(base) - opening_voters - set(away_voters))
+        present_count = len(opening_voters.intersection(base))
         return Vote(
             motion=motion,
             period=period,
-            present=present,
-            joined=joined,
-            away=away,
+            present=present_count,
+            joined=joined_count,
+            away=away_voters,
             not_cast=not_cast,
             base=len(base),
             at_close=at_close,
@@ -276,8 +296,8 @@ class SessionRecord:
         work = within(self.working, [Period(self.opened_at, self.business_ended_at)])
 
         def missed_much(person: Person) -> bool:
-            lost = duration(within((absence.period for absence in person.absences), work))
-            return lost >= BRIEF or any(absence.missed for absence in person.absences)
+            lost_time = duration(within((absence.period for absence in person.absences), work))
+            return lost_time >= BRIEF or any(absence.missed for absence in person.absences)
 
         return [person for person in self.attendees if person.reconnects or missed_much(person)]
 
@@ -288,60 +308,88 @@ class SessionRecord:
     def speakers(self) -> set[str]:
         """Those who had the floor, or whose words were noted, as they are in a hall."""
         notes = (note for note in self.state.notes if note.kind not in ("task", "conclusion"))
-        spoke = {note.person for note in notes} | {turn.person for turn in self.state.turns}
-        return {p for p, member in self.state.members.items() if member.attended and p in spoke}
+        speaker_ids = {note.person for note in notes} | {turn.person for turn in self.state.turns}
+        return {
+            p for p, member in self.state.members.items() if member.attended and p in speaker_ids
+        }
 
     def _person(self, member: Member) -> Person:
         if member.attended and member.intervals[0].start > self.ended_at:  # the room was left open
-            last = [member.statuses[0], *(s for s in member.statuses if s.at <= self.ended_at)][-1]
-            member = replace(member, attendance=last.attendance, reason=last.reason)
+            last_status = [
+                member.statuses[0],
+                *(s for s in member.statuses if s.at <= self.ended_at),
+            ][-1]
+            member = replace(member, attendance=last_status.attendance, reason=last_status.reason)
             return Person(replace(member, intervals=()), 0, (), ())
-        every = list(self._absences(member))
-        absences = tuple(absence for absence in every if self._matters(member.line.id, absence))
-        short = tuple(a.period for a in every if a not in absences and self.before_approval(a))
-        reconnects = short if duration(within(short, self.working)) >= LONG else ()
-        present = without(without(self.working, [a.period for a in absences]), reconnects)
-        return Person(member, whole_minutes(present) * member.attended, absences, reconnects)
+        every_absence = list(self._absences(member))
+        absences = tuple(
+            absence
+            for absence in every_absence
+            if self._is_worth_mentioning(member.line.id, absence)
+        )
+        short_periods = tuple(
+            a.period for a in every_absence if a not in absences and self.before_approval(a)
+        )
+        reconnects = short_periods if duration(within(short_periods, self.working)) >= LONG else ()
+        present_periods = without(without(self.working, [a.period for a in absences]), reconnects)
+        return Person(
+            member, whole_minutes(present_periods) * member.attended, absences, reconnects
+        )
 
     def _absences(self, member: Member) -> Iterator[Absence]:
-        def lost(vote: Vote, away: Period) -> bool:
+        def missed_vote(vote: Vote, absence_period: Period) -> bool:
             gets_ballot = not vote.motion.on_paper or member.place is Place.IN_ROOM
-            mostly = 2 * duration(within([away], [vote.period])) > duration([vote.period])
-            return member.line.id in (vote.not_cast if gets_ballot and mostly else vote.away)
+            was_mostly_away = 2 * duration(within([absence_period], [vote.period])) > duration(
+                [vote.period]
+            )
+            return member.line.id in (
+                vote.not_cast if gets_ballot and was_mostly_away else vote.away
+            )
 
         for absence in all_absences(self.state, member, self.ended_at):
-            decided = (vote for vote in self.votes_during(absence.period) if vote.motion.result)
-            missed = tuple(vote.motion.id for vote in decided if lost(vote, absence.period))
-            stated = replace(absence, missed=missed)
-            why = member.explanations.get(to_text(absence.period.start))
-            if why and (why.cause, absence.cause) != ("disconnected", "left"):  # noted since
-                reason = why.reason or absence.reason
-                stated = replace(stated, cause=why.cause, reason=reason, explained=True)
-            yield stated
+            decided_votes = (
+                vote for vote in self.votes_during(absence.period) if vote.motion.result
+            )
+            missed_motions = tuple(
+                vote.motion.id for vote in decided_votes if missed_vote(vote, absence.period)
+            )
+            stated_absence = replace(absence, missed=missed_motions)
+            explanation = member.explanations.get(to_text(absence.period.start))
+            # An explanation of a lost connection is out of date if the member has since been
+            # noted as having left.
+            if explanation and (explanation.cause, absence.cause) != ("disconnected", "left"):
+                reason = explanation.reason or absence.reason
+                stated_absence = replace(
+                    stated_absence, cause=explanation.cause, reason=reason, explained=True
+                )
+            yield stated_absence
 
-    def _matters(self, person: str, lost: Absence) -> bool:
+    def _is_worth_mentioning(self, person: str, absence: Absence) -> bool:
         """Whether to mention an absence. One that was read out stays mentioned."""
-        if lost.cause != "disconnected" or lost.explained:
+        if absence.cause != "disconnected" or absence.explained:
             return True
         # A new reading need not repeat what the one before it said.
-        period = lost.period
-        read = [] if self.running else self.steps(events.MinutesRead)[-1:]
-        moments = [*read, self.approval] if self.approval else read
-        if lost.missed or any(period.start <= step.at <= period.end for step in moments):
+        period = absence.period
+        last_reading = [] if self.running else self.steps(events.MinutesRead)[-1:]
+        moments = [*last_reading, self.approval] if self.approval else last_reading
+        if absence.missed or any(period.start <= step.at <= period.end for step in moments):
             return True
         if self.approval and period.start >= self.approval.at:
             return False
-        if (lost.lasting and self.running) or duration(within([period], self.working)) >= BRIEF:
+        if (absence.lasting and self.running) or duration(within([period], self.working)) >= BRIEF:
             return True
         cost_quorum = person in self._voters and any(map(period.overlaps, self.without_quorum))
-        return cost_quorum and not self.is_reconnection(lost)
+        return cost_quorum and not self.is_reconnection(absence)
 
     @cached_property
     def hall_outages(self) -> list[Period]:
         """When the hall had no link to those who attended remotely."""
+        # `hall_link` alternates between the times at which the link was lost and restored.
         changes = ((at, n % 2 == 0) for n, at in enumerate(self.state.history.hall_link))
         outages = within(while_true(changes, self.ended_at), self.working)
-        return [lost for lost in outages if duration([lost]) >= BRIEF or self.votes_during(lost)]
+        return [
+            outage for outage in outages if duration([outage]) >= BRIEF or self.votes_during(outage)
+        ]
 
     # Recording
 
@@ -355,6 +403,8 @@ class SessionRecord:
     @property
     def unrecorded_votes(self) -> list[str]:
         """The motions at whose vote neither sound nor picture was confirmed, if that was due."""
-        recorded = [*self.recorded("sound"), *self.recorded("picture")]
-        lacking = [key for key, vote in self.votes.items() if not within(recorded, [vote.period])]
-        return [] if self.state.convened.one_room else lacking
+        recorded_periods = [*self.recorded("sound"), *self.recorded("picture")]
+        unrecorded_motions = [
+            key for key, vote in self.votes.items() if not within(recorded_periods, [vote.period])
+        ]
+        return [] if self.state.convened.one_room else unrecorded_motions
