@@ -1,5 +1,7 @@
-"""Warns before any command that loses the quorum, changes a threshold, excuses unasked,
-puts telephones on hold, or overlooks a caller.
+"""Warns the sender of a command about side effects that are easy to overlook.
+
+A command may lose the quorum, change the votes that a decision needs, excuse a member whose
+absence request has no answer yet, put telephones on hold, or change the attendance of a caller.
 
 The warnings compare the states before and after the command's events, so a new command needs no
 code here.
@@ -36,13 +38,16 @@ def require_no_warning(context: CommandContext, events: Events) -> None:
         )
     if after.stage in ENDED or after.members == before.members:
         return
-    unanswered = _excused_without_answer(context, after)
-    sentences = [*_quorum_lost(before, after), *_thresholds_changed(before, after)]
-    sentences[:0] = [*_telephones_held(before, after), *_callers_overlooked(before, after)]
-    if unanswered:
-        sentences.insert(0, say("session.warning.unanswered", count=len(unanswered)))
+    unanswered_ids = _excused_without_answer(context, after)
+    sentences = [*_quorum_warnings(before, after), *_threshold_warnings(before, after)]
+    sentences[:0] = [
+        *_telephone_hold_warnings(before, after),
+        *_overlooked_caller_warnings(before, after),
+    ]
+    if unanswered_ids:
+        sentences.insert(0, say("session.warning.unanswered", count=len(unanswered_ids)))
     if sentences:
-        raise Unlawful("warning", text=join(sentences), unanswered=" ".join(unanswered))
+        raise Unlawful("warning", text=join(sentences), unanswered=" ".join(unanswered_ids))
 
 
 def _excused_without_answer(context: CommandContext, after: State) -> list[str]:
@@ -55,47 +60,67 @@ def _excused_without_answer(context: CommandContext, after: State) -> list[str]:
     ]
 
 
-def _telephones_held(before: State, after: State) -> Iterator[str]:
-    heard = {person for person, call in before.calls.items() if call.in_room}
-    if held := [after.name(p) for p, call in after.calls.items() if call.held and p in heard]:
+def _telephone_hold_warnings(before: State, after: State) -> Iterator[str]:
+    callers_in_room = {person for person, call in before.calls.items() if call.in_room}
+    if held_names := [
+        after.name(p) for p, call in after.calls.items() if call.held and p in callers_in_room
+    ]:
         count = quorum_now(after)
         figures = {"present": count.present, "base": count.base, "needed": needed_now(after)}
-        yield say("session.warning.telephones", names=", ".join(held))
-        if not any(_quorum_lost(before, after)):
+        yield say("session.warning.telephones", names=", ".join(held_names))
+        if not any(_quorum_warnings(before, after)):
             yield say("session.warning.present", **figures)
 
 
-def _callers_overlooked(before: State, after: State) -> Iterator[str]:
+def _overlooked_caller_warnings(before: State, after: State) -> Iterator[str]:
     for person in before.calls:
-        was = before.members[person]
-        now = after.members[person]
-        if now.attendance is was.attendance:
+        old_member = before.members[person]
+        new_member = after.members[person]
+        if new_member.attendance is old_member.attendance:
             continue
-        if now.attendance in (Attendance.ABSENT, Attendance.ABSENT_REASON):
-            yield say("session.warning.caller_absent", name=now.line.name)
-        elif now.present and now.call is None:
-            yield say("session.warning.caller_in_room", name=now.line.name)
+        if new_member.attendance in (Attendance.ABSENT, Attendance.ABSENT_REASON):
+            yield say("session.warning.caller_absent", name=new_member.line.name)
+        elif new_member.present and new_member.call is None:
+            yield say("session.warning.caller_in_room", name=new_member.line.name)
 
 
-def _quorum_lost(before: State, after: State) -> Iterator[str]:
-    was = quorum_now(before)
-    now = quorum_now(after)
-    limits = ((was.needed_half, now.needed_half), (needed_now(before), needed_now(after)))
-    missed = [new for old, new in limits if was.present >= old and now.present < new]
-    if missed and before.stage in CALLED:
-        yield say("session.warning.quorum", present=now.present, base=now.base, needed=max(missed))
+def _quorum_warnings(before: State, after: State) -> Iterator[str]:
+    old_quorum = quorum_now(before)
+    new_quorum = quorum_now(after)
+    limits = (
+        (old_quorum.needed_half, new_quorum.needed_half),
+        (needed_now(before), needed_now(after)),
+    )
+    missed_limits = [
+        new_limit
+        for old_limit, new_limit in limits
+        if old_quorum.present >= old_limit and new_quorum.present < new_limit
+    ]
+    if missed_limits and before.stage in CALLED:
+        yield say(
+            "session.warning.quorum",
+            present=new_quorum.present,
+            base=new_quorum.base,
+            needed=max(missed_limits),
+        )
 
 
-def _thresholds_changed(before: State, after: State) -> Iterator[str]:
-    said = set()
+def _threshold_warnings(before: State, after: State) -> Iterator[str]:
+    reported_changes = set()
     for subject, rule in _votes_ahead(after):
-        sizes = [base_now(state, rule.base).size for state in (before, after)]
-        old, new = map(rule.threshold.needed, sizes)
+        old_size = base_now(before, rule.base).size
+        new_size = base_now(after, rule.base).size
+        old_needed = rule.threshold.needed(old_size)
+        new_needed = rule.threshold.needed(new_size)
         # The roll call is expected to raise thresholds: exempt members count once they come.
-        if old == new or (new > old and before.stage is Stage.ROLL_CALL) or (old, new) in said:
+        if (
+            old_needed == new_needed
+            or (new_needed > old_needed and before.stage is Stage.ROLL_CALL)
+            or (old_needed, new_needed) in reported_changes
+        ):
             continue
-        said.add((old, new))
-        figures = {"old": f"{old}/{sizes[0]}", "new": f"{new}/{sizes[1]}"}
+        reported_changes.add((old_needed, new_needed))
+        figures = {"old": f"{old_needed}/{old_size}", "new": f"{new_needed}/{new_size}"}
         yield say("session.warning.threshold", subject=subject, **figures)
 
 

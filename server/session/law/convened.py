@@ -23,14 +23,18 @@ def require_convenable(convened: events.Convened, now: datetime) -> None:
     """Raises Unlawful unless roster, online eligibility, permit and attachments allow convening."""
     ids = [line.id for line in convened.roster]
     rules = held_under(rules_of_log(convened.rules), convened.kind, convened.mode)
-    known = convened.chair in ids and (convened.deputy is None or convened.deputy in ids)
-    once = len(ids) == len(set(ids)) == len({line.member_id for line in convened.roster})
-    if not once or not known or rules.version != convened.rule_version:
+    are_leaders_listed = convened.chair in ids and (
+        convened.deputy is None or convened.deputy in ids
+    )
+    are_ids_unique = len(ids) == len(set(ids)) == len({line.member_id for line in convened.roster})
+    if not are_ids_unique or not are_leaders_listed or rules.version != convened.rule_version:
         raise Unlawful("roster_invalid")
     standings = [standing(line) for line in convened.roster]
     if not can_decide(standings, rules):
-        needed = rules.number("cell.min_official_members")
-        raise Unlawful("cell_too_small", official=official_members(standings, rules), needed=needed)
+        minimum_members = rules.number("cell.min_official_members")
+        raise Unlawful(
+            "cell_too_small", official=official_members(standings, rules), needed=minimum_members
+        )
     require_fit_kind(convened, rules)
     if not convened.eligibility.eligible and not convened.one_room:
         raise Unlawful("not_eligible", sentence=convened.eligibility.sentence)
@@ -43,8 +47,8 @@ def require_convenable(convened: events.Convened, now: datetime) -> None:
         if date.fromisoformat(permit.date) > starts_at.astimezone(VIETNAM).date():
             raise Unlawful("authorisation_later", number=permit.number)
     for attachment in convened.documents:
-        late = needs_late_reason(rules, starts_at, from_text(attachment.uploaded_at))
-        if late and not attachment.late_reason:
+        is_late = needs_late_reason(rules, starts_at, from_text(attachment.uploaded_at))
+        if is_late and not attachment.late_reason:
             raise Unlawful("document_late", name=attachment.name)
 
 
@@ -70,17 +74,17 @@ def reschedule(state: State, actor: str, to: events.Rescheduled, now: datetime) 
         raise Unlawful("gathered_already")
     if from_text(to.starts_at) <= now:
         raise Unlawful("rescheduled_to_the_past")
-    same = (from_text(to.starts_at), to.place) == (state.starts_at, state.place)
+    is_unmoved = (from_text(to.starts_at), to.place) == (state.starts_at, state.place)
     if (to.month or to.title) and not state.convened.under_law(4):
         raise Unlawful("heading_fixed")
     if to.rules and not state.convened.under_law(4) and replaced_keys(rules_of_log(to.rules)):
         raise Unlawful("guidance_changed")
     if to.month and state.convened.round:
         raise Unlawful("month_unfit")
-    if (to.month or to.title) and same:
+    if (to.month or to.title) and is_unmoved:
         raise Unlawful("heading_without_move")
     require_fit_month(to.month or state.convened.month, from_text(to.starts_at))
-    return [] if same else [to]
+    return [] if is_unmoved else [to]
 
 
 def cancel(state: State, actor: str, reason: str) -> Events:
@@ -96,12 +100,15 @@ def add_document(
     """Returns the events that add an attachment and withdraw the one it replaces, if any."""
     require_leader(state, actor)
     require_before_opening(state)
-    if any(known.id == document.id for known in state.documents):
+    if any(attachment.id == document.id for attachment in state.documents):
         return []
-    added: Events = [events.DocumentAdded(document, actor)]
+    addition_events: Events = [events.DocumentAdded(document, actor)]
     if replaces is None:
-        return added
-    return [*added, events.DocumentWithdrawn(_document(state, replaces), reason, document.id)]
+        return addition_events
+    return [
+        *addition_events,
+        events.DocumentWithdrawn(_document(state, replaces), reason, document.id),
+    ]
 
 
 def withdraw_document(state: State, actor: str, document_id: str, reason: str) -> Events:
@@ -135,38 +142,54 @@ def require_before_opening(state: State) -> None:
 def amend_summons(state: State, actor: str, event: events.SummonsAmended) -> Events:
     """Validates an amended roster and returns its event; none if unchanged. Raises Unlawful."""
     require_before_opening(state)
-    convened = state.convened
-    same = (convened.chair, convened.deputy, set(convened.roster))
-    if same == (event.chair, event.deputy, set(event.roster)):
+    convening = state.convened
+    current_summons = (convening.chair, convening.deputy, set(convening.roster))
+    if current_summons == (event.chair, event.deputy, set(event.roster)):
         return []
     _require_same_pseudonyms(state, event)
-    after = amended(state, event, actor, state.time)
-    author = after.member(actor)
-    if (author is None or author.is_excluded) and (actor, convened.kind) != (
-        events.CONVENER,
-        "group",
-    ):
+    new_state = amended(state, event, actor, state.time)
+    author = new_state.member(actor)
+    is_group_convener = actor == events.CONVENER and convening.kind == "group"
+    if (author is None or author.is_excluded) and not is_group_convener:
         raise Unlawful("not_participant")
-    if after.members[event.chair].is_excluded or not event.reason.strip():
+    if new_state.members[event.chair].is_excluded or not event.reason.strip():
         raise Unlawful("roster_invalid")
-    require_enough_members(after)
-    require_fit_kind(after.convened, after.rules)
-    actual = current_eligibility(after)
-    logged = event.eligibility
-    if not actual.eligible and not convened.one_room:
-        raise Unlawful("not_eligible", sentence=actual.sentence_vi)
-    counted = (actual.denominator, actual.cannot_meet, actual.arithmetic.needed, actual.eligible)
-    if counted != (logged.denominator, logged.cannot_meet, logged.needed, logged.eligible):
+    require_enough_members(new_state)
+    require_fit_kind(new_state.convened, new_state.rules)
+    actual_eligibility = current_eligibility(new_state)
+    logged_eligibility = event.eligibility
+    if not actual_eligibility.eligible and not convening.one_room:
+        raise Unlawful("not_eligible", sentence=actual_eligibility.sentence_vi)
+    actual_figures = (
+        actual_eligibility.denominator,
+        actual_eligibility.cannot_meet,
+        actual_eligibility.arithmetic.needed,
+        actual_eligibility.eligible,
+    )
+    if actual_figures != (
+        logged_eligibility.denominator,
+        logged_eligibility.cannot_meet,
+        logged_eligibility.needed,
+        logged_eligibility.eligible,
+    ):
         raise Unlawful("roster_invalid")
     return [event]
 
 
 def _require_same_pseudonyms(state: State, event: events.SummonsAmended) -> None:
     """Raises Unlawful if a member is listed twice or a pseudonym passes to another member."""
-    listed = {line.id: line.member_id for line in event.roster}
-    known = {p: member.line.member_id for p, member in {**state.former, **state.members}.items()}
-    everybody = known | listed
-    once = len(listed) == len(event.roster) and len(set(everybody.values())) == len(everybody)
-    kept = known.items() <= everybody.items()
-    if not (once and kept and {event.chair, event.deputy or event.chair} <= listed.keys()):
+    listed_members = {line.id: line.member_id for line in event.roster}
+    known_members = {
+        p: member.line.member_id for p, member in {**state.former, **state.members}.items()
+    }
+    all_members = known_members | listed_members
+    are_ids_unique = len(listed_members) == len(event.roster) and len(
+        set(all_members.values())
+    ) == len(all_members)
+    are_pseudonyms_kept = known_members.items() <= all_members.items()
+    if not (
+        are_ids_unique
+        and are_pseudonyms_kept
+        and {event.chair, event.deputy or event.chair} <= listed_members.keys()
+    ):
         raise Unlawful("roster_invalid")

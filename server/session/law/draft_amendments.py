@@ -74,18 +74,18 @@ def propose_amendment(context: CommandContext[ProposeAmendment]) -> Events:
         cell=body.cell if body.action == "change" else None,
     )
     if body.action == "add" and draft.current.text.is_tree:
-        event = _placed_by_mark(draft.current.text, replace(event, inside=body.inside or None))
+        event = _place_by_mark(draft.current.text, replace(event, inside=body.inside or None))
     amendment = proposed_amendment(draft, event, context.actor, context.now)
     if amendment.new == amendment.old:
         raise Unlawful("amendment_changes_nothing")
     require_fit_text(draft.amended(amendment))
-    own = [other for other in draft.amendments if other.person == person]
-    waiting = [other for other in own if other.fate == "open"]
-    if body.comment is None and _content(amendment) in map(_content, waiting):
+    own_amendments = [other for other in draft.amendments if other.person == person]
+    open_amendments = [other for other in own_amendments if other.fate == "open"]
+    if body.comment is None and _content(amendment) in map(_content, open_amendments):
         return []  # the member and the session secretary both entered it
-    if len(own) >= MAX_PROPOSED:
+    if len(own_amendments) >= MAX_PROPOSED:
         raise Unlawful("amendments_too_many", most=MAX_PROPOSED, name=state.name(person))
-    if len(waiting) >= MAX_OPEN:
+    if len(open_amendments) >= MAX_OPEN:
         raise Unlawful("amendments_waiting", most=MAX_OPEN, name=state.name(person))
     return [event]
 
@@ -97,38 +97,43 @@ def _require_part_as_seen(draft: Draft, body: ProposeAmendment) -> None:
     if body.action == "add" and body.part is None:
         return
     text = draft.current.text
-    seen = draft.text_of(body.version)
+    seen_text = draft.text_of(body.version)
     if (part := text.part(body.part)) is None:
         raise Unlawful("draft_part_changed")
-    compared = {"add": 0, "change": 1, "delete": None}[body.action]
-    now, then = ([row.wording for row in branch(own, part.id)[:compared]] for own in (text, seen))
-    if now != then:
+    # An addition depends on no existing words, a change on the part's own words, and a deletion on
+    # the part's whole branch. None slices to the end.
+    compared_count = {"add": 0, "change": 1, "delete": None}[body.action]
+    current_wordings = [row.wording for row in branch(text, part.id)[:compared_count]]
+    seen_wordings = [row.wording for row in branch(seen_text, part.id)[:compared_count]]
+    if current_wordings != seen_wordings:
         raise Unlawful("draft_part_changed")
     cells = [(y, x) for y, row in enumerate(part.rows or ()) for x in range(len(row))]
     if body.action == "change" and (cells or body.cell) and body.cell not in cells:
         raise Unlawful("draft_cell_unknown")
 
 
-def _placed_by_mark(text: ResolutionText, event: AmendmentProposed) -> AmendmentProposed:
+def _place_by_mark(text: ResolutionText, event: AmendmentProposed) -> AmendmentProposed:
     """Puts words that begin with a mark, "c) …", into the nearest list that has such marks."""
     mark, words = split_label(event.text)
     label = parse_label(mark)
-    line = lineages(text.parts).get(event.part or "", ())
+    lineage = lineages(text.parts).get(event.part or "", ())
     if label is None or split_label(words)[0]:
         return event
     children = [part for part in text.parts if part.parent == event.part][::-1]
-    for part in children if event.inside else (*line[:1], *children, *line[1:]):
-        alike = any(own.style.level == label.style.level for own in readings(part.label or ""))
-        if alike and part.kind != "section" and not part.footnote:
+    for part in children if event.inside else (*lineage[:1], *children, *lineage[1:]):
+        has_same_style = any(
+            reading.style.level == label.style.level for reading in readings(part.label or "")
+        )
+        if has_same_style and part.kind != "section" and not part.footnote:
             return replace(event, part=part.id, text=words, inside=None)
     return event
 
 
 def _content(amendment: DraftAmendment) -> tuple[object, ...]:
-    old = amendment.old
-    new = amendment.new
-    replaced = [(part.id, part.wording) for part in (old, *amendment.removes) if part]
-    return replaced, amendment.after, new and (new.text, new.parent)
+    old_part = amendment.old
+    new_part = amendment.new
+    replaced_parts = [(part.id, part.wording) for part in (old_part, *amendment.removes) if part]
+    return replaced_parts, amendment.after, new_part and (new_part.text, new_part.parent)
 
 
 def withdraw_amendment(context: CommandContext[AmendmentCommand]) -> Events:
@@ -171,18 +176,18 @@ def set_aside_amendment(context: CommandContext[AmendmentCommand]) -> Events:
         return []
     changeable_draft(context.state, draft.item)
     if amendment.fate in ("taken", "reworded"):
-        return _taken_out(context.state, draft, amendment)
+        return _take_out_events(context.state, draft, amendment)
     require_open(amendment)
     return [AmendmentSetAside(amendment.id)]
 
 
-def _taken_out(state: State, draft: Draft, amendment: DraftAmendment) -> Events:
+def _take_out_events(state: State, draft: Draft, amendment: DraftAmendment) -> Events:
     if amendment.taken_in is None or not draft.contains(amendment):
         raise Unlawful("draft_part_changed")
-    restoring = _restoring(state, draft, amendment.part, amendment.taken_in - 1)
-    if not restoring:
+    restore_events = _restore_events(state, draft, amendment.part, amendment.taken_in - 1)
+    if not restore_events:
         raise Unlawful("amendment_taken_elsewhere")
-    return [AmendmentSetAside(amendment.id), *restoring]
+    return [AmendmentSetAside(amendment.id), *restore_events]
 
 
 def restore_part(context: CommandContext[RestorePart]) -> Events:
@@ -194,8 +199,8 @@ def restore_part(context: CommandContext[RestorePart]) -> Events:
         return []
     amendment = draft.amendment(origin.amendment)
     if amendment and amendment.part == body.part and amendment.fate in ("taken", "reworded"):
-        return _taken_out(context.state, draft, amendment)
-    return _restoring(context.state, draft, body.part, origin.number - 1)
+        return _take_out_events(context.state, draft, amendment)
+    return _restore_events(context.state, draft, body.part, origin.number - 1)
 
 
 def restored_text(draft: Draft, part: str, version: int) -> ResolutionText:
@@ -204,7 +209,7 @@ def restored_text(draft: Draft, part: str, version: int) -> ResolutionText:
     return draft.restored(part, version)
 
 
-def _restoring(state: State, draft: Draft, part: str, version: int) -> Events:
+def _restore_events(state: State, draft: Draft, part: str, version: int) -> Events:
     if (text := restored_text(draft, part, version)) == draft.current.text:
         return []
     return [replace(checked_revision(state, draft.item, text, "restored"), part=part)]
@@ -225,9 +230,8 @@ def _answerable_fate(draft: Draft, comment: str) -> CommentFate:
 
 
 def any_comment(context: CommandContext) -> bool:
-    return any(draft.comments for draft in context.state.drafts.values()) and any_changeable(
-        context
-    )
+    has_comments = any(draft.comments for draft in context.state.drafts.values())
+    return has_comments and any_changeable(context)
 
 
 def may_amend(context: CommandContext) -> bool:
@@ -235,13 +239,14 @@ def may_amend(context: CommandContext) -> bool:
 
 
 def any_amendment(context: CommandContext) -> bool:
-    return any(draft.amendments for draft in context.state.drafts.values()) and any_changeable(
-        context
-    )
+    has_amendments = any(draft.amendments for draft in context.state.drafts.values())
+    return has_amendments and any_changeable(context)
 
 
 def any_of_mine(context: CommandContext) -> bool:
-    waiting = (own for draft in context.state.drafts.values() for own in draft.open_amendments)
-    return any(context.actor in (own.person, own.entered_by) for own in waiting) and may_amend(
-        context
+    open_amendments = (
+        amendment for draft in context.state.drafts.values() for amendment in draft.open_amendments
     )
+    return any(
+        context.actor in (amendment.person, amendment.entered_by) for amendment in open_amendments
+    ) and may_amend(context)

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from datetime import date, datetime
 from functools import lru_cache
 from itertools import zip_longest
+from typing import NamedTuple
 
 from server.base.texts import say
 from server.base.user_text import shorten
@@ -16,35 +17,36 @@ from server.session.log.state import State
 from voting.matter import ON_PAPER
 from voting.wording import Reading, read
 
-QUOTED = 60  # characters of a row that an error message quotes
+QUOTED_CHARACTERS = 60  # characters of a row that an error message quotes
 
 
 def require_fit_text(text: ResolutionText) -> None:
     """Raises Unlawful for the first limit that a draft resolution's text violates."""
     require_fit_size(text)
-    path: list[str | None] = [None]
+    ancestor_ids: list[str | None] = [None]
     for part in text.parts:
-        words = shorten(part.text, QUOTED)
+        words = shorten(part.text, QUOTED_CHARACTERS)
         if part.rows and _overlaps(part.rows):
             raise Unlawful("draft_cells_overlap", words=words)
-        if part.parent not in path:
+        if part.parent not in ancestor_ids:
             raise Unlawful("draft_part_misplaced", words=words)
-        path[path.index(part.parent) + 1 :] = [part.id]
-        if len(path) > resolution.MAX_DEPTH + 1:
+        ancestor_ids[ancestor_ids.index(part.parent) + 1 :] = [part.id]
+        if len(ancestor_ids) > resolution.MAX_DEPTH + 1:
             raise Unlawful("draft_too_deep", words=words, most=resolution.MAX_DEPTH)
 
 
 def _overlaps(rows: resolution.Rows) -> bool:
-    free_from = [0] * resolution.MAX_COLUMNS
+    """Whether a merged cell of a table covers a position that a cell above it already covers."""
+    first_free_row = [0] * resolution.MAX_COLUMNS
     for row, column, cell in resolution.placed_cells(rows):
-        if max(free_from[column : column + cell.columns]) > row:
+        if max(first_free_row[column : column + cell.columns]) > row:
             return True
-        free_from[column : column + cell.columns] = [row + cell.rows] * cell.columns
+        first_free_row[column : column + cell.columns] = [row + cell.rows] * cell.columns
     return False
 
 
 def require_fit_size(text: ResolutionText) -> None:
-    """The limits that also hold for a text that is not yet nested."""
+    """Raises Unlawful for a violated limit on size. The text need not be nested yet."""
     if not text.title or not text.parts:
         raise Unlawful("draft_empty")
     for count, limit, code in (
@@ -54,36 +56,66 @@ def require_fit_size(text: ResolutionText) -> None:
     ):
         if count > limit:
             raise Unlawful(code, found=count, most=limit)
+    _require_fit_tables(text)
+    _require_fit_rows(text)
+    _require_distinct_ids(text)
+
+
+def _require_fit_tables(text: ResolutionText) -> None:
     cells = [placed for part in text.parts for placed in resolution.placed_cells(part.rows or ())]
     rows = sum(len(part.rows or ()) for part in text.parts)
     width = max((column + cell.columns for _, column, cell in cells), default=0)
     if max(rows, len(cells)) > resolution.MAX_CELLS or width > resolution.MAX_COLUMNS:
         limits = {"columns": resolution.MAX_COLUMNS, "cells": resolution.MAX_CELLS}
         raise Unlawful("draft_table_too_large", **limits)
-    for words, limit in (
-        *((cell.text, resolution.MAX_PART) for _, _, cell in cells if cell.text),
-        (text.title, resolution.MAX_TITLE),
-        *((part.text or part.label, resolution.MAX_PART) for part in text.parts if not part.rows),
-        *((task.text, resolution.MAX_TASK) for task in text.tasks),
-    ):
-        if not words:
-            raise Unlawful("draft_row_empty")
-        if len(words) > limit:
-            raise Unlawful("draft_row_too_long", words=shorten(words, QUOTED), most=limit)
+
+
+def _require_fit_rows(text: ResolutionText) -> None:
+    """Checks the length of each filled table cell, the title, each other part and each task."""
+    for part in text.parts:
+        for _, _, cell in resolution.placed_cells(part.rows or ()):
+            if cell.text:
+                _require_fit_length(cell.text, resolution.MAX_PART)
+    _require_fit_length(text.title, resolution.MAX_TITLE)
+    for part in text.parts:
+        if not part.rows:
+            _require_fit_length(part.text or part.label, resolution.MAX_PART)
+    for task in text.tasks:
+        _require_fit_length(task.text, resolution.MAX_TASK)
+
+
+def _require_fit_length(words: str | None, limit: int) -> None:
+    if not words:
+        raise Unlawful("draft_row_empty")
+    if len(words) > limit:
+        raise Unlawful("draft_row_too_long", words=shorten(words, QUOTED_CHARACTERS), most=limit)
+
+
+def _require_distinct_ids(text: ResolutionText) -> None:
     for ids in ([part.id for part in text.parts], [task.id for task in text.tasks]):
         if len(set(ids)) < len(ids):
             raise Unlawful("draft_ids_repeated")
 
 
-def cell_tasks(text: ResolutionText) -> list[tuple[str, str, str]]:
-    """Returns (assignee, text, deadline) of the draft's tasks that have all three."""
-    return [(task.person, task.text, task.due) for task in text.tasks if task.person and task.due]
+class CellTask(NamedTuple):
+    person: str
+    text: str
+    due: str  # an ISO date
+
+
+def cell_tasks(text: ResolutionText) -> list[CellTask]:
+    """Returns the draft's tasks that have both an assignee and a deadline."""
+    return [
+        CellTask(task.person, task.text, task.due)
+        for task in text.tasks
+        if task.person and task.due
+    ]
 
 
 def require_summoned(state: State, tasks: Sequence[DraftTask]) -> None:
     for task in tasks:
         if task.person is not None and task.person not in state.members:
-            raise Unlawful("draft_task_stranger", words=shorten(task.text, QUOTED))
+            raise Unlawful("draft_task_stranger", words=shorten(task.text, QUOTED_CHARACTERS))
 
 
 def require_givable_tasks(state: State, text: ResolutionText, now: datetime) -> None:
@@ -96,7 +128,9 @@ def require_givable_tasks(state: State, text: ResolutionText, now: datetime) -> 
         require_may_attend(state.members[person])
         if not deadline_fits(day := date.fromisoformat(due), now):
             raise Unlawful(
-                "draft_task_deadline", words=shorten(words, QUOTED), day=f"{day:%d/%m/%Y}"
+                "draft_task_deadline",
+                words=shorten(words, QUOTED_CHARACTERS),
+                day=f"{day:%d/%m/%Y}",
             )
 
 
@@ -108,7 +142,7 @@ def wording_warning(state: State, text: ResolutionText) -> Unlawful | None:
     """
     if not state.rules.flag("vote.wording_checked"):
         return None
-    match = _gravest(text, tuple(member.line.name for member in state.members.values()))
+    match = _gravest_reading(text, tuple(member.line.name for member in state.members.values()))
     if match is None:
         return None
     code = "wording_sanctions" if match.kind in ON_PAPER and match.person else "wording_other_kind"
@@ -116,11 +150,15 @@ def wording_warning(state: State, text: ResolutionText) -> Unlawful | None:
     return Unlawful(code, words=match.words, person=match.person, kind=kind)
 
 
-@lru_cache(maxsize=64)  # the chair's next step asks at every entry of the log
-def _gravest(text: ResolutionText, names: tuple[str, ...]) -> Reading | None:
+@lru_cache(maxsize=64)  # the chair's next step calls this after every entry of the log
+def _gravest_reading(text: ResolutionText, names: tuple[str, ...]) -> Reading | None:
     readings = ((line, read(line, names)) for line in _passages(text) if read(line).kind)
-    matches = [seen for line, seen in readings if seen.person or line.startswith(seen.words)]
-    return max(matches, key=lambda seen: (seen.kind in ON_PAPER, bool(seen.person)), default=None)
+    matches = [
+        reading for line, reading in readings if reading.person or line.startswith(reading.words)
+    ]
+    return max(
+        matches, key=lambda reading: (reading.kind in ON_PAPER, bool(reading.person)), default=None
+    )
 
 
 def _passages(text: ResolutionText) -> Iterator[str]:

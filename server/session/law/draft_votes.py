@@ -34,60 +34,73 @@ from voting.translatable import join
 
 
 def put_draft(context: CommandContext[PutDraft]) -> Events:
+    """Puts the current version of the whole draft resolution to the vote."""
     body = context.body
-    draft = _draft_at_hand(context.state, body.item)
+    draft = _votable_draft(context.state, body.item)
     require_version(context.state, draft, body.version)
-    return _put(context, _whole_proposal(context.state, draft))
+    return _propose_and_open(context, _whole_proposal(context.state, draft))
 
 
 def _whole_proposal(state: State, draft: Draft) -> MotionProposed:
     version = draft.current
     key = "drafts.motion.of_group" if state.convened.round else "drafts.motion.whole"
     text = say(key, title=version.text.title.rstrip("."), version=version.number)
-    return _proposal(state, draft, text)
+    return _draft_proposal(state, draft, text)
 
 
 def put_point(context: CommandContext[PutPoint]) -> Events:
     """Puts one part of the draft to a separate vote; it is deleted if it fails."""
     body = context.body
-    draft = _draft_at_hand(context.state, body.item)
+    draft = _votable_draft(context.state, body.item)
     require_version(context.state, draft, body.version)
     text = draft.current.text
-    if (part := text.part(body.part)) is None:
+    part = text.part(body.part)
+    if part is None:
         raise Unlawful("draft_part_changed")
     if not without_branch(text, part.id).parts:
         raise Unlawful("draft_only_part")
     place = place_of(text, part.id, whole=True)
     words = quotation(branch(text, part.id))
     question = say("drafts.motion.point", place=place, text=words)
-    return _put(context, _proposal(context.state, draft, question, part=part.id))
+    return _propose_and_open(context, _draft_proposal(context.state, draft, question, part=part.id))
 
 
 def put_amendment(context: CommandContext[PutAmendment]) -> Events:
     """Puts an amendment to the vote. If it was already accepted and fails, it is reverted."""
-    holder, amendment = amendment_of(context.state, context.body.amendment)
-    draft = _draft_at_hand(context.state, holder.item)
-    return _put(context, _amendment_proposal(context.state, draft, amendment))
+    amended_draft, amendment = amendment_of(context.state, context.body.amendment)
+    draft = _votable_draft(context.state, amended_draft.item)
+    return _propose_and_open(context, _amendment_proposal(context.state, draft, amendment))
 
 
 def _amendment_proposal(state: State, draft: Draft, amendment: DraftAmendment) -> MotionProposed:
+    """Builds the motion on an amendment. Raises Unlawful if it cannot be voted on.
+
+    An amendment that was accepted without a vote is already in the current text. It is taken out
+    again if the vote fails, so the text without it must be valid too. Any other amendment must
+    still apply to the current text.
+    """
     if amendment.fate == "taken" and amendment.taken_in and draft.contains(amendment):
-        before = restored_text(draft, amendment.part, amendment.taken_in - 1)
-        after = draft.current.text
-        require_fit_text(before)
+        text_without_amendment = restored_text(draft, amendment.part, amendment.taken_in - 1)
+        text_with_amendment = draft.current.text
+        require_fit_text(text_without_amendment)
     else:
         require_applicable(draft, amendment)
-        before = draft.current.text
-        after = draft.amended(amendment)
-    place = place_of(after if amendment.new else before, amendment.part, whole=not amendment.new)
+        text_without_amendment = draft.current.text
+        text_with_amendment = draft.amended(amendment)
+    if amendment.new:
+        place = place_of(text_with_amendment, amendment.part, whole=False)
+    else:  # a deleted part exists only in the text without the amendment
+        place = place_of(text_without_amendment, amendment.part, whole=True)
     question = say(f"drafts.motion.{amendment.action}", place=place, text=amendment.words)
-    if len(cells := amendment.changed_cells) == 1:
-        row, old, new = cells[0]
-        question = say("drafts.motion.cell", place=place, row=row, old=old, new=new)
-    return _proposal(state, draft, question, amendment=amendment.id)
+    changed_cells = amendment.changed_cells
+    if len(changed_cells) == 1:  # the motion quotes only that cell of the table
+        row, old_words, new_words = changed_cells[0]
+        question = say("drafts.motion.cell", place=place, row=row, old=old_words, new=new_words)
+    return _draft_proposal(state, draft, question, amendment=amendment.id)
 
 
-def _draft_at_hand(state: State, item: str) -> Draft:
+def _votable_draft(state: State, item: str) -> Draft:
+    """Returns the item's draft. Raises Unlawful unless a vote on it may be proposed now."""
     require_no_pending_vote(state)
     draft = changeable_draft(state, item)
     if state.current != item:
@@ -95,35 +108,53 @@ def _draft_at_hand(state: State, item: str) -> Draft:
     return draft
 
 
-def _proposal(
+def _draft_proposal(
     state: State, draft: Draft, text: str, amendment: str | None = None, part: str | None = None
 ) -> MotionProposed:
-    """Builds the motion on a draft, replacing an undecided motion on the same question."""
+    """Builds a motion on a draft, on one of its parts, or on an amendment to it.
+
+    If an undecided motion asks the same question, the new motion replaces it. That counts as a
+    further attempt only if the earlier motion was declared void.
+    """
     question = DraftQuestion(draft.current.number, draft.current.hash, amendment, part)
     kind = draft_decision(state) if question.whole else DecisionKind.ORDINARY
     event = proposal(state, draft.item, text, kind.value)
-    for before in state.motions_on(draft.item):
-        if before.draft == question and before.result is None and before.repeated_by is None:
-            attempt = before.attempt + (before.stage is MotionStage.VOID)
+    for earlier_motion in state.motions_on(draft.item):
+        is_undecided = earlier_motion.result is None and earlier_motion.repeated_by is None
+        if earlier_motion.draft == question and is_undecided:
+            attempt = earlier_motion.attempt
+            if earlier_motion.stage is MotionStage.VOID:
+                attempt += 1
             event = replace(
-                event, attempt=attempt, repeats=before.id, why_ordinary=before.why_ordinary
+                event,
+                attempt=attempt,
+                repeats=earlier_motion.id,
+                why_ordinary=earlier_motion.why_ordinary,
             )
     digest = hashlib.sha256(f"{text}\n{question.hash}".encode()).hexdigest()
     return replace(event, hash=digest, draft=question)
 
 
-def _put(context: CommandContext[Put], proposed: MotionProposed) -> Events:
-    """Proposes a motion and opens its vote if asked, unless secret: that needs counters first."""
-    motion = proposed_motion(context.state, proposed)
+def _propose_and_open(context: CommandContext[Put], proposal_event: MotionProposed) -> Events:
+    """Proposes a motion, and opens its vote too if the request asks for that.
+
+    A secret vote (a motion with a slip) is only proposed, because it needs a counting board before
+    it can open.
+    """
+    motion = proposed_motion(context.state, proposal_event)
     if not context.body.open or motion.slip is not None:
         require_askable(context.state, motion, context.now)
-        return [proposed]
+        return [proposal_event]
     votes.require_openable(context, motion)
-    return [proposed, votes.opening(context, motion, motion.id)]
+    return [proposal_event, votes.opening(context, motion, motion.id)]
 
 
 def require_no_draft_warning(context: CommandContext, events: Events) -> None:
-    """Warns before a vote on a draft of stale references, unread passages and open comments."""
+    """Raises a warning if the events propose a vote on a draft that may not be ready.
+
+    The warning names stale references. For a vote on the whole draft, it also names passages that
+    the import could not read and comments that have no answer.
+    """
     for event in events:
         if isinstance(event, MotionProposed) and event.draft:
             sentences = question_warnings(context.state.drafts[event.item], event.draft)
@@ -137,8 +168,8 @@ def require_no_draft_warning(context: CommandContext, events: Events) -> None:
 def _unread_passages(draft: Draft) -> list[str]:
     """Returns a warning if the text still has an import's placeholder for unread content."""
     text = draft.current.text
-    mark = say("paper_text.unread", what="").removesuffix("]")
-    places = [place_of(text, part.id) for part in text.parts if mark in part.text]
+    placeholder_start = say("paper_text.unread", what="").removesuffix("]")
+    places = [place_of(text, part.id) for part in text.parts if placeholder_start in part.text]
     return [say("drafts.warning.unread", places=join(places, "; "))] if places else []
 
 
@@ -153,5 +184,6 @@ def amendment_motion(state: State, draft: Draft, amendment: DraftAmendment) -> M
 
 
 def draft_to_put(context: CommandContext) -> bool:
+    """Whether the current item has a draft that is not yet adopted, and no vote is pending."""
     draft = context.state.draft_of(context.state.current)
     return draft is not None and draft.adopted_by is None and context.state.pending is None

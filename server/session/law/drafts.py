@@ -44,7 +44,7 @@ def circulate(state: State, actor: str, item: str, text: ResolutionText | None) 
 
 
 def _in_form_of_law(state: State, draft: Draft | None, text: ResolutionText) -> ResolutionText:
-    """Every text enters the log through here: as a tree from law 3, and flat before."""
+    """Converts a text to the form in which it is logged: a tree from law 3 on, flat before."""
     draft_text.require_fit_size(text)
     if not state.convened.under_law(3):
         return flattened(text)
@@ -61,13 +61,13 @@ def edit_draft(context: CommandContext[EditDraft]) -> Events:
         return []
     if draft or body.version:
         require_version(state, changeable_draft(state, body.item), body.version)
-    known = draft.current.text.tasks if draft else ()
-    require_summoned(state, [task for task in text.tasks if task not in known])
+    existing_tasks = draft.current.text.tasks if draft else ()
+    require_summoned(state, [task for task in text.tasks if task not in existing_tasks])
     asked_by = body.asked_by and member_of(state, body.asked_by).line.id
     if body.amendment is not None:
-        holder, amendment = amendment_of(state, body.amendment)
+        amended_draft, amendment = amendment_of(state, body.amendment)
         require_open(amendment)
-        if holder is not draft:
+        if amended_draft is not draft:
             raise Unlawful("amendment_unknown")
         asked_by = amendment.person
     event = checked_revision(state, body.item, text, "edited")
@@ -114,17 +114,17 @@ def changeable_draft(state: State, item: str) -> Draft:
 def any_changeable(context: CommandContext) -> bool:
     state = context.state
     pending = context.state.pending
-    voted = pending.item if pending and pending.draft else None
+    item_under_vote = pending.item if pending and pending.draft else None
     return any(
-        not (draft.withdrawn or draft.adopted_by or item == voted)
+        not (draft.withdrawn or draft.adopted_by or item == item_under_vote)
         and state.items[item].stage is not ItemStage.DONE
         for item, draft in state.drafts.items()
     )
 
 
-def require_version(state: State, draft: Draft, seen: int) -> None:
+def require_version(state: State, draft: Draft, seen_version: int) -> None:
     """Raises Unlawful unless the sender saw the draft's current version."""
-    if seen != (current := draft.current).number:
+    if seen_version != (current := draft.current).number:
         name = state.name(current.by) or state.name(state.chair)
         raise Unlawful("draft_stale", version=current.number, name=name)
 
@@ -156,21 +156,25 @@ def require_revisable(draft: Draft | None, text: ResolutionText) -> None:
         return
     if len(draft.versions) >= MAX_VERSIONS:
         raise Unlawful("draft_versions_too_many", most=MAX_VERSIONS)
-    before = draft.current.text
+    old_text = draft.current.text
     for part in sorted(draft.settled):
-        if _meaning(text, part) != _meaning(before, part):
-            place = place_of(before if before.part(part) else text, part)
+        if _meaning(text, part) != _meaning(old_text, part):
+            place = place_of(old_text if old_text.part(part) else text, part)
             raise Unlawful("draft_part_settled", place=place)
     for change in draft.amendments:
-        if change.fate == "rejected" and _reads_as(change, text) and not _reads_as(change, before):
+        if (
+            change.fate == "rejected"
+            and _reads_as(change, text)
+            and not _reads_as(change, old_text)
+        ):
             raise Unlawful("draft_part_settled", place=place_at(change.position))
 
 
 def _meaning(text: ResolutionText, part_id: str) -> object:
     """A part's words, and the point that they complete. Its section may change."""
     part = text.part(part_id)
-    above = text.part(part.parent) if part else None
-    return text.wording(part_id), above.id if above and above.kind != "section" else None
+    parent = text.part(part.parent) if part else None
+    return text.wording(part_id), parent.id if parent and parent.kind != "section" else None
 
 
 def _reads_as(amendment: DraftAmendment, text: ResolutionText) -> bool:
@@ -183,8 +187,8 @@ def revision(
     state: State, item: str, text: ResolutionText, cause: events.RevisionCause
 ) -> events.DraftRevised:
     draft = state.drafts.get(item)
-    before = draft.current.text if draft else EMPTY
-    unchanged = set(before.parts)
+    old_text = draft.current.text if draft else EMPTY
+    old_parts = set(old_text.parts)
     return events.DraftRevised(
         item=item,
         version=len(draft.versions) + 1 if draft else 1,
@@ -192,8 +196,8 @@ def revision(
         cause=cause,
         title=text.title,
         order=tuple(part.id for part in text.parts),
-        parts=tuple(part for part in text.parts if part not in unchanged),
-        tasks=None if text.tasks == before.tasks else text.tasks,
+        parts=tuple(part for part in text.parts if part not in old_parts),
+        tasks=None if text.tasks == old_text.tasks else text.tasks,
     )
 
 
@@ -206,11 +210,11 @@ def require_askable(state: State, motion: Motion, now: datetime) -> None:
         raise Unlawful("draft_motion_outdated")
     if not motion.draft.whole:
         return
-    if waiting := draft.open_amendments:
+    if open_amendments := draft.open_amendments:
         names = abbreviate_names(
-            list(dict.fromkeys(state.name(change.person) for change in waiting))
+            list(dict.fromkeys(state.name(change.person) for change in open_amendments))
         )
-        raise Unlawful("amendments_open", count=len(waiting), names=names)
+        raise Unlawful("amendments_open", count=len(open_amendments), names=names)
     draft_text.require_givable_tasks(state, draft.current.text, now)
 
 
@@ -220,8 +224,8 @@ def wording_warning(state: State, item: str, question: events.DraftQuestion) -> 
     text = draft.text_of(question.version)
     if not question.whole:
         amendment = draft.amendment(question.amendment)
-        added = (amendment.new,) if amendment and amendment.new else ()
-        text = ResolutionText("", added or branch(text, question.part or ""))
+        new_parts = (amendment.new,) if amendment and amendment.new else ()
+        text = ResolutionText("", new_parts or branch(text, question.part or ""))
     return draft_text.wording_warning(state, text)
 
 
@@ -231,8 +235,8 @@ def result_events(state: State, motion: Motion, passed: bool) -> Events:
         return []
     if question.whole:
         tasks = draft_text.cell_tasks(state.drafts[motion.item].current.text) if passed else []
-        numbered = enumerate(tasks, state.work.tasks_given + 1)
-        return [events.TaskGiven(f"t{number}", *task, motion.id) for number, task in numbered]
+        numbered_tasks = enumerate(tasks, state.work.tasks_given + 1)
+        return [events.TaskGiven(f"t{number}", *task, motion.id) for number, task in numbered_tasks]
     draft = state.drafts[motion.item]
     text = draft.current.text
     amendment = draft.amendment(question.amendment)

@@ -1,4 +1,4 @@
-"""Guests at a session: invitation, admission and their own acts. They are in no count."""
+"""Guests at a session: invitation, admission and their own acts. No count includes them."""
 
 from collections.abc import Collection
 from datetime import datetime, timedelta
@@ -45,17 +45,21 @@ def has_voice(state: State, person: str) -> bool:
 
 
 def invite(state: State, invitation: events.GuestInvited) -> Events:
-    invited = [guest for guest in state.guests.values() if guest.invitation]
+    invited_guests = [guest for guest in state.guests.values() if guest.invitation]
     if not state.convened.under_law(4):
         raise Unlawful("guest_earlier_law")
-    if state.stage in ENDED or state.minutes_agreed or len(invited) >= MAX_INVITATIONS:
+    if state.stage in ENDED or state.minutes_agreed or len(invited_guests) >= MAX_INVITATIONS:
         raise Unlawful("guest_invitations_over", most=MAX_INVITATIONS)
     if not (invitation.name and invitation.organisation):
         raise Unlawful("guest_unnamed")
-    taken = invitation.guest in state.guests or invitation.guest in state.members
-    if taken or any(old.name == invitation.name and not old.withdrawn for old in invited):
+    is_id_taken = invitation.guest in state.guests or invitation.guest in state.members
+    if is_id_taken or any(
+        guest.name == invitation.name and not guest.withdrawn for guest in invited_guests
+    ):
         raise Unlawful("guest_invited_already", name=invitation.name)
-    if state.convened.one_room if invitation.place == "remote" else not state.convened.has_room:
+    is_remote = invitation.place == "remote"
+    is_place_available = not state.convened.one_room if is_remote else state.convened.has_room
+    if not is_place_available:
         raise Unlawful("guest_place")
     for key in invitation.items:
         label = item_of(state, key).label
@@ -65,10 +69,10 @@ def invite(state: State, invitation: events.GuestInvited) -> Events:
 
 
 def uninvite(state: State, guest: str) -> Events:
-    known = state.guests.get(guest)
-    if known is None or known.invitation is None:
+    known_guest = state.guests.get(guest)
+    if known_guest is None or known_guest.invitation is None:
         raise Unlawful("guest_not_invited")
-    return [] if known.withdrawn or state.stage in ENDED else [events.GuestUninvited(guest)]
+    return [] if known_guest.withdrawn or state.stage in ENDED else [events.GuestUninvited(guest)]
 
 
 def request_admission(state: State, request: GuestAsked) -> Events:
@@ -76,12 +80,18 @@ def request_admission(state: State, request: GuestAsked) -> Events:
         return []
     if state.convened.one_room:
         raise Unlawful("guest_one_room")
-    known = state.guests.get(request.guest)
-    if known and (known.withdrawn or known.in_room):
+    known_guest = state.guests.get(request.guest)
+    if known_guest and (known_guest.withdrawn or known_guest.in_room):
         raise Unlawful("guest_not_invited")
-    announced = sum(guest.asked for guest in state.guests.values() if not guest.invitation)
-    count = known.asked if known and known.invitation else announced
-    if state.stage not in RUNNING or state.minutes_agreed or count >= MAX_ADMISSION_REQUESTS:
+    uninvited_requests = sum(guest.asked for guest in state.guests.values() if not guest.invitation)
+    request_count = (
+        known_guest.asked if known_guest and known_guest.invitation else uninvited_requests
+    )
+    if (
+        state.stage not in RUNNING
+        or state.minutes_agreed
+        or request_count >= MAX_ADMISSION_REQUESTS
+    ):
         raise Unlawful("guests_no_more")
     return [request]
 

@@ -47,19 +47,24 @@ def leaderless_since(state: State) -> datetime | None:
 
     Once the chair has been asked, a connected person counts only after doing something.
     """
-    heard = state.question.heard if state.question else frozenset[str]()
-    unanswered = answer_due(state)
+    active_ids = state.question.heard if state.question else frozenset[str]()
+    unanswered_since = answer_due(state)
     members = [state.members[person] for person in entitled_to_chair(state)]
-    idle = [m for m in members if m.connected]
-    absent_since = chair_away_since(state) or unanswered
+    idle_leaders = [m for m in members if m.connected]
+    absent_since = chair_away_since(state) or unanswered_since
     if state.stage in ENDED or absent_since is None:
         return None
-    if idle and (unanswered is None or any(m.line.id in heard for m in idle)):
+    if idle_leaders and (
+        unanswered_since is None or any(m.line.id in active_ids for m in idle_leaders)
+    ):
         return None
-    cut_off = [m.cut_off_at for m in members if not m.connected and m.cut_off_at is not None]
-    waited = [unanswered] if idle and unanswered else []
-    due = [state.starts_at] if state.stage in GATHERING else []  # nobody is late before the hour
-    return max([absent_since, *cut_off, *waited, *due])
+    disconnection_times = [
+        m.cut_off_at for m in members if not m.connected and m.cut_off_at is not None
+    ]
+    question_times = [unanswered_since] if idle_leaders and unanswered_since else []
+    # Nobody is missing before the time for which the session was convened.
+    start_times = [state.starts_at] if state.stage in GATHERING else []
+    return max([absent_since, *disconnection_times, *question_times, *start_times])
 
 
 def leaderless_deadlines(
@@ -69,29 +74,31 @@ def leaderless_deadlines(
     since = leaderless_since(state)
     if since is None:
         return None
-    counted = max(since, reachable_since or since)
-    recess = "recess_" if state.stage is Stage.RECESS else ""
-    pause = "waiting_" if state.stage in GATHERING else recess
+    timeout_start = max(since, reachable_since or since)
+    recess_prefix = "recess_" if state.stage is Stage.RECESS else ""
+    stage_prefix = "waiting_" if state.stage in GATHERING else recess_prefix
     try:
-        secretary = state.rules.number(f"leaderless.secretary_{recess}minutes")
-        itself = state.rules.number(f"leaderless.end_{pause}minutes")
+        secretary_minutes = state.rules.number(f"leaderless.secretary_{recess_prefix}minutes")
+        timeout_minutes = state.rules.number(f"leaderless.end_{stage_prefix}minutes")
     except RuleMissing:
         return None
     return LeaderlessDeadlines(
-        since, since + timedelta(minutes=secretary), counted + timedelta(minutes=itself)
+        since,
+        since + timedelta(minutes=secretary_minutes),
+        timeout_start + timedelta(minutes=timeout_minutes),
     )
 
 
 def ready_to_end_leaderless(context: CommandContext) -> None:
     state = context.state
-    lapse = leaderless_deadlines(state)
-    if lapse is None:
+    deadlines = leaderless_deadlines(state)
+    if deadlines is None:
         raise Unlawful("leader_is_here")
-    left = lapse.secretary_at - context.now
-    if left > timedelta():
-        minutes = int((lapse.secretary_at - lapse.since).total_seconds()) // 60
+    remaining_time = deadlines.secretary_at - context.now
+    if remaining_time > timedelta():
+        minutes = int((deadlines.secretary_at - deadlines.since).total_seconds()) // 60
         raise Unlawful(
-            "leaderless_too_short", minutes=minutes, left=ceil(left.total_seconds() / 60)
+            "leaderless_too_short", minutes=minutes, left=ceil(remaining_time.total_seconds() / 60)
         )
     require_here(state, context.actor)
 
@@ -99,7 +106,7 @@ def ready_to_end_leaderless(context: CommandContext) -> None:
 def end_leaderless(context: CommandContext[Reason]) -> Events:
     """Lets the session secretary end a session that has nobody to chair it."""
     since = leaderless_since(context.state)
-    assert since is not None  # `ready` holds
+    assert since is not None  # ready_to_end_leaderless has checked this
     return _end(context.state, context.body.reason.strip(), since)
 
 
@@ -107,10 +114,10 @@ def leaderless_timeout_events(state: State, reachable_since: datetime, now: date
     """Returns the events that end a leaderless session once its timeout has passed."""
     if state.stage not in RUNNING | {Stage.WAITING}:
         return []
-    lapse = leaderless_deadlines(state, reachable_since)
-    if lapse is None or now < lapse.ends_at:
+    deadlines = leaderless_deadlines(state, reachable_since)
+    if deadlines is None or now < deadlines.ends_at:
         return []
-    return _end(state, say("session.leaderless.reason"), lapse.since)
+    return _end(state, say("session.leaderless.reason"), deadlines.since)
 
 
 def closes_without_chair(state: State) -> bool:
@@ -130,20 +137,20 @@ def _end(state: State, reason: str, since: datetime) -> Events:
 
 def leaderless_notice(state: State, reachable_since: datetime | None, now: datetime) -> str:
     """Returns the on-screen notice of when a leaderless session ends, or "" if it is led."""
-    lapse = leaderless_deadlines(state, reachable_since)
-    if lapse is None or now < lapse.since:
+    deadlines = leaderless_deadlines(state, reachable_since)
+    if deadlines is None or now < deadlines.since:
         return ""
-    end = _moment(lapse.ends_at, lapse)
+    end = _moment(deadlines.ends_at, deadlines)
     if state.stage in GATHERING:
         return say("session.leaderless.not_held", end=end)
-    ends = say("session.leaderless.ends", end=end)
+    end_sentence = say("session.leaderless.ends", end=end)
     if state.secretary is None:
-        return ends
-    begin = _moment(lapse.secretary_at, lapse)
-    return join((say("session.leaderless.secretary", begin=begin), ends))
+        return end_sentence
+    begin = _moment(deadlines.secretary_at, deadlines)
+    return join((say("session.leaderless.secretary", begin=begin), end_sentence))
 
 
-def _moment(time: datetime, lapse: LeaderlessDeadlines) -> str:
+def _moment(time: datetime, deadlines: LeaderlessDeadlines) -> str:
     """Formats a time, with the date if it is not the day the session became leaderless."""
     day = date_vi(time)
-    return clock_vi(time) if day == date_vi(lapse.since) else hour_vi(time)
+    return clock_vi(time) if day == date_vi(deadlines.since) else hour_vi(time)

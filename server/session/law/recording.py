@@ -17,6 +17,7 @@ from server.session.log.state import RecorderStage, State
 # this much, which covers posting and writing it down.
 LATENESS = timedelta(seconds=2.5)
 CHECKPOINT_EVERY = timedelta(seconds=60)  # at most so far apart in the log
+MAX_PROBLEM_LENGTH = 200  # characters of the recorder's problem that are logged
 MIN_DISK_FREE = 256 * 1024 * 1024  # bytes; about an hour of one camera and all microphones
 
 
@@ -44,21 +45,27 @@ def recording_obstacle(state: State, facts: ExternalFacts, now: datetime) -> Unl
         return Unlawful("recorder_silent", seconds=int((now - recorder_status.at).total_seconds()))
     if recorder_status.disk_free < MIN_DISK_FREE:
         return Unlawful("recorder_disk_full", megabytes=recorder_status.disk_free // (1024 * 1024))
-    # The log must say so too: nothing may stand in it as decided during a gap.
-    stopped = state.stage in RUNNING and state.recorder.stage is RecorderStage.STOPPED
-    if recorder_status.state != "recording" or stopped:
+    # The log must show a running recorder too, so that it never has a decision inside a gap.
+    is_logged_as_stopped = state.stage in RUNNING and state.recorder.stage is RecorderStage.STOPPED
+    if recorder_status.state != "recording" or is_logged_as_stopped:
         return Unlawful("recorder_not_recording")
     return _tracks_obstacle(state, facts, recorder_status)
 
 
 def _tracks_obstacle(state: State, facts: ExternalFacts, status: RecorderFacts) -> Unlawful | None:
     speaker = state.floor.person if state.floor else state.chair
-    sent = [t for t in status.tracks if not t.muted]
-    fresh = {(t.person, t.source) for t in sent if t.fresh}
-    # Each camera by itself: a member's other device may be sending a picture all the while.
-    still = {(t.person, t.source) for t in sent if t.source == "camera" and not t.fresh}
-    wanted = {(t.person, t.source) for t in sent} | facts.switched_on
-    for person, source in sorted((wanted - fresh) | still):
+    unmuted_tracks = [track for track in status.tracks if not track.muted]
+    fresh_sources = {(track.person, track.source) for track in unmuted_tracks if track.fresh}
+    # Each camera is checked separately, or a member's second device would hide a stalled one.
+    stale_cameras = {
+        (track.person, track.source)
+        for track in unmuted_tracks
+        if track.source == "camera" and not track.fresh
+    }
+    expected_sources = {
+        (track.person, track.source) for track in unmuted_tracks
+    } | facts.switched_on
+    for person, source in sorted((expected_sources - fresh_sources) | stale_cameras):
         name = state.name(person) or say("session.names.room")
         params = {"name": name, "person": person, "source": source}
         if source == "camera":
@@ -111,32 +118,34 @@ def statement_events(
     if state.stage not in RUNNING:
         return []
     logged_gaps = state.recorder.gaps_told
-    new = sorted((gap for gap in gaps if gap.number > logged_gaps), key=lambda gap: gap.number)
-    changes: Events = list(new)
+    new_gaps = sorted((gap for gap in gaps if gap.number > logged_gaps), key=lambda gap: gap.number)
+    changes: Events = list(new_gaps)
     # In an open session whatever is not recording is a gap, also "waiting" to get back in.
     if status.state == "recording":
         if state.recorder.stage is not RecorderStage.RECORDING:
             changes.append(RecorderChanged("recording", ""))
     elif state.recorder.stage is not RecorderStage.STOPPED:
-        changes.append(RecorderChanged("stopped", problem[:200]))
-    answers = not state.recorder.nonce_answered and point.nonce == state.recorder.nonce
-    last = state.recorder.checkpoint_at
+        changes.append(RecorderChanged("stopped", problem[:MAX_PROBLEM_LENGTH]))
+    answers_nonce = not state.recorder.nonce_answered and point.nonce == state.recorder.nonce
+    last_checkpoint_at = state.recorder.checkpoint_at
     media = confirmed_media(status) if state.convened.under_law(4) else None
-    due = last is None or status.at - last >= CHECKPOINT_EVERY
-    if changes or answers or due or media != state.history.media_now:
+    is_checkpoint_due = (
+        last_checkpoint_at is None or status.at - last_checkpoint_at >= CHECKPOINT_EVERY
+    )
+    if changes or answers_nonce or is_checkpoint_due or media != state.history.media_now:
         changes.append(replace(point, media=media))
     return changes
 
 
 def confirmed_media(status: RecorderFacts) -> tuple[Medium, ...]:
     tracks = status.tracks if status.state == "recording" else ()
-    written = {track.source for track in tracks if track.fresh and not track.muted}
+    written_sources = {track.source for track in tracks if track.fresh and not track.muted}
     media: dict[Medium, bool] = {
-        "sound": "microphone" in written,
-        "picture": "camera" in written,
+        "sound": "microphone" in written_sources,
+        "picture": "camera" in written_sources,
         "hall": any(track.person == ROOM for track in status.tracks),
     }
-    return tuple(medium for medium, confirmed in media.items() if confirmed)
+    return tuple(medium for medium, is_confirmed in media.items() if is_confirmed)
 
 
 def recorder_timeout_events(state: State, heard: datetime | None, now: datetime) -> Events:
@@ -149,8 +158,10 @@ def recorder_timeout_events(state: State, heard: datetime | None, now: datetime)
     since = max((t for t in (heard, state.opened_at) if t is not None), default=now)
     if now - since <= limit:
         return []
-    restarted = any(since < back for _, back in state.history.outages)
-    return [RecorderChanged("stopped", "server-restart" if restarted else "silent", to_text(since))]
+    has_restarted = any(since < outage_end for _, outage_end in state.history.outages)
+    return [
+        RecorderChanged("stopped", "server-restart" if has_restarted else "silent", to_text(since))
+    ]
 
 
 def unlogged_outage_reason(state: State, status: RecorderFacts | None, now: datetime) -> str:
@@ -159,5 +170,5 @@ def unlogged_outage_reason(state: State, status: RecorderFacts | None, now: date
         return ""
     if recorder_timeout_events(state, status.at if status else None, now):
         return "silent"
-    stopped = state.stage in RUNNING and status is not None and status.state != "recording"
-    return (status.problem or "stopped") if status and stopped else ""
+    has_stopped = state.stage in RUNNING and status is not None and status.state != "recording"
+    return (status.problem or "stopped") if status and has_stopped else ""

@@ -76,18 +76,18 @@ def _findings(log: bytes) -> Iterator[Finding]:
         entries = parse_log_entries(log)
         if not all(entry.body for entry in entries):
             return
-        logged = [entry.logged() for entry in entries]
-        first = logged[0].event
-        certain = isinstance(first, log_events.Convened) and _is_conclusive(first)
-        key = "law_replay.breach" if certain else "law_replay.other_version"
-        lawful = True
-        for breach in islice(find_breaches(entries[0].session, logged), MAX_NAMED):
-            lawful = False
+        logged_events = [entry.logged() for entry in entries]
+        first_event = logged_events[0].event
+        is_conclusive = isinstance(first_event, log_events.Convened) and _is_conclusive(first_event)
+        key = "law_replay.breach" if is_conclusive else "law_replay.other_version"
+        is_lawful = True
+        for breach in islice(find_breaches(entries[0].session, logged_events), MAX_NAMED):
+            is_lawful = False
             yield finding(key, breach.seq, line=breach.seq, type=breach.type, why=breach.why)
     except DATA_ERRORS:
         yield finding("law_replay.unreadable")
         return
-    if lawful:
+    if is_lawful:
         yield finding("law_replay.lawful")
 
 
@@ -99,37 +99,39 @@ def _is_conclusive(convened: log_events.Convened) -> bool:
 def find_breaches(session: str, log: Sequence[LoggedEvent]) -> Iterator[Breach]:
     """Replays a session's log and yields the entries that break the rules of procedure."""
     state = initial_state(session, log[0])
-    if why := _refusal(require_convenable, state.convened, log[0].time) or _miscounted(state):
-        yield Breach(log[0].seq, log[0].event.TYPE, why)
+    if reason := _refusal(require_convenable, state.convened, log[0].time) or _eligibility_mismatch(
+        state
+    ):
+        yield Breach(log[0].seq, log[0].event.TYPE, reason)
     for _, entries in groupby(log[1:], lambda entry: (entry.actor, entry.command or entry.seq)):
-        together = tuple(entries)
-        if why := _breach(state, together):
-            yield Breach(together[-1].seq, together[-1].event.TYPE, why)
-        for entry in together:
+        command_entries = tuple(entries)
+        if reason := _breach_reason(state, command_entries):
+            yield Breach(command_entries[-1].seq, command_entries[-1].event.TYPE, reason)
+        for entry in command_entries:
             if isinstance(entry.event, log_events.SummonsAmended) and (
-                why := _refusal(amend_summons, state, entry.actor, entry.event)
+                reason := _refusal(amend_summons, state, entry.actor, entry.event)
             ):
-                yield Breach(entry.seq, entry.event.TYPE, why)
-            if why := unlawful_circulation(state, entry):
-                yield Breach(entry.seq, entry.event.TYPE, why)
+                yield Breach(entry.seq, entry.event.TYPE, reason)
+            if reason := unlawful_circulation(state, entry):
+                yield Breach(entry.seq, entry.event.TYPE, reason)
             state = apply(state, entry)
             if isinstance(entry.event, log_events.Rescheduled) and (
-                why := _miscounted(state)
+                reason := _eligibility_mismatch(state)
                 or _refusal(require_fit_month, state.convened.month, state.starts_at)
             ):
-                yield Breach(entry.seq, entry.event.TYPE, why)
+                yield Breach(entry.seq, entry.event.TYPE, reason)
 
 
 def _refusal(check: Callable[P, object], *args: P.args, **kwargs: P.kwargs) -> str:
     """Returns why the law's check refuses these arguments, or "" if they are lawful."""
     try:
         check(*args, **kwargs)
-    except Unlawful as refused:
-        return refused.reason
+    except Unlawful as refusal:
+        return refusal.reason
     return ""
 
 
-def _miscounted(state: State) -> str:
+def _eligibility_mismatch(state: State) -> str:
     """Returns a message if the logged figures that justify meeting online contradict the roster.
 
     Only the base and threshold are checked; who cannot meet in one place is the cell's claim.
@@ -137,68 +139,81 @@ def _miscounted(state: State) -> str:
     logged_eligibility = state.eligibility
     people = [MemberCircumstance(member.standing) for member in state.members.values()]
     day = state.starts_at.astimezone(VIETNAM).date()
-    counted = eligibility(people, state.rules, day).arithmetic
-    same = (logged_eligibility.denominator, logged_eligibility.needed) == (
-        counted.base,
-        counted.needed,
+    recount = eligibility(people, state.rules, day).arithmetic
+    figures_agree = (logged_eligibility.denominator, logged_eligibility.needed) == (
+        recount.base,
+        recount.needed,
     )
-    if same or not state.convened.under_law(1):
+    if figures_agree or not state.convened.under_law(1):
         return ""
-    params = {"needed": counted.needed, "base": counted.base}
+    params = {"needed": recount.needed, "base": recount.base}
     return phrase("law_replay.miscounted", **params, said=logged_eligibility.needed)
 
 
-def _breach(state: State, entries: Sequence[LoggedEvent]) -> str:
-    first = entries[0]
+def _breach_reason(state: State, entries: Sequence[LoggedEvent]) -> str:
+    """Returns why the entries of one command break the rules, or "" if they are lawful."""
+    first_entry = entries[0]
     events = [entry.event for entry in entries]
     try:
-        telephone.require_lawful_entry(state, first)
+        telephone.require_lawful_entry(state, first_entry)
         for events_due in (box_events_due, guests.events_due):
-            if (due := events_due(state, first)) is not None:
-                return "" if due == events else phrase("law_replay.differs")
-    except Unlawful as refused:
-        return refused.reason
-    if first.actor not in state.members:
-        return ""  # the system, the recorder, the committee
-    if first.command is None:
-        allowed = all(isinstance(event, _NO_COMMAND) for event in events)
-        allowed = allowed and (
+            if (due_events := events_due(state, first_entry)) is not None:
+                return "" if due_events == events else phrase("law_replay.differs")
+    except Unlawful as refusal:
+        return refusal.reason
+    if first_entry.actor not in state.members:
+        return ""  # entries of the system, the recorder or the committee are not replayed
+    if first_entry.command is None:
+        is_allowed = all(isinstance(event, _NO_COMMAND) for event in events)
+        is_allowed = is_allowed and (
             state.opened_at is None or not isinstance(events[-1], log_events.Abandoned)
         )
-        return "" if allowed else phrase("law_replay.no_command")
+        return "" if is_allowed else phrase("law_replay.no_command")
+    return _replay_command(state, first_entry, events)
+
+
+def _replay_command(state: State, first_entry: LoggedEvent, events: list[Event]) -> str:
+    """Runs the command behind the events again. Returns why they are unlawful, or "" if lawful."""
     try:
-        name, values = _command(state, first.actor, first.time, events)
-        carries: type[Command] = LAWS[name].carries
-        if not state.convened.under_law(4):  # spaces could make a text long enough
-            for field, least in minimum_lengths(carries).items():
-                if isinstance(values.get(field), str):
-                    values[field] = values[field].ljust(least)
-        body = carries.model_validate({"command_id": "00000000", **values})
+        name, values = _reconstruct_command(state, first_entry.actor, first_entry.time, events)
+        body = _request_body(state, name, values)
         context = CommandContext(
             state=state,
             body=body,
-            actor=first.actor,
-            now=first.time,
-            facts=_facts(first.time, events),
+            actor=first_entry.actor,
+            now=first_entry.time,
+            facts=_facts(first_entry.time, events),
         )
-        expected = decide(name, context)
+        expected_events = decide(name, context)
         for version in state.convened.accepted_wordings[1:]:
-            if name == "read-minutes" and expected != events:
+            if name == "read-minutes" and expected_events != events:
                 with in_wording(version):
-                    expected = decide(name, context)
-    except Unlawful as refused:
-        return refused.reason
+                    expected_events = decide(name, context)
+    except Unlawful as refusal:
+        return refusal.reason
     except (ValidationError, Malformed):
         return phrase("law_replay.malformed")
-    if not state.convened.under_law(1) and name == "read-minutes" and expected != events:
+    if not state.convened.under_law(1) and name == "read-minutes" and expected_events != events:
         text = first_version_minutes(state)  # unless the server was upgraded before the reading
-        expected = [log_events.MinutesRead(text, text_hash(text))]
-    if list(map(_comparable, expected)) != list(map(_comparable, events)):
+        expected_events = [log_events.MinutesRead(text, text_hash(text))]
+    if list(map(_comparable, expected_events)) != list(map(_comparable, events)):
         return phrase("law_replay.differs")
     return ""
 
 
+def _request_body(state: State, name: str, values: dict[str, Any]) -> Command:
+    """Validates a reconstructed command's arguments. Raises ValidationError."""
+    request_type: type[Command] = LAWS[name].carries
+    if not state.convened.under_law(4):
+        # Before law 4, spaces counted towards the minimum length of a text.
+        for field, minimum_length in minimum_lengths(request_type).items():
+            if isinstance(values.get(field), str):
+                values[field] = values[field].ljust(minimum_length)
+    return request_type.model_validate({"command_id": "00000000", **values})
+
+
 def _facts(now: datetime, events: Sequence[Event]) -> ExternalFacts:
+    """Returns the inputs from outside the log, assumed to be such that the events are allowed."""
     excuses = {
         mark.person: mark.reason
         for mark in events
@@ -224,26 +239,29 @@ _BY_EVENT = {law.makes: name for name, law in LAWS.items() if law.makes}
 ReplayedCommand = tuple[str, dict[str, Any]]
 
 
-def _command(state: State, actor: str, now: datetime, events: Sequence[Event]) -> ReplayedCommand:
+def _reconstruct_command(
+    state: State, actor: str, now: datetime, events: Sequence[Event]
+) -> ReplayedCommand:
     """Reconstructs the name and arguments of the command that produced these events."""
-    last = events[-1]
-    if isinstance(
-        events[0], log_events.VoteAnnounced | log_events.CountAnnounced
-    ):  # and what follows from it
+    last_event = events[-1]
+    # Any events after an announcement are its consequences.
+    if isinstance(events[0], log_events.VoteAnnounced | log_events.CountAnnounced):
         return "announce", {"motion": events[0].motion}
-    if isinstance(last, log_events.Closed) and last.leaderless_since:
+    if isinstance(last_event, log_events.Closed) and last_event.leaderless_since:
         return "end-leaderless", {"reason": "not logged"}
     if sheet := sheets.command_behind(events):
         return sheet
-    if isinstance(events[0], log_events.ItemStarted) and isinstance(last, log_events.PaperShown):
+    if isinstance(events[0], log_events.ItemStarted) and isinstance(
+        last_event, log_events.PaperShown
+    ):
         return "start-item", {"item": events[0].item}
     for event in events:
         if isinstance(event, log_events.ItemReopened):
             return "reopen-item", {"item": event.item}
-    if name := _BY_EVENT.get(type(last)):
+    if name := _BY_EVENT.get(type(last_event)):
         fields = LAWS[name].carries.model_fields
-        return name, {key: getattr(last, key) for key in fields if hasattr(last, key)}
-    for part in (
+        return name, {key: getattr(last_event, key) for key in fields if hasattr(last_event, key)}
+    for reconstruct in (
         about_drafts,
         _about_people,
         _about_items,
@@ -251,9 +269,9 @@ def _command(state: State, actor: str, now: datetime, events: Sequence[Event]) -
         _about_boxes,
         _about_the_course,
     ):
-        if command := part(state, actor, now, events):
+        if command := reconstruct(state, actor, now, events):
             return command
-    raise Malformed(f"no command writes {last.TYPE}")
+    raise Malformed(f"no command writes {last_event.TYPE}")
 
 
 def _about_people(
@@ -312,26 +330,31 @@ def _about_votes(
         case log_events.MotionProposed(item=item, matter=matter) if matter:
             fields = {key: value for key, value in asdict(matter).items() if key != "runoff"}
             return "propose-matter", {"item": item, **fields}
-        case log_events.MotionProposed(_, item, text, _, decision, why_ordinary=why):
-            put = {"item": item, "text": text, "decision": decision, "why_ordinary": why or None}
-            return "propose-motion", put
+        case log_events.MotionProposed(_, item, text, _, decision, why_ordinary=why_ordinary):
+            motion_fields = {
+                "item": item,
+                "text": text,
+                "decision": decision,
+                "why_ordinary": why_ordinary or None,
+            }
+            return "propose-motion", motion_fields
         case log_events.CountEntered(motion, sheet):
             return "enter-count", {"motion": motion, "sheet": asdict(sheet)}
-        case log_events.VoteOpened() as opened:
+        case log_events.VoteOpened() as opening:
             vote_fields = {
-                "seconds": round((from_text(opened.closes_at) - now).total_seconds()),
-                "why_ordinary": opened.why_ordinary or None,
-                "why_unheard": opened.why_unheard or None,
-                "on_devices": opened.box is not None,
+                "seconds": round((from_text(opening.closes_at) - now).total_seconds()),
+                "why_ordinary": opening.why_ordinary or None,
+                "why_unheard": opening.why_unheard or None,
+                "on_devices": opening.box is not None,
                 "despite_without_device": True,
             }
             first = events[0]
             if isinstance(first, log_events.MotionProposed):
                 return "repeat-vote", {"motion": first.repeats, **vote_fields}
-            return "open-vote", {"motion": opened.motion, **vote_fields}
+            return "open-vote", {"motion": opening.motion, **vote_fields}
         case log_events.VoteExtended(motion, closes_at):
-            before = state.motions[motion].closes_at or now
-            seconds = round((from_text(closes_at) - max(now, before)).total_seconds())
+            old_deadline = state.motions[motion].closes_at or now
+            seconds = round((from_text(closes_at) - max(now, old_deadline)).total_seconds())
             return "extend-vote", {"motion": motion, "seconds": seconds}
         case log_events.VoteClosed(motion) | log_events.BoxClosed(motion):
             return "close-vote", {"motion": motion, "despite_disconnected": True}
@@ -347,11 +370,11 @@ def _about_boxes(
             log_events.MotionProposed(repeats=void),
             log_events.BoxRequested(opens=log_events.OpeningOrder() as order),
         ]:
-            chosen = {"on_devices": True, "despite_without_device": True}
-            return "repeat-vote", {"motion": void, **chosen, **asdict(order)}
+            device_options = {"on_devices": True, "despite_without_device": True}
+            return "repeat-vote", {"motion": void, **device_options, **asdict(order)}
         case [log_events.BoxRequested(motion, board=board)]:
-            without = [person for person in board_of(state) if person not in board]
-            return "request-box", {"motion": motion, "without": without}
+            excluded_counters = [person for person in board_of(state) if person not in board]
+            return "request-box", {"motion": motion, "without": excluded_counters}
         case _:
             return None
 
@@ -373,8 +396,8 @@ def box_events_due(state: State, entry: LoggedEvent) -> Events | None:
     by_system = entry.actor == log_events.SYSTEM
     match entry.event:
         case log_events.BoxBallot(_, statement, signature, _, credential):
-            sent = (statement, signature, credential)
-            return box_entries.ballot_events(state, entry.actor, *sent, entry.time)
+            ballot_fields = (statement, signature, credential)
+            return box_entries.ballot_events(state, entry.actor, *ballot_fields, entry.time)
         case log_events.BoxShare(trustee=trustee) as share:
             author = trustee if trustee in state.members else log_events.SYSTEM
             return box_entries.share_events(state, share) if entry.actor == author else []

@@ -34,57 +34,68 @@ class AgreeScore(Command):
 
 def duration_counted_from(state: State, now: datetime) -> datetime:
     """Returns the opening plus the time not counted: finished recesses, idle hours, outages."""
-    pauses = [min(r.end, now) - r.start for r in state.recesses if r.end and r.start <= now]
+    pauses = [
+        min(recess.end, now) - recess.start
+        for recess in state.recesses
+        if recess.end and recess.start <= now
+    ]
     if state.opened_at and state.convened.under_law(4):
         record = SessionRecord(state)
-        idle = record.idle_until(now)
-        pauses.append(duration([*idle, *without(record.outages_until(now), idle)]))
+        idle_periods = record.idle_until(now)
+        pauses.append(duration([*idle_periods, *without(record.outages_until(now), idle_periods)]))
     return (state.opened_at or state.starts_at) + sum(pauses, timedelta())
 
 
 def score_sheet(state: State, now: datetime, claimed: Mapping[str, int]) -> tuple[ScoreLine, ...]:
-    late = [needs_late_reason(state.rules, state.starts_at, at) for at in papers_sent_at(state)]
+    lateness_flags = [
+        needs_late_reason(state.rules, state.starts_at, sent_at)
+        for sent_at in papers_sent_at(state)
+    ]
     minutes = (now - duration_counted_from(state, now)) // timedelta(minutes=1)
     tasks = measured_tasks(state)
     measures = {
         "length": Measure(max(0, minutes), least_minutes(state.convened.kind, state.rules)),
         **_participation(state),
-        "papers": Measure(late.count(False), len(late)),
+        "papers": Measure(lateness_flags.count(False), len(lateness_flags)),
         "tasks": Measure(sum(tasks.values()), len(tasks)),
     }
     return tuple(score_lines(state.rules, measures, claimed))
 
 
 def papers_sent_at(state: State) -> list[datetime]:
-    sent = [from_text(attachment.uploaded_at) for attachment in state.documents]
+    upload_times = [from_text(attachment.uploaded_at) for attachment in state.documents]
     if state.convened.under_law(4):  # members get no paper before the summons
-        return [max(at, state.convened_at) for at in sent]
-    return sent
+        return [max(upload_time, state.convened_at) for upload_time in upload_times]
+    return upload_times
 
 
 def _participation(state: State) -> dict[str, Measure]:
-    """Measures who attended and who spoke. From law 4 on, it counts whom the minutes count."""
+    """Measures who attended and who spoke. From law 4 on, it counts as the minutes do."""
     if state.opened_at is None:
         return dict.fromkeys(("present", "speakers"), Measure(0, 0))
     record = SessionRecord(state)
-    expected = record.expected
-    came = record.attendees
+    expected_people = record.expected
+    attendees = record.attendees
     if not state.convened.under_law(4):
-        expected = [p for p in record.people.values() if not not_expected(p.member.standing)]
-        came = [p for p in record.people.values() if p.attended]
-    unexcused = any(person.unexcused for person in expected)
+        expected_people = [p for p in record.people.values() if not not_expected(p.member.standing)]
+        attendees = [p for p in record.people.values() if p.attended]
+    has_unexcused = any(person.unexcused for person in expected_people)
     return {
-        "present": Measure(sum(person.attended for person in expected), len(expected), unexcused),
-        "speakers": Measure(sum(person.id in record.speakers for person in came), len(came)),
+        "present": Measure(
+            sum(person.attended for person in expected_people), len(expected_people), has_unexcused
+        ),
+        "speakers": Measure(
+            sum(person.id in record.speakers for person in attendees), len(attendees)
+        ),
     }
 
 
 def measured_tasks(state: State) -> dict[str, bool]:
     """Says of each task done or due whether it is done. Dropping or postponing earns nothing."""
     day = state.starts_at.astimezone(VIETNAM).date().isoformat()
-    done = {task for task, review in state.work.reviews.items() if review.outcome == "done"}
-    due = {line.id for line in state.convened.tasks if line.due <= day}
-    return {task: task in done for task in done | due}
+    done_tasks = {task for task, review in state.work.reviews.items() if review.outcome == "done"}
+    due_tasks = {line.id for line in state.convened.tasks if line.due <= day}
+    return {task: task in done_tasks for task in done_tasks | due_tasks}
 
 
 def require_votes_over(context: CommandContext) -> None:
@@ -92,9 +103,12 @@ def require_votes_over(context: CommandContext) -> None:
     state = context.state
     if state.stage is not Stage.ITEMS:
         return
-    ahead = (ItemStage.WAITING, ItemStage.CURRENT)
-    votes_ahead = any(i.line.kind == "vote" and i.stage in ahead for i in state.items.values())
-    if votes_ahead or not state.convened.under_law(2):
+    unfinished_stages = (ItemStage.WAITING, ItemStage.CURRENT)
+    has_votes_ahead = any(
+        item.line.kind == "vote" and item.stage in unfinished_stages
+        for item in state.items.values()
+    )
+    if has_votes_ahead or not state.convened.under_law(2):
         raise Unlawful("wrong_stage", stage=say(f"session.stage.{state.stage}"))
     require_no_pending_vote(state)
 
@@ -113,10 +127,10 @@ def score_revision(state: State) -> str:
 def claim_score(context: CommandContext[ClaimScore]) -> Events:
     body = context.body
     lines = score_sheet(context.state, context.now, body.points)
-    judged = [line for line in lines if not line.whole]
-    if body.points.keys() - {line.key for line in judged}:
+    self_assessed_lines = [line for line in lines if not line.whole]
+    if body.points.keys() - {line.key for line in self_assessed_lines}:
         raise Unlawful("score_is_measured")
-    for line in judged:
+    for line in self_assessed_lines:
         if not 0 <= body.points.get(line.key, -1) <= line.most:
             raise Unlawful("points_unfit", label=line.label, most=line.most)
     total = sum(line.points for line in lines)
@@ -139,11 +153,13 @@ def score_outdated(context: CommandContext) -> bool:
     score = context.state.work.score
     if score is None:
         return False
-    now = score_sheet(context.state, context.now, score.points)
-    changed = {
-        new.key for new, old in zip(now, score.lines, strict=True) if new.points != old.points
+    current_lines = score_sheet(context.state, context.now, score.points)
+    changed_keys = {
+        new.key
+        for new, old in zip(current_lines, score.lines, strict=True)
+        if new.points != old.points
     }
-    return bool(changed - {"length"} if context.state.work.score_agreed else changed)
+    return bool(changed_keys - {"length"} if context.state.work.score_agreed else changed_keys)
 
 
 def agree_score(context: CommandContext[AgreeScore]) -> Events:

@@ -68,10 +68,10 @@ def propose_motion(context: CommandContext[ProposeMotion]) -> Events:
     motions.require_votable(state, kind)
     if motions.needs_names(item.line, kind):
         raise Unlawful("matter_missing")
-    why = motions.wording_override_reason(
+    override_reason = motions.wording_override_reason(
         motions.wording_warning(state, body.item, text, kind), body.why_ordinary
     )
-    return [replace(proposal(state, body.item, text, body.decision), why_ordinary=why)]
+    return [replace(proposal(state, body.item, text, body.decision), why_ordinary=override_reason)]
 
 
 def unexplained_wording_warning(state: State, motion: Motion) -> Unlawful | None:
@@ -136,7 +136,7 @@ def require_puttable(state: State, motion: Motion, now: datetime, on_devices: bo
     require_enough_members(state)
     count = quorum_now(state, motion.rule.base)
     if not count.can_pass(motion.rule.threshold):
-        raise _too_few(motion, count)
+        raise _too_few_present(motion, count)
     if not on_devices:
         _require_enough_voters(state, replace(motion, box=None), count)
     matters.require_settled(state, motion)
@@ -149,46 +149,48 @@ def require_puttable(state: State, motion: Motion, now: datetime, on_devices: bo
 def _require_enough_voters(state: State, motion: Motion, count: Quorum) -> None:
     if motion.slip is not None and not state.convened.has_room:
         raise Unlawful("paper_needs_room")
-    voters = len(voters_now(state, motion))
-    needed = motion.rule.threshold.needed(count.base)
-    if voters < needed:
-        raise Unlawful("room_too_few", present=voters, base=count.base, needed=needed)
+    voter_count = len(voters_now(state, motion))
+    needed_count = motion.rule.threshold.needed(count.base)
+    if voter_count < needed_count:
+        raise Unlawful("room_too_few", present=voter_count, base=count.base, needed=needed_count)
 
 
 def voters_to_confirm_in_room(state: State, motion: Motion) -> list[str]:
     """Returns the names of in-room voters without a device, if the quorum depends on them."""
     base = base_now(state, motion.rule.base)
-    gone = in_room_without_device(state)
-    without = quorum(base, set(present(state)) - gone, state.rules)
-    if without.can_pass(motion.rule.threshold):
+    deviceless_members = in_room_without_device(state)
+    quorum_without_them = quorum(base, set(present(state)) - deviceless_members, state.rules)
+    if quorum_without_them.can_pass(motion.rule.threshold):
         return []
-    return [state.name(person) for person in base.members if person in gone]
+    return [state.name(person) for person in base.members if person in deviceless_members]
 
 
-def _too_few(motion: Motion, count: Quorum) -> Unlawful:
+def _too_few_present(motion: Motion, count: Quorum) -> Unlawful:
     """Builds the error for too few present to reach a vote's majority or minimum attendance."""
-    two_thirds = motion.rule.threshold is Threshold.AT_LEAST_TWO_THIRDS
-    code, needed = (
-        ("vote_lacks_two_thirds", count.needed_two_thirds)
-        if two_thirds
-        else ("vote_lacks_half", count.needed_half)
-    )
-    if count.present >= needed:
+    if motion.rule.threshold is Threshold.AT_LEAST_TWO_THIRDS:
+        code = "vote_lacks_two_thirds"
+        needed_count = count.needed_two_thirds
+    else:
+        code = "vote_lacks_half"
+        needed_count = count.needed_half
+    if count.present >= needed_count:
         code = "vote_lacks_floor"
-        needed = count.floor_needed or 0
-    missing = needed - count.present
-    return Unlawful(code, missing=missing, present=count.present, base=count.base, needed=needed)
+        needed_count = count.floor_needed or 0
+    missing_count = needed_count - count.present
+    return Unlawful(
+        code, missing=missing_count, present=count.present, base=count.base, needed=needed_count
+    )
 
 
 def opening(
     context: CommandContext[VoteOpening], motion: Motion, motion_id: str
 ) -> events.VoteOpened:
     body = context.body
-    # No client that knows drafts is too old to give a reason.
+    # Every client that knows drafts can give a reason, so a missing one counts as empty.
     why_ordinary = (body.why_ordinary or "") if motion.draft else body.why_ordinary
     base = base_now(context.state, motion.rule.base)
     board = paper_ballots.counters(context.state, motion) if motion.on_paper else ()
-    excluded = tuple((person, why.value) for person, why in base.excluded)
+    exclusions = tuple((person, reason.value) for person, reason in base.excluded)
     voters = voters_now(context.state, motion)
     closes_at = context.now + timedelta(seconds=body.seconds)
     wording_warning = unexplained_wording_warning(context.state, motion)
@@ -199,7 +201,7 @@ def opening(
         rule_version=motion.rule.rule_version,
         threshold=motion.rule.threshold.value,
         base=base.members,
-        excluded=excluded,
+        excluded=exclusions,
         needed=motion.rule.threshold.needed(base.size),
         present=len(voters),
         closes_at=to_text(closes_at),
@@ -215,31 +217,43 @@ def opening(
 def repeat_vote(context: CommandContext[OpenVote]) -> Events:
     body = context.body
     state = context.state
-    void = motion_of(state, body.motion)
-    if void.stage is not MotionStage.VOID or void.repeated_by is not None:
+    void_motion = motion_of(state, body.motion)
+    if void_motion.stage is not MotionStage.VOID or void_motion.repeated_by is not None:
         raise Unlawful("motion_not_void")
-    on_devices = _on_devices(context, void)
-    require_openable(context, void, on_devices)
-    again = proposal(state, void.item, void.text, void.kind.value, void.attempt + 1, void.id)
-    again = replace(again, matter=void.matter, why_ordinary=void.why_ordinary)
-    again = replace(again, hash=void.hash, draft=void.draft)
-    fresh = replace(void, id=again.motion, box=None, boxes_requested=0)
-    opened = opening(context, fresh, again.motion)  # also refuses an order without its reasons
+    on_devices = _on_devices(context, void_motion)
+    require_openable(context, void_motion, on_devices)
+    new_proposal = proposal(
+        state,
+        void_motion.item,
+        void_motion.text,
+        void_motion.kind.value,
+        void_motion.attempt + 1,
+        void_motion.id,
+    )
+    new_proposal = replace(
+        new_proposal, matter=void_motion.matter, why_ordinary=void_motion.why_ordinary
+    )
+    new_proposal = replace(new_proposal, hash=void_motion.hash, draft=void_motion.draft)
+    new_motion = replace(void_motion, id=new_proposal.motion, box=None, boxes_requested=0)
+    # This is called for a vote on devices too, because it refuses a request that lacks reasons.
+    opening_event = opening(context, new_motion, new_proposal.motion)
     if not on_devices:
-        return [again, opened]
-    _require_seen_without_device(context, void)
+        return [new_proposal, opening_event]
+    _require_seen_without_device(context, void_motion)
     order = events.OpeningOrder(body.seconds, body.why_ordinary, body.why_unheard)
-    return [again, replace(secret_ballots.request(state, fresh), opens=order)]
+    return [new_proposal, replace(secret_ballots.request(state, new_motion), opens=order)]
 
 
 def extend_vote(context: CommandContext[ExtendVote]) -> Events:
     body = context.body
-    motion = _open(context.state, body.motion)
-    until = max(context.now, motion.closes_at or context.now) + timedelta(seconds=body.seconds)
-    return [events.VoteExtended(motion.id, to_text(until))]
+    motion = _open_motion(context.state, body.motion)
+    new_deadline = max(context.now, motion.closes_at or context.now) + timedelta(
+        seconds=body.seconds
+    )
+    return [events.VoteExtended(motion.id, to_text(new_deadline))]
 
 
-def _open(state: State, motion_id: str) -> Motion:
+def _open_motion(state: State, motion_id: str) -> Motion:
     motion = motion_of(state, motion_id)
     if motion.stage is not MotionStage.OPEN:
         raise Unlawful("vote_not_open")
@@ -267,10 +281,10 @@ def as_opened(state: State, motion: Motion) -> OpenedMotion:
 
 
 def _as_opened_by_name(state: State, motion: Motion) -> OpenedMotion:
-    opened = as_opened(state, motion)
+    opened_motion = as_opened(state, motion)
     if motion.box is not None:
         raise Unlawful("vote_on_devices")
-    return opened
+    return opened_motion
 
 
 def read_ballot(
@@ -296,10 +310,12 @@ def read_ballot(
 def cast_ballot(context: CommandContext[CastBallot]) -> Events:
     body = context.body
     state = context.state
-    signed, motion, key = read_ballot(
+    signed_ballot, motion, key = read_ballot(
         state, context.actor, body.ballot.model_dump(), body.signature
     )
-    verdict = accept(signed, state.ledger, _as_opened_by_name(state, motion), key, context.now)
+    verdict = accept(
+        signed_ballot, state.ledger, _as_opened_by_name(state, motion), key, context.now
+    )
     match verdict:
         case Accepted(repeated=True) if motion.ballots[context.actor].by_telephone:
             raise Unlawful("ballot_superseded")
@@ -307,7 +323,9 @@ def cast_ballot(context: CommandContext[CastBallot]) -> Events:
             return []
         case Accepted():
             return [
-                events.BallotCast(signed.ballot.to_statement(), body.signature, verdict.ballot_hash)
+                events.BallotCast(
+                    signed_ballot.ballot.to_statement(), body.signature, verdict.ballot_hash
+                )
             ]
         case _:
             raise Unlawful(f"ballot_{verdict.code.value}")
@@ -319,29 +337,33 @@ def enter_hand(context: CommandContext[EnterHand]) -> Events:
     motion = motion_of(state, body.motion)
     present_member(state, body.person)
     in_room = [p for p, m in state.members.items() if m.present and m.place is Place.IN_ROOM]
-    opened = _as_opened_by_name(state, motion)
-    verdict = accept_hand(body.person, body.choice, state.ledger, opened, in_room)
+    opened_motion = _as_opened_by_name(state, motion)
+    verdict = accept_hand(body.person, body.choice, state.ledger, opened_motion, in_room)
     if not isinstance(verdict, Hand):
         raise Unlawful(f"hand_{verdict.code.value}", name=state.name(body.person))
     if body.person in motion.ballots:
         raise Unlawful("hand_voted_by_telephone", name=state.name(body.person))
-    standing = motion.hands.get(body.person)
-    if standing is not None and standing.choice is verdict.choice:
+    previous_hand = motion.hands.get(body.person)
+    if previous_hand is not None and previous_hand.choice is verdict.choice:
         return []
     return [events.HandEntered(motion.id, body.person, body.choice)]
 
 
 def close_vote(context: CommandContext[CloseVote]) -> Events:
     body = context.body
-    motion = _open(context.state, body.motion)
+    motion = _open_motion(context.state, body.motion)
     if box := motion.box:
         secret_ballots.require_closable(context.state, motion, box)
-    gone = not_voted_and_dropped(context.state, motion)
-    if gone and not body.despite_disconnected:
-        names = ", ".join(context.state.name(person) for person in gone)
-        raise Unlawful("voters_disconnected", count=len(gone), names=names)
-    closed = events.VoteClosed(motion.id, gone)
-    return [closed, events.BoxClosed(motion.id, box.id, box.counted)] if box else [closed]
+    dropped_voters = not_voted_and_dropped(context.state, motion)
+    if dropped_voters and not body.despite_disconnected:
+        names = ", ".join(context.state.name(person) for person in dropped_voters)
+        raise Unlawful("voters_disconnected", count=len(dropped_voters), names=names)
+    closing_event = events.VoteClosed(motion.id, dropped_voters)
+    return (
+        [closing_event, events.BoxClosed(motion.id, box.id, box.counted)]
+        if box
+        else [closing_event]
+    )
 
 
 def object_to_vote(context: CommandContext[Objection]) -> Events:
@@ -359,8 +381,8 @@ def announce(context: CommandContext[MotionCommand]) -> Events:
     motion = motion_of(context.state, context.body.motion)
     require_announceable(context, motion)
     if motion.slip is not None:
-        counted = paper_ballots.announcement(context.state, motion)
-        return [counted, *drafts.result_events(context.state, motion, counted.passed)]
+        announcement = paper_ballots.announcement(context.state, motion)
+        return [announcement, *drafts.result_events(context.state, motion, announcement.passed)]
     count = tally_of(motion)
     return [
         events.VoteAnnounced(
