@@ -154,13 +154,13 @@ class SessionFacts:
     secretary: str
     chairs_before: tuple[str, ...]  # names of those who had the chair and gave or lost it
     secretaries_before: tuple[str, ...]
-    members: int  # the whole roster, guests too, as the next three
+    members: int  # this and the next three figures cover the whole roster, guests included
     official: int
     probationary: int
     exempt: int
     guests: int  # of another cell, here on temporary activities
     own: AttendanceFigures  # of this cell's members alone
-    roll_called: bool  # or ended before anybody was asked
+    roll_called: bool  # false if the roll call never began
     roll: tuple[int, int] | None  # voters present of the base, when the roll was finished
     struck: tuple[tuple[str, datetime, datetime], ...]  # entered by mistake: from, until
     officers: tuple[tuple[str, str, datetime], ...]  # who sat in: name, committee, from when
@@ -232,9 +232,8 @@ class FoldedLog:
     """An ended session's state and facts, computed from its log to write minutes and report."""
 
     ended: SessionFacts
-    read: (
-        SessionFacts | None
-    )  # as the minutes were read that the cell agreed to, if sealed in those words
+    # The facts at the reading of the agreed minutes. None unless those are sealed word for word.
+    read: SessionFacts | None
     whole: State  # after the whole log
 
 
@@ -243,24 +242,26 @@ def fold_ended_log(session: str, log: Sequence[LoggedEvent]) -> FoldedLog:
     if not log:
         raise NotEnded("an empty log")
     state = initial_state(session, log[0])
-    read: State | None = None
-    ended = None
+    state_at_reading: State | None = None
+    end_state = None
     entries = log
     for index, logged in enumerate(log[1:], 2):
-        if isinstance(logged.event, events.MinutesRead) and ended is None:
-            read = state if logged.event.verbatim else None
+        if isinstance(logged.event, events.MinutesRead) and end_state is None:
+            state_at_reading = state if logged.event.verbatim else None
         state = apply(state, logged)
-        if isinstance(logged.event, ENDS) and ended is None:
-            ended = state
+        if isinstance(logged.event, ENDS) and end_state is None:
+            end_state = state
             entries = log[:index]
-    if ended is None or ended.opened_at is None:
+    if end_state is None or end_state.opened_at is None:
         raise NotEnded("the session has not ended, or was never opened")
-    at = entries[-1].time
-    agreed = read is not None and ended.stage is Stage.CLOSED
+    ended_at = entries[-1].time
+    were_minutes_agreed = state_at_reading is not None and end_state.stage is Stage.CLOSED
     with in_wording(state.convened.wording):
         return FoldedLog(
-            replace(session_facts(ended, at, entries), numbers=state.numbers),
-            session_facts(read, at) if read is not None and agreed else None,
+            replace(session_facts(end_state, ended_at, entries), numbers=state.numbers),
+            session_facts(state_at_reading, ended_at)
+            if state_at_reading is not None and were_minutes_agreed
+            else None,
             state,
         )
 
@@ -271,9 +272,9 @@ def fold_ended_entries(session: str, entries: tuple[Entry, ...]) -> FoldedLog:
     return fold_ended_log(session, [entry.logged() for entry in entries])
 
 
-def extend_folded_log(history: FoldedLog, later: Iterable[LoggedEvent]) -> FoldedLog:
+def extend_folded_log(history: FoldedLog, new_entries: Iterable[LoggedEvent]) -> FoldedLog:
     """Applies newer log entries to an already computed state, to avoid a full replay."""
-    state = reduce(apply, later, history.whole)
+    state = reduce(apply, new_entries, history.whole)
     return FoldedLog(replace(history.ended, numbers=state.numbers), history.read, state)
 
 
@@ -286,21 +287,23 @@ def session_facts(
     """
     assert state.opened_at is not None
     sums = count_attendance(state)
-    convened = state.convened
+    convening = state.convened
     chair = state.members[state.chair].line
     record = SessionRecord(state)
-    earlier = wording_before(4)
-    named = state if earlier else record.state
-    everybody = () if earlier else record.people.values()
-    agreed = state.stage is Stage.CLOSED if earlier else state.minutes_agreed
+    is_old_wording = wording_before(4)
+    named_state = state if is_old_wording else record.state
+    everybody = () if is_old_wording else record.people.values()
+    were_minutes_agreed = state.stage is Stage.CLOSED if is_old_wording else state.minutes_agreed
     return SessionFacts(
         record=record,
-        absences=tuple((person.name, away) for person in everybody for away in person.absences),
+        absences=tuple(
+            (person.name, absence) for person in everybody for absence in person.absences
+        ),
         session=state.session,
-        cell_name=convened.cell_name,
-        committee=convened.committee,
-        title=convened.title,
-        mode=convened.mode,
+        cell_name=convening.cell_name,
+        committee=convening.committee,
+        title=convening.title,
+        mode=convening.mode,
         place=state.place,
         authorisation=state.authorisation,
         eligibility=state.eligibility.sentence,
@@ -316,8 +319,8 @@ def session_facts(
         chair=chair.name,
         chair_title=chair.title,
         secretary=state.name(state.secretary),
-        chairs_before=_before(state, state.chairs, state.chair),
-        secretaries_before=_before(state, state.secretaries, state.secretary),
+        chairs_before=_former_holders(state, state.chairs, state.chair),
+        secretaries_before=_former_holders(state, state.secretaries, state.secretary),
         members=sums.members,
         official=sums.official,
         probationary=sums.probationary,
@@ -342,33 +345,33 @@ def session_facts(
         uncalled=tuple(state.name(p) for p in sums.uncalled),
         turned_away=tuple(_attender(state, state.members[p], ended_at) for p in sums.turned_away),
         attenders=tuple(
-            _attender(state, m, ended_at, () if earlier else record.people[person].absences)
+            _attender(state, m, ended_at, () if is_old_wording else record.people[person].absences)
             for person, m in state.members.items()
             if m.attended
         ),
         agenda_approved_at=state.agenda_approved_at,
-        items=tuple(_item(named, item) for item in state.items.values()),
+        items=tuple(_item(named_state, item) for item in state.items.values()),
         recesses=tuple((pause.start, pause.end or ended_at) for pause in state.recesses),
-        speakers=_speakers(named, None),
-        said=_remarks(named, None),
+        speakers=_speakers(named_state, None),
+        said=_remarks(named_state, None),
         conclusion=said_by_chair(state.conclusion),
         minutes_read=state.minutes_text,
         minutes_hash=state.minutes_hash,
-        minutes_agreed_at=_agreed_at(log) if agreed else None,
+        minutes_agreed_at=_agreed_at(log) if were_minutes_agreed else None,
         recording=_recording(state, log),
-        course=course_facts(named),
+        course=course_facts(named_state),
         rule_version=state.rules.version,
-        web_bundle=convened.web_bundle,
+        web_bundle=convening.web_bundle,
         head_seq=state.seq,
         head=state.head,
         amendments=state.amendments,
         corrected_steps=tuple(correction_sentence(state, step) for step in state.corrected_steps),
         calls=tuple(call_sentences(state)),
-        drafts=draft_facts(named),
+        drafts=draft_facts(named_state),
     )
 
 
-def _before(state: State, holders: Sequence[str], current: str | None) -> tuple[str, ...]:
+def _former_holders(state: State, holders: Sequence[str], current: str | None) -> tuple[str, ...]:
     """Returns the names of an office's earlier holders in the session, without the final one."""
     return tuple(dict.fromkeys(state.name(p) for p in holders if p != current))
 
@@ -403,9 +406,9 @@ def _attender(
 ) -> Attendee:
     # One stay may end in several absences, such as a lost connection and then a removal.
     gone_at = member.intervals[-1].end if absences and absences[-1].lasting else None
-    lost = gone_at is not None and member.attendance is Attendance.DROPPED
-    left = member.attendance is Attendance.LEFT and member.noted is None
-    removed = member.attendance is Attendance.REMOVED
+    ended_disconnected = gone_at is not None and member.attendance is Attendance.DROPPED
+    has_left = member.attendance is Attendance.LEFT and member.noted is None
+    was_removed = member.attendance is Attendance.REMOVED
     return Attendee(
         name=member.line.name,
         title=member.line.title,
@@ -418,20 +421,24 @@ def _attender(
         how=member.how,
         vouched=member.vouched,
         seconds=seconds_present(member, ended_at),
-        drops=max(0, len(member.intervals) - 1) + lost,
-        left_at=member.since if left or removed else gone_at,
-        removed=removed,
-        reason=reason_of(state, member) if left or removed else TypedText("", Origin.SYSTEM),
+        drops=max(0, len(member.intervals) - 1) + ended_disconnected,
+        left_at=member.since if has_left or was_removed else gone_at,
+        removed=was_removed,
+        reason=reason_of(state, member)
+        if has_left or was_removed
+        else TypedText("", Origin.SYSTEM),
     )
 
 
 def _item(state: State, item: Item) -> ItemFacts:
     line = item.line
-    postponed = item.stage is ItemStage.POSTPONED
-    summoned = any(line.id == planned.id for planned in state.convened.items)
+    is_postponed = item.stage is ItemStage.POSTPONED
+    is_in_summons = any(line.id == planned_line.id for planned_line in state.convened.items)
     return ItemFacts(
         number=line.number,
-        title=TypedText(line.title, Origin.SUMMONS if summoned else Origin.SAID_BY_CHAIR).brief(),
+        title=TypedText(
+            line.title, Origin.SUMMONS if is_in_summons else Origin.SAID_BY_CHAIR
+        ).brief(),
         kind=line.kind,
         state=item.stage.value,
         started_at=item.started_at,
@@ -444,7 +451,7 @@ def _item(state: State, item: Item) -> ItemFacts:
             if m.stage is MotionStage.VOID or m.result is not None
         ),
         conclusion=said_by_chair(item.conclusion),
-        postponed_why=said_by_chair(item.postponed_why if postponed else "").brief(),
+        postponed_why=said_by_chair(item.postponed_why if is_postponed else "").brief(),
     )
 
 
@@ -468,16 +475,16 @@ def note_text(state: State, note: Note) -> TypedText:
 
 
 def _agreed_at(log: Sequence[LoggedEvent]) -> datetime | None:
-    agreed = [entry.time for entry in log if isinstance(entry.event, events.MinutesAgreed)]
-    return agreed[-1] if agreed else None
+    approval_times = [entry.time for entry in log if isinstance(entry.event, events.MinutesAgreed)]
+    return approval_times[-1] if approval_times else None
 
 
 def _recording(state: State, log: Sequence[LoggedEvent]) -> RecordingFacts:
-    points = [entry.event for entry in log if isinstance(entry.event, events.Checkpointed)]
+    checkpoints = [entry.event for entry in log if isinstance(entry.event, events.Checkpointed)]
     return RecordingFacts(
-        checkpoints=len(points),
-        last_checkpoint=points[-1].hash if points else "",
-        segments=points[-1].segments if points else 0,
-        bytes=points[-1].bytes if points else 0,
+        checkpoints=len(checkpoints),
+        last_checkpoint=checkpoints[-1].hash if checkpoints else "",
+        segments=checkpoints[-1].segments if checkpoints else 0,
+        bytes=checkpoints[-1].bytes if checkpoints else 0,
         gaps=tuple(GapFacts(g.start, g.end, reason_text(g.reason)) for g in state.recorder.gaps),
     )

@@ -79,15 +79,15 @@ def in_order_held(motions: Sequence[Motion]) -> Sequence[Motion]:
 
     Plain motions keep the order of their proposal, in which minutes have always been sealed.
     """
-    prepared = any(motion.matter for motion in motions)
-    return sorted(motions, key=lambda motion: motion.opened_seq) if prepared else motions
+    has_matter = any(motion.matter for motion in motions)
+    return sorted(motions, key=lambda motion: motion.opened_seq) if has_matter else motions
 
 
 def vote_facts(state: State, motion: Motion) -> VoteFacts:
     objections = tuple(
         (state.name(person), members_own(text)) for person, text in motion.objections
     )
-    shared = {
+    common_fields = {
         "motion": motion.id,
         "text": motion_text(motion),
         "attempt": motion.attempt,
@@ -108,21 +108,24 @@ def vote_facts(state: State, motion: Motion) -> VoteFacts:
     if motion.result is None or isinstance(motion.result, PaperResult):
         numbers = dict.fromkeys(("base", "approve", "disapprove", "abstain", "not_voted", "needed"))
         nobody = dict.fromkeys(("against", "abstaining", "by_hand"), ())
-        bare = VoteFacts(**shared, **numbers, **nobody, passed=None, sentence="")  # type: ignore[arg-type]
+        fields = {**common_fields, **numbers, **nobody}
+        facts_without_counts = VoteFacts(**fields, passed=None, sentence="")  # type: ignore[arg-type]
         if motion.result:
-            return _on_paper(state, motion, motion.result, bare)
-        return replace(bare, discarded=_discarded(motion))
+            return _with_paper_result(state, motion, motion.result, facts_without_counts)
+        return replace(facts_without_counts, discarded=_discarded_count(motion))
     result = tally_of(motion)
     hands = [v.member for v in result.by_member if v.origin is Origin.HAND]
     # Logs from before this rule were sealed with minutes that give every hand to the secretary.
-    separate_queue = state.rules.flag("vote.hears_queue")
-    of_chair = [person for person in hands if separate_queue and motion.hands[person].by_chair]
+    distinguishes_chair = state.rules.flag("vote.hears_queue")
+    hands_by_chair = [
+        person for person in hands if distinguishes_chair and motion.hands[person].by_chair
+    ]
 
-    def named(choice: Choice) -> tuple[str, ...]:
+    def voter_names(choice: Choice) -> tuple[str, ...]:
         return tuple(state.name(v.member) for v in result.by_member if v.choice is choice)
 
     return VoteFacts(
-        **shared,  # type: ignore[arg-type]
+        **common_fields,  # type: ignore[arg-type]
         base=result.base,
         approve=result.approve,
         disapprove=result.disapprove,
@@ -131,27 +134,31 @@ def vote_facts(state: State, motion: Motion) -> VoteFacts:
         needed=result.needed,
         passed=result.passed,
         sentence=result.sentence_vi,
-        against=named(Choice.DISAPPROVE),
-        abstaining=named(Choice.ABSTAIN),
-        by_hand=tuple(state.name(person) for person in hands if person not in of_chair),
-        by_hand_chair=tuple(map(state.name, of_chair)),
+        against=voter_names(Choice.DISAPPROVE),
+        abstaining=voter_names(Choice.ABSTAIN),
+        by_hand=tuple(state.name(person) for person in hands if person not in hands_by_chair),
+        by_hand_chair=tuple(map(state.name, hands_by_chair)),
         by_telephone=tuple(
             state.name(v.member) for v in result.by_member if v.origin is Origin.TELEPHONE
         ),
-        away=sum(v.choice is None and _away(state, motion, v.member) for v in result.by_member),
+        away=sum(
+            v.choice is None and _was_away_throughout(state, motion, v.member)
+            for v in result.by_member
+        ),
     )
 
 
-def _away(state: State, motion: Motion, person: str) -> bool:
+def _was_away_throughout(state: State, motion: Motion, person: str) -> bool:
     assert motion.opened_at is not None
     assert motion.closed_at is not None
     return not any(
-        here.start <= motion.closed_at and (here.end is None or here.end > motion.opened_at)
-        for here in state.members[person].intervals
+        presence.start <= motion.closed_at
+        and (presence.end is None or presence.end > motion.opened_at)
+        for presence in state.members[person].intervals
     )
 
 
-def _discarded(motion: Motion) -> DiscardedCount | None:
+def _discarded_count(motion: Motion) -> DiscardedCount | None:
     if not motion.ballots and not motion.hands:
         return None
     count = tally_of(motion)
@@ -165,10 +172,12 @@ def _discarded(motion: Motion) -> DiscardedCount | None:
     )
 
 
-def _on_paper(state: State, motion: Motion, result: PaperResult, vote: VoteFacts) -> VoteFacts:
+def _with_paper_result(
+    state: State, motion: Motion, result: PaperResult, vote: VoteFacts
+) -> VoteFacts:
     if result.slip.form == "question":
         yes, no, neither = result.sheet.marks[0]
-        rest = result.base - result.sheet.valid
-        vote = replace(vote, approve=yes, disapprove=no, abstain=neither, not_voted=rest)
+        not_voted_count = result.base - result.sheet.valid
+        vote = replace(vote, approve=yes, disapprove=no, abstain=neither, not_voted=not_voted_count)
     vote = replace(vote, base=result.base, needed=result.needed, passed=result.passed)
     return replace(vote, sentence=result.sentence_vi, paper=paper_facts(state, motion, result))

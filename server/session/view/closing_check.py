@@ -49,57 +49,67 @@ def closing_check(state: State) -> ClosingCheck | None:
     record = SessionRecord(state)
     people = record.people.values()
     return ClosingCheck(
-        absences=[_absence(record, person, away) for person in people for away in person.absences],
+        absences=[
+            _absence(record, person, absence) for person in people for absence in person.absences
+        ],
         without_notes=_without_notes(state),
-        recorded=_recorded(record),
+        recorded=_recorded_seconds(record),
     )
 
 
 def _is_due(state: State) -> bool:
     if state.stage is not Stage.ITEMS:
         return state.stage in (Stage.CONCLUDING, Stage.MINUTES) and not state.minutes_agreed
-    waiting = (item.line for item in state.items.values() if item.stage is ItemStage.WAITING)
-    return state.pending is None and (time_to_score(state) or all(map(is_only_minutes, waiting)))
+    waiting_lines = (item.line for item in state.items.values() if item.stage is ItemStage.WAITING)
+    return state.pending is None and (
+        time_to_score(state) or all(map(is_only_minutes, waiting_lines))
+    )
 
 
-def _absence(record: SessionRecord, person: Person, away: Absence) -> AbsenceShown:
+def _absence(record: SessionRecord, person: Person, absence: Absence) -> AbsenceShown:
     state = record.state
-    unexplained = all_absences(state, person.member, record.ended_at)
-    logged = next(one.cause for one in unexplained if one.period == away.period)
+    logged_absences = all_absences(state, person.member, record.ended_at)
+    logged_cause = next(
+        candidate.cause for candidate in logged_absences if candidate.period == absence.period
+    )
     return AbsenceShown(
         person=person.id,
         name=person.name,
-        since=away.period.start,
-        until=None if away.lasting else away.period.end,
-        cause=away.cause,
-        reason=away.reason,
-        explained=away.explained,
-        choices=STATED_CAUSES.get(logged, ()) if state.convened.under_law(4) else (),
-        missed=[vote_names(record, [motion]) for motion in away.missed],
+        since=absence.period.start,
+        until=None if absence.lasting else absence.period.end,
+        cause=absence.cause,
+        reason=absence.reason,
+        explained=absence.explained,
+        choices=STATED_CAUSES.get(logged_cause, ()) if state.convened.under_law(4) else (),
+        missed=[vote_names(record, [motion]) for motion in absence.missed],
     )
 
 
 def _without_notes(state: State) -> list[str]:
     """Returns the items held so far without a note, conclusion, vote, task review or score."""
-    filled = {note.item for note in state.notes}
-    filled |= {motion.item for motion in state.motions.values() if motion.result}
-    filled |= {step.item for step in state.history.steps if isinstance(step.event, TaskReviewed)}
+    documented_items = {note.item for note in state.notes}
+    documented_items |= {motion.item for motion in state.motions.values() if motion.result}
+    documented_items |= {
+        step.item for step in state.history.steps if isinstance(step.event, TaskReviewed)
+    }
     return [
         key
         for key, item in state.items.items()
         if item.stage in (ItemStage.CURRENT, ItemStage.DONE)
-        and not (key in filled or item.conclusion or item.line.secret)
+        and not (key in documented_items or item.conclusion or item.line.secret)
         and not (item.line == score_item(state) or is_only_minutes(item.line))
     ]
 
 
-def _recorded(record: SessionRecord) -> RecordedSeconds | None:
-    convened = record.state.convened
-    if convened.one_room or convened.rehearsal or not convened.under_law(4):
+def _recorded_seconds(record: SessionRecord) -> RecordedSeconds | None:
+    convening = record.state.convened
+    if convening.one_room or convening.rehearsal or not convening.under_law(4):
         return None
 
     def seconds(medium: Medium) -> int:
         return int(duration(record.recorded(medium)).total_seconds())
 
-    working = int(duration(record.working).total_seconds())
-    return RecordedSeconds(working=working, sound=seconds("sound"), picture=seconds("picture"))
+    working_seconds = int(duration(record.working).total_seconds())
+    return RecordedSeconds(
+        working=working_seconds, sound=seconds("sound"), picture=seconds("picture")
+    )

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 from functools import lru_cache
-from typing import Any
+from typing import Any, Literal
 
 from server.session.law import draft_references
 from server.session.log.drafts import Draft, DraftAmendment, DraftVersion
@@ -20,8 +20,8 @@ def drafts_view(state: State) -> list[draft_models.DraftShown]:
     """Returns the views of all draft resolutions, in agenda order."""
     drafts = [draft for item in state.items if (draft := state.draft_of(item))]
     pending = state.pending
-    voted = {pending.item: pending.draft} if pending else {}
-    return [_draft(draft, _names(state), voted.get(draft.item)) for draft in drafts]
+    pending_questions = {pending.item: pending.draft} if pending else {}
+    return [_draft(draft, _names(state), pending_questions.get(draft.item)) for draft in drafts]
 
 
 def version_view(state: State, draft: Draft, version: int) -> draft_models.DraftTextShown:
@@ -36,21 +36,22 @@ def _names(state: State) -> tuple[tuple[str, str], ...]:
 
 @lru_cache(maxsize=64)
 def _draft(
-    draft: Draft, people: tuple[tuple[str, str], ...], voting: DraftQuestion | None
+    draft: Draft, people: tuple[tuple[str, str], ...], pending_question: DraftQuestion | None
 ) -> draft_models.DraftShown:
     names: Names = dict(people)
     text = _text(draft, draft.current.number, draft.circulated, names)
     text["parts"] = [_with_origin(draft, part) for part in text["parts"]]
-    undecided: Any = "rejected" if draft.rejected == draft.current.number else "open"
     warnings: dict[str, list[str]] = {}
     for row, sentence in draft_references.standing_warnings(draft):
         warnings.setdefault(row, []).append(sentence)
     return draft_models.DraftShown(
         **text,
         warnings=warnings,
-        vote_warnings=draft_references.question_warnings(draft, voting) if voting else [],
+        vote_warnings=draft_references.question_warnings(draft, pending_question)
+        if pending_question
+        else [],
         id=draft.item,
-        state="voting" if voting else "adopted" if draft.adopted_by else undecided,
+        state=_draft_state(draft, pending_question),
         motion=draft.adopted_by,
         comments=dict(draft.comments),
         versions=[_version(version, names) for version in draft.versions],
@@ -58,18 +59,28 @@ def _draft(
     )
 
 
+def _draft_state(
+    draft: Draft, pending_question: DraftQuestion | None
+) -> Literal["voting", "adopted", "rejected", "open"]:
+    if pending_question:
+        return "voting"
+    if draft.adopted_by:
+        return "adopted"
+    return "rejected" if draft.rejected == draft.current.number else "open"
+
+
 def _text(draft: Draft, version: int, since: int, names: Names) -> dict[str, Any]:
-    old = draft.text_of(since)
-    new = draft.text_of(version)
-    diff = difference(old, new)
-    numbers = labels(new.parts)
+    old_text = draft.text_of(since)
+    new_text = draft.text_of(version)
+    diff = difference(old_text, new_text)
+    numbers = labels(new_text.parts)
     return {
         "version": version,
         "hash": draft.versions[version - 1].hash,
         "since": since,
-        "tree": new.is_tree,
-        "title": new.title,
-        "title_runs": [] if new.title == old.title else list(diff.title),
+        "tree": new_text.is_tree,
+        "title": new_text.title,
+        "title_runs": [] if new_text.title == old_text.title else list(diff.title),
         "parts": [_part(change, numbers.get(change.row.id, "")) for change in diff.parts],
         "tasks": [_task(change, names) for change in diff.tasks],
     }
@@ -82,58 +93,64 @@ def _change(diff: RowChange[Any]) -> dict[str, Any]:
 
 def _part(diff: RowChange[Part], label: str) -> draft_models.PartShown:
     part = diff.row
-    old = diff.old or diff.row
+    old_part = diff.old or diff.row
     return draft_models.PartShown.from_row(
         part,
         label=label,
-        old_label=None if old.label == label else old.label,
-        old_rows=None if old.rows == part.rows else old.rows,
+        old_label=None if old_part.label == label else old_part.label,
+        old_rows=None if old_part.rows == part.rows else old_part.rows,
         **_change(diff),
     )
 
 
 def _with_origin(draft: Draft, part: draft_models.PartShown) -> draft_models.PartShown:
     if part.parent and not draft.current.text.part(part.parent):
-        return part  # it went with its parent, and comes back with it
+        return part  # it was deleted with its parent, and can only be restored with it
     origin = None if part.change == "kept" else draft.origin(part.id)
-    known = {"changed_in": origin and origin.number, "settled": part.id in draft.settled}
-    return part.model_copy(update=known)
+    origin_fields = {"changed_in": origin and origin.number, "settled": part.id in draft.settled}
+    return part.model_copy(update=origin_fields)
 
 
 def _task(diff: RowChange[DraftTask], names: Names) -> draft_models.DraftTaskShown:
     task = diff.row
-    old = diff.old or diff.row
+    old_task = diff.old or diff.row
     return draft_models.DraftTaskShown(
         id=task.id,
         person=task.person,
         name=names.get(task.person, ""),
         text=task.text,
         due=task.due,
-        old_name=names.get(old.person, ""),
-        old_due=old.due,
+        old_name=names.get(old_task.person, ""),
+        old_due=old_task.due,
         **_change(diff),
     )
 
 
 def _version(version: DraftVersion, names: Names) -> draft_models.DraftVersionShown:
-    by = names.get(version.by, "")
-    asked_by = names.get(version.asked_by, "")
-    return draft_models.DraftVersionShown.from_row(version, by=by, asked_by=asked_by)
+    author_name = names.get(version.by, "")
+    requester_name = names.get(version.asked_by, "")
+    return draft_models.DraftVersionShown.from_row(version, by=author_name, asked_by=requester_name)
 
 
-def _amendment(draft: Draft, change: DraftAmendment, names: Names) -> draft_models.AmendmentShown:
-    old, new = (part.text if part else "" for part in (change.old, change.new))
-    before = ids_up_to(change.proposed, change.part)[1:] if change.action == "add" else []
-    waits = change.action == "add" and change.fate == "open" and draft.applies(change)
+def _amendment(
+    draft: Draft, amendment: DraftAmendment, names: Names
+) -> draft_models.AmendmentShown:
+    old_words, new_words = (part.text if part else "" for part in (amendment.old, amendment.new))
+    preceding_ids = (
+        ids_up_to(amendment.proposed, amendment.part)[1:] if amendment.action == "add" else []
+    )
+    is_pending_addition = (
+        amendment.action == "add" and amendment.fate == "open" and draft.applies(amendment)
+    )
     return draft_models.AmendmentShown.from_row(
-        change,
-        name=names.get(change.person, ""),
-        after=next((name for name in before if draft.current.text.part(name)), None),
-        text=new,
-        runs=list(word_runs(old if change.new else change.words, new)),
-        label=labels(draft.amended(change).parts)[change.part] if waits else "",
-        rows=change.new.rows if change.new else None,
-        old_rows=change.old.rows if change.old and change.new else None,
-        warnings=draft_references.amendment_warnings(draft, change),
-        outdated=not (draft.applies(change) or draft.contains(change)),
+        amendment,
+        name=names.get(amendment.person, ""),
+        after=next((name for name in preceding_ids if draft.current.text.part(name)), None),
+        text=new_words,
+        runs=list(word_runs(old_words if amendment.new else amendment.words, new_words)),
+        label=labels(draft.amended(amendment).parts)[amendment.part] if is_pending_addition else "",
+        rows=amendment.new.rows if amendment.new else None,
+        old_rows=amendment.old.rows if amendment.old and amendment.new else None,
+        warnings=draft_references.amendment_warnings(draft, amendment),
+        outdated=not (draft.applies(amendment) or draft.contains(amendment)),
     )

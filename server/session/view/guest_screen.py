@@ -55,42 +55,54 @@ def guest_screen(state: State, key: str, name: str) -> GuestScreen:
     guest = state.guests.get(key)
     stage: GuestStage = guest.stage if guest else "out"
     screen = GuestScreen(
-        stage="ended" if state.stage in ENDED else "early" if state.stage in GATHERING else stage,
+        stage=_screen_stage(state, stage),
         cell_name=state.convened.cell_name,
         title=state.convened.title,
         starts_at=state.starts_at,
         name=name,
         speaks=state.convened.under_law(4),
-        closed=_closed(state, guest) if guest and stage == "asking" else None,
+        closed=_closed_part(state, guest) if guest and stage == "asking" else None,
     )
     if guest is None or screen.stage != "in":
         return screen
     item = state.items.get(state.current or "")
     paper = readable_paper(state, guest)
-    named = [state.chair, *([state.floor.person] if state.floor else [])]
+    named_people = [state.chair, *([state.floor.person] if state.floor else [])]
     if not guest.is_speaker:
-        named += [*state.members, *filter(state.can_speak, state.guests)]
-    inside = {
+        named_people += [*state.members, *filter(state.can_speak, state.guests)]
+    session_fields = {
         "chair": state.chair,
         "item": f"{item.label}. {item.line.title}" if item else "",
-        "names": {person: state.name(person) for person in named},
+        "names": {person: state.name(person) for person in named_people},
         "turn": _turn(state, key) if screen.speaks else None,
         "paper": paper and GuestPaper.from_row(paper, place=ShownPlace.from_row(state.shown)),
     }
-    return screen.model_copy(update=inside)
+    return screen.model_copy(update=session_fields)
 
 
-def _closed(state: State, guest: Guest) -> ClosedPart | None:
-    """Tells only whether a part of theirs remains, never what the cell is doing."""
+def _screen_stage(state: State, guest_stage: GuestStage) -> GuestStage | Literal["early", "ended"]:
+    if state.stage in ENDED:
+        return "ended"
+    if state.stage in GATHERING:
+        return "early"
+    return guest_stage
+
+
+def _closed_part(state: State, guest: Guest) -> ClosedPart | None:
+    """Returns why a waiting guest cannot be admitted, or None if they can.
+
+    The guest learns only whether an item that they may attend remains, never what the cell is
+    doing.
+    """
     if not bar_of(state, guest):
         return None
-    theirs = guest.invitation.items if guest.invitation else ()
-    remains = any(
+    invited_items = guest.invitation.items if guest.invitation else ()
+    has_item_ahead = any(
         key == state.current or item.stage is ItemStage.WAITING
         for key, item in state.items.items()
-        if key in theirs or not theirs
+        if key in invited_items or not invited_items
     )
-    return "private" if remains else "over"
+    return "private" if has_item_ahead else "over"
 
 
 def _turn(state: State, key: str) -> GuestTurn:

@@ -28,14 +28,14 @@ def visibility_for(motion: Motion, me: str | None, presides: bool) -> MotionVisi
     once it is closed. A secret vote never shows who chose what.
     """
     if motion.box is not None:  # it has no figures before the count
-        closed = motion.closed_at is not None
-        return MotionVisibility.NAMES if presides or closed else MotionVisibility.TEXT
+        is_closed = motion.closed_at is not None
+        return MotionVisibility.NAMES if presides or is_closed else MotionVisibility.TEXT
     if motion.slip is not None:
         return MotionVisibility.COUNTS if may_see_count(motion, me) else MotionVisibility.TEXT
     if presides or motion.stage not in (MotionStage.PROPOSED, MotionStage.OPEN):
         return MotionVisibility.NAMES
-    voted = me is not None and motion.cast_of(me) is not None
-    return MotionVisibility.COUNTS if voted else MotionVisibility.TEXT
+    has_voted = me is not None and motion.cast_of(me) is not None
+    return MotionVisibility.COUNTS if has_voted else MotionVisibility.TEXT
 
 
 def current_motion_id(state: State) -> str | None:
@@ -50,20 +50,22 @@ def current_motion_id(state: State) -> str | None:
     if not motions:
         return None
     # A vote on paper is proposed before its board is elected, and held after.
-    last = max(motions, key=lambda motion: motion.opened_seq)
-    return (last if last.slip and motions[-1].opened_seq else motions[-1]).id
+    last_opened_motion = max(motions, key=lambda motion: motion.opened_seq)
+    return (
+        last_opened_motion if last_opened_motion.slip and motions[-1].opened_seq else motions[-1]
+    ).id
 
 
 def motion_view(
     state: State, motion: Motion, sight: MotionVisibility, now: datetime
 ) -> models.Motion:
     """Builds a motion's view at this visibility, without the viewer's own ballot."""
-    counted = tally_of(motion) if motion.base and motion.slip is None else None
-    knows = counted is not None and sight is not MotionVisibility.TEXT
-    base = counted.base if counted else (motion.base or base_now(state, motion.rule.base)).size
+    tally = tally_of(motion) if motion.base and motion.slip is None else None
+    sees_counts = tally is not None and sight is not MotionVisibility.TEXT
+    base = tally.base if tally else (motion.base or base_now(state, motion.rule.base)).size
     threshold = motion.rule.threshold
     slip = motion.slip
-    in_box = len(motion.box.ballots) if motion.box else 0
+    box_ballot_count = len(motion.box.ballots) if motion.box else 0
     return models.Motion(
         id=motion.id,
         item_id=motion.item,
@@ -79,11 +81,11 @@ def motion_view(
         closes_at=motion.closes_at,
         announced_at=motion.announced_at,
         attempt=motion.attempt,
-        approve=counted.approve if counted and knows else None,
-        disapprove=counted.disapprove if counted and knows else None,
-        abstain=counted.abstain if counted and knows else None,
-        not_voted=counted.not_voted if counted else base - in_box,
-        cast=base - counted.not_voted if counted else in_box,
+        approve=tally.approve if tally and sees_counts else None,
+        disapprove=tally.disapprove if tally and sees_counts else None,
+        abstain=tally.abstain if tally and sees_counts else None,
+        not_voted=tally.not_voted if tally else base - box_ballot_count,
+        cast=base - tally.not_voted if tally else box_ballot_count,
         passed=motion.result.passed if motion.result else None,
         arithmetic=motion.result.sentence_vi if motion.result else "",
         ballots=_ballots(motion) if sight is MotionVisibility.NAMES else [],
@@ -107,11 +109,11 @@ def still_to_vote(motion: Motion) -> list[str]:
     return [person for person in motion.base.members if not motion.has_voted(person)]
 
 
-def with_own_ballot(context: CommandContext, motion: Motion, shown: models.Motion) -> models.Motion:
-    own = _own_ballot(motion, context.actor)
-    if shown.box and context.actor:
-        own["box"] = own_box_view(context, motion, shown.box)
-    return shown.model_copy(update=own)
+def with_own_ballot(context: CommandContext, motion: Motion, view: models.Motion) -> models.Motion:
+    own_fields = _own_ballot(motion, context.actor)
+    if view.box and context.actor:
+        own_fields["box"] = own_box_view(context, motion, view.box)
+    return view.model_copy(update=own_fields)
 
 
 def _own_ballot(motion: Motion, me: str | None) -> dict[str, object]:
@@ -122,24 +124,24 @@ def _own_ballot(motion: Motion, me: str | None) -> dict[str, object]:
             "my_ballot_seq": cast.seq,
             "my_ballot_at": cast.at,
         }
-    mine = motion.cast_of(me) if me else None
-    if mine is None:
+    own_cast = motion.cast_of(me) if me else None
+    if own_cast is None:
         return {}
     return {
-        "my_choice": mine.choice.value,
-        "my_ballot_hash": mine.ballot_hash,
-        "my_ballot_seq": mine.seq,
-        "my_ballot_at": mine.at,
-        "my_by_telephone": mine.by_telephone,
+        "my_choice": own_cast.choice.value,
+        "my_ballot_hash": own_cast.ballot_hash,
+        "my_ballot_seq": own_cast.seq,
+        "my_ballot_at": own_cast.at,
+        "my_by_telephone": own_cast.by_telephone,
     }
 
 
 def _ballots(motion: Motion) -> list[models.BallotShown]:
-    shown = []
+    ballots = []
     for person in motion.base.members if motion.base else ():
         cast = motion.cast_of(person)
         if cast is not None:
-            shown.append(
+            ballots.append(
                 models.BallotShown(
                     person=person,
                     choice=cast.choice.value,
@@ -150,4 +152,4 @@ def _ballots(motion: Motion) -> list[models.BallotShown]:
                     seq=cast.seq,
                 )
             )
-    return shown
+    return ballots

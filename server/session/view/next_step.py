@@ -61,7 +61,8 @@ from server.session.view.vote_step import (
 from voting.matter import KINDS, Matter, Purpose
 from voting.paper import Slip
 
-MAX_OFFERED = 3  # items that were put off, as second buttons; the agenda has them all
+# At most this many postponed items get a secondary button. The agenda lists them all.
+MAX_OFFERED = 3
 
 
 def next_step(context: CommandContext) -> NextStep:
@@ -70,10 +71,12 @@ def next_step(context: CommandContext) -> NextStep:
     if state.stage in ENDED:
         return NextStep(act=None, blocked=None, others=[])
     if context.actor == state.chair:
-        step = _chair(context)
-        successor = [make_act("name_secretary", "name-secretary")] if _nobody_writes(state) else []
+        step = _chair_step(context)
+        successor = (
+            [make_act("name_secretary", "name-secretary")] if _needs_new_secretary(state) else []
+        )
         return step.model_copy(update={"others": [*step.others, *successor, *_ways_out(state)]})
-    return _other(context)
+    return _member_step(context)
 
 
 def _ways_out(state: State) -> list[Act]:
@@ -85,19 +88,19 @@ def _ways_out(state: State) -> list[Act]:
     return [make_act("adjourn", "adjourn"), make_act("abandon", "abandon")]
 
 
-def _nobody_writes(state: State) -> bool:
+def _needs_new_secretary(state: State) -> bool:
     """Whether the minute-taker must be replaced: absent, or offline when they are needed."""
     writer = state.member(state.secretary or "")
     vouch_due = state.roll_seq and any(not call.identified for call in state.calls.values())
     if vouch_due and not (writer and writer.connected):
         return True
-    settled = state.minutes_agreed and not must_read_again(state)
-    if state.stage not in CALLED or settled:
+    are_minutes_final = state.minutes_agreed and not must_read_again(state)
+    if state.stage not in CALLED or are_minutes_final:
         return False
     if writer is None or writer.only_on_telephone:
         return True
-    due = state.stage in (Stage.CONCLUDING, Stage.MINUTES)
-    return not (writer.present if due else writer.checked_in)
+    is_writer_needed = state.stage in (Stage.CONCLUDING, Stage.MINUTES)
+    return not (writer.present if is_writer_needed else writer.checked_in)
 
 
 def waiting_for(code: str, **params: str | int) -> Refusal:
@@ -110,38 +113,40 @@ def waiting_for(code: str, **params: str | int) -> Refusal:
     )
 
 
-def _plain(context: CommandContext, code: str, command: str, *others: Act, **body: Any) -> NextStep:
-    shown = make_act(code, command, body)
+def _simple_step(
+    context: CommandContext, code: str, command: str, *other_acts: Act, **body: Any
+) -> NextStep:
+    main_act = make_act(code, command, body)
     return checked_step(
-        context, shown, list(others), lambda: check_preconditions(LAWS[command], context)
+        context, main_act, list(other_acts), lambda: check_preconditions(LAWS[command], context)
     )
 
 
-def _chair(context: CommandContext) -> NextStep:
+def _chair_step(context: CommandContext) -> NextStep:
     state = context.state
     match state.stage:
         case Stage.CONVENED | Stage.WAITING:
-            return _plain(context, "open", "open")
+            return _simple_step(context, "open", "open")
         case Stage.OPEN if state.secretary is None:
-            return _plain(context, "name_secretary", "name-secretary")
+            return _simple_step(context, "name_secretary", "name-secretary")
         case Stage.OPEN:
-            return _plain(context, "start_roll_call", "start-roll-call")
+            return _simple_step(context, "start_roll_call", "start-roll-call")
         case Stage.ROLL_CALL:
-            return _plain(
+            return _simple_step(
                 context, "finish_roll_call", "finish-roll-call", make_act("adjourn", "adjourn")
             )
         case Stage.AGENDA:
-            return _plain(
+            return _simple_step(
                 context, "approve_agenda", "approve-agenda", make_act("adjourn", "adjourn")
             )
         case Stage.ITEMS:
             return _item_step(context)
         case Stage.CONCLUDING:
-            return _plain(context, "read_minutes", "read-minutes")
+            return _simple_step(context, "read_minutes", "read-minutes")
         case Stage.MINUTES:
             return _minutes_step(context)
         case Stage.RECESS:
-            return _plain(context, "resume", "resume")
+            return _simple_step(context, "resume", "resume")
         case _:
             return NextStep(act=None, blocked=None, others=[])
 
@@ -149,10 +154,12 @@ def _chair(context: CommandContext) -> NextStep:
 def _minutes_step(context: CommandContext) -> NextStep:
     state = context.state
     if must_read_again(state):
-        return _plain(context, "read_minutes", "read-minutes")
+        return _simple_step(context, "read_minutes", "read-minutes")
     if not state.minutes_agreed:
-        return _plain(context, "agree_minutes", "agree-minutes", minutes_hash=state.minutes_hash)
-    return _plain(context, "close", "close")
+        return _simple_step(
+            context, "agree_minutes", "agree-minutes", minutes_hash=state.minutes_hash
+        )
+    return _simple_step(context, "close", "close")
 
 
 def _item_step(context: CommandContext) -> NextStep:
@@ -166,72 +173,92 @@ def _item_step(context: CommandContext) -> NextStep:
     if item is None:
         return _last_step(context, recess)
     return checked_step(
-        context, _start(item), [recess], lambda: check_preconditions(LAWS["start-item"], context)
+        context,
+        _start_item_act(item),
+        [recess],
+        lambda: check_preconditions(LAWS["start-item"], context),
     )
 
 
 def _last_step(context: CommandContext, recess: Act) -> NextStep:
     """Offers to conclude the session, naming any postponed items that remain."""
-    later = [i for i in context.state.items.values() if i.stage is ItemStage.POSTPONED]
-    step = _plain(context, "conclude", "conclude", *map(_start, later[:MAX_OFFERED]), recess)
-    if step.act is not None and later:
-        step.act.params["postponed"] = ", ".join(str(i.label) for i in later)
+    postponed_items = [
+        item for item in context.state.items.values() if item.stage is ItemStage.POSTPONED
+    ]
+    step = _simple_step(
+        context,
+        "conclude",
+        "conclude",
+        *map(_start_item_act, postponed_items[:MAX_OFFERED]),
+        recess,
+    )
+    if step.act is not None and postponed_items:
+        step.act.params["postponed"] = ", ".join(str(item.label) for item in postponed_items)
     return step
 
 
-def _start(item: Item) -> Act:
+def _start_item_act(item: Item) -> Act:
     return make_act("start_item", "start-item", {"item": item.line.id}, number=item.label)
 
 
 def _current_step(context: CommandContext, item: Item) -> NextStep:
     state = context.state
     line = item.line
-    due = line.kind == "vote" and not item_decided(state, line.id)
-    postpone = make_act("postpone_item", "postpone-item", {"item": line.id}, number=item.label)
-    others = [*_floor_acts(state), postpone]
-    finish = make_act("finish_item", "finish-item", {"item": line.id}, number=item.label)
+    is_vote_due = line.kind == "vote" and not item_decided(state, line.id)
+    postpone_act = make_act("postpone_item", "postpone-item", {"item": line.id}, number=item.label)
+    other_acts = [*_floor_acts(state), postpone_act]
+    finish_act = make_act("finish_item", "finish-item", {"item": line.id}, number=item.label)
     if offers := draft_offers(state):
-        return _draft_step(context, offers, others if due else [*others, finish])
-    others = [*editing_acts(state), *others]
+        return _draft_step(
+            context, offers, other_acts if is_vote_due else [*other_acts, finish_act]
+        )
+    other_acts = [*editing_acts(state), *other_acts]
     motion = matters.next_to_put(state)
-    if motion and (due or not lacks_its_draft(state, motion)):
-        bound = due or pending_election_round(state, line.id)
-        return vote_step(context, motion, others if bound else [*others, finish])
-    if again := matters.round_to_ask(state):
-        shown = matter_act(state, Purpose.SECOND_ROUND, of=again.id)
-        return NextStep(act=shown, blocked=None, others=[*others, finish])
+    if motion and (is_vote_due or not lacks_its_draft(state, motion)):
+        must_vote = is_vote_due or pending_election_round(state, line.id)
+        return vote_step(context, motion, other_acts if must_vote else [*other_acts, finish_act])
+    if inconclusive_vote := matters.round_to_ask(state):
+        main_act = matter_act(state, Purpose.SECOND_ROUND, of=inconclusive_vote.id)
+        return NextStep(act=main_act, blocked=None, others=[*other_acts, finish_act])
     if motions.needs_names(line, line.decision):
-        shown = make_act("propose_matter", "propose-matter", {"item": line.id})
-        if due:
-            return NextStep(act=shown, blocked=None, others=others)
-        others.insert(0, shown)
-    if not due and _secretary_next(state):
-        shown = matter_act(state, Purpose.SECRETARY)
-        return NextStep(act=shown, blocked=None, others=[*_floor_acts(state), postpone, finish])
-    if due:
-        shown = make_act(
+        main_act = make_act("propose_matter", "propose-matter", {"item": line.id})
+        if is_vote_due:
+            return NextStep(act=main_act, blocked=None, others=other_acts)
+        other_acts.insert(0, main_act)
+    if not is_vote_due and _must_elect_secretary(state):
+        main_act = matter_act(state, Purpose.SECRETARY)
+        return NextStep(
+            act=main_act, blocked=None, others=[*_floor_acts(state), postpone_act, finish_act]
+        )
+    if is_vote_due:
+        main_act = make_act(
             "propose_motion",
             "propose-motion",
             {"item": line.id, "text": line.motion or line.title, "decision": line.decision},
             number=item.label,
         )
         return checked_step(
-            context, shown, others, lambda: check_preconditions(LAWS["propose-motion"], context)
+            context,
+            main_act,
+            other_acts,
+            lambda: check_preconditions(LAWS["propose-motion"], context),
         )
-    return NextStep(act=finish, blocked=None, others=others)
+    return NextStep(act=finish_act, blocked=None, others=other_acts)
 
 
-def _secretary_next(state: State) -> bool:
+def _must_elect_secretary(state: State) -> bool:
     """Whether a congress has elected its committee and must now elect the cell's secretary."""
-    left = [
+    open_election_items = [
         item.line.id
         for item in state.items.values()
         if item.line.decision == KINDS[Purpose.SECRETARY] and item.stage is not ItemStage.DONE
     ]
-    if state.convened.kind != "congress" or left != [state.current]:
+    if state.convened.kind != "congress" or open_election_items != [state.current]:
         return False
-    held = any(motion.result for motion, _ in standing_matters(state, Purpose.SECRETARY))
-    return bool(elected(state, Purpose.COMMITTEE)) and not held
+    was_election_held = any(
+        motion.result for motion, _ in standing_matters(state, Purpose.SECRETARY)
+    )
+    return bool(elected(state, Purpose.COMMITTEE)) and not was_election_held
 
 
 @dataclass(frozen=True, slots=True)
@@ -242,53 +269,69 @@ class Offer:
     motion: Motion | None = None
 
 
-def _draft_step(context: CommandContext, offers: list[Offer], others: list[Act]) -> NextStep:
+def _draft_step(context: CommandContext, offers: list[Offer], other_acts: list[Act]) -> NextStep:
     for offer in offers:
         if offer.motion:
             offer.act.params.update(opening_questions(context.state, offer.motion))
-    shown = offers[0].act
+    main_act = offers[0].act
     motion = offers[0].motion
-    others = [*(offer.act for offer in offers[1:]), *others]
+    other_acts = [*(offer.act for offer in offers[1:]), *other_acts]
     if motion is None:
-        return NextStep(act=shown, blocked=None, others=others)
-    return checked_step(context, shown, others, lambda: require_ready_to_vote(context, motion))
+        return NextStep(act=main_act, blocked=None, others=other_acts)
+    return checked_step(
+        context, main_act, other_acts, lambda: require_ready_to_vote(context, motion)
+    )
 
 
 def _floor_acts(state: State) -> list[Act]:
     if state.floor is not None:
         return [make_act("end_floor", "end-floor")]
-    if first := next(filter(state.can_speak, state.queue), None):
-        return [make_act("give_floor", "give-floor", {"person": first}, name=state.name(first))]
+    if next_speaker := next(filter(state.can_speak, state.queue), None):
+        return [
+            make_act(
+                "give_floor", "give-floor", {"person": next_speaker}, name=state.name(next_speaker)
+            )
+        ]
     return []
 
 
-def _other(context: CommandContext) -> NextStep:
+def _member_step(context: CommandContext) -> NextStep:
     state = context.state
     member = state.members[context.actor]
-    take = _if_lawful(context, make_act("take_chair", "take-chair", name=state.name(state.chair)))
-    # The session secretary's, once nobody entitled to the chair has been here long enough.
-    end = _if_lawful(context, _end_leaderless(state))
-    others = [*take, *end]
+    take_chair_acts = _if_lawful(
+        context, make_act("take_chair", "take-chair", name=state.name(state.chair))
+    )
+    # The session secretary may end the session once it has been without a chair for long enough.
+    ending_acts = _if_lawful(context, _end_leaderless(state))
+    other_acts = [*take_chair_acts, *ending_acts]
     may_check_in = state.roll_seq > 0 and (not member.checked_in or member.checked_in_by_telephone)
     if may_check_in and not member.is_excluded:
-        return NextStep(act=make_act("check_in", "check-in"), blocked=None, others=others)
+        return NextStep(act=make_act("check_in", "check-in"), blocked=None, others=other_acts)
     motion = state.pending
     if motion is not None and motion.base and context.actor in motion.base:
-        if motion.stage is MotionStage.OPEN and motion.slip is None:
-            code = "cast_ballot" if motion.cast_of(context.actor) is None else "change_ballot"
-            shown = make_act(code, "cast-ballot", {"motion": motion.id})
-            return NextStep(act=shown, blocked=None, others=others)
-        if secret_ballots.may_mark(context):
-            code = "change_slip" if motion.has_voted(context.actor) else "mark_slip"
-            shown = make_act(code, "show-slip", {"motion": motion.id})
-            return NextStep(act=shown, blocked=None, others=others)
-        in_room = motion.on_paper and motion.stage is MotionStage.OPEN
-        uncounted = motion.box is not None and motion.counting.sheet is None
-        waits = waiting_for("paper" if in_room else "count" if uncounted else "announcement")
-        return NextStep(act=None, blocked=waits, others=others)
-    if end:
-        return NextStep(act=end[0], blocked=None, others=take)
-    return NextStep(act=None, blocked=_what_for(state), others=others)
+        return _voter_step(context, motion, other_acts)
+    if ending_acts:
+        return NextStep(act=ending_acts[0], blocked=None, others=take_chair_acts)
+    return NextStep(act=None, blocked=_waiting_message(state), others=other_acts)
+
+
+def _voter_step(context: CommandContext, motion: Motion, other_acts: list[Act]) -> NextStep:
+    """Returns a voter's step during a pending vote: to cast a ballot, or to wait."""
+    if motion.stage is MotionStage.OPEN and motion.slip is None:
+        code = "cast_ballot" if motion.cast_of(context.actor) is None else "change_ballot"
+        ballot_act = make_act(code, "cast-ballot", {"motion": motion.id})
+        return NextStep(act=ballot_act, blocked=None, others=other_acts)
+    if secret_ballots.may_mark(context):
+        code = "change_slip" if motion.has_voted(context.actor) else "mark_slip"
+        ballot_act = make_act(code, "show-slip", {"motion": motion.id})
+        return NextStep(act=ballot_act, blocked=None, others=other_acts)
+    if motion.on_paper and motion.stage is MotionStage.OPEN:
+        message = waiting_for("paper")
+    elif motion.box is not None and motion.counting.sheet is None:
+        message = waiting_for("count")
+    else:
+        message = waiting_for("announcement")
+    return NextStep(act=None, blocked=message, others=other_acts)
 
 
 def _end_leaderless(state: State) -> Act:
@@ -299,15 +342,15 @@ def _end_leaderless(state: State) -> Act:
     return make_act("close_leaderless", "end-leaderless", body)
 
 
-def _if_lawful(context: CommandContext, shown: Act) -> list[Act]:
+def _if_lawful(context: CommandContext, act: Act) -> list[Act]:
     try:
-        check_preconditions(LAWS[shown.command], context)
+        check_preconditions(LAWS[act.command], context)
     except Unlawful:
         return []
-    return [shown]
+    return [act]
 
 
-def _what_for(state: State) -> Refusal | None:
+def _waiting_message(state: State) -> Refusal | None:
     under_way = state.stage not in (Stage.CONVENED, Stage.WAITING)
     if under_way and not state.members[state.chair].connected:
         return waiting_for("chair", name=state.name(state.chair))
@@ -333,27 +376,27 @@ def draft_offers(state: State) -> list[Offer]:
     draft = state.draft_of(state.current)
     if draft is None or draft.adopted_by is not None:
         return []
-    waiting = matters.next_to_put(state)
-    if waiting and _goes_first(waiting, draft):
+    waiting_motion = matters.next_to_put(state)
+    if waiting_motion and _goes_first(waiting_motion, draft):
         return []
     if draft.open_amendments:
-        return _about_amendment(state, draft, draft.open_amendments[0])
+        return _amendment_offers(state, draft, draft.open_amendments[0])
     if draft.rejected == draft.current.number:
         return []
     motion = draft_votes.whole_motion(state, draft)
     version = draft.current.number
     body = {"item": draft.item, "version": version}
-    put = Act(code="put_draft", command="put-draft", body=body, params={"version": version})
-    # On paper the press only proposes it; the steps of a paper ballot follow.
-    others = [*editing_acts(state), *_secret_acts(state, motion, put)]
-    return [Offer(put, None if motion.slip else motion), *map(Offer, others)]
+    put_act = Act(code="put_draft", command="put-draft", body=body, params={"version": version})
+    # For a secret vote the button only proposes the motion, and later steps open the vote.
+    other_acts = [*editing_acts(state), *_secret_acts(state, motion, put_act)]
+    return [Offer(put_act, None if motion.slip else motion), *map(Offer, other_acts)]
 
 
-def _secret_acts(state: State, motion: Motion, put: Act) -> list[Act]:
+def _secret_acts(state: State, motion: Motion, put_act: Act) -> list[Act]:
     """Offers a secret vote on the draft, as the usual action opens a public vote at once."""
     if motion.slip or not _secret_possible(state, motion):
         return []
-    act = make_act("secret_draft", "put-draft", {**put.body, "open": False}, **put.params)
+    act = make_act("secret_draft", "put-draft", {**put_act.body, "open": False}, **put_act.params)
     act.then.append(matter_act(state, Purpose.SECRET, of=motion.id))
     return [act]
 
@@ -368,16 +411,16 @@ def _secret_possible(state: State, motion: Motion) -> bool:
     return on_paper or motions.devices_allowed(state, motion.kind, motion.item)
 
 
-def _goes_first(waiting: Motion, draft: Draft) -> bool:
+def _goes_first(waiting_motion: Motion, draft: Draft) -> bool:
     """Whether a waiting motion takes precedence over the draft's own next action.
 
     A void vote on an amendment or a part is not suggested again.
     """
-    if waiting.draft is None:
+    if waiting_motion.draft is None:
         return True
-    if waiting.draft.whole:
+    if waiting_motion.draft.whole:
         return not draft.open_amendments
-    return waiting.stage is MotionStage.PROPOSED
+    return waiting_motion.stage is MotionStage.PROPOSED
 
 
 def editing_acts(state: State) -> list[Act]:
@@ -387,7 +430,7 @@ def editing_acts(state: State) -> list[Act]:
     return [Act(code="edit_draft", command="edit-draft", body={"item": draft.item}, params={})]
 
 
-def _about_amendment(state: State, draft: Draft, amendment: DraftAmendment) -> list[Offer]:
+def _amendment_offers(state: State, draft: Draft, amendment: DraftAmendment) -> list[Offer]:
     def act(command: str) -> Act:
         params: dict[str, str | int | None] = {
             "name": state.name(amendment.person),
@@ -397,14 +440,14 @@ def _about_amendment(state: State, draft: Draft, amendment: DraftAmendment) -> l
         body = {"amendment": amendment.id}
         return Act(code=command.replace("-", "_"), command=command, body=body, params=params)
 
-    set_aside = Offer(act("set-aside-amendment"))
+    set_aside_offer = Offer(act("set-aside-amendment"))
     try:
         motion = draft_votes.amendment_motion(state, draft, amendment)
     except Unlawful:  # its part has changed meanwhile
-        return [set_aside, *map(Offer, editing_acts(state))]
-    put = Offer(act("put-amendment"), None if motion.slip else motion)
+        return [set_aside_offer, *map(Offer, editing_acts(state))]
+    put_offer = Offer(act("put-amendment"), None if motion.slip else motion)
     try:
         require_revisable(draft, draft.amended(amendment))
-    except Unlawful:  # only a vote can bring it in
-        return [put, set_aside]
-    return [Offer(act("take-amendment")), set_aside, put]
+    except Unlawful:  # the chair may not accept it without a vote
+        return [put_offer, set_aside_offer]
+    return [Offer(act("take-amendment")), set_aside_offer, put_offer]

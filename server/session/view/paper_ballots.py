@@ -38,10 +38,9 @@ def paper_vote_view(state: State, motion: Motion, figures: bool) -> PaperVote | 
     method = secret_ballots.method_for(state, motion)
     on_devices = method == "devices"
     if motion.stage in (MotionStage.PROPOSED, MotionStage.OPEN):
-        voters = voters.union(
-            (secret_ballots.present_voters if on_devices else voters_now)(state, motion)
-        )
-    able = secret_ballots.trustees_of_board if on_devices else counters
+        find_voters = secret_ballots.present_voters if on_devices else voters_now
+        voters = voters.union(find_voters(state, motion))
+    find_counters = secret_ballots.trustees_of_board if on_devices else counters
     result = paper_result(state, motion) if figures else None
     return PaperVote(
         method=method,
@@ -51,7 +50,9 @@ def paper_vote_view(state: State, motion: Motion, figures: bool) -> PaperVote | 
         columns=[say(f"ballots.column.{column}") for column in slip.columns],
         voters=sorted(voters),
         without=[person for person in base.members if person not in voters],
-        board=list(motion.box.board if motion.box else counting.board or able(state, motion)),
+        board=list(
+            motion.box.board if motion.box else counting.board or find_counters(state, motion)
+        ),
         elected_board=list(board_of(state, before=motion.opened_seq)),
         entered=counting.sheet is not None,
         photographed=bool(counting.photo),
@@ -74,14 +75,14 @@ def matter_offers(state: State) -> Iterator[MatterOffer]:
         if purpose not in PROCEDURE:
             yield _offer(state, Matter(purpose))
             continue
-        about = [
+        target_ids = [
             motion.id
             for motion in state.motions.values()
             if (motion.item == state.current or motion.result)
             and matters.procedure_applies(state, purpose, motion)
         ]
-        if about:
-            yield _offer(state, Matter(purpose, of=about[-1]))
+        if target_ids:
+            yield _offer(state, Matter(purpose, of=target_ids[-1]))
 
 
 def _method(state: State, rule: DecisionRule) -> str:
@@ -92,30 +93,32 @@ def _method(state: State, rule: DecisionRule) -> str:
 
 def _offer(state: State, matter: Matter) -> MatterOffer:
     purpose = matter.purpose
-    refused = ""
+    refusal_message = ""
     rule = ""
     try:
         matters.require_in_order(state, matter)
-    except Unlawful as why:
-        refused = why.message
+    except Unlawful as refusal:
+        refusal_message = refusal.message
     else:
         decision = decision_rule(KINDS[purpose], state.rules)
         rule = say(f"ballots.method.{_method(state, decision)}", rule=rule_text(decision))
-    fewest, most = matters.name_count_limits(purpose)
-    who = matters.who_may_be_named(state, matter)
-    if purpose in ABOUT_ONE and (before := matters.question_waiting(state)):
-        who = join((who, say("ballots.replaces", text=before.text)))
+    min_names, max_names = matters.name_count_limits(purpose)
+    eligibility_text = matters.who_may_be_named(state, matter)
+    if purpose in ABOUT_ONE and (replaced_question := matters.question_waiting(state)):
+        eligibility_text = join(
+            (eligibility_text, say("ballots.replaces", text=replaced_question.text))
+        )
     return MatterOffer(
         purpose=purpose,
         of=matter.of,
         decision=KINDS[purpose].value,
         title=say(f"ballots.title.{purpose}"),
         rule=rule,
-        who=who,
-        refused=refused,
-        people=[] if refused else matters.nameable_members(state, matter),
-        fewest=fewest,
-        most=most,
+        who=eligibility_text,
+        refused=refusal_message,
+        people=[] if refusal_message else matters.nameable_members(state, matter),
+        fewest=min_names,
+        most=max_names,
         asks_seats=purpose in SEVERAL_SEATS,
         asks_from_above=purpose in OWN_POWERS,
     )

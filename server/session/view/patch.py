@@ -11,10 +11,10 @@ Patch = Any  # JSON
 UNCHANGED = object()  # `diff` of equal values
 WHOLE = "="  # the patch key for a replacement value
 GONE = "-"  # the patch key for removed fields
-BY_PLACE = "#"  # how a list without named elements is addressed
-BY_ITSELF = ""  # likewise
-NAMES = ("id", "person")  # fields by which the elements of our lists are known
-_LINES = "\n"
+BY_PLACE = "#"  # in a list patch: elements are identified by their index
+BY_ITSELF = ""  # in a list patch: elements are distinct strings, and identify themselves
+NAMES = ("id", "person")  # the fields that can identify an object in a list
+_NEWLINE = "\n"
 
 
 def diff(old: Any, new: Any) -> Patch:
@@ -25,11 +25,11 @@ def diff(old: Any, new: Any) -> Patch:
     if old is new or old == new:
         return UNCHANGED
     if isinstance(old, dict) and isinstance(new, dict):
-        return _object(old, new)
+        return _diff_object(old, new)
     if isinstance(old, list) and isinstance(new, list):
-        return _list(old, new)
-    if isinstance(old, str) and isinstance(new, str) and _LINES in old and _LINES in new:
-        return _text(old, new)
+        return _diff_list(old, new)
+    if isinstance(old, str) and isinstance(new, str) and _NEWLINE in old and _NEWLINE in new:
+        return _diff_text(old, new)
     return {WHOLE: new} if isinstance(new, dict) else new
 
 
@@ -40,19 +40,21 @@ def apply_patch(old: Any, patch: Patch) -> Any:
     if WHOLE in patch:
         return patch[WHOLE]
     if isinstance(old, list):
-        return _patched_list(old, patch)
+        return _apply_list_patch(old, patch)
     if isinstance(old, str):
-        lines = old.split(_LINES)
+        lines = old.split(_NEWLINE)
         lines[patch["line"] : patch["line"] + patch["cut"]] = patch["put"]
-        return _LINES.join(lines)
-    remaining = {name: value for name, value in old.items() if name not in patch.get(GONE, ())}
-    changed = {
+        return _NEWLINE.join(lines)
+    remaining_fields = {
+        name: value for name, value in old.items() if name not in patch.get(GONE, ())
+    }
+    changed_fields = {
         name: apply_patch(old.get(name), part) for name, part in patch.items() if name != GONE
     }
-    return remaining | changed
+    return remaining_fields | changed_fields
 
 
-def _object(old: dict[str, Any], new: dict[str, Any]) -> Patch:
+def _diff_object(old: dict[str, Any], new: dict[str, Any]) -> Patch:
     if any(name in side for name in (WHOLE, GONE) for side in (old, new)):
         return {WHOLE: new}
     patch: dict[str, Any] = {}
@@ -61,47 +63,51 @@ def _object(old: dict[str, Any], new: dict[str, Any]) -> Patch:
             patch[name] = {WHOLE: value} if isinstance(value, dict) else value
         elif (part := diff(old[name], value)) is not UNCHANGED:
             patch[name] = part
-    if gone := [name for name in old if name not in new]:
-        patch[GONE] = gone
+    if removed_names := [name for name in old if name not in new]:
+        patch[GONE] = removed_names
     return patch
 
 
-def _list(old: list[Any], new: list[Any]) -> Patch:
+def _diff_list(old: list[Any], new: list[Any]) -> Patch:
     if not old or not new:
         return new
     key = _key_of(old, new)
     if key is None:
-        return _by_place(old, new)
-    by, name = key
-    before = {name(row): row for row in old}
-    after = {name(row): row for row in new}
-    remaining = [id_ for id_ in before if id_ in after]
-    if remaining != [id_ for id_ in after if id_ in before]:
+        return _diff_by_index(old, new)
+    key_field, id_of = key
+    old_rows = {id_of(row): row for row in old}
+    new_rows = {id_of(row): row for row in new}
+    common_ids = [id_ for id_ in old_rows if id_ in new_rows]
+    if common_ids != [id_ for id_ in new_rows if id_ in old_rows]:
         return new  # another order: rare, and simplest expressed by the list itself
-    drop = [id_ for id_ in before if id_ not in after]
-    change = {
-        id_: part for id_ in remaining if (part := diff(before[id_], after[id_])) is not UNCHANGED
+    dropped_ids = [id_ for id_ in old_rows if id_ not in new_rows]
+    changes = {
+        id_: part
+        for id_ in common_ids
+        if (part := diff(old_rows[id_], new_rows[id_])) is not UNCHANGED
     }
-    add = [[place, row] for place, row in enumerate(new) if name(row) not in before]
-    return _smaller(new, by, drop, change, add)
+    additions = [[place, row] for place, row in enumerate(new) if id_of(row) not in old_rows]
+    return _list_patch_or_list(new, key_field, dropped_ids, changes, additions)
 
 
 def _key_of(old: list[Any], new: list[Any]) -> tuple[str, Callable[[Any], str]] | None:
     """Returns the field and getter that uniquely identify both lists' elements, or None."""
-    first = old[0]
-    if isinstance(first, str):
-        texts = _distinct_texts(old) and _distinct_texts(new)
-        return (BY_ITSELF, str) if texts else None
-    for field in NAMES if isinstance(first, dict) else ():
-        if field not in first:
+    first_element = old[0]
+    if isinstance(first_element, str):
+        are_distinct = _distinct_texts(old) and _distinct_texts(new)
+        return (BY_ITSELF, str) if are_distinct else None
+    for field in NAMES if isinstance(first_element, dict) else ():
+        if field not in first_element:
             continue
-        name = itemgetter(field)
+        id_of = itemgetter(field)
         try:
-            known = _distinct_texts([*map(name, old)]) and _distinct_texts([*map(name, new)])
+            are_ids_distinct = _distinct_texts([*map(id_of, old)]) and _distinct_texts(
+                [*map(id_of, new)]
+            )
         except (KeyError, TypeError, IndexError):  # elements of another kind
             continue
-        if known:
-            return field, name
+        if are_ids_distinct:
+            return field, id_of
     return None
 
 
@@ -109,54 +115,68 @@ def _distinct_texts(names: list[Any]) -> bool:
     return set(map(type, names)) == {str} and len(set(names)) == len(names)
 
 
-def _by_place(old: list[Any], new: list[Any]) -> Patch:
+def _diff_by_index(old: list[Any], new: list[Any]) -> Patch:
     """Diffs lists by index, for those that are appended to, edited or trimmed at the front."""
-    first = 0
+    trimmed_count = 0
     if old[0] != new[0] and len(old) <= len(new) + 1:
-        first = next((n for n in range(1, len(old)) if old[n:] == new[: len(old) - n]), 0)
-    remaining = old[first:]
-    if len(remaining) > len(new):
+        trimmed_count = next((n for n in range(1, len(old)) if old[n:] == new[: len(old) - n]), 0)
+    remaining_elements = old[trimmed_count:]
+    if len(remaining_elements) > len(new):
         return new
-    change = {
-        str(first + place): part
-        for place, element in enumerate(remaining)
+    changes = {
+        str(trimmed_count + place): part
+        for place, element in enumerate(remaining_elements)
         if (part := diff(element, new[place])) is not UNCHANGED
     }
-    add = [[place, new[place]] for place in range(len(remaining), len(new))]
-    return _smaller(new, BY_PLACE, [str(n) for n in range(first)], change, add)
+    additions = [[place, new[place]] for place in range(len(remaining_elements), len(new))]
+    return _list_patch_or_list(
+        new, BY_PLACE, [str(n) for n in range(trimmed_count)], changes, additions
+    )
 
 
-def _smaller(
-    new: list[Any], by: str, drop: list[str], change: dict[str, Any], add: list[Any]
+def _list_patch_or_list(
+    new: list[Any],
+    key_field: str,
+    dropped_ids: list[str],
+    changes: dict[str, Any],
+    additions: list[Any],
 ) -> Patch:
     """Returns the list patch, or the whole new list if that is smaller."""
-    if len(drop) + len(change) + len(add) > len(new) and len(drop) + len(add) > len(change):
+    if len(dropped_ids) + len(changes) + len(additions) > len(new) and len(dropped_ids) + len(
+        additions
+    ) > len(changes):
         return new
-    parts = {"drop": drop, "set": change, "add": add}
-    return {"by": by, **{name: part for name, part in parts.items() if part}}
+    parts = {"drop": dropped_ids, "set": changes, "add": additions}
+    return {"by": key_field, **{name: part for name, part in parts.items() if part}}
 
 
-def _patched_list(old: list[Any], patch: dict[str, Any]) -> list[Any]:
-    by = patch["by"]
-    drop = set(patch.get("drop", ()))
-    change = patch.get("set", {})
-    new = []
+def _apply_list_patch(old: list[Any], patch: dict[str, Any]) -> list[Any]:
+    key_field = patch["by"]
+    dropped_ids = set(patch.get("drop", ()))
+    changes = patch.get("set", {})
+    new_elements = []
     for place, element in enumerate(old):
-        name = str(place) if by == BY_PLACE else element if by == BY_ITSELF else element[by]
-        if name not in drop:
-            new.append(apply_patch(element, change[name]) if name in change else element)
+        if key_field == BY_PLACE:
+            name = str(place)
+        elif key_field == BY_ITSELF:
+            name = element
+        else:
+            name = element[key_field]
+        if name not in dropped_ids:
+            new_elements.append(apply_patch(element, changes[name]) if name in changes else element)
     for place, element in patch.get("add", ()):
-        new.insert(place, element)
-    return new
+        new_elements.insert(place, element)
+    return new_elements
 
 
-def _text(old: str, new: str) -> Patch:
-    before = old.split(_LINES)
-    after = new.split(_LINES)
-    shorter = min(len(before), len(after))
-    head = next((n for n in range(shorter) if before[n] != after[n]), shorter)
+def _diff_text(old: str, new: str) -> Patch:
+    old_lines = old.split(_NEWLINE)
+    new_lines = new.split(_NEWLINE)
+    shorter_length = min(len(old_lines), len(new_lines))
+    head = next((n for n in range(shorter_length) if old_lines[n] != new_lines[n]), shorter_length)
     tail = next(
-        (n for n in range(shorter - head) if before[-1 - n] != after[-1 - n]), shorter - head
+        (n for n in range(shorter_length - head) if old_lines[-1 - n] != new_lines[-1 - n]),
+        shorter_length - head,
     )
-    put = after[head : len(after) - tail]
-    return {"line": head, "cut": len(before) - tail - head, "put": put}
+    put = new_lines[head : len(new_lines) - tail]
+    return {"line": head, "cut": len(old_lines) - tail - head, "put": put}

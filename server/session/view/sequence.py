@@ -39,73 +39,83 @@ def _agenda_step(context: CommandContext) -> NextStep:
     step = next_step(context)
     if step.act is None or context.actor != context.state.chair:
         return step
-    first = _first(context, step)
-    others = [_joined(context.state, act) for act in step.others] + _way_back(context)
-    if first and first.command == "review-task" and (scoring := _scoring(context)):
-        others.insert(0, scoring)
-    act = _joined(context.state, step.act)
-    joined = NextStep(act=act, blocked=step.blocked, others=others, first=first)
-    return with_resolution_stated(context.state, joined)
+    first_act = _act_due_first(context, step)
+    other_acts = [
+        _with_follow_up_acts(context.state, act) for act in step.others
+    ] + _previous_item_acts(context)
+    if first_act and first_act.command == "review-task" and (scoring := _scoring_act(context)):
+        other_acts.insert(0, scoring)
+    act = _with_follow_up_acts(context.state, step.act)
+    combined_step = NextStep(act=act, blocked=step.blocked, others=other_acts, first=first_act)
+    return with_resolution_stated(context.state, combined_step)
 
 
-def _way_back(context: CommandContext) -> list[Act]:
+def _previous_item_acts(context: CommandContext) -> list[Act]:
     """Offers the previous item, passing over one that only stands for reading the minutes."""
     state = context.state
-    held = {key: item for key, item in state.items.items() if not is_only_minutes(item.line)}
-    item = previous_item(replace(state, items=held))
+    substantive_items = {
+        key: item for key, item in state.items.items() if not is_only_minutes(item.line)
+    }
+    item = previous_item(replace(state, items=substantive_items))
     if item is None or not allowed_commands(context, ["reopen-item"]):
         return []
     line = item.line
     return [make_act("previous_item", "reopen-item", {"item": line.id}, number=item.label)]
 
 
-def _joined(state: State, act: Act) -> Act:
+def _with_follow_up_acts(state: State, act: Act) -> Act:
     match act.command:
         case "name-secretary" if state.roll_seq == 0:
-            then = [make_act("start_roll_call", "start-roll-call")]
+            follow_up_acts = [make_act("start_roll_call", "start-roll-call")]
         case "approve-agenda" | "finish-item":
-            then = _onwards(state)
+            follow_up_acts = _acts_after_item(state)
         case "conclude":
-            then = _reading(state)
+            follow_up_acts = _reading_acts(state)
         case _:
             return act
-    return act.model_copy(update={"then": then})
+    return act.model_copy(update={"then": follow_up_acts})
 
 
-def _onwards(state: State) -> list[Act]:
+def _acts_after_item(state: State) -> list[Act]:
     """Returns the actions that start the next item or conclude, never skipping a postponed one."""
-    put_off = any(item.stage is ItemStage.POSTPONED for item in state.items.values())
-    ending = [make_act("conclude", "conclude"), *_reading(state)]
+    has_postponed_item = any(item.stage is ItemStage.POSTPONED for item in state.items.values())
+    ending = [make_act("conclude", "conclude"), *_reading_acts(state)]
     item = next_item(state)
     if item is None:
         # Nothing is typed while a secret item is at hand, so the conclusion waits for its end.
-        return [] if put_off or secret_item_of(state, None) else ending
+        return [] if has_postponed_item or secret_item_of(state, None) else ending
     line = item.line
     start = make_act("start_item", "start-item", {"item": line.id}, number=item.label)
-    reads = line == minutes_item(state) and is_only_minutes(line)
-    if not reads or put_off or _unscored(state) or secret_item_of(state, line.id):
+    is_minutes_item = line == minutes_item(state) and is_only_minutes(line)
+    if (
+        not is_minutes_item
+        or has_postponed_item
+        or _needs_score(state)
+        or secret_item_of(state, line.id)
+    ):
         return [start]
     finish = make_act("finish_item", "finish-item", {"item": line.id}, number=item.label)
     return [start, finish, *ending]
 
 
-def _reading(state: State) -> list[Act]:
+def _reading_acts(state: State) -> list[Act]:
     """Returns the "read the minutes" action, or none while the session still needs its score."""
-    return [] if _unscored(state) else [make_act("read_minutes", "read-minutes")]
+    return [] if _needs_score(state) else [make_act("read_minutes", "read-minutes")]
 
 
-def _unscored(state: State) -> bool:
+def _needs_score(state: State) -> bool:
     return state.convened.kind in MONTHLY and not state.work.score_agreed
 
 
-def _first(context: CommandContext, step: NextStep) -> Act | None:
+def _act_due_first(context: CommandContext, step: NextStep) -> Act | None:
+    """Returns what the chair should do before the step's main act, if anything."""
     state = context.state
     if state.stage in COUNTED and not state.members[context.actor].checked_in:
         return _own_check_in(context)
     if motion := state.pending:
-        return _own_ballot(context, motion) or (
-            None if step.blocked else _floor_in_vote(context, motion)
-        )
+        if ballot_act := _own_ballot(context, motion):
+            return ballot_act
+        return None if step.blocked else _floor_in_vote(context, motion)
     if step.blocked and step.blocked.code != "floor_held":
         return None
     if speaker := _next_speaker(context):
@@ -113,15 +123,15 @@ def _first(context: CommandContext, step: NextStep) -> Act | None:
     end_floor = next((act for act in step.others if act.command == "end-floor"), None)
     if step.blocked or (end_floor and step.act and step.act.command == "finish-item"):
         return end_floor
-    return _task_review(context) or _scoring(context)
+    return _task_review(context) or _scoring_act(context)
 
 
 def _own_ballot(context: CommandContext, motion: Motion) -> Act | None:
     if secret_ballots.may_mark(context):
-        voted = motion.has_voted(context.actor)
-        return None if voted else make_act("mark_slip", "show-slip", {"motion": motion.id})
-    due = applicable.may_cast(context) and motion.cast_of(context.actor) is None
-    return make_act("cast_ballot", "cast-ballot", {"motion": motion.id}) if due else None
+        has_voted = motion.has_voted(context.actor)
+        return None if has_voted else make_act("mark_slip", "show-slip", {"motion": motion.id})
+    is_ballot_due = applicable.may_cast(context) and motion.cast_of(context.actor) is None
+    return make_act("cast_ballot", "cast-ballot", {"motion": motion.id}) if is_ballot_due else None
 
 
 def _floor_in_vote(context: CommandContext, motion: Motion) -> Act | None:
@@ -140,8 +150,8 @@ def _own_check_in(context: CommandContext) -> Act:
 
 def _next_speaker(context: CommandContext, passed_over: tuple[str, ...] = ()) -> Act | None:
     state = context.state
-    waiting = (member for member in state.queue if member not in passed_over)
-    person = next(filter(state.can_speak, waiting), None)
+    queued_members = (member for member in state.queue if member not in passed_over)
+    person = next(filter(state.can_speak, queued_members), None)
     if person is None or not allowed_commands(context, ["give-floor"]):
         return None
     return make_act("give_floor", "give-floor", {"person": person}, name=state.name(person))
@@ -149,16 +159,16 @@ def _next_speaker(context: CommandContext, passed_over: tuple[str, ...] = ()) ->
 
 def _task_review(context: CommandContext) -> Act | None:
     """Returns the review of the next task that an earlier session left open."""
-    waiting = tasks_to_review(context.state)
-    if not waiting or not allowed_commands(context, ["review-task"]):
+    open_tasks = tasks_to_review(context.state)
+    if not open_tasks or not allowed_commands(context, ["review-task"]):
         return None
-    task = waiting[0]
+    task = open_tasks[0]
     return make_act(
-        "review_task", "review-task", {"task": task.id}, text=task.text, count=len(waiting)
+        "review_task", "review-task", {"task": task.id}, text=task.text, count=len(open_tasks)
     )
 
 
-def _scoring(context: CommandContext) -> Act | None:
+def _scoring_act(context: CommandContext) -> Act | None:
     state = context.state
     score = context.state.work.score
     if not (time_to_score(state) and allowed_commands(context, ["claim-score"])):

@@ -56,20 +56,22 @@ class SharedViewParts:
         """The fields of a view that do not depend on the viewer."""
         state = self.named
         context = self.context
-        convened = self.state.convened
+        convening = self.state.convened
         return {
             "id": state.session,
-            "cell_name": convened.cell_name,
-            "committee": convened.committee,
-            "title": convened.title,
-            "mode": convened.mode,
-            "kind": convened.kind,
+            "cell_name": convening.cell_name,
+            "committee": convening.committee,
+            "title": convening.title,
+            "mode": convening.mode,
+            "kind": convening.kind,
             "stage": enum_value(state.stage),
             "starts_at": state.starts_at,
             "opened_at": state.opened_at,
             "closed_at": state.ended_at,
             "end_reason": state.end_reason,
-            "adjourned_until": from_text(again) if (again := state.adjourned_until) else None,
+            "adjourned_until": from_text(resume_date)
+            if (resume_date := state.adjourned_until)
+            else None,
             "now": self.now,
             "chair": state.chair,
             "secretary": state.secretary,
@@ -96,14 +98,14 @@ class SharedViewParts:
             "telephones": telephones_view(state),
             "chat_allowed": state.chat_allowed,
             "chat": _chat(state),
-            "wording": convened.wording,
+            "wording": convening.wording,
             "minutes_agreed": state.minutes_agreed,
             "conclusion": state.conclusion,
             "final": FINAL_COMMANDS,
             "delivery": _delivery(state, context),
             "head": self.head,
             "witnessed_seq": state.witnessed_seq,
-            "witnessed": _witnessed(state),
+            "witnessed": _countersignature(state),
             "upper_committee_connected": context.upper_connected,
             "media_down": context.media_down,
             "trouble": say(f"refused.{context.trouble}") if context.trouble else "",
@@ -146,9 +148,9 @@ def _title(state: State, member: Member) -> str:
 
 def _person(state: State, member: Member, context: ViewContext) -> models.Person:
     line = member.line
-    heard = member.connected or (member.call and member.call.in_room)
-    live = context.people.get(line.id, _NOT_LIVE) if heard else _NOT_LIVE
-    barred = member.barred if member.noted else None
+    is_reachable = member.connected or (member.call and member.call.in_room)
+    connection = context.people.get(line.id, _NOT_LIVE) if is_reachable else _NOT_LIVE
+    exclusion = member.barred if member.noted else None
     return models.Person(
         id=line.id,
         name=line.name,
@@ -156,29 +158,29 @@ def _person(state: State, member: Member, context: ViewContext) -> models.Person
         honour=line.honour,
         official=line.official,
         votes=may_vote(member.standing, state.rules),
-        attendance="absent_reason" if barred else enum_value(member.attendance),
+        attendance="absent_reason" if exclusion else enum_value(member.attendance),
         place=enum_value(member.place) if member.place else None,
         connected=member.connected,
-        devices=live.devices,
+        devices=connection.devices,
         since=member.since,
         checked_in=member.checked_in,
         entered=member.present and member.unmarked is not None,
         vouched_by=list(member.vouched_by),
         # Pages send a reason back unless the member is barred, so only a bar is translatable.
-        reason=barred.text_vi if barred else str(member.reason) or _excuse(member, context),
-        barred=barred is not None,
-        line=live.line,
+        reason=exclusion.text_vi if exclusion else str(member.reason) or _excuse(member, context),
+        barred=exclusion is not None,
+        line=connection.line,
         key_id=member.certificates[-1].key_id if member.certificates else None,
-        microphone=live.microphone,
-        camera=live.camera,
+        microphone=connection.microphone,
+        camera=connection.camera,
         asked_floor_at=member.asked_at,
     )
 
 
 def _excuse(member: Member, context: ViewContext) -> str:
     """Returns the excuse from a member's reply to the summons, until the chair accepts it."""
-    unexcused = member.attendance in (Attendance.EXPECTED, Attendance.ABSENT)
-    return context.excuses.get(member.line.id, "") if unexcused else ""
+    is_unexcused = member.attendance in (Attendance.EXPECTED, Attendance.ABSENT)
+    return context.excuses.get(member.line.id, "") if is_unexcused else ""
 
 
 def _quorum(state: State) -> models.Quorum:
@@ -206,22 +208,26 @@ def _next_item_expected_at(state: State) -> datetime:
     """Returns when the last item was left, or when the current item's planned time is used up."""
     times = [state.opened_at or state.starts_at]
     for item in (item for item in state.items.values() if item.spans):
-        rest = max(timedelta(minutes=item.line.minutes) - _time_spent(state, item), timedelta())
-        times.append(item.spans[-1].end or item.spans[-1].start + rest)
+        remaining_time = max(
+            timedelta(minutes=item.line.minutes) - _time_spent(state, item), timedelta()
+        )
+        times.append(item.spans[-1].end or item.spans[-1].start + remaining_time)
     return max(times)
 
 
 def _items(state: State) -> list[models.ItemState]:
     """Builds the agenda items' views. They do not depend on the clock: clients count seconds."""
-    shown = []
-    expected = _next_item_expected_at(state)
+    item_views = []
+    next_start = _next_item_expected_at(state)
     for item in state.items.values():
         line = item.line
-        begun = item.started_at
-        at = begun if begun and item.stage is not ItemStage.WAITING else expected
-        running = item.stage is ItemStage.CURRENT and state.ended_at is None
+        started_at = item.started_at
+        expected_at = (
+            started_at if started_at and item.stage is not ItemStage.WAITING else next_start
+        )
+        is_running = item.stage is ItemStage.CURRENT and state.ended_at is None
         if item.stage is ItemStage.WAITING:
-            expected += timedelta(minutes=line.minutes)
+            next_start += timedelta(minutes=line.minutes)
         presenter = state.planned(line.presenter_id)
         agenda = LabelledItem(
             id=line.id,
@@ -236,19 +242,19 @@ def _items(state: State) -> list[models.ItemState]:
             presenter_id=presenter and line.presenter_id,
             presenter_name=state.name(presenter),
         )
-        shown.append(
+        item_views.append(
             models.ItemState(
                 item=agenda,
                 state=enum_value(item.stage),
-                started_at=begun,
+                started_at=started_at,
                 seconds=int(_time_spent(state, item).total_seconds()),
-                current_since=item.spans[-1].start if running else None,
-                expected_at=at,
+                current_since=item.spans[-1].start if is_running else None,
+                expected_at=expected_at,
                 conclusion=item.conclusion,
                 postponed_why=item.postponed_why,
             )
         )
-    return shown
+    return item_views
 
 
 def mute_order(state: State) -> models.MuteOrder | None:
@@ -279,12 +285,12 @@ def _recorder(state: State, context: ViewContext, now: datetime) -> models.Recor
     ):
         stage = recorder_status.state  # before the opening nothing of it is in the log yet
     reason = recorder_state.reason
-    if unlogged := recording.unlogged_outage_reason(state, recorder_status, now):
+    if unlogged_reason := recording.unlogged_outage_reason(state, recorder_status, now):
         stage = "stopped"
-        reason = unlogged
-    confirming = recorder_status if stage == "recording" else None
+        reason = unlogged_reason
+    recording_status = recorder_status if stage == "recording" else None
     return models.RecorderState(
-        media=recording.confirmed_media(confirming) if confirming else (),
+        media=recording.confirmed_media(recording_status) if recording_status else (),
         hall_cut_off=stage == "recording" and state.history.hall_cut_off,
         state=stage,
         since=recorder_state.since,
@@ -311,12 +317,12 @@ def _delivery(state: State, context: ViewContext) -> models.Delivery:
             key_id=event.key_id,
         )
     # A session that was cancelled before its opening has no report.
-    reported = state.stage in ENDED and state.opened_at is not None
-    due = None
-    if reported and state.ended_at is not None:
-        due = state.ended_at + timedelta(days=state.rules.number("report.deadline_days"))
+    has_report = state.stage in ENDED and state.opened_at is not None
+    due_at = None
+    if has_report and state.ended_at is not None:
+        due_at = state.ended_at + timedelta(days=state.rules.number("report.deadline_days"))
     stages: list[tuple[bool, models.DeliveryStage]] = [
-        (not reported, "none"),
+        (not has_report, "none"),
         (receipt is not None, "acknowledged"),
         (not state.report_sealed, "drafting"),
         (facts.attempts > 0, "sending"),
@@ -328,7 +334,7 @@ def _delivery(state: State, context: ViewContext) -> models.Delivery:
         error=facts.error,
         receipt=receipt,
         documents=list(facts.documents),
-        minutes_due_at=due,
+        minutes_due_at=due_at,
         review=_review(state),
         numbers=dict(state.numbers),
         corrections=[
@@ -367,6 +373,6 @@ def _chat(state: State) -> list[models.Message]:
     ]
 
 
-def _witnessed(state: State) -> Witnessed | None:
+def _countersignature(state: State) -> Witnessed | None:
     event = state.witnessed
     return Witnessed.model_validate(to_data(event)) if event else None

@@ -35,16 +35,16 @@ def view_of(parts: SharedViewParts, viewer: Viewer) -> models.SessionView:
     view_context = parts.context
     me = viewer.person if viewer.person in state.members else None
     presides = me is not None and me in (state.chair, state.secretary)
-    text = _minutes(parts, presides)
-    named = parts.named if state.convened.under_law(4) else state
+    minutes_text = _minutes(parts, presides)
+    named_state = parts.named if state.convened.under_law(4) else state
     context = CommandContext(
-        state=named,
+        state=named_state,
         body=None,
         actor=me or "",
         now=parts.now,
         facts=view_context.facts(viewer.factor_at),
     )
-    shown = [
+    motion_views = [
         with_own_ballot(context, motion, parts.motion(motion, visibility_for(motion, me, presides)))
         for motion in state.motions.values()
     ]
@@ -53,14 +53,21 @@ def view_of(parts: SharedViewParts, viewer: Viewer) -> models.SessionView:
         **parts.shared_fields,
         me=me,
         my_roles=_roles(state, me),
-        motion=next((s for s in shown if s.id == current_motion_id(state)), None),
-        motions=shown,
+        motion=next(
+            (
+                motion_view
+                for motion_view in motion_views
+                if motion_view.id == current_motion_id(state)
+            ),
+            None,
+        ),
+        motions=motion_views,
         notes=[_note(state, n) for n in state.notes if presides or (me and n.person == me)],
         documents=_documents(view_context, state.members[me].line.member_id if me else None),
         room_code=view_context.room_code if presides else None,
         check=parts.check if presides else None,
-        minutes_draft=text,
-        minutes_hash=text_hash(text) if text else "",
+        minutes_draft=minutes_text,
+        minutes_hash=text_hash(minutes_text) if minutes_text else "",
         next=step_in_sequence(context) if me else no_step,
         may=allowed_commands(context) if me else [],
         my_mutes={source: seq for (person, source), seq in state.muted.items() if person == me},
@@ -68,7 +75,7 @@ def view_of(parts: SharedViewParts, viewer: Viewer) -> models.SessionView:
         my_last_ballot=_my_last_ballot(state, me),
         reminded_at=_reminded_at(state, me, view_context),
         factor_fresh_until=_fresh_until(state, viewer),
-        device_certified=_certified(state, me, viewer, view_context),
+        device_certified=_is_device_certified(state, me, viewer, view_context),
         my_keys=_my_keys(state, me),
     )
 
@@ -125,31 +132,35 @@ def _documents(context: ViewContext, member_id: str | None) -> list[Document]:
 def _minutes(parts: SharedViewParts, presides: bool) -> str:
     """Returns the live minutes for chair and secretary; for others, the text last read out."""
     state = parts.state
-    read = state.minutes_text
-    if presides and (not read or must_read_again(state)) and state.stage not in ENDED:
+    last_reading = state.minutes_text
+    if presides and (not last_reading or must_read_again(state)) and state.stage not in ENDED:
         return parts.minutes
-    return read
+    return last_reading
 
 
 def _my_counter(state: State, me: str | None) -> int:
     if me is None:
         return 0
-    last = state.ledger.last_of(me)
-    return max(last.counter if last else 0, *state.members[me].counters.values(), 0)
+    last_ballot = state.ledger.last_of(me)
+    return max(last_ballot.counter if last_ballot else 0, *state.members[me].counters.values(), 0)
 
 
 def _my_last_ballot(state: State, me: str | None) -> str | None:
-    last = state.ledger.last_of(me) if me else None
-    return last.ballot_hash if last else None
+    last_ballot = state.ledger.last_of(me) if me else None
+    return last_ballot.ballot_hash if last_ballot else None
 
 
 def _reminded_at(state: State, me: str | None, context: ViewContext) -> datetime | None:
     """Returns when the viewer was reminded to vote in the current vote, or None."""
     motion = state.pending
-    at = context.reminded.get(me or "")
-    if at is None or motion is None or me not in still_to_vote(motion):
+    reminder_time = context.reminded.get(me or "")
+    if reminder_time is None or motion is None or me not in still_to_vote(motion):
         return None
-    return at if motion.opened_at is not None and at >= motion.opened_at else None
+    return (
+        reminder_time
+        if motion.opened_at is not None and reminder_time >= motion.opened_at
+        else None
+    )
 
 
 def _fresh_until(state: State, viewer: Viewer) -> datetime | None:
@@ -158,11 +169,13 @@ def _fresh_until(state: State, viewer: Viewer) -> datetime | None:
     return viewer.factor_at + timedelta(minutes=state.rules.number("factor.fresh_minutes"))
 
 
-def _certified(state: State, me: str | None, viewer: Viewer, context: ViewContext) -> bool:
+def _is_device_certified(
+    state: State, me: str | None, viewer: Viewer, context: ViewContext
+) -> bool:
     member = state.member(me or "")
     keys = member.certificates if member else ()
-    valid = (c.key_id for c in keys if c.revoked_at is None)
-    return any((viewer.sign_in_id, key_id) in context.certified for key_id in valid)
+    valid_key_ids = (c.key_id for c in keys if c.revoked_at is None)
+    return any((viewer.sign_in_id, key_id) in context.certified for key_id in valid_key_ids)
 
 
 def _my_keys(state: State, me: str | None) -> list[DeviceKeyShown]:

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from server.base.texts import say
 from server.session.log import events
 from server.session.log.decided import adopted_texts
-from server.session.log.resolution import labels
+from server.session.log.resolution import ResolutionText, labels
 from server.session.log.state import Attendance
 from server.session.minutes import drafts
 from server.session.minutes.corrections import correction_sentence
@@ -46,8 +46,8 @@ _NOT_ATTENDED = {
 def annex_blocks(facts: SessionFacts) -> Iterator[Block]:
     record = facts.record
     number = cited_number("minutes", facts.numbers)
-    of = text("annex.of", number=number, day=f"{record.day:%d/%m/%Y}")
-    yield Heading(text("annex.title"), of, centred=True)
+    subtitle = text("annex.of", number=number, day=f"{record.day:%d/%m/%Y}")
+    yield Heading(text("annex.title"), subtitle, centred=True)
     parts: dict[str, list[Block]] = {
         "attendance": list(attendance_list(facts)),
         "corrections": list(map(paragraph, correction_sentences(record))),
@@ -77,14 +77,14 @@ def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
         yield text("by_chair")
     if person.id in (state.secretary, *state.secretaries):
         yield text("by_secretary")
-    absent = _NOT_ATTENDED.get(member.attendance, "uncalled")
+    absence_key = _NOT_ATTENDED.get(member.attendance, "uncalled")
     facts = {
         "probationary": not line.official,
         "exempt": line.exempt,
         line.temporary: line.temporary != "none",
         "in_room": member.place == "in_room" and not state.convened.one_room,
         "telephone": state.attended_by_telephone(person.id),
-        absent if person.expected else "not_counted": not person.attended,
+        absence_key if person.expected else "not_counted": not person.attended,
     }
     yield from (say(f"issuing.roll.{key}") for key, applies in facts.items() if applies)
     if member.reason and not person.attended:
@@ -114,9 +114,9 @@ def recorded_sentence(facts: SessionFacts) -> str:
     lengths = {"sound": sound, "picture": picture, "working": record.working}
     figures = {key: length_text(duration(periods)) for key, periods in lengths.items()}
     media = [medium for medium in ("sound", "picture") if lengths[medium]]
-    paused = any(vote.box and vote.box.paused for vote in facts.votes)
-    recorded = text(f"recorded.{'_and_'.join(media) or 'nothing'}", **figures)
-    return joined(recorded, say("ballots.minutes.box.evidence_paused") if paused else "")
+    was_paused = any(vote.box and vote.box.paused for vote in facts.votes)
+    sentence = text(f"recorded.{'_and_'.join(media) or 'nothing'}", **figures)
+    return joined(sentence, say("ballots.minutes.box.evidence_paused") if was_paused else "")
 
 
 def recording_faults(facts: SessionFacts) -> Iterator[str]:
@@ -125,35 +125,40 @@ def recording_faults(facts: SessionFacts) -> Iterator[str]:
     for gap in (gap for gap in facts.recording.gaps if gap.start < record.ended_at):
         period = Period(gap.start, min(gap.end or record.ended_at, record.ended_at))
         reason = gap.reason or say("recordings.gap.unknown")
-        stopped = text("gap", when=closed_period_text(period), reason=reason)
-        yield joined(stopped, during_votes(record, period))
-    if lacking := record.unrecorded_votes:
-        yield text("votes_unrecorded", votes=vote_names(record, lacking))
+        gap_sentence = text("gap", when=closed_period_text(period), reason=reason)
+        yield joined(gap_sentence, during_votes(record, period))
+    if unrecorded_motions := record.unrecorded_votes:
+        yield text("votes_unrecorded", votes=vote_names(record, unrecorded_motions))
 
 
 def _adopted_texts(facts: SessionFacts) -> Iterator[Block]:
     """Yields the adopted drafts, which the committee must see before a resolution is signed."""
     state = facts.record.state
-    for adopted in adopted_texts(state):
-        voted = adopted.text
-        numbers = labels(adopted.text.parts)
-        title = voted.title.rstrip(".")
+    for adoption in adopted_texts(state):
+        adopted_text = adoption.text
+        title = adopted_text.title.rstrip(".")
         if state.convened.round:
-            yield paragraph("", text("group_text", title=title, version=adopted.version))
+            yield paragraph("", text("group_text", title=title, version=adoption.version))
         else:
-            yield paragraph("", drafts.text("adopted", title=title, version=adopted.version))
-        for part in voted.parts:
-            if part.rows:
-                yield document_table(part.rows)
-                continue
-            for line in filter(None, f"{numbers[part.id]} {part.text}".strip().split("\n")):
-                yield paragraph("", line) if part.kind == "section" else paragraph(line)
+            yield paragraph("", drafts.text("adopted", title=title, version=adoption.version))
+        yield from _text_blocks(adopted_text)
         tasks = (
-            (t.text, state.name(t.person), day_text(t.due) if t.due else "") for t in voted.tasks
+            (t.text, state.name(t.person), day_text(t.due) if t.due else "")
+            for t in adopted_text.tasks
         )
         if rows := tuple(tasks):
             yield Table((11, 5, 3), head("adopted_task", "who", "due"), rows)
-        yield paragraph(drafts.text("end", version=adopted.version))
+        yield paragraph(drafts.text("end", version=adoption.version))
+
+
+def _text_blocks(adopted_text: ResolutionText) -> Iterator[Block]:
+    numbers = labels(adopted_text.parts)
+    for part in adopted_text.parts:
+        if part.rows:
+            yield document_table(part.rows)
+            continue
+        for line in filter(None, f"{numbers[part.id]} {part.text}".strip().split("\n")):
+            yield paragraph("", line) if part.kind == "section" else paragraph(line)
 
 
 def _codes(facts: SessionFacts) -> Iterator[tuple[str, str]]:

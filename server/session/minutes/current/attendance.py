@@ -34,103 +34,117 @@ from server.session.record.people import Absence, Person
 from server.session.record.periods import Period, duration, whole_minutes
 from server.session.record.record import SessionRecord
 
-SLIP = timedelta(minutes=5)  # a removal that was undone sooner stands only in the annex
+# A removal that was undone sooner, and touched no vote or quorum, appears only in the annex.
+BRIEF_REMOVAL = timedelta(minutes=5)
 
 
 def attendance_paragraphs(record: SessionRecord) -> Iterator[Paragraph]:
     state = record.state
     so_far = record.running or record.approval is not None
     yield from (circumstance(f"- {line}") for line in office_sentences(record))
-    for line in (*guest_sentences(state), _totals(record), *_roll(record)):
+    for line in (*guest_sentences(state), _totals_sentence(record), *_attendance_lists(record)):
         yield paragraph(f"- {line}")
     yield from map(paragraph, standing_sentences(state))
     for line in (
-        *absence_sentences(record, lambda absence: not _is_slip(record, absence), so_far),
+        *absence_sentences(record, lambda absence: not _is_brief_removal(record, absence), so_far),
         *guest_departures(record),
-        *_places(record),
+        *_place_sentences(record),
         *call_sentences(state),
         *recovery_sentences(state),
         *interruption_sentences(record),
     ):
         yield circumstance(line)
-    yield from (paragraph(line) for line, matters in roll_mistakes(record) if matters)
+    yield from (paragraph(line) for line, had_effect in roll_mistakes(record) if had_effect)
 
 
-def _is_slip(record: SessionRecord, absence: Absence) -> bool:
-    undone = absence.cause == "removed" and not absence.lasting
-    return undone and _is_harmless(record, absence.period)
+def _is_brief_removal(record: SessionRecord, absence: Absence) -> bool:
+    was_undone = absence.cause == "removed" and not absence.lasting
+    return was_undone and _is_harmless(record, absence.period)
 
 
 def _is_harmless(record: SessionRecord, removal: Period) -> bool:
-    costly = record.votes_during(removal) or any(map(removal.overlaps, record.without_quorum))
-    return duration([removal]) < SLIP and not costly
+    had_effect = record.votes_during(removal) or any(map(removal.overlaps, record.without_quorum))
+    return duration([removal]) < BRIEF_REMOVAL and not had_effect
 
 
 def office_sentences(record: SessionRecord) -> Iterator[str]:
     """Yields who presided since the opening, and who took the minutes since the roll call."""
     state = record.state
-    opened = record.steps(events.Opened)[0].seq
-    steps = state.history.steps
-    for office, first in (("chair", opened), ("secretary", state.roll_seq or steps[-1].seq)):
-        held = ((getattr(step, office), step.at) for step in steps if step.seq >= first)
-        holders: list[str] = []
-        for person, term in groupby((pair for pair in held if pair[0]), lambda pair: pair[0]):
-            line = state.members[person].line
-            who = comrade(line.name, line.title if office == "chair" else "")
-            since = time_vi(next(term)[1])
-            holders.append(text("successor", who=who, time=since) if holders else who)
-        yield text(office, who="; ".join(holders) or say("reports.none"))
+    opening_seq = record.steps(events.Opened)[0].seq
+    roll_call_seq = state.roll_seq or state.history.steps[-1].seq
+    yield _office_sentence(state, "chair", opening_seq)
+    yield _office_sentence(state, "secretary", roll_call_seq)
+
+
+def _office_sentence(state: State, office: str, first_seq: int) -> str:
+    """Names the successive holders of an office, from the log entry `first_seq` on."""
+    steps = [step for step in state.history.steps if step.seq >= first_seq]
+    steps_with_holder = [step for step in steps if getattr(step, office)]
+    holders: list[str] = []
+    for person, term in groupby(steps_with_holder, lambda step: getattr(step, office)):
+        line = state.members[person].line
+        holder = comrade(line.name, line.title if office == "chair" else "")
+        start_time = time_vi(next(term).at)
+        holders.append(text("successor", who=holder, time=start_time) if holders else holder)
+    return text(office, who="; ".join(holders) or say("reports.none"))
 
 
 def guest_sentences(state: State) -> Iterator[str]:
     for guest in state.guests.values():
         if guest.came_at is None:
             continue
-        about = {"name": guest.name, "committee": guest.committee, "time": time_vi(guest.came_at)}
+        guest_fields = {
+            "name": guest.name,
+            "committee": guest.committee,
+            "time": time_vi(guest.came_at),
+        }
         if (invitation := guest.invitation) is None:
-            yield say("desk.sat_in", **about)
+            yield say("desk.sat_in", **guest_fields)
             continue
         labels = ", ".join(str(state.items[item].label) for item in guest.attended)
         items = text("guest.items", labels=labels) if labels else ""
         place = text(f"guest.{invitation.place}")
-        yield text(f"guest.{invitation.kind}", **about, place=place, items=items)
+        yield text(f"guest.{invitation.kind}", **guest_fields, place=place, items=items)
 
 
 def guest_departures(record: SessionRecord) -> Iterator[str]:
     for guest in record.state.guests.values():
-        left = "guest.left" if guest.invitation else "guest_left"
-        back = "guest.back" if guest.invitation else "guest_back"
-        barred = {index: f"guest.barred.{bar}" for index, bar in guest.barred}
+        departure_key = "guest.left" if guest.invitation else "guest_left"
+        return_key = "guest.back" if guest.invitation else "guest_back"
+        bar_keys = {index: f"guest.barred.{bar}" for index, bar in guest.barred}
         for index, stay in enumerate(guest.stays):
             if index and stay.start <= record.ended_at:
-                yield text(back, name=guest.name, time=time_vi(stay.start))
+                yield text(return_key, name=guest.name, time=time_vi(stay.start))
             if stay.end and stay.end <= record.ended_at:
-                yield text(barred.get(index, left), name=guest.name, time=time_vi(stay.end))
+                yield text(
+                    bar_keys.get(index, departure_key), name=guest.name, time=time_vi(stay.end)
+                )
 
 
-def _standings(people: list[Person]) -> dict[str, int]:
+def _standing_counts(people: list[Person]) -> dict[str, int]:
     official = sum(person.member.line.official for person in people)
     return {"count": len(people), "official": official, "probationary": len(people) - official}
 
 
-def _own(record: SessionRecord) -> list[Person]:
+def _own_members(record: SessionRecord) -> list[Person]:
+    """Returns the cell's own members, without those who attend it temporarily."""
     return [person for person in record.people.values() if person.member.line.temporary != "here"]
 
 
-def _totals(record: SessionRecord) -> str:
-    exempt = sum(person.member.line.exempt for person in _own(record))
-    totals = text("totals", **_standings(_own(record)))
+def _totals_sentence(record: SessionRecord) -> str:
+    exempt = sum(person.member.line.exempt for person in _own_members(record))
+    totals = text("totals", **_standing_counts(_own_members(record)))
     return joined(totals, text("exempt", count=exempt) if exempt else "")
 
 
-def _roll(record: SessionRecord) -> Iterator[str]:
+def _attendance_lists(record: SessionRecord) -> Iterator[str]:
     if record.state.roll_seq:
-        expected = record.expected
-        yield text("attended", **_standings(record.attendees), expected=len(expected))
-        yield text("excused", who=_with_reasons([p for p in expected if p.excused]))
-        yield text("unexcused", who=_with_reasons([p for p in expected if p.unexcused]))
-        if others := [person for person in _own(record) if not person.expected]:
-            yield text("not_expected", who=_with_reasons(others))
+        expected_people = record.expected
+        yield text("attended", **_standing_counts(record.attendees), expected=len(expected_people))
+        yield text("excused", who=_with_reasons([p for p in expected_people if p.excused]))
+        yield text("unexcused", who=_with_reasons([p for p in expected_people if p.unexcused]))
+        if unexpected_people := [person for person in _own_members(record) if not person.expected]:
+            yield text("not_expected", who=_with_reasons(unexpected_people))
     yield from uncounted_sentences(record)
 
 
@@ -143,26 +157,41 @@ def roll_sentences(record: SessionRecord) -> Iterator[str]:
 
 def uncounted_sentences(record: SessionRecord) -> Iterator[str]:
     """Yields sentences on those who count neither as attending nor as absent."""
+    yield from _uncalled_sentences(record)
+    yield from _turned_away_sentences(record)
+    yield from _readmission_sentences(record)
     people = record.people.values()
-    uncalled = [p.name for p in record.expected if p.member.attendance is Attendance.EXPECTED]
+    if visitors := [person for person in people if person.member.line.temporary == "here"]:
+        attendee_names = comrades(person.name for person in visitors if person.attended)
+        yield text("visitors", count=len(visitors), who=attendee_names)
+
+
+def _uncalled_sentences(record: SessionRecord) -> Iterator[str]:
+    names = [p.name for p in record.expected if p.member.attendance is Attendance.EXPECTED]
     if not record.state.roll_seq and not record.running:
         yield say("reports.minutes.no_roll")
-    elif record.state.roll_seq and uncalled:
-        yield say("reports.minutes.not_yet_called", names=comrades(uncalled))
-    for member in (person.member for person in people if not person.attended):
-        if member.attendance is Attendance.REMOVED and member.since:
+    elif record.state.roll_seq and names:
+        yield say("reports.minutes.not_yet_called", names=comrades(names))
+
+
+def _turned_away_sentences(record: SessionRecord) -> Iterator[str]:
+    """Yields a sentence for each member who was removed without having attended."""
+    for person in record.people.values():
+        member = person.member
+        if not person.attended and member.attendance is Attendance.REMOVED and member.since:
             params = {"name": member.line.name, "time": time_vi(member.since)}
             yield text("turned_away", **params, reason=in_quotes(member.reason))
+
+
+def _readmission_sentences(record: SessionRecord) -> Iterator[str]:
+    """Yields the undone removals of members who had not yet been present, unless harmless."""
     for step in record.state.corrected_steps:
         if isinstance(step.event, events.Readmitted) and step.removed_at:
             stays = record.state.members[step.event.person].intervals
             period = Period(step.removed_at, step.at)
-            uncounted = not stays or stays[0].start > step.removed_at
-            if uncounted and not _is_harmless(record, period):
+            was_uncounted = not stays or stays[0].start > step.removed_at
+            if was_uncounted and not _is_harmless(record, period):
                 yield joined(correction_sentence(record.state, step), during_votes(record, period))
-    if visitors := [person for person in people if person.member.line.temporary == "here"]:
-        came = comrades(person.name for person in visitors if person.attended)
-        yield text("visitors", count=len(visitors), who=came)
 
 
 def _with_reasons(people: list[Person]) -> str:
@@ -178,9 +207,9 @@ def _with_reasons(people: list[Person]) -> str:
 
 def absence_clause(record: SessionRecord, absence: Absence, so_far: bool = False) -> str:
     period = absence.period
-    lasting = text("so_far" if so_far else "lasting", begin=time_in(record, period.start))
-    when = lasting if absence.lasting else closed_period_text(period)
-    clauses = [text(f"away.{absence.cause}", when=when, end=time_in(record, period.end))]
+    open_period_text = text("so_far" if so_far else "lasting", begin=time_in(record, period.start))
+    period_words = open_period_text if absence.lasting else closed_period_text(period)
+    clauses = [text(f"away.{absence.cause}", when=period_words, end=time_in(record, period.end))]
     if absence.reason:
         key = "chairs_reason" if absence.cause == "removed" else "noted_reason"
         clauses.append(text(key, reason=in_quotes(absence.reason)))
@@ -192,14 +221,14 @@ def absence_clause(record: SessionRecord, absence: Absence, so_far: bool = False
 
 
 def absence_sentences(
-    record: SessionRecord, wanted: Callable[[Absence], bool], so_far: bool = False
+    record: SessionRecord, is_wanted: Callable[[Absence], bool], so_far: bool = False
 ) -> Iterator[str]:
     """Yields the absences in time order. Those who were away together share a sentence."""
-    absences = ((a, p.name) for p in record.people.values() for a in p.absences if wanted(a))
-    names = defaultdict(list)
+    absences = ((a, p.name) for p in record.people.values() for a in p.absences if is_wanted(a))
+    names_by_clause = defaultdict(list)
     for absence, name in sorted(absences, key=lambda pair: pair[0].period.start):
-        names[absence_clause(record, absence, so_far)].append(name)
-    for clause, group in names.items():
+        names_by_clause[absence_clause(record, absence, so_far)].append(name)
+    for clause, group in names_by_clause.items():
         yield capital(f"{comrades(dict.fromkeys(group))} {clause}.")
     for person in (person for person in record.people.values() if person.reconnects):
         yield capital(f"{comrade(person.name)} {reconnects_clause(person)}.")
@@ -220,23 +249,27 @@ def interruption_sentences(record: SessionRecord) -> Iterator[str]:
         ("idle", record.idle, False),
     ):
         for period in periods:
-            begun = {vote.period.start < period.start for vote in record.votes_during(period)}
-            earlier = text("vote_begun") if begun == {True} else ""
-            when = period_text(record, period, holds_now=holds_now)
-            yield joined(text(key, when=when), during_votes(record, period), earlier)
+            began_earlier = {
+                vote.period.start < period.start for vote in record.votes_during(period)
+            }
+            earlier_vote_note = text("vote_begun") if began_earlier == {True} else ""
+            period_words = period_text(record, period, holds_now=holds_now)
+            yield joined(
+                text(key, when=period_words), during_votes(record, period), earlier_vote_note
+            )
 
 
-def _places(record: SessionRecord) -> Iterator[str]:
+def _place_sentences(record: SessionRecord) -> Iterator[str]:
     members = [person.member for person in record.people.values() if person.attended]
-    inside = sum(member.arrivals[0].place is Place.IN_ROOM for member in members)
-    if inside and not record.state.convened.one_room:
-        yield text("in_room", count=inside)
+    in_room_count = sum(member.arrivals[0].place is Place.IN_ROOM for member in members)
+    if in_room_count and not record.state.convened.one_room:
+        yield text("in_room", count=in_room_count)
     for member in members:
         for move in member.moves:
             time = time_vi(move.at)
             yield say(f"reports.minutes.to_{move.place}", name=member.line.name, time=time)
-    if vouched := [member.line.name for member in members if member.vouched]:
-        yield say("reports.minutes.vouched", names=comrades(vouched))
+    if vouched_names := [member.line.name for member in members if member.vouched]:
+        yield say("reports.minutes.vouched", names=comrades(vouched_names))
 
 
 def standing_sentences(state: State) -> Iterator[str]:
@@ -271,25 +304,29 @@ def _recovery_sentence(state: State, recovery: events.AccountRecovered) -> str:
 
 def roll_mistakes(record: SessionRecord) -> Iterator[tuple[str, bool]]:
     """Yields each mistake in the roll, and whether it touched a vote or the quorum."""
-    for person, wrong in record.state.struck:
-        period = Period(wrong.start, wrong.end or record.ended_at)
+    for person, mistaken_presence in record.state.struck:
+        period = Period(mistaken_presence.start, mistaken_presence.end or record.ended_at)
         times = {"since": time_vi(period.start), "until": time_vi(period.end)}
-        struck = say("reports.minutes.struck", name=record.state.name(person), **times)
+        struck_sentence = say("reports.minutes.struck", name=record.state.name(person), **times)
         votes = during_votes(record, period)
-        yield joined(struck, votes), bool(votes) or any(map(period.overlaps, record.without_quorum))
+        yield (
+            joined(struck_sentence, votes),
+            bool(votes) or any(map(period.overlaps, record.without_quorum)),
+        )
     for member in record.state.members.values():
         if at := record.state.absence_corrected_at(member):
-            misnoted = say("reports.minutes.misnoted", name=member.line.name, time=time_vi(at))
+            correction = say("reports.minutes.misnoted", name=member.line.name, time=time_vi(at))
             votes = during_votes(record, Period(record.opened_at, at))
-            yield joined(misnoted, votes), bool(votes)
+            yield joined(correction, votes), bool(votes)
 
 
 def manner_held(record: SessionRecord) -> str:
     """Says how the cell met. A hybrid session may have had nobody in one of its two places."""
     state = record.state
-    read = next((step.at for step in record.steps(events.MinutesRead)), state.time)
+    read_at = next((step.at for step in record.steps(events.MinutesRead)), state.time)
     arrivals = (arrival for member in state.members.values() for arrival in member.arrivals)
-    places = {arrival.place for arrival in arrivals if arrival.at <= read}  # later: appended
+    # Only arrivals up to the first reading of the minutes count.
+    places = {arrival.place for arrival in arrivals if arrival.at <= read_at}
     if state.convened.mode == "hybrid" and len(places) == 1:
         return text(f"only.{places.pop()}", place=state.place)
     return manner_of(state.convened.mode, state.place)

@@ -35,7 +35,7 @@ from server.session.record.record import SessionRecord
 
 
 def report_document(facts: SessionFacts) -> Document:
-    signs = (on_behalf(facts.course.kind), facts.chair_title.upper())
+    signature_lines = (on_behalf(facts.course.kind), facts.chair_title.upper())
     return Document(
         kind="report",
         superior=superior_of(facts.committee),
@@ -52,7 +52,7 @@ def report_document(facts: SessionFacts) -> Document:
             text("as_above"),
             say("reports.report.recipient_keep"),
         ),
-        right=Signature(tuple(filter(None, signs)), facts.chair),
+        right=Signature(tuple(filter(None, signature_lines)), facts.chair),
         footer=footer(facts.record.state),
     )
 
@@ -61,14 +61,16 @@ def _blocks(facts: SessionFacts) -> Iterator[Block]:
     record = facts.record
     state = facts.record.state
     score = facts.course.score
-    titles = "; ".join(f"({i.label}) {item_title(record, key)}" for key, i in state.items.items())
-    count = sum(vote.motion.result is not None for vote in record.votes.values())
-    results = text("votes", count=count) if count else text("no_votes")
-    points = [paragraph(f"- {point}") for point in _points(facts)]
+    titles = "; ".join(
+        f"({item.label}) {item_title(record, key)}" for key, item in state.items.items()
+    )
+    vote_count = sum(vote.motion.result is not None for vote in record.votes.values())
+    results = text("votes", count=vote_count) if vote_count else text("no_votes")
+    points = [paragraph(f"- {point}") for point in _points_to_note(facts)]
     points += map(paragraph, attendance.delay_sentences(record) if points else ())
     # Each part has the sentences that follow its title, and further blocks.
     parts: dict[str, tuple[str, Iterable[Block]]] = {
-        "session": (_session(record), map(paragraph, summons.kind_sentences(state))),
+        "session": (_session_summary(record), map(paragraph, summons.kind_sentences(state))),
         "agenda": (titles and f"{titles}.", ()),
         "results": (
             joined(work.score_sentence(score) if score else "", results),
@@ -80,11 +82,11 @@ def _blocks(facts: SessionFacts) -> Iterator[Block]:
         "opinions": ("", map(paragraph, _opinions(record))),
         "tasks": ("", _tasks(facts)),
         "score": ("", work.score_blocks(facts)),
-        "grounds": (joined(*summons.summons_sentences(record), *_quorum(record)), ()),
+        "grounds": (joined(*summons.summons_sentences(record), *_quorum_sentences(record)), ()),
     }
-    number = 0
-    for key, (words, more) in parts.items():
-        if (blocks := list(more)) or words:
+    number = 0  # empty parts are left out and take no number
+    for key, (words, further_blocks) in parts.items():
+        if (blocks := list(further_blocks)) or words:
             number += 1
             title = f"{number}. {text(f'report.{key}')}"
             yield from (paragraph(words, f"{title}.") if words else Heading(title), *blocks)
@@ -94,7 +96,7 @@ def _blocks(facts: SessionFacts) -> Iterator[Block]:
 
 def introduction(facts: SessionFacts) -> Iterator[Block]:
     record = facts.record
-    yield paragraph(_session(record))
+    yield paragraph(_session_summary(record))
     yield from map(paragraph, summons.kind_sentences(record.state))
     if record.state.stage is not Stage.CLOSED:
         yield paragraph(text("broken_off"))
@@ -106,46 +108,50 @@ def session_blocks(facts: SessionFacts) -> Iterator[Block]:
     yield from map(paragraph, attendance.standing_sentences(facts.record.state))
 
 
-def _session(record: SessionRecord) -> str:
+def _session_summary(record: SessionRecord) -> str:
     state = record.state
-    recess = round(duration(record.recesses).total_seconds()) // 60
-    held = text(
+    recess_minutes = round(duration(record.recesses).total_seconds()) // 60
+    meeting_sentence = text(
         "held",
         cell=summons.body_that_met(state),
         manner=attendance.manner_held(record),
         begin=time_and_day(record.opened_at),
         end=time_in(record, record.ended_at),
         minutes=record.minutes,
-        recess=text("recess_minutes", n=recess) if recess else "",
+        recess=text("recess_minutes", n=recess_minutes) if recess_minutes else "",
     )
-    partly = len(record.partly_present)
+    partly_present_count = len(record.partly_present)
     meaning = text("partly_means", length=length_text(BRIEF))
-    came = text(
+    attendance_sentence = text(
         "came",
         count=len(record.attendees),
         expected=len(record.expected),
-        partly=f", {text('partly', count=partly)} {meaning}" if partly else "",
+        partly=f", {text('partly', count=partly_present_count)} {meaning}"
+        if partly_present_count
+        else "",
         excused=sum(person.excused for person in record.expected),
         unexcused=sum(person.unexcused for person in record.expected),
     )
-    own = sum(member.line.temporary != "here" for member in state.members.values())
-    others = own - len(record.expected)
-    not_counted = text("not_counted", count=others) if others and state.roll_seq else ""
+    own_member_count = sum(member.line.temporary != "here" for member in state.members.values())
+    uncounted_count = own_member_count - len(record.expected)
+    uncounted_sentence = (
+        text("not_counted", count=uncounted_count) if uncounted_count and state.roll_seq else ""
+    )
     offices = attendance.office_sentences(record)
     guests = attendance.guest_sentences(state)
-    too_few = whole_minutes(record.without_quorum)
+    minutes_without_quorum = whole_minutes(record.without_quorum)
     return joined(
-        held,
-        text("minutes_without_quorum", n=too_few) if too_few else "",
+        meeting_sentence,
+        text("minutes_without_quorum", n=minutes_without_quorum) if minutes_without_quorum else "",
         *offices,
-        came if state.roll_seq else "",
-        not_counted,
+        attendance_sentence if state.roll_seq else "",
+        uncounted_sentence,
         *guests,
         *attendance.guest_departures(record),
     )
 
 
-def _points(facts: SessionFacts) -> Iterator[str]:
+def _points_to_note(facts: SessionFacts) -> Iterator[str]:
     """Yields what an officer should know, the most serious first."""
     record = facts.record
     state = facts.record.state
@@ -154,29 +160,31 @@ def _points(facts: SessionFacts) -> Iterator[str]:
     if record.approval is None or not record.count_at(record.approval).quorate:
         yield summons.approval_sentence(record)
     yield from attendance.interruption_sentences(record)
-    for vote, counted in votes.held_votes(record):
-        yield from votes.remarks_on(record, vote, counted)
-    heard = duration(record.recorded("sound"))
-    if 2 * heard < duration(record.working) and not state.convened.one_room:
-        yield text("little_sound" if heard else "no_sound")
+    for vote, vote_details in votes.held_votes(record):
+        yield from votes.remarks_on(record, vote, vote_details)
+    sound_duration = duration(record.recorded("sound"))
+    if 2 * sound_duration < duration(record.working) and not state.convened.one_room:
+        yield text("little_sound" if sound_duration else "no_sound")
     yield from annex.recording_faults(facts)
-    if unfinished := joined(*(unfinished_sentence(record, item) for item in state.items.values())):
-        yield unfinished
+    if unfinished_items := joined(
+        *(unfinished_sentence(record, item) for item in state.items.values())
+    ):
+        yield unfinished_items
     yield from attendance.absence_sentences(record, record.before_approval)
     yield from attendance.uncounted_sentences(record)
     yield from attendance.standing_sentences(state)
     yield from attendance.recovery_sentences(state)
-    yield from (words for words, matters in attendance.roll_mistakes(record) if matters)
-    lowered = (s for s in state.corrected_steps if isinstance(s.event, events.HandLowered))
-    yield from (correction_sentence(state, step) for step in lowered)
+    yield from (words for words, had_effect in attendance.roll_mistakes(record) if had_effect)
+    lowered_hands = (s for s in state.corrected_steps if isinstance(s.event, events.HandLowered))
+    yield from (correction_sentence(state, step) for step in lowered_hands)
     yield from call_sentences(state)
 
 
 def _opinions(record: SessionRecord) -> Iterator[str]:
     state = record.state
     opinions = [(n.item, work.note_sentence(state, n)) for n in state.notes if n.kind == "reserved"]
-    for vote, counted in votes.held_votes(record):
-        opinions += ((vote.motion.item, words) for words in votes.objections_to(counted))
+    for vote, vote_details in votes.held_votes(record):
+        opinions += ((vote.motion.item, words) for words in votes.objections_to(vote_details))
     for item, words in opinions:
         yield joined(text("at_item", label=state.items[item].label) if item else "", words)
 
@@ -191,13 +199,13 @@ def _tasks(facts: SessionFacts) -> Iterator[Block]:
         yield paragraph(work.note_sentence(state, note))
     if state.conclusion:
         yield paragraph(joined(text("overall"), conclusion_sentence(state.conclusion)))
-    if adopted := sum(len(draft.tasks) for draft in facts.drafts):
-        yield paragraph(text("adopted_tasks", count=adopted))
+    if adopted_count := sum(len(draft.tasks) for draft in facts.drafts):
+        yield paragraph(text("adopted_tasks", count=adopted_count))
     yield from work.review_table(facts)
     yield from work.task_blocks(facts, with_adopted=False)
 
 
-def _quorum(record: SessionRecord) -> Iterator[str]:
+def _quorum_sentences(record: SessionRecord) -> Iterator[str]:
     yield from attendance.roll_sentences(record)
     if record.approval:
         yield summons.approval_sentence(record)

@@ -42,144 +42,200 @@ def held_votes(record: SessionRecord) -> Iterator[tuple[Vote, VoteFacts]]:
 
 
 def each_vote(facts: SessionFacts) -> Iterator[Block]:
-    for vote, counted in held_votes(facts.record):
-        yield from vote_blocks(facts.record, vote, counted)
+    for vote, vote_details in held_votes(facts.record):
+        yield from vote_blocks(facts.record, vote, vote_details)
 
 
-def vote_blocks(record: SessionRecord, vote: Vote, counted: VoteFacts) -> Iterator[Block]:
+def vote_blocks(record: SessionRecord, vote: Vote, vote_details: VoteFacts) -> Iterator[Block]:
     if vote.motion.result:
-        put = text(
+        introduction = text(
             "put",
             time=time_in(record, vote.period.start),
             present=vote.present,
             base=vote.base,
-            how=text("how.box" if counted.box else "how.paper" if counted.paper else "how.open"),
-            attempt=_attempt(counted),
-            name=vote_names(record, [counted.motion]),
+            how=_method_text(vote_details),
+            attempt=_attempt_text(vote_details),
+            name=vote_names(record, [vote_details.motion]),
         )
-        yield Paragraph((Run(f"{put} "), Run(sentence(counted.text).cited(), bold=True)))
+        yield Paragraph(
+            (Run(f"{introduction} "), Run(sentence(vote_details.text).cited(), bold=True))
+        )
         yield from (
-            _secret(counted, counted.paper) if counted.paper else _open(record, vote, counted)
+            _secret_vote_blocks(vote_details, vote_details.paper)
+            if vote_details.paper
+            else _open_vote_blocks(record, vote, vote_details)
         )
         if vote.away:
             yield paragraph(text("away_at_vote", who=comrades(map(record.state.name, vote.away))))
         yield from _comings_and_goings(record, vote)
-    yield from map(paragraph, (*remarks_on(record, vote, counted), *objections_to(counted)))
+    yield from map(
+        paragraph, (*remarks_on(record, vote, vote_details), *objections_to(vote_details))
+    )
 
 
 def _comings_and_goings(record: SessionRecord, vote: Vote) -> Iterator[Block]:
     """Explains why the counts differ from the number present at the opening."""
-    gone = vote.present + vote.joined + len(vote.away) - vote.base
-    changes = (text(key, count=n) for key, n in (("joined", vote.joined), ("gone", gone)) if n)
+    departed_count = vote.present + vote.joined + len(vote.away) - vote.base
+    changes = (
+        text(key, count=n) for key, n in (("joined", vote.joined), ("gone", departed_count)) if n
+    )
     if clauses := ", ".join(changes):
         yield paragraph(text("meanwhile", name=vote_names(record, [vote.motion.id]), what=clauses))
-    if not (last := vote.at_close).quorate:
+    if not (closing_quorum := vote.at_close).quorate:
         name = vote_names(record, [vote.motion.id])
-        yield paragraph(text("closed_with_few", name=name, present=last.present, base=last.base))
+        yield paragraph(
+            text(
+                "closed_with_few",
+                name=name,
+                present=closing_quorum.present,
+                base=closing_quorum.base,
+            )
+        )
 
 
-def _attempt(counted: VoteFacts) -> str:
-    return say("reports.minutes.attempt", n=counted.attempt) if counted.attempt > 1 else ""
+def _method_text(vote_details: VoteFacts) -> str:
+    if vote_details.box:
+        return text("how.box")
+    return text("how.paper" if vote_details.paper else "how.open")
 
 
-def _share(counted: VoteFacts) -> str:
-    if counted.approve is None or counted.base is None:
+def _attempt_text(vote_details: VoteFacts) -> str:
+    return (
+        say("reports.minutes.attempt", n=vote_details.attempt) if vote_details.attempt > 1 else ""
+    )
+
+
+def _approval_share(vote_details: VoteFacts) -> str:
+    if vote_details.approve is None or vote_details.base is None:
         return ""
-    return f"{counted.approve}/{counted.base} ({percent_vi(counted.approve, counted.base)})"
+    percent = percent_vi(vote_details.approve, vote_details.base)
+    return f"{vote_details.approve}/{vote_details.base} ({percent})"
 
 
-def _open(record: SessionRecord, vote: Vote, counted: VoteFacts) -> Iterator[Block]:
-    silent = [record.state.name(person) for person in vote.not_cast if person not in vote.away]
-    counts = (counted.disapprove, counted.abstain, len(silent), len(vote.away))
+def _open_vote_blocks(
+    record: SessionRecord, vote: Vote, vote_details: VoteFacts
+) -> Iterator[Block]:
+    non_voter_names = [
+        record.state.name(person) for person in vote.not_cast if person not in vote.away
+    ]
+    counts = (vote_details.disapprove, vote_details.abstain, len(non_voter_names), len(vote.away))
     columns = head("approve", "disapprove", "abstain", "not_voted", "away")
-    yield Table((6, 7, 7, 7, 4), columns, ((_share(counted), *map(str, counts)),))
-    named = (
+    yield Table((6, 7, 7, 7, 4), columns, ((_approval_share(vote_details), *map(str, counts)),))
+    name_sentences = (
         text(key, names=comrades(names))
         for key in ("against", "abstaining", "by_hand", "by_hand_chair")
-        if (names := getattr(counted, key))
+        if (names := getattr(vote_details, key))
     )
-    outcome = say("reports.minutes.passed" if counted.passed else "reports.minutes.failed")
-    not_cast = text("silent", names=comrades(silent)) if silent else ""
-    yield paragraph(joined(text("needed", needed=counted.needed), *named, not_cast), outcome)
+    outcome = say("reports.minutes.passed" if vote_details.passed else "reports.minutes.failed")
+    non_voter_sentence = text("silent", names=comrades(non_voter_names)) if non_voter_names else ""
+    yield paragraph(
+        joined(text("needed", needed=vote_details.needed), *name_sentences, non_voter_sentence),
+        outcome,
+    )
 
 
-def _secret(counted: VoteFacts, paper: PaperFacts) -> Iterator[Block]:
-    yield from (slip_count_paragraph(paper, counted.box), paper_table(paper))
+def _secret_vote_blocks(vote_details: VoteFacts, paper: PaperFacts) -> Iterator[Block]:
+    yield from (slip_count_paragraph(paper, vote_details.box), paper_table(paper))
     yield paragraph(paper.effect, say("ballots.minutes.result", sentence=paper.sentence))
-    if box := counted.box:
+    if box := vote_details.box:
         yield paragraph(joined(text("box_ruling", ruling=box.ruling), *opening_sentences(box)))
     else:
         yield paragraph(text("count_confirmed", names=", ".join(paper.confirmed_by)))
 
 
-def remarks_on(record: SessionRecord, vote: Vote, counted: VoteFacts) -> Iterator[str]:
+def remarks_on(record: SessionRecord, vote: Vote, vote_details: VoteFacts) -> Iterator[str]:
     """Yields what was unusual: a voiding, discarded counts, overridden warnings, telephones."""
-    words = quoted(counted.text)
+    words = quoted(vote_details.text)
     if vote.motion.result is None:
-        which = {"name": vote_names(record, [counted.motion]), "time": time_vi(vote.period.start)}
-        voided = text("void", **which, text=words, reason=sentence(counted.void_reason))
-        yield joined(voided, *_count_when_voided(counted))
-    yield from (*counted.earlier, *_came_after_all(record, vote))
-    if counted.why_ordinary:
-        yield cite("ballots.minutes.ordinary", text=words, reason=sentence(counted.why_ordinary))
-    if counted.unheard:
-        key = "ballots.minutes.unheard" + ("" if counted.why_unheard else "_silent")
-        why = sentence(counted.why_unheard)
-        yield cite(key, text=words, names=comrades(counted.unheard), reason=why)
-    if counted.by_telephone:
-        yield cite("reports.telephone.ballots", text=words, names=comrades(counted.by_telephone))
+        vote_fields = {
+            "name": vote_names(record, [vote_details.motion]),
+            "time": time_vi(vote.period.start),
+        }
+        void_sentence = text(
+            "void", **vote_fields, text=words, reason=sentence(vote_details.void_reason)
+        )
+        yield joined(void_sentence, *_count_when_voided(vote_details))
+    yield from (*vote_details.earlier, *_late_attendee_sentences(record, vote))
+    if vote_details.why_ordinary:
+        yield cite(
+            "ballots.minutes.ordinary", text=words, reason=sentence(vote_details.why_ordinary)
+        )
+    if vote_details.unheard:
+        key = "ballots.minutes.unheard" + ("" if vote_details.why_unheard else "_silent")
+        reason = sentence(vote_details.why_unheard)
+        yield cite(key, text=words, names=comrades(vote_details.unheard), reason=reason)
+    if vote_details.by_telephone:
+        yield cite(
+            "reports.telephone.ballots", text=words, names=comrades(vote_details.by_telephone)
+        )
 
 
-def _came_after_all(record: SessionRecord, vote: Vote) -> Iterator[str]:
+def _late_attendee_sentences(record: SessionRecord, vote: Vote) -> Iterator[str]:
     """States who was left out of a majority as absent throughout, and then attended."""
     motion = vote.motion
-    excused = (record.people[p] for p in left_out(motion, Exclusion.EXCUSED_THROUGHOUT))
-    came = [person.name for person in excused if person.attended]
-    if came and motion.result and motion.rule.base is not BaseKind.PRESENT:
-        whole = vote.base + len(came)
-        counts = {"base": vote.base, "whole": whole, "needed": motion.rule.threshold.needed(whole)}
+    excused_people = (record.people[p] for p in left_out(motion, Exclusion.EXCUSED_THROUGHOUT))
+    attendee_names = [person.name for person in excused_people if person.attended]
+    if attendee_names and motion.result and motion.rule.base is not BaseKind.PRESENT:
+        enlarged_base = vote.base + len(attendee_names)
+        counts = {
+            "base": vote.base,
+            "whole": enlarged_base,
+            "needed": motion.rule.threshold.needed(enlarged_base),
+        }
         name = vote_names(record, [motion.id])
-        yield text("came_after_all", name=name, who=comrades(came), **counts)
+        yield text("came_after_all", name=name, who=comrades(attendee_names), **counts)
 
 
-def _count_when_voided(counted: VoteFacts) -> Iterator[str]:
-    if counted.box:
-        yield from voided_box_sentences(counted.box)
-    elif count := counted.discarded:
+def _count_when_voided(vote_details: VoteFacts) -> Iterator[str]:
+    if vote_details.box:
+        yield from voided_box_sentences(vote_details.box)
+    elif count := vote_details.discarded:
         yield say(f"reports.minutes.void_{'closed' if count.closed else 'open'}", **asdict(count))
 
 
-def objections_to(counted: VoteFacts) -> Iterator[str]:
-    for name, words in counted.objections:
+def objections_to(vote_details: VoteFacts) -> Iterator[str]:
+    for name, words in vote_details.objections:
         yield cite("reports.minutes.objection", name=name, text=sentence(words))
 
 
 def result_blocks(facts: SessionFacts) -> Iterator[Block]:
     """Yields one table of all results, and then the count of each secret ballot."""
     record = facts.record
-    decided = [(vote, counted) for vote, counted in held_votes(record) if vote.motion.result]
-    if rows := tuple(_row(record, vote, counted) for vote, counted in decided):
+    decided_votes = [
+        (vote, vote_details) for vote, vote_details in held_votes(record) if vote.motion.result
+    ]
+    if rows := tuple(
+        _result_row(record, vote, vote_details) for vote, vote_details in decided_votes
+    ):
         columns = head("item", "motion", "present", "approve", "needed", "result")
         yield Table((5, 14, 4, 8, 3, 6), columns, rows)
-    for vote, counted in decided:
+    for vote, vote_details in decided_votes:
         yield from _comings_and_goings(record, vote)
-        silent = len(vote.not_cast) - len(vote.away)
-        others = {"against": counted.disapprove, "abstain": counted.abstain, "silent": silent}
-        if any(others.values()) and not counted.paper:
-            yield paragraph(text("split", name=vote_names(record, [counted.motion]), **others))
-        if counted.paper:
-            how = text("how.box" if counted.box else "how.paper")
-            yield paragraph(text("secret", name=vote_names(record, [counted.motion]), how=how))
-            yield from _secret(counted, counted.paper)
+        non_voter_count = len(vote.not_cast) - len(vote.away)
+        other_counts = {
+            "against": vote_details.disapprove,
+            "abstain": vote_details.abstain,
+            "silent": non_voter_count,
+        }
+        if any(other_counts.values()) and not vote_details.paper:
+            yield paragraph(
+                text("split", name=vote_names(record, [vote_details.motion]), **other_counts)
+            )
+        if vote_details.paper:
+            method = text("how.box" if vote_details.box else "how.paper")
+            yield paragraph(
+                text("secret", name=vote_names(record, [vote_details.motion]), how=method)
+            )
+            yield from _secret_vote_blocks(vote_details, vote_details.paper)
 
 
-def _row(record: SessionRecord, vote: Vote, counted: VoteFacts) -> tuple[str, ...]:
-    outcome = say("reports.report.passed" if counted.passed else "reports.report.failed")
+def _result_row(record: SessionRecord, vote: Vote, vote_details: VoteFacts) -> tuple[str, ...]:
+    outcome = say("reports.report.passed" if vote_details.passed else "reports.report.failed")
     return (
-        vote_names(record, [counted.motion]),
-        counted.text.cited(),
+        vote_names(record, [vote_details.motion]),
+        vote_details.text.cited(),
         f"{vote.present}/{vote.base}",
-        _share(counted),
-        str(counted.needed),
-        outcome if _share(counted) else say("ballots.minutes.below"),
+        _approval_share(vote_details),
+        str(vote_details.needed),
+        outcome if _approval_share(vote_details) else say("ballots.minutes.below"),
     )

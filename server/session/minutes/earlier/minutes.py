@@ -71,7 +71,7 @@ def minutes_document(facts: SessionFacts, read: SessionFacts | None = None) -> D
         subject=_subject(facts),
         addressee="",
         blocks=tuple(
-            _as_before(facts)
+            _oldest_layout(facts)
             if wording_before(1)
             else (*_course(read or facts), *_closing(facts, read or facts))
         ),
@@ -92,22 +92,22 @@ def manner(facts: SessionFacts) -> str:
 
 def _course(facts: SessionFacts) -> Iterable[Paragraph]:
     """Yields the main part of the minutes, which is read out, approved and sealed verbatim."""
-    begun = {"date": date_vi(facts.opened_at), "begin": time_vi(facts.opened_at)}
-    yield paragraph(text("opening", **begun, cell=facts.cell_name, manner=manner(facts)))
+    start_fields = {"date": date_vi(facts.opened_at), "begin": time_vi(facts.opened_at)}
+    yield paragraph(text("opening", **start_fields, cell=facts.cell_name, manner=manner(facts)))
     yield from _proceedings(facts)
     yield from _pauses(facts)
 
 
-def _closing(facts: SessionFacts, read: SessionFacts) -> Iterable[Paragraph]:
+def _closing(facts: SessionFacts, facts_at_reading: SessionFacts) -> Iterable[Paragraph]:
     """Yields paragraphs on what happened after the minutes were read, and on the end."""
-    before = [*_coming_and_going(read), *_pauses(read)]
-    yield from (line for line in _coming_and_going(facts) if line not in before)
-    yield from (line for line in _pauses(facts) if line not in before)
-    yield from _numbered(facts)
+    lines_already_read = [*_coming_and_going(facts_at_reading), *_pauses(facts_at_reading)]
+    yield from (line for line in _coming_and_going(facts) if line not in lines_already_read)
+    yield from (line for line in _pauses(facts) if line not in lines_already_read)
+    yield from _resolution_number(facts)
     yield from _end(facts)
 
 
-def _as_before(facts: SessionFacts) -> Iterable[Paragraph]:
+def _oldest_layout(facts: SessionFacts) -> Iterable[Paragraph]:
     """Yields the minutes in the oldest layout (version 0), to verify reports signed in it."""
     yield paragraph(
         text(
@@ -121,7 +121,7 @@ def _as_before(facts: SessionFacts) -> Iterable[Paragraph]:
         )
     )
     yield from _proceedings(facts)
-    yield from _numbered(facts)
+    yield from _resolution_number(facts)
     yield from _pauses(facts)
     yield from _end(facts)
 
@@ -144,8 +144,9 @@ def permit_sentence(facts: SessionFacts) -> str:
 
 def notice_sentence(facts: SessionFacts) -> str:
     """Returns the sentence on when members were invited, and for what starting time."""
-    sent, begins = (f"{time_vi(at)}, {date_vi(at)}" for at in (facts.convened_at, facts.starts_at))
-    return text("notice", sent=sent, begins=begins)
+    summons_time = f"{time_vi(facts.convened_at)}, {date_vi(facts.convened_at)}"
+    start_time = f"{time_vi(facts.starts_at)}, {date_vi(facts.starts_at)}"
+    return text("notice", sent=summons_time, begins=start_time)
 
 
 def _proceedings(facts: SessionFacts) -> Iterable[Paragraph]:
@@ -163,17 +164,10 @@ def _proceedings(facts: SessionFacts) -> Iterable[Paragraph]:
     if facts.chairs_before:
         yield paragraph(text("chairs_before", names=names(map(comrade, facts.chairs_before))))
     if facts.secretaries_before:
-        before = names(map(comrade, facts.secretaries_before))
-        yield paragraph(text("secretaries_before", names=before))
+        former_secretaries = names(map(comrade, facts.secretaries_before))
+        yield paragraph(text("secretaries_before", names=former_secretaries))
     yield from _attendance(facts)
-    planned = [item for item in facts.items if item.title.origin is Origin.SUMMONS]
-    titles = ((i.number, i.title if wording_before(2) else quoted(i.title)) for i in planned)
-    items = names(text("agenda_item", number=number, title=title) for number, title in titles)
-    if planned:
-        wording = text("agenda", count=len(planned), items=items)
-        at = facts.agenda_approved_at
-        agreed = text("agenda_approved", time=time_vi(at)) if at else text("agenda_open")
-        yield paragraph(f"{wording} {agreed}")
+    yield from _agenda(facts)
     yield from course.carried_over_paragraphs(facts)
     for item in facts.items:
         draft = next((draft for draft in facts.drafts if draft.item == item.number), None)
@@ -188,7 +182,25 @@ def _proceedings(facts: SessionFacts) -> Iterable[Paragraph]:
     yield from course.follow_up_paragraphs(facts)
 
 
-def _numbered(facts: SessionFacts) -> Iterable[Paragraph]:
+def _agenda(facts: SessionFacts) -> Iterable[Paragraph]:
+    planned_items = [item for item in facts.items if item.title.origin is Origin.SUMMONS]
+    titles = (
+        (item_facts.number, item_facts.title if wording_before(2) else quoted(item_facts.title))
+        for item_facts in planned_items
+    )
+    items = names(text("agenda_item", number=number, title=title) for number, title in titles)
+    if planned_items:
+        wording = text("agenda", count=len(planned_items), items=items)
+        approved_at = facts.agenda_approved_at
+        approval_sentence = (
+            text("agenda_approved", time=time_vi(approved_at))
+            if approved_at
+            else text("agenda_open")
+        )
+        yield paragraph(f"{wording} {approval_sentence}")
+
+
+def _resolution_number(facts: SessionFacts) -> Iterable[Paragraph]:
     if "resolution" in dict(facts.numbers):
         number = format_document_number("resolution", facts.numbers)
         yield paragraph(say("reports.resolution_numbered", number=number.removeprefix("Số ")))
@@ -214,8 +226,8 @@ def _attendance(facts: SessionFacts) -> Iterable[Paragraph]:
         return
     yield paragraph(f"{_totals(facts)} {_presence(facts)}")
     if facts.roll:
-        here, base = facts.roll
-        yield paragraph(text("roll", present=here, base=base))
+        present_count, base = facts.roll
+        yield paragraph(text("roll", present=present_count, base=base))
     for name, since, until in facts.struck:
         params = {"since": time_vi(since), "until": time_vi(until)}
         yield paragraph(text("struck", name=name, **params))
@@ -233,9 +245,9 @@ def _attendance(facts: SessionFacts) -> Iterable[Paragraph]:
     if facts.roll_called and facts.uncalled:
         key = "not_yet_called" if facts.running else "uncalled"
         yield paragraph(text(key, names=names(map(comrade, facts.uncalled))))
-    vouched = [comrade(a.name) for a in facts.attenders if a.vouched]
-    if vouched:
-        yield paragraph(text("vouched", names=names(vouched)))
+    vouched_names = [comrade(attender.name) for attender in facts.attenders if attender.vouched]
+    if vouched_names:
+        yield paragraph(text("vouched", names=names(vouched_names)))
     yield from _coming_and_going(facts)
 
 
@@ -249,21 +261,23 @@ def standing_sentences(facts: SessionFacts) -> Iterable[str]:
 
 
 def _coming_and_going(facts: SessionFacts) -> Iterable[Paragraph]:
-    for who in facts.turned_away:
-        yield paragraph(_left(who, "turned_away"))
+    for attendee in facts.turned_away:
+        yield paragraph(_departure_sentence(attendee, "turned_away"))
     for attender in facts.attenders:
         if attender.came_at:
             yield paragraph(text("late", name=attender.name, time=time_vi(attender.came_at)))
         if attender.misnoted:
             until = time_vi(attender.misnoted)
             yield paragraph(text("misnoted", name=attender.name, time=until))
-        for left, back in attender.returns:
-            wording = text("back", name=attender.name, left=time_vi(left), back=time_vi(back))
+        for left_at, returned_at in attender.returns:
+            wording = text(
+                "back", name=attender.name, left=time_vi(left_at), back=time_vi(returned_at)
+            )
             yield paragraph(wording)
         for at, place in attender.moves:
             yield paragraph(text(f"to_{place}", name=attender.name, time=time_vi(at)))
         if attender.left_at:
-            yield paragraph(_left(attender))
+            yield paragraph(_departure_sentence(attender))
     yield from map(paragraph, facts.calls)
 
 
@@ -286,8 +300,8 @@ def guests_text(facts: SessionFacts) -> str:
     """Returns the phrase on temporary members from other cells, or "" if there are none."""
     if not facts.guests:
         return ""
-    came = facts.attended - facts.own.attended
-    return say("reports.guests", count=facts.guests, attended=came)
+    attended_count = facts.attended - facts.own.attended
+    return say("reports.guests", count=facts.guests, attended=attended_count)
 
 
 def _totals(facts: SessionFacts) -> str:
@@ -316,33 +330,38 @@ def _presence(facts: SessionFacts) -> str:
 
 
 def _absence(absence: Absence) -> str:
-    who = comrade(absence.name)
+    person = comrade(absence.name)
     if absence.guest and not wording_before(1):
-        who = text("guest", name=who)
+        person = text("guest", name=person)
     if absence.reason:
-        return text("reason", name=who, reason=quoted(absence.reason))
-    return who
+        return text("reason", name=person, reason=quoted(absence.reason))
+    return person
 
 
 def removal_sentences(facts: SessionFacts) -> Iterable[str]:
     """Returns a sentence for each attendee whom the chair removed."""
-    return (_left(who) for who in facts.attenders if who.removed)
+    return (_departure_sentence(who) for who in facts.attenders if who.removed)
 
 
-def _left(who: Attendee, key: str = "") -> str:
-    assert who.left_at is not None
-    key = key or ("removed" if who.removed else "left_reason" if who.reason else "left")
-    return text(key, name=who.name, time=time_vi(who.left_at), reason=sentence(who.reason))
+def _departure_sentence(attendee: Attendee, key: str | None = None) -> str:
+    """Says when and why a member left. `key` overrides the choice of wording."""
+    assert attendee.left_at is not None
+    if key is None and attendee.removed:
+        key = "removed"
+    elif key is None:
+        key = "left_reason" if attendee.reason else "left"
+    reason = sentence(attendee.reason)
+    return text(key, name=attendee.name, time=time_vi(attendee.left_at), reason=reason)
 
 
 def _item(
     item: ItemFacts, steps: Iterable[Paragraph], draft: DraftFacts | None
 ) -> Iterable[Paragraph]:
     lead = text("item", number=item.number, title=without_stop(item.title))
-    postponed = item.state == "postponed"
-    put_off = text("postponed", reason=sentence(item.postponed_why)) if postponed else ""
+    is_postponed = item.state == "postponed"
+    postponement = text("postponed", reason=sentence(item.postponed_why)) if is_postponed else ""
     if item.started_at is None:
-        yield paragraph(put_off or text("not_reached"), lead)
+        yield paragraph(postponement or text("not_reached"), lead)
         yield from drafts.around_votes(draft, ())
         return
     wording = text("started", begin=time_vi(item.started_at))
@@ -356,37 +375,39 @@ def _item(
     yield from drafts.around_votes(draft, votes)
     if item.conclusion:
         yield paragraph(text("conclusion", text=sentence(item.conclusion)))
-    if put_off:
-        yield paragraph(put_off)
+    if postponement:
+        yield paragraph(postponement)
 
 
 def remark_text(remark: Remark) -> str:
-    who = comrade(remark.name) if remark.name else ""
+    speaker = comrade(remark.name) if remark.name else ""
     words = sentence(remark.text)
     match remark.kind:
         case "opinion":
-            return text("opinion" if who else "opinion_nobody", who=who, text=words)
+            return text("opinion" if speaker else "opinion_nobody", who=speaker, text=words)
         case "reserved":
-            return text("reserved" if who else "reserved_nobody", who=who, text=words)
+            return text("reserved" if speaker else "reserved_nobody", who=speaker, text=words)
         case "task":
-            return text("task" if who else "task_nobody", who=who, text=words)
+            return text("task" if speaker else "task_nobody", who=speaker, text=words)
         case "conclusion":
             return text("conclusion", text=words)
         case "question" | "reply" | "self_criticism" | "criticism" | "information":
-            what = course.text(f"note.{remark.kind}")
-            return course.text("said" if who else "said_nobody", what=what, who=who, text=words)
+            kind_name = course.text(f"note.{remark.kind}")
+            return course.text(
+                "said" if speaker else "said_nobody", what=kind_name, who=speaker, text=words
+            )
         case other:
             raise ValueError(f"unknown kind of note {other}")
 
 
 def _gap(gap: GapFacts, running: bool) -> str:
     try:
-        why = say(f"recordings.gap.{gap.reason}")
+        reason = say(f"recordings.gap.{gap.reason}")
     except UnknownText:
-        why = gap.reason  # the recorder's own sentence
+        reason = gap.reason  # the recorder's own sentence
     if gap.end is None:
-        return text("gap_now" if running else "gap_open", begin=moment_vi(gap.start), reason=why)
-    return text("gap", begin=moment_vi(gap.start), end=moment_vi(gap.end), reason=why)
+        return text("gap_now" if running else "gap_open", begin=moment_vi(gap.start), reason=reason)
+    return text("gap", begin=moment_vi(gap.start), end=moment_vi(gap.end), reason=reason)
 
 
 def _ending(facts: SessionFacts) -> str:
