@@ -8,6 +8,7 @@ import argparse
 import sys
 from collections.abc import Collection, Iterator, Sequence
 from pathlib import Path
+from typing import NamedTuple
 
 from server.verify.answers import Answer, Answers
 from server.verify.catalogue import phrase
@@ -23,7 +24,15 @@ from voting.translatable import join, translate
 
 UNSIGNED = phrase("command.consistent")
 UNOPENED = phrase("command.unopened")
+_ZIP_START_BYTES = 200  # searched for the name of a bag's declaration in a file that does not open
 STATUS = {"complete": 0, "gaps": 0, "altered": 1, "destroyed": 2, "unknown": 2}
+
+
+class _Report(NamedTuple):
+    """An exit status and the lines to print."""
+
+    status: int
+    lines: list[str]
 
 
 def verify(path: Path, judge: Judge | None = None) -> Findings:
@@ -38,31 +47,31 @@ def verify(path: Path, judge: Judge | None = None) -> Findings:
         if judge is not None and not findings.first_break:
             with attempting("law", findings):
                 findings.found += judge(source.read(LOG))
-    unsigned = [finding("command.unsigned")] if findings.unsigned else []
-    findings.answers = answers_of(evidence, [*findings.found, *unsigned])
+    unsigned_findings = [finding("command.unsigned")] if findings.unsigned else []
+    findings.answers = answers_of(evidence, [*findings.found, *unsigned_findings])
     findings.found += own_failures(findings.answers)
     return findings
 
 
 def verify_dossier(path: Path, means: Means) -> DossierVerdict | None:
     """Verifies the dossier in a ZIP file or folder; None if the path holds no dossier."""
-    why = UNOPENED
+    reason = UNOPENED
     try:
         with open_source(path) as source:
             if find_bags(source):
                 obstacle = source.obstacle() if isinstance(source, ZipSource) else ""
                 return unknown_verdict(obstacle) if obstacle else check_dossier(source, means)
     except Unreadable as error:
-        why = phrase("command.ask_again", why=error.sentence)
+        reason = phrase("command.ask_again", why=error.sentence)
     except (OSError, ValueError, *DAMAGE):
         pass
-    return unknown_verdict(why) if _begins_as_dossier(path) else None
+    return unknown_verdict(reason) if _begins_as_dossier(path) else None
 
 
 def _begins_as_dossier(path: Path) -> bool:
     try:
         with path.open("rb") as file:
-            return DECLARATION.encode() in file.read(200)
+            return DECLARATION.encode() in file.read(_ZIP_START_BYTES)
     except OSError:
         return path.is_dir() and DECLARATION in (file.name for file in path.glob("*"))
 
@@ -80,21 +89,27 @@ def main(
     options = parser.parse_args(arguments)
     statuses = set[int]()
     for path in options.paths:
-        verdict = verify_dossier(path, Means(judge, signatures, options.known))
-        findings = verdict.findings if verdict else verify(path, judge)
-        if options.known and not verdict:
-            findings.add("command.known_ignored")
-        lines: list[str] = [
-            join(["[", MARK[row.level], "] ", row.sentence], "") for row in findings.found
-        ]
-        if answers := verdict.answers if verdict else findings.answers:
-            lines += _answer_lines(answers, {row.sentence for row in findings.found})
-        status, conclusion = _conclude_dossier(verdict) if verdict else _conclude(findings)
+        status, lines = _verify_path(path, Means(judge, signatures, options.known))
         statuses.add(status)
-        lines += conclusion
         print(f"{path}:")
         _print_sanitised(*(translate(line, options.language) for line in lines))
     return 1 if 1 in statuses else max(statuses)
+
+
+def _verify_path(path: Path, means: Means) -> _Report:
+    """Verifies a path as a dossier if it is one, and otherwise as an export."""
+    verdict = verify_dossier(path, means)
+    findings = verdict.findings if verdict else verify(path, means.judge)
+    if means.known and not verdict:
+        findings.add("command.known_ignored")
+    lines: list[str] = [
+        join(["[", MARK[row.level], "] ", row.sentence], "") for row in findings.found
+    ]
+    answers = verdict.answers if verdict else findings.answers
+    if answers:
+        lines += _answer_lines(answers, {row.sentence for row in findings.found})
+    conclusion = _conclude_dossier(verdict) if verdict else _conclude(findings)
+    return _Report(conclusion.status, [*lines, *conclusion.lines])
 
 
 def _answer_lines(answers: Answers, printed: Collection[str]) -> Iterator[str]:
@@ -102,28 +117,35 @@ def _answer_lines(answers: Answers, printed: Collection[str]) -> Iterator[str]:
     for topic, question in QUESTIONS.items():
         reply: Answer = getattr(answers, topic)
         yield join([question, " ", reply.headline, ". ", reply.sentence], "")
-        rest = (ground.sentence for ground in reply.grounds if ground.sentence not in printed)
-        yield from (join(["  ·", sentence]) for sentence in rest if sentence != reply.sentence)
+        unprinted_sentences = (
+            ground.sentence for ground in reply.grounds if ground.sentence not in printed
+        )
+        yield from (
+            join(["  ·", sentence])
+            for sentence in unprinted_sentences
+            if sentence != reply.sentence
+        )
     yield from (join(["  ·", sentence]) for sentence in vote_sentences(answers))
 
 
-def _conclude_dossier(verdict: DossierVerdict) -> tuple[int, list[str]]:
-    return STATUS[verdict.word], [
+def _conclude_dossier(verdict: DossierVerdict) -> _Report:
+    lines = [
         *([verdict.about] if verdict.about else []),
         phrase("command.conclusion", verdict=verdict.headline),
         *(join(["-", line]) for line in verdict.reasons),
         *(phrase("command.skipped", what=line) for line in verdict.skipped),
         *(phrase("command.caveat", what=line) for line in verdict.caveats),
     ]
+    return _Report(STATUS[verdict.word], lines)
 
 
-def _conclude(findings: Findings) -> tuple[int, list[str]]:
+def _conclude(findings: Findings) -> _Report:
     if first := findings.first_break:
-        return 1, [phrase("command.first_failure", what=first.sentence)]
+        return _Report(1, [phrase("command.first_failure", what=first.sentence)])
     if findings.intact:
         verdict = UNSIGNED if findings.unsigned else phrase("command.unchanged")
-        return 0, [phrase("command.conclusion", verdict=verdict)]
-    return 2, [phrase("command.incomplete", why=findings.incomplete_reason)]
+        return _Report(0, [phrase("command.conclusion", verdict=verdict)])
+    return _Report(2, [phrase("command.incomplete", why=findings.incomplete_reason)])
 
 
 def _print_sanitised(*lines: str) -> None:

@@ -87,23 +87,23 @@ def _repacked_blocks(archive: zipfile.ZipFile, info: zipfile.ZipInfo) -> Iterato
     raw.compress_type = zipfile.ZIP_STORED
     raw.file_size = info.compress_size
     del raw.CRC  # which is of the unpacked bytes
-    left = info.file_size
+    remaining_bytes = info.file_size
     crc = 0
     with archive.open(raw) as file, suppress(lzma.LZMAError, OSError):
         unpacker: bz2.BZ2Decompressor | lzma.LZMADecompressor = bz2.BZ2Decompressor()
         if info.compress_type == zipfile.ZIP_LZMA:  # APPNOTE 5.8.8, as a header of unknown size
             unpacker = lzma.LZMADecompressor(lzma.FORMAT_ALONE)
             unpacker.decompress(file.read(9)[4:] + b"\xff" * 8)
-        while left and not unpacker.eof:
-            starved = unpacker.needs_input
-            packed = file.read(_BLOCK) if starved else b""
-            block = unpacker.decompress(packed, min(left, _BLOCK))
-            if not (packed or block) and starved:
+        while remaining_bytes and not unpacker.eof:
+            needs_input = unpacker.needs_input
+            compressed_block = file.read(_BLOCK) if needs_input else b""
+            block = unpacker.decompress(compressed_block, min(remaining_bytes, _BLOCK))
+            if not (compressed_block or block) and needs_input:
                 break
-            left = left - len(block)
+            remaining_bytes = remaining_bytes - len(block)
             crc = zlib.crc32(block, crc)
             yield block
-    if left or crc != info.CRC:
+    if remaining_bytes or crc != info.CRC:
         raise zipfile.BadZipFile(f"Bad CRC-32 for file {info.filename!r}")
 
 
@@ -118,8 +118,8 @@ class ZipSource:
                 raise Unreadable(phrase("source.same_name", file=name))
             seen.add(name)
         size = sum(info.file_size for info in file.infolist())
-        allowed = MAX_READ_BYTES + MAX_COMPRESSION_RATIO * file.start_dir
-        self._too_large = size > allowed or len(seen) > MAX_FILES
+        byte_limit = MAX_READ_BYTES + MAX_COMPRESSION_RATIO * file.start_dir
+        self._too_large = size > byte_limit or len(seen) > MAX_FILES
 
     def obstacle(self) -> str:
         """Returns why the ZIP cannot be read (password, compression method, size), or ""."""
@@ -214,8 +214,8 @@ def read_json(source: Source, name: str, shape: Shape | None = None) -> Any:
         raise Unreadable(phrase("source.not_json", file=name)) from None
     at = shape_mismatch(value, shape or FILES[name])
     if at is not None:
-        where = phrase("source.place", field=at) if at else ""
-        raise Unreadable(phrase("source.malformed", file=name, where=where))
+        place_text = phrase("source.place", field=at) if at else ""
+        raise Unreadable(phrase("source.malformed", file=name, where=place_text))
     return value
 
 

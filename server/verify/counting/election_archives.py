@@ -29,8 +29,9 @@ def main(path: Path, folder: Path, language: Language = "vi") -> int:
         with open_source(path) as source:
             export = export_in(source)
             log = intact_log(read_lines(export, LOG))
-            written = [
-                _export(log, box, ballots_in(export), folder, language) for box in _counted(log)
+            outcomes = [
+                _export(log, box, ballots_in(export), folder, language)
+                for box in _counted_boxes(log)
             ]
     except (Unreadable, OSError, *DAMAGE) as error:
         return _fail(failure_reason(error), language)
@@ -38,23 +39,25 @@ def main(path: Path, folder: Path, language: Language = "vi") -> int:
         return _fail(_MALFORMED, language)
     except DATA_ERRORS as error:
         return _fail(not_checked("secret_votes", error).sentence, language)
-    if any(written):
+    if any(outcomes):
         print_sanitised(phrase("counting.export_scope"), language)
-    return int(not all(written))
+    return int(not all(outcomes))
 
 
-def _fail(why: str, language: Language) -> int:
-    print(translate(phrase("counting.export_failed", why=why), language), file=sys.stderr)
+def _fail(reason: str, language: Language) -> int:
+    print(translate(phrase("counting.export_failed", why=reason), language), file=sys.stderr)
     return 1
 
 
-def _counted(log: Sequence[VerifiedEntry]) -> list[LoggedBox]:
-    if gone := next((x for x in log if x.data is None and x.type.startswith("box-")), None):
-        raise Unreadable(phrase("counting.erased", seq=gone.seq))
+def _counted_boxes(log: Sequence[VerifiedEntry]) -> list[LoggedBox]:
+    if erased_entry := next(
+        (entry for entry in log if entry.data is None and entry.type.startswith("box-")), None
+    ):
+        raise Unreadable(phrase("counting.erased", seq=erased_entry.seq))
     boxes = [box for box in logged_boxes(log) if box.count]
     if not boxes:
         raise Unreadable(phrase("counting.no_boxes"))
-    for box in boxes:  # whose ids become the names of folders
+    for box in boxes:  # the ids are checked because they become the names of folders
         attempt = box.request["attempt"]
         if box.id != belenios.box_id(box.installation, box.session, box.motion, attempt):
             raise Unreadable(_MALFORMED)
@@ -77,19 +80,20 @@ def _export(
         return False
     election = box.read()
     texts = [ballots[digest] for _, digest in box.counted]
-    began = int(next(entry.time for entry in log if entry.data is box.keyed).timestamp())
+    keyed_at = int(next(entry.time for entry in log if entry.data is box.keyed).timestamp())
     name = f"{box.id}.bel"
     target = folder / box.id
     files = {
-        name: belenios.archive(election, texts, box.shares, began),
-        BALLOTS + name: belenios.empty_archive(election, texts, began),
+        name: belenios.archive(election, texts, box.shares, keyed_at),
+        BALLOTS + name: belenios.empty_archive(election, texts, keyed_at),
         **{ballot_file(belenios.digest(text)): text.encode() for text in texts},
     }
     (target / BALLOTS).mkdir(parents=True, exist_ok=True)
     for file, content in files.items():
         (target / file).write_bytes(content)
-    void = phrase("counting.voided") if box.voided else ""
+    void_note = phrase("counting.voided") if box.voided else ""
     print_sanitised(
-        phrase("counting.exported", count=len(texts), voided=void, path=target / name), language
+        phrase("counting.exported", count=len(texts), voided=void_note, path=target / name),
+        language,
     )
     return True

@@ -40,8 +40,13 @@ def count_by_name(
         elif member not in if_voting:
             piles["not_voted"] += 1
     size = sum(piles.values())
-    least = votes_needed(threshold, size)
-    return {**piles, "base": size, "needed": least, "passed": piles["approve"] >= least}
+    votes_required = votes_needed(threshold, size)
+    return {
+        **piles,
+        "base": size,
+        "needed": votes_required,
+        "passed": piles["approve"] >= votes_required,
+    }
 
 
 def adds_up(slip: Mapping[str, Any], sheet: Mapping[str, Any], base: int) -> bool:
@@ -65,37 +70,37 @@ def count_on_paper(
     rules: Mapping[str, Any],
 ) -> dict[str, Any]:
     """Recounts a secret vote from its tally sheet; `rules` are the log's values by key."""
-    least = votes_needed(threshold, base)
+    votes_required = votes_needed(threshold, base)
     if slip["runoff"] and rules.get("election.runoff_needs_majority") is False:
-        least = 1
+        votes_required = 1
     if slip["form"] == "question":
-        verdicts = ["passed" if marks[0][0] >= least else "failed"]
+        verdicts = ["passed" if marks[0][0] >= votes_required else "failed"]
     elif slip["form"] == "classes":
-        added = rules.get("classes.added_downwards", False)
-        verdicts = [_class_of(row, least, added) for row in marks]
+        adds_downwards = rules.get("classes.added_downwards", False)
+        verdicts = [_class_of(row, votes_required, adds_downwards) for row in marks]
     else:
-        verdicts = _seated([row[0] for row in marks], slip["seats"], least)
+        verdicts = _seat_verdicts([row[0] for row in marks], slip["seats"], votes_required)
     passed = any(verdict in ("passed", "elected", *CLASSES) for verdict in verdicts)
-    return {"base": base, "needed": least, "verdicts": verdicts, "passed": passed}
+    return {"base": base, "needed": votes_required, "verdicts": verdicts, "passed": passed}
 
 
-def _class_of(row: Sequence[int], least: int, added: bool) -> str:
+def _class_of(row: Sequence[int], votes_required: int, adds_downwards: bool) -> str:
     pile = 0
     for name, votes in zip(CLASSES, row, strict=True):
-        pile = pile + votes if added else votes
-        if pile >= least:
+        pile = pile + votes if adds_downwards else votes
+        if pile >= votes_required:
             return name
     return "unclassed"
 
 
-def _seated(votes: Sequence[int], seats: int, least: int) -> list[str]:
+def _seat_verdicts(votes: Sequence[int], seats: int, votes_required: int) -> list[str]:
     """Fills seats by descending votes; returns elected, tied or not_elected per candidate."""
     verdicts = ["not_elected"] * len(votes)
-    for called in range(max(votes), least - 1, -1):
+    for vote_count in range(max(votes), votes_required - 1, -1):
         if seats <= 0:
             break
-        standing = [place for place, own in enumerate(votes) if own == called]
-        for place in standing:
-            verdicts[place] = "elected" if len(standing) <= seats else "tied"
-        seats -= len(standing)
+        candidates = [place for place, own_votes in enumerate(votes) if own_votes == vote_count]
+        for place in candidates:
+            verdicts[place] = "elected" if len(candidates) <= seats else "tied"
+        seats -= len(candidates)
     return verdicts

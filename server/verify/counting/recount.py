@@ -42,7 +42,7 @@ _MOTION_ENTRY_TYPES = (
     "sheet-photographed",
     "box-counted",
 )
-_NEEDED = (
+_REQUIRED_ENTRY_TYPES = (
     "convened",
     "rescheduled",
     AMENDED,
@@ -75,7 +75,7 @@ class RecountResult:
     text: str
     announced: str
     agrees: bool
-    told: Sequence[str]
+    told: Sequence[str]  # the sentences that describe the recount
     photo: bytes
     whole: bool = True  # False if a box's ballots were not there to be added up
 
@@ -105,27 +105,36 @@ def recount(
             piles[data["motion"]].hands.pop(data["person"], None)
         elif entry.type in _RESULTS:
             pile = piles.pop(data["motion"])
-            announced_vote = pile.data
-            threshold = rules[f"decision.{announced_vote['decision']}.threshold"]
-            if announced_vote.get("slip"):
-                count, sentences = _on_paper(announced_vote, threshold, rules, names)
-            else:
-                count, sentences = _by_name(pile, threshold)
-            agrees = bool(count) and all(data.get(key) == count[key] for key in count)
-            photo = base64.b64decode(announced_vote.get("jpeg", ""))
-            text = str(announced_vote["text"])
-            stated = logged_text("result", str(data["sentence"]))
-            result = RecountResult(
-                seq=entry.seq,
-                text=text,
-                announced=stated,
-                agrees=agrees,
-                told=sentences,
-                photo=photo,
-            )
-            if announced_vote.get("box"):
+            result = _recount_vote(entry, pile, rules, names)
+            if pile.data.get("box"):
                 result = _with_box(result, log, boxes[data["motion"]], pile, ballots)
             yield result
+
+
+def _recount_vote(
+    announcement: VerifiedEntry,
+    pile: MotionEntries,
+    rules: Mapping[str, Any],
+    names: Mapping[str, str],
+) -> RecountResult:
+    """Counts one vote again, and compares the figures with those that were announced."""
+    data = announcement.data or {}
+    vote = pile.data
+    threshold = rules[f"decision.{vote['decision']}.threshold"]
+    if vote.get("slip"):
+        count, sentences = _count_secret_vote(vote, threshold, rules, names)
+    else:
+        count, sentences = _count_open_vote(pile, threshold)
+    agrees = bool(count) and all(data.get(key) == count[key] for key in count)
+    photo = base64.b64decode(vote.get("jpeg", ""))
+    return RecountResult(
+        seq=announcement.seq,
+        text=str(vote["text"]),
+        announced=logged_text("result", str(data["sentence"])),
+        agrees=agrees,
+        told=sentences,
+        photo=photo,
+    )
 
 
 def _with_box(
@@ -141,18 +150,18 @@ def _with_box(
     if not set(pile.ballots) <= set(pile.data["base"]):
         checks.append(finding("counting.not_a_voter"))
     levels = {check.level for check in checks}
-    sound = "broken" not in levels
+    is_sound = "broken" not in levels
     lines = [
         phrase("counting.box", what=check.sentence)
         for check in checks
-        if sound or check.level != "ok"
+        if is_sound or check.level != "ok"
     ]
-    agrees = result.agrees and sound
-    whole = not levels & {"unchecked", "erased"}
-    return replace(result, agrees=agrees, told=[*result.told, *lines], whole=whole)
+    agrees = result.agrees and is_sound
+    is_complete = not levels & {"unchecked", "erased"}
+    return replace(result, agrees=agrees, told=[*result.told, *lines], whole=is_complete)
 
 
-def _by_name(pile: MotionEntries, threshold: str) -> tuple[dict[str, Any], list[str]]:
+def _count_open_vote(pile: MotionEntries, threshold: str) -> tuple[dict[str, Any], list[str]]:
     base = pile.data["base"]
     if_voting = pile.data.get("if_voting", ())
     count = independent_count.count_by_name(base, if_voting, pile.ballots, pile.hands, threshold)
@@ -160,7 +169,7 @@ def _by_name(pile: MotionEntries, threshold: str) -> tuple[dict[str, Any], list[
     return count, [phrase("counting.by_name", verdict=verdict, **count)]
 
 
-def _on_paper(
+def _count_secret_vote(
     vote: Mapping[str, Any], threshold: str, rules: Mapping[str, Any], names: Mapping[str, str]
 ) -> tuple[dict[str, Any], list[str]]:
     slip = vote["slip"]
@@ -209,8 +218,10 @@ def recount_lines(
 ) -> list[RecountResult]:
     """Verifies a log's raw lines and recounts its votes. Raises Unreadable."""
     log = intact_log(lines)
-    if gone := next((x for x in log if x.data is None and x.type in _NEEDED), None):
-        raise Unreadable(phrase("counting.erased", seq=gone.seq))
+    if erased_entry := next(
+        (entry for entry in log if entry.data is None and entry.type in _REQUIRED_ENTRY_TYPES), None
+    ):
+        raise Unreadable(phrase("counting.erased", seq=erased_entry.seq))
     try:
         return list(recount(log, ballots))
     except REFUSALS:
@@ -228,37 +239,39 @@ def print_sanitised(words: str, language: Language) -> None:
     print("".join(letter if letter.isprintable() else " " for letter in translate(words, language)))
 
 
+def _print_vote(vote: RecountResult, sheets: Path | None, language: Language) -> None:
+    """Prints one recount, and saves the photo of its tally sheet in the folder `sheets`."""
+    print_line = partial(print_sanitised, language=language)
+    print_line(phrase("counting.heading", seq=vote.seq, title=vote.text))
+    for result_line in vote.told:
+        print_line(join(["  ", result_line], ""))
+    key = "counting.agrees" if vote.agrees else "counting.differs"
+    print_line(phrase(key, announced=vote.announced))
+    if sheets and vote.photo:
+        sheets.mkdir(parents=True, exist_ok=True)
+        file = sheets / f"kiem-phieu-dong-{vote.seq}.jpg"
+        file.write_bytes(vote.photo)
+        print_line(phrase("counting.photo", file=file))
+
+
 def main(path: Path, sheets: Path | None = None, language: Language = "vi") -> int:
     """Runs `chibo recount`. Returns 0 if all results agree, 1 if not, 2 if it is incomplete."""
-    tell = partial(print_sanitised, language=language)
+    print_line = partial(print_sanitised, language=language)
     try:
         with open_source(path) as source:
             export = export_in(source)
             results = recount_lines(read_lines(export, LOG), ballots_in(export))
         for vote in results:
-            tell(phrase("counting.heading", seq=vote.seq, title=vote.text))
-            for result_line in vote.told:
-                tell(join(["  ", result_line], ""))
-            tell(
-                phrase(
-                    "counting.agrees" if vote.agrees else "counting.differs",
-                    announced=vote.announced,
-                )
-            )
-            if sheets and vote.photo:
-                sheets.mkdir(parents=True, exist_ok=True)
-                file = sheets / f"kiem-phieu-dong-{vote.seq}.jpg"
-                file.write_bytes(vote.photo)
-                tell(phrase("counting.photo", file=file))
+            _print_vote(vote, sheets, language)
     except (Unreadable, OSError, *DAMAGE) as error:
         failure = phrase("counting.recount_failed", why=failure_reason(error))
         print(translate(failure, language), file=sys.stderr)
         return 2
-    agreeing = sum(vote.agrees for vote in results)
-    tell(phrase("counting.conclusion", agreeing=agreeing, count=len(results)))
-    tell(phrase("counting.recount_scope"))
-    if agreeing < len(results):
+    agreeing_count = sum(vote.agrees for vote in results)
+    print_line(phrase("counting.conclusion", agreeing=agreeing_count, count=len(results)))
+    print_line(phrase("counting.recount_scope"))
+    if agreeing_count < len(results):
         return 1
-    if partly := sum(not vote.whole for vote in results):
-        tell(phrase("counting.without_ballots", count=partly))
-    return 2 if partly else 0
+    if incomplete_count := sum(not vote.whole for vote in results):
+        print_line(phrase("counting.without_ballots", count=incomplete_count))
+    return 2 if incomplete_count else 0

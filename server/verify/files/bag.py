@@ -13,9 +13,9 @@ TAG_LIST = "tagmanifest-sha256.txt"
 SEAL = "seal.json"
 PAYLOAD = "data/"
 MAX_NAMED = 10
-_LINE = re.compile(r"([0-9a-f]{64})  (.+)")
+_LINE = re.compile(r"(?P<digest>[0-9a-f]{64})  (?P<name>.+)")
 # A folder's icon on a Mac is `Icon\r`, which other systems spell as they can.
-_OF_THE_SYSTEM = re.compile(
+_SYSTEM_FILE = re.compile(
     r"(.*/)?(\._[^/]*|\.DS_Store|\.localized|Icon[\r\uf00d_]?|\.directory"
     r"|(eh)?Thumbs\.db|desktop\.ini|[^/]*[:\uf03a]Zone\.Identifier)"
     r"|(\.Spotlight-V100|\.fseventsd|\.Trashes|System Volume Information)/.*",  # of a USB stick
@@ -38,7 +38,7 @@ class SubfolderSource:
             path = name.replace("\\", "/")  # as some programs of Windows write it
             if ".." in path.split("/"):  # unpacked, it may take the place of one that was checked
                 self.beside.append(name)
-            elif _OF_THE_SYSTEM.fullmatch(path) or path.endswith("/"):
+            elif _SYSTEM_FILE.fullmatch(path) or path.endswith("/"):
                 continue
             elif path.startswith(folder) and path.removeprefix(folder) not in self._names:
                 self._names[path.removeprefix(folder)] = name
@@ -65,7 +65,7 @@ def find_bags(source: Source) -> list[str]:
     return [path for path in folders if path == folders[0] or not path.startswith(folders[0])]
 
 
-def _altered(name: str) -> Finding:
+def _altered_file_finding(name: str) -> Finding:
     if name.endswith(f"/{LOG}"):
         return finding("bag.log_altered", file=name)
     if "/recording/" in name:
@@ -75,29 +75,39 @@ def _altered(name: str) -> Finding:
     return finding("bag.altered", file=name)
 
 
+def _listed_file_faults(bag: SubfolderSource, digests: dict[str, str]) -> list[Finding]:
+    present_names = set(bag.names())
+    faults = []
+    for name, digest in digests.items():
+        try:
+            if name not in present_names:
+                faults.append(finding("bag.missing", file=name))
+            elif bag.sha256(name) != digest:
+                faults.append(_altered_file_finding(name))
+        except DAMAGE:
+            faults.append(finding("bag.damaged", file=name))
+    return faults
+
+
 def bag_faults(bag: SubfolderSource) -> list[Finding]:
-    present = set(bag.names())
-    listed = dict[str, str]()
-    faults = list[Finding]()
+    """Returns a fault for each file that is missing, altered, damaged or added."""
+    present_names = set(bag.names())
+    digests = dict[str, str]()
     for name in (TAG_LIST, PAYLOAD_LIST):
-        if name not in present or (name == PAYLOAD_LIST and name not in listed):
+        if name not in present_names or (name == PAYLOAD_LIST and name not in digests):
             return [finding("bag.no_manifest", file=name)]
         for number, line in enumerate(bag.read(name).decode(errors="replace").splitlines(), 1):
             match = _LINE.fullmatch(line)
-            if not match or match[2] in listed:
+            if not match or match["name"] in digests:
                 return [finding("bag.manifest_altered", file=name, line=number)]
-            listed[match[2]] = match[1]
-    for name, digest in listed.items():
-        try:
-            if name not in present:
-                faults.append(finding("bag.missing", file=name))
-            elif bag.sha256(name) != digest:
-                faults.append(_altered(name))
-        except DAMAGE:
-            faults.append(finding("bag.damaged", file=name))
+            digests[match["name"]] = match["digest"]
+    faults = _listed_file_faults(bag, digests)
     # Nothing would check a file beside the payload, listed or not.
-    proper = {n for n in listed if n.startswith(PAYLOAD) or n in (DECLARATION, INFO, PAYLOAD_LIST)}
-    added = [*sorted(present - proper - {TAG_LIST, SEAL}), *bag.beside]
-    faults += [finding("bag.added", file=name) for name in added]
-    more = len(faults) - MAX_NAMED
-    return faults[:MAX_NAMED] + ([finding("bag.more", count=more)] if more > 0 else [])
+    allowed_names = {
+        n for n in digests if n.startswith(PAYLOAD) or n in (DECLARATION, INFO, PAYLOAD_LIST)
+    }
+    added_names = [*sorted(present_names - allowed_names - {TAG_LIST, SEAL}), *bag.beside]
+    faults += [finding("bag.added", file=name) for name in added_names]
+    if len(faults) <= MAX_NAMED:
+        return faults
+    return [*faults[:MAX_NAMED], finding("bag.more", count=len(faults) - MAX_NAMED)]

@@ -9,7 +9,7 @@ import json
 import re
 from collections.abc import Iterator, Sequence
 from html import unescape
-from typing import Any
+from typing import Any, NamedTuple
 
 from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
@@ -31,7 +31,18 @@ CONCLUSION = phrase("quotations.conclusion")
 OPINION = phrase("quotations.opinion")
 TASK = phrase("quotations.task")
 MAX_QUOTED = 120  # characters
+# From this version of the wording on, approved minutes are sealed verbatim even if the session was
+# not closed, and the report does not repeat an adopted text.
+_VERBATIM_WORDING = 4
 _MARKUP = re.compile(r"<[^<>]*>")
+
+
+class Quotation(NamedTuple):
+    """A text from the log that a document must contain."""
+
+    seq: int
+    label: str  # what the text is, such as a conclusion or an opinion
+    words: str
 
 
 def title_of(file: str) -> str:
@@ -49,35 +60,39 @@ def wording_faults(
 ) -> list[Finding]:
     """Returns a fault for each logged text that the sealed minutes or report do not quote."""
     names = source.names()
-    missing = [f"{kind}.{form}" for kind in KINDS for form in ("json", "html")]
-    missing = [name for name in missing if name not in names]
-    if missing:
-        return [finding("quotations.file_missing", file=name) for name in missing]
+    missing_files = [f"{kind}.{form}" for kind in KINDS for form in ("json", "html")]
+    missing_files = [name for name in missing_files if name not in names]
+    if missing_files:
+        return [finding("quotations.file_missing", file=name) for name in missing_files]
     faults: dict[int, Finding] = {}  # by log entry, so that each is reported once
     if READ in names and hashlib.sha256(source.read(READ)).hexdigest() != minutes_hash:
         faults[0] = finding("quotations.other_reading")
     for kind, data_title in KINDS.items():
         title = TITLES[kind]
-        page = _plain(_text(source.read(f"{kind}.html")))
-        for seq, what, words in _written(log, kind):
-            if _plain(words).rstrip(". ") not in page:
-                faults.setdefault(seq, _fault(title, seq, what, words))
+        page = _normalise(_visible_text(source.read(f"{kind}.html")))
+        for seq, label, words in _html_quotations(log, kind):
+            if _normalise(words).rstrip(". ") not in page:
+                faults.setdefault(seq, _fault(title, seq, label, words))
         facts = source.read(f"{kind}.json")
         try:
-            values = set(_values(json.loads(facts)))
+            values = set(_json_strings(json.loads(facts)))
         except DATA_ERRORS:
             return [finding("quotations.unreadable", kind=kind)]
-        for seq, what, words in _data(log):
-            if _plain(words) not in values:
-                faults.setdefault(seq, _fault(data_title, seq, what, words))
-        if kind == "minutes" and (agreed := agreed_minutes(log)):
-            seq, text = agreed
-            for words in text.split("\n\n"):
-                if _plain(words) not in page:
-                    faults.setdefault(
-                        seq, _fault(title, seq, phrase("quotations.paragraph"), words)
-                    )
+        for seq, label, words in _json_quotations(log):
+            if _normalise(words) not in values:
+                faults.setdefault(seq, _fault(data_title, seq, label, words))
+        if kind == "minutes":
+            for seq, label, words in _agreed_paragraphs(log):
+                if _normalise(words) not in page:
+                    faults.setdefault(seq, _fault(title, seq, label, words))
     return list(faults.values())
+
+
+def _agreed_paragraphs(log: Sequence[VerifiedEntry]) -> Iterator[Quotation]:
+    if agreement := agreed_minutes(log):
+        seq, text = agreement
+        for paragraph in text.split("\n\n"):
+            yield Quotation(seq, phrase("quotations.paragraph"), paragraph)
 
 
 def agreed_minutes(log: Sequence[VerifiedEntry]) -> tuple[int, str] | None:
@@ -86,11 +101,13 @@ def agreed_minutes(log: Sequence[VerifiedEntry]) -> tuple[int, str] | None:
     None where they were not approved, or where an earlier version sealed other words.
     """
     steps = [e.type for e in log if e.type in ("minutes-read", "minutes-agreed", "item-reopened")]
-    approved = _wording(log) >= 4 and steps[-1:] == ["minutes-agreed"]
-    if not approved and all(entry.type != "closed" for entry in log):
+    is_approved = _wording(log) >= _VERBATIM_WORDING and steps[-1:] == ["minutes-agreed"]
+    if not is_approved and all(entry.type != "closed" for entry in log):
         return None
-    read = [(entry.seq, entry.data) for entry in log if entry.type == "minutes-read" and entry.data]
-    seq, data = read[-1] if read else (0, {})
+    readings = [
+        (entry.seq, entry.data) for entry in log if entry.type == "minutes-read" and entry.data
+    ]
+    seq, data = readings[-1] if readings else (0, {})
     return (seq, data["text"]) if data.get("verbatim") else None
 
 
@@ -98,13 +115,13 @@ def _wording(log: Sequence[VerifiedEntry]) -> int:
     return int((log[0].data or {}).get("wording", 1))
 
 
-def _text(page: bytes) -> str:
+def _visible_text(page: bytes) -> str:
     return unescape(_MARKUP.sub(" ", page.decode(errors="replace")))
 
 
-def _fault(title: str, seq: int, what: str, words: str) -> Finding:
+def _fault(title: str, seq: int, label: str, words: str) -> Finding:
     return finding(
-        "quotations.omitted", seq, document=title, what=what, seq=seq, words=quoted(words)
+        "quotations.omitted", seq, document=title, what=label, seq=seq, words=quoted(words)
     )
 
 
@@ -112,30 +129,37 @@ def quoted(words: str) -> str:
     return words if len(words) <= MAX_QUOTED else words[:MAX_QUOTED] + "…"
 
 
-def _data(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, str, str]]:
-    """Yields (seq, kind, text) of logged values that the documents' JSON must contain."""
+def _json_quotations(log: Sequence[VerifiedEntry]) -> Iterator[Quotation]:
+    """Yields the logged values that the documents' JSON must contain."""
     yield from logged_remarks(log)
     summons = last_summons(log)
     for entry in log:
         if entry.data and entry is summons:
             for row in entry.data["roster"]:
-                yield entry.seq, phrase("quotations.member"), row["name"]
+                yield Quotation(entry.seq, phrase("quotations.member"), row["name"])
         elif entry.data and entry.type in ("vote-announced", "count-announced"):
-            yield entry.seq, phrase("quotations.result"), entry.data["sentence"]
+            yield Quotation(entry.seq, phrase("quotations.result"), entry.data["sentence"])
 
 
-def _written(log: Sequence[VerifiedEntry], kind: str) -> Iterator[tuple[int, str, str]]:
-    """Yields (seq, kind, text) of logged passages that the document's HTML must contain."""
-    attached = set[str]()  # from wording 4 on, the report does not repeat an adopted text
-    for adopted in adoptions(log):
-        for row in (*adopted.version.text["parts"], *adopted.version.text["tasks"]):
-            if kind == "report" and _wording(log) >= 4:
-                attached.add(row["text"])
+def _html_quotations(log: Sequence[VerifiedEntry], kind: str) -> Iterator[Quotation]:
+    """Yields the logged passages that the document's HTML must contain."""
+    attached_texts = set[str]()  # adopted texts that the report does not repeat
+    for adoption in adoptions(log):
+        for row in (*adoption.version.text["parts"], *adoption.version.text["tasks"]):
+            if kind == "report" and _wording(log) >= _VERBATIM_WORDING:
+                attached_texts.add(row["text"])
             else:
-                yield adopted.seq, phrase("quotations.resolution"), row["text"]
-    for seq, what, words in logged_remarks(log):
-        if (what != OPINION or kind == "minutes") and not (what == TASK and words in attached):
-            yield seq, what, words
+                yield Quotation(adoption.seq, phrase("quotations.resolution"), row["text"])
+    for seq, label, words in logged_remarks(log):
+        if (label != OPINION or kind == "minutes") and not (
+            label == TASK and words in attached_texts
+        ):
+            yield Quotation(seq, label, words)
+    yield from _vote_quotations(log)
+
+
+def _vote_quotations(log: Sequence[VerifiedEntry]) -> Iterator[Quotation]:
+    """Yields the motion and the result of each announced vote."""
     motions = {
         entry.data["motion"]: entry.data["text"]
         for entry in log
@@ -143,19 +167,23 @@ def _written(log: Sequence[VerifiedEntry], kind: str) -> Iterator[tuple[int, str
     }
     for entry in log:
         if entry.data and entry.type == "vote-announced":
-            yield entry.seq, phrase("quotations.motion"), motions.get(entry.data["motion"], "")
-            yield (
+            yield Quotation(
+                entry.seq, phrase("quotations.motion"), motions.get(entry.data["motion"], "")
+            )
+            yield Quotation(
                 entry.seq,
                 phrase("quotations.share"),
                 f"{entry.data['approve']}/{entry.data['base']}",
             )
         elif entry.data and entry.type == "count-announced":
-            yield entry.seq, phrase("quotations.motion"), motions.get(entry.data["motion"], "")
-            yield entry.seq, phrase("quotations.result"), entry.data["sentence"]
+            yield Quotation(
+                entry.seq, phrase("quotations.motion"), motions.get(entry.data["motion"], "")
+            )
+            yield Quotation(entry.seq, phrase("quotations.result"), entry.data["sentence"])
 
 
-def logged_remarks(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, str, str]]:
-    """Yields (seq, kind, text) of conclusions, opinions, tasks and petitions not withdrawn."""
+def logged_remarks(log: Sequence[VerifiedEntry]) -> Iterator[Quotation]:
+    """Yields the conclusions, opinions, tasks and petitions not withdrawn."""
     fields = {
         "item-finished": (CONCLUSION, "conclusion"),
         "concluded": (CONCLUSION, "text"),
@@ -164,27 +192,37 @@ def logged_remarks(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, str, str
         "task-given": (TASK, "text"),
         "petition-made": (phrase("quotations.petition"), "text"),
     }
-    undoing = {"note-corrected": "note", "task-withdrawn": "task", "petition-withdrawn": "petition"}
-    undone = {x.data[undoing[x.type]]: x.seq for x in log if x.data and x.type in undoing}
-    concluding = (x for x in log if x.type in ("item-finished", "concluded"))
-    last_conclusion = {x.data.get("item"): x.seq for x in concluding if x.data}
+    withdrawal_fields = {
+        "note-corrected": "note",
+        "task-withdrawn": "task",
+        "petition-withdrawn": "petition",
+    }
+    withdrawal_seqs = {
+        row.data[withdrawal_fields[row.type]]: row.seq
+        for row in log
+        if row.data and row.type in withdrawal_fields
+    }
+    conclusions = (row for row in log if row.type in ("item-finished", "concluded"))
+    last_conclusion = {row.data.get("item"): row.seq for row in conclusions if row.data}
     for entry in log:
         if entry.data and entry.type in fields:
-            what, name = fields[entry.type]
-            if what == CONCLUSION and entry.seq < last_conclusion[entry.data.get("item")]:
+            label, name = fields[entry.type]
+            if label == CONCLUSION and entry.seq < last_conclusion[entry.data.get("item")]:
                 continue  # replaced after the chair returned to an item
-            stands = undone.get(entry.data.get("id") or entry.data.get("note"), 0) <= entry.seq
-            if stands and (words := entry.data[name]):
-                yield entry.seq, what, words
+            still_stands = (
+                withdrawal_seqs.get(entry.data.get("id") or entry.data.get("note"), 0) <= entry.seq
+            )
+            if still_stands and (words := entry.data[name]):
+                yield Quotation(entry.seq, label, words)
 
 
-def _values(data: Any) -> Iterator[str]:
+def _json_strings(data: Any) -> Iterator[str]:
     if isinstance(data, str):
-        yield _plain(data)
+        yield _normalise(data)
     elif isinstance(data, dict | list):
         for child in data.values() if isinstance(data, dict) else data:
-            yield from _values(child)
+            yield from _json_strings(child)
 
 
-def _plain(words: str) -> str:
+def _normalise(words: str) -> str:
     return " ".join(words.split()).casefold()

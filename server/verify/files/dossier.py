@@ -6,7 +6,7 @@ The result is one of five verdicts. docs/specifications/dossier-format.md specif
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
-from typing import Any, Literal
+from typing import Any, Literal, NamedTuple
 
 from server.verify.answers import Answers
 from server.verify.catalogue import phrase
@@ -66,15 +66,16 @@ VERDICT_HEADLINES: Mapping[VerdictCode, str] = {
     "altered": phrase("dossier.altered"),
     "unknown": phrase("dossier.unknown"),
 }
-_IN_PART: Mapping[VerdictCode, str] = {
+_PARTIAL_HEADLINES: Mapping[VerdictCode, str] = {
     "complete": phrase("dossier.complete_in_part"),
     "gaps": phrase("dossier.gaps_in_part"),
 }
-_WHO = {
+_ALTERED_BY = {
     "": phrase("dossier.by_anybody"),
     "cell": phrase("dossier.by_cell"),
     "committee": phrase("dossier.by_committee"),
 }
+_MAX_FAULTS_SHOWN = 3  # among the reasons for the verdict "altered"
 _NO_LAW = phrase("dossier.no_law")
 _NO_WORDING = phrase("dossier.no_wording")
 _NO_SIGNATURES = phrase("dossier.no_signatures")
@@ -90,52 +91,63 @@ class Means:
     now: datetime = field(default_factory=lambda: datetime.now(UTC))
 
 
+class _Outcome(NamedTuple):
+    code: VerdictCode
+    reasons: list[str]
+
+
 @dataclass(slots=True)
 class DossierVerdict:
     findings: Findings = field(default_factory=Findings)
     sealed_by: str = ""  # cell or committee, if the files are those that it sealed
-    about: str = ""  # by its log: a sound dossier may be another month's
+    about: str = ""  # names the session, since an intact dossier may be the wrong one
     skipped: list[str] = field(default_factory=list)
     evidence: Evidence | None = None
 
     @property
     def answers(self) -> Answers:
-        skipped = (finding("dossier.skipped", what=part) for part in self.skipped)
-        return answers_of(self.evidence, [*self.findings.found, *skipped])
+        skipped_findings = (finding("dossier.skipped", what=part) for part in self.skipped)
+        return answers_of(self.evidence, [*self.findings.found, *skipped_findings])
 
     @property
     def word(self) -> VerdictCode:
-        return self._weighed()[0]
+        return self._weigh_findings().code
 
     @property
     def headline(self) -> str:
         """The verdict's headline, which never says "complete" if a check was skipped."""
-        return (_IN_PART if self.skipped else VERDICT_HEADLINES).get(
+        return (_PARTIAL_HEADLINES if self.skipped else VERDICT_HEADLINES).get(
             self.word, VERDICT_HEADLINES[self.word]
         )
 
     @property
     def reasons(self) -> list[str]:
-        word, reasons = self._weighed()
-        return [*reasons[:3], _WHO[self.sealed_by]] if word == "altered" else reasons
+        word, reasons = self._weigh_findings()
+        return (
+            [*reasons[:_MAX_FAULTS_SHOWN], _ALTERED_BY[self.sealed_by]]
+            if word == "altered"
+            else reasons
+        )
 
     @property
     def caveats(self) -> list[str]:
         """Warnings shown beside the headline, as few readers open the list of checks."""
         return [] if self.word == "altered" else list(dict.fromkeys(self.findings.caveats))
 
-    def _weighed(self) -> tuple[VerdictCode, list[str]]:
-        def of(level: str) -> list[str]:
+    def _weigh_findings(self) -> _Outcome:
+        def sentences_at(level: str) -> list[str]:
             return [check.sentence for check in self.findings.found if check.level == level]
 
         gaps = self.findings.gaps
-        if broken := of("broken"):
-            return "altered", broken
-        if unchecked := [sentence for sentence in of("unchecked") if sentence not in gaps]:
-            return "unknown", unchecked
-        if erased := of("erased"):
-            return "destroyed", erased + gaps
-        return "gaps" if gaps else "complete", gaps
+        if faults := sentences_at("broken"):
+            return _Outcome("altered", faults)
+        if open_checks := [
+            sentence for sentence in sentences_at("unchecked") if sentence not in gaps
+        ]:
+            return _Outcome("unknown", open_checks)
+        if erasures := sentences_at("erased"):
+            return _Outcome("destroyed", erasures + gaps)
+        return _Outcome("gaps" if gaps else "complete", gaps)
 
 
 def unknown_verdict(why: str) -> DossierVerdict:
@@ -152,14 +164,14 @@ def check_dossier(source: Source, means: Means) -> DossierVerdict:
     seal = None
     with checking("files", findings):
         findings.add_result(bag_faults(bag), finding("dossier.files_match", count=len(bag.names())))
-        seal = _seal(bag, findings)
+        seal = _verified_seal(bag, findings)
     if seal and seal["record"]["format"] != FORMAT:
-        other = seal["record"]["format"]
-        return unknown_verdict(phrase("dossier.other_format", format=other, known=FORMAT))
+        format_name = seal["record"]["format"]
+        return unknown_verdict(phrase("dossier.other_format", format=format_name, known=FORMAT))
     with checking("files", findings):
         if seal and shape_mismatch(seal["record"], _RECORD) is not None:
             findings.add("dossier.malformed")
-        _contents(SubfolderSource(bag, PAYLOAD), seal, means, verdict)
+        _check_contents(SubfolderSource(bag, PAYLOAD), seal, means, verdict)
     findings.found += own_failures(verdict.answers)
     return verdict
 
@@ -172,7 +184,7 @@ def export_in(source: Source) -> Source:
     return SubfolderSource(source, folders[0] + PAYLOAD + EVIDENCE) if folders else source
 
 
-def _seal(bag: Source, findings: Findings) -> Mapping[str, Any] | None:
+def _verified_seal(bag: Source, findings: Findings) -> Mapping[str, Any] | None:
     seal: Mapping[str, Any] | None = read_json(bag, SEAL)
     if seal is None:
         findings.add("dossier.no_seal", file=SEAL)
@@ -185,10 +197,13 @@ def _seal(bag: Source, findings: Findings) -> Mapping[str, Any] | None:
     return None
 
 
-def _contents(
+def _check_contents(
     data: Source, seal: Mapping[str, Any] | None, means: Means, verdict: DossierVerdict
 ) -> None:
-    """Verifies a dossier's payload; its log even under a broken seal, to locate the change."""
+    """Verifies a dossier's payload.
+
+    The log is checked even if the seal is broken, because that can show what was changed.
+    """
 
     def skip_signatures(*_: bytes) -> list[Finding]:
         verdict.skipped = list(dict.fromkeys([*verdict.skipped, _NO_SIGNATURES]))
@@ -196,44 +211,52 @@ def _contents(
 
     findings = verdict.findings
     export = SubfolderSource(data, EVIDENCE)
-    intact = findings.first_break is None
+    is_intact = findings.first_break is None
     destructions = _ballot_destructions(seal["record"], means.now) if seal else []
     evidence = verdict.evidence = check_export(export, findings, destructions)
-    if evidence is None or seal is None or not intact:
+    if evidence is None or seal is None or not is_intact:
         return
-    known = ["".join(code.split()).lower() for code in means.known]
+    known_codes = ["".join(code.split()).lower() for code in means.known]
     key = PublicKey.from_text(seal["spki"])
     cell = list(evidence.cell)
     if _key_replaced(export, key, findings):
         cell.append(key)
-    elif _check_signing_key(seal, evidence, EXPORT in export.names(), known, findings):
+    elif _check_signing_key(seal, evidence, EXPORT in export.names(), known_codes, findings):
         verdict.sealed_by = seal["record"]["keeper"]
     if findings.first_break or not evidence.cell:
         return
-    verdict.about = _about(evidence)
-    _made_for(seal["record"], evidence, findings)
-    absent = {row["part"]: row for row in seal["record"]["absent"]}
+    verdict.about = _session_description(evidence)
+    _check_seal_record(seal["record"], evidence, findings)
+    absent_parts = {row["part"]: row for row in seal["record"]["absent"]}
     made_at = min(datetime.fromisoformat(seal["record"]["made_at"]), means.now)
-    enclosed = EnclosureChecker(
-        data=data, evidence=evidence, absent=absent, made=made_at, findings=findings
+    enclosure_checker = EnclosureChecker(
+        data=data, evidence=evidence, absent=absent_parts, made=made_at, findings=findings
     )
     with checking("documents", findings):
-        enclosed.check(means.signatures or skip_signatures)
-    emptied = any(entry.data is None for entry in evidence.log)
-    if not enclosed.whole_log:
+        enclosure_checker.check(means.signatures or skip_signatures)
+    has_erased_entries = any(entry.data is None for entry in evidence.log)
+    if not enclosure_checker.whole_log:
         verdict.skipped.append(_NO_WORDING)
-    if means.judge is None or emptied:
+    if means.judge is None or has_erased_entries:
         verdict.skipped.append(_NO_LAW)
     else:
         with attempting("law", findings):
             findings.found += means.judge(export.read(LOG))
-    rotations = (
-        *seal["rotations"],
-        *(read_json(export, KEYS) or {}).get("committee_rotations", ()),
+    committee_chains = _committee_key_chains(data, export, seal, evidence)
+    compare_fingerprints(
+        known_codes, cell, committee_chains, [entry.hash for entry in evidence.log], findings
     )
-    changes = [Rotation(**row) for row in rotations]
-    upper = [with_successors(signer, changes) for signer in _as_the_committee(data, seal, evidence)]
-    compare_fingerprints(known, cell, upper, [entry.hash for entry in evidence.log], findings)
+
+
+def _committee_key_chains(
+    data: Source, export: Source, seal: Mapping[str, Any], evidence: Evidence
+) -> list[tuple[PublicKey, ...]]:
+    """Returns each key that signed as the committee, followed by the keys that replaced it."""
+    rows = (*seal["rotations"], *(read_json(export, KEYS) or {}).get("committee_rotations", ()))
+    rotations = [Rotation(**row) for row in rows]
+    return [
+        with_successors(signer, rotations) for signer in _committee_signers(data, seal, evidence)
+    ]
 
 
 def _ballot_destructions(record: Mapping[str, Any], now: datetime) -> list[BallotDestruction]:
@@ -241,29 +264,34 @@ def _ballot_destructions(record: Mapping[str, Any], now: datetime) -> list[Ballo
     if shape_mismatch(record, _RECORD) is not None:
         return []
     made_at = min(datetime.fromisoformat(record["made_at"]), now)
-    declared = (
+    destructions = (
         BallotDestruction(datetime.fromisoformat(row["at"]), row["cause"] == "expired")
         for row in record["absent"]
         if shape_mismatch(row, _DESTROYED_BALLOTS) is None
     )
-    return [destruction for destruction in declared if destruction.at <= made_at]
+    return [destruction for destruction in destructions if destruction.at <= made_at]
 
 
-def _about(evidence: Evidence) -> str:
+def _session_description(evidence: Evidence) -> str:
     from_log = metadata_from_log(evidence.log)
-    began = datetime.fromisoformat(from_log["date"].partition("/")[0]).astimezone(VIETNAM)
+    opened_at = datetime.fromisoformat(from_log["date"].partition("/")[0]).astimezone(VIETNAM)
     return phrase(
-        "dossier.about", cell=from_log["creator"], day=f"{began:%d/%m/%Y}", title=from_log["title"]
+        "dossier.about",
+        cell=from_log["creator"],
+        day=f"{opened_at:%d/%m/%Y}",
+        title=from_log["title"],
     )
 
 
 def _countersigners(evidence: Evidence) -> list[PublicKey]:
     """The committee's keys that signed in the log. Anybody can add another to the list of keys."""
-    used = upper_key_ids(evidence.log)
-    return [key for key in evidence.committee if key.key_id in used]
+    used_key_ids = upper_key_ids(evidence.log)
+    return [key for key in evidence.committee if key.key_id in used_key_ids]
 
 
-def _as_the_committee(data: Source, seal: Mapping[str, Any], evidence: Evidence) -> list[PublicKey]:
+def _committee_signers(
+    data: Source, seal: Mapping[str, Any], evidence: Evidence
+) -> list[PublicKey]:
     """Returns every key that signed a part of the dossier in the upper committee's name."""
     keys = _countersigners(evidence)
     for receipt in read_json(data, RECEIPTS) or ():
@@ -277,49 +305,51 @@ def _as_the_committee(data: Source, seal: Mapping[str, Any], evidence: Evidence)
 
 def _key_replaced(export: Source, key: PublicKey, findings: Findings) -> bool:
     """Downgrades a key mismatch to "unchecked" if the cell may have replaced a lost key."""
-    other = finding("export.other_key")
-    if other not in findings.found:
+    key_fault = finding("export.other_key")
+    if key_fault not in findings.found:
         return False
     installation = (read_json(export, KEYS) or {}).get("installation")
     if installation is None or PublicKey.from_text(installation["spki"]) != key:
         return False
-    findings.found[findings.found.index(other)] = finding("dossier.key_replaced")
+    findings.found[findings.found.index(key_fault)] = finding("dossier.key_replaced")
     return True
 
 
 def _check_signing_key(
     seal: Mapping[str, Any],
     evidence: Evidence,
-    of_cell: bool,
-    known: Sequence[str],
+    is_cell_dossier: bool,
+    known_codes: Sequence[str],
     findings: Findings,
 ) -> bool:
     """Checks that the dossier was signed by a key named in the log, or by its successor."""
     record = seal["record"]
     key = PublicKey.from_text(seal["spki"])
-    side = "cell" if of_cell else "committee"
-    logged = list(evidence.cell) if of_cell else _countersigners(evidence)
+    side = "cell" if is_cell_dossier else "committee"
+    logged_keys = list(evidence.cell) if is_cell_dossier else _countersigners(evidence)
     changes = [Rotation(**row) for row in seal["rotations"]]
-    logged += [new for old in logged for new in successors(old, record["installation"], changes)]
-    whose = KEY_OWNERS[side]
+    logged_keys += [
+        new for old in logged_keys for new in successors(old, record["installation"], changes)
+    ]
+    owner = KEY_OWNERS[side]
     if record["keeper"] == side and (
-        key in logged or (not of_cell and fingerprint_digits(key) in known)
+        key in logged_keys or (not is_cell_dossier and fingerprint_digits(key) in known_codes)
     ):
-        findings.add("dossier.sealed", keeper=whose, fingerprint=fingerprint(key))
+        findings.add("dossier.sealed", keeper=owner, fingerprint=fingerprint(key))
         return True
-    if record["keeper"] != side or (of_cell and logged):
-        findings.add("dossier.other_key", keeper=whose)
+    if record["keeper"] != side or (is_cell_dossier and logged_keys):
+        findings.add("dossier.other_key", keeper=owner)
     else:  # the committee may have been unreachable during the session, or have lost its key since
-        findings.add("dossier.unknown_key", keeper=whose)
+        findings.add("dossier.unknown_key", keeper=owner)
     return False
 
 
-def _made_for(record: Mapping[str, Any], evidence: Evidence, findings: Findings) -> None:
+def _check_seal_record(record: Mapping[str, Any], evidence: Evidence, findings: Findings) -> None:
     last = evidence.log[-1]
     if (record["purpose"], record["session"]) != ("dossier", last.session):
         findings.add("dossier.other_session")
-    when = datetime.fromisoformat(record["made_at"])
-    if when < last.time - CLOCKS_DIFFER:
+    made_at = datetime.fromisoformat(record["made_at"])
+    if made_at < last.time - CLOCKS_DIFFER:
         findings.add("dossier.backdated")
-    when = when.astimezone(VIETNAM)
-    findings.add("dossier.made", time=f"{when:%H:%M}", day=f"{when:%d/%m/%Y}")
+    made_at = made_at.astimezone(VIETNAM)
+    findings.add("dossier.made", time=f"{made_at:%H:%M}", day=f"{made_at:%d/%m/%Y}")

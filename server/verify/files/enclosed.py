@@ -29,9 +29,10 @@ REPORT = "report/"
 METADATA = "metadata.json"
 RECEIPTS = "receipts.json"
 CLOCKS_DIFFER = timedelta(minutes=15)
-_ABSENT = {"lost": phrase("enclosed.lost"), "at-the-cell": phrase("enclosed.at_the_cell")}
+_ABSENCE_REASONS = {"lost": phrase("enclosed.lost"), "at-the-cell": phrase("enclosed.at_the_cell")}
 
-# Takes a record, its PDF and the log. Once all have signed, notes any non-independent signature.
+# Verifies a document's signatures, given its record, its PDF and the log. Once everybody has
+# signed, it also yields a note for any signature that is not independent.
 SignatureVerifier = Callable[[bytes, bytes, bytes], Iterable[Finding]]
 
 
@@ -71,15 +72,15 @@ def former_report(version: int) -> str:
 def metadata_from_log(log: Sequence[VerifiedEntry]) -> dict[str, str]:
     """Returns the dossier's metadata (title, creator, dates) derived from the session log."""
     first = log[0].data or {}
-    began = next((entry for entry in log if entry.type == "opened"), log[0])
-    ended = next((entry for entry in log if entry.type in ENDS), log[-1])
+    opening = next((entry for entry in log if entry.type == "opened"), log[0])
+    ending = next((entry for entry in log if entry.type in ENDS), log[-1])
     return {
         "identifier": log[0].session,
         "title": first.get("title", ""),
         "type": first.get("kind", "monthly"),
         "creator": first.get("cell_name", ""),
         "audience": first.get("committee", ""),
-        "date": "/".join(entry.time.isoformat(timespec="seconds") for entry in (began, ended)),
+        "date": "/".join(entry.time.isoformat(timespec="seconds") for entry in (opening, ending)),
     }
 
 
@@ -107,21 +108,26 @@ class EnclosureChecker:
 
     def __post_init__(self) -> None:
         self.log = self.evidence.log
-        self._there = set(self.data.names())
-        self._left = {name for name in self._there if not name.startswith(EVIDENCE + FOLDER)}
-        self._left -= {EVIDENCE + name for name in (*COVERED, *ballot_files(self.log))}
+        self._present_names = set(self.data.names())
+        # Each check removes the names that it covers. Those that remain are extra files.
+        self._unchecked_names = {
+            name for name in self._present_names if not name.startswith(EVIDENCE + FOLDER)
+        }
+        self._unchecked_names -= {EVIDENCE + name for name in (*COVERED, *ballot_files(self.log))}
         self.whole_log = b""  # the log against which the documents were checked
 
     def check(self, signatures: SignatureVerifier) -> None:
-        self._metadata()
-        self._papers()
+        self._check_metadata()
+        self._check_attachments()
         package_path = EVIDENCE + PACKAGE
-        report = unzipped(self.data.read(package_path)) if package_path in self._there else None
-        self._reports(report)
+        report = (
+            unzipped(self.data.read(package_path)) if package_path in self._present_names else None
+        )
+        self._check_reports(report)
         self.whole_log = self._whole_log(report)
-        self._documents(report, signatures)
-        self._destroyed_lines()
-        for name in sorted(self._left):
+        self._check_documents(report, signatures)
+        self._check_erased_entries()
+        for name in sorted(self._unchecked_names):
             self.findings.add("enclosed.extra_file", file=name)
 
     def _whole_log(self, report: Source | None) -> bytes:
@@ -130,57 +136,58 @@ class EnclosureChecker:
             return self.data.read(EVIDENCE + LOG)
         lines = read_lines(report, LOG) if report else []
         hashes = [entry.hash for entry in read_log(lines, Findings()) if entry.data is not None]
-        same = hashes == [entry.hash for entry in self.log[: len(lines)]]
-        return b"".join(entry + b"\n" for entry in lines) if same else b""
+        is_same = hashes == [entry.hash for entry in self.log[: len(lines)]]
+        return b"".join(entry + b"\n" for entry in lines) if is_same else b""
 
-    def _has(self, part: str, what: str) -> bool:
+    def _has(self, part: str, label: str) -> bool:
         """Whether a part is in the dossier. If not, reports a declared gap or else a fault."""
-        self._left.discard(part)
-        if part in self._there:
+        self._unchecked_names.discard(part)
+        if part in self._present_names:
             return True
         reason = self.absent.get(part, {}).get("reason", "")
         if reason == "lost" and self.absent[part].get("cause") == "withdrawn":
-            self.findings.gap("enclosed.absent", what=what, why=phrase("enclosed.withdrawn"))
-        elif reason in _ABSENT:
-            self.findings.gap("enclosed.absent", what=what, why=_ABSENT[reason])
-        elif not self._destroyed(part, what):
-            self.findings.add("enclosed.missing", what=what, file=part)
+            self.findings.gap("enclosed.absent", what=label, why=phrase("enclosed.withdrawn"))
+        elif reason in _ABSENCE_REASONS:
+            self.findings.gap("enclosed.absent", what=label, why=_ABSENCE_REASONS[reason])
+        elif not self._report_destruction(part, label):
+            self.findings.add("enclosed.missing", what=label, file=part)
         return False
 
-    def _destroyed(self, part: str, what: str) -> bool:
+    def _report_destruction(self, part: str, label: str) -> bool:
+        """Reports a part that is declared as destroyed under a rule. Returns whether it is."""
         absence_record = self.absent.get(part, {})
         if absence_record.get("reason") != "destroyed" or not absence_record.get("rule"):
             return False
-        claim = phrase("enclosed.claim", what=what, rule=absence_record["rule"])
-        why = ""
+        claim = phrase("enclosed.claim", what=label, rule=absence_record["rule"])
+        violation = ""
         if not part.startswith("line/"):
-            why = retention_violation(
+            violation = retention_violation(
                 absence_record, read_json(self.data, METADATA) or {}, self.log[0].time, self.made
             )
-        if why:
-            self.findings.add("enclosed.destroyed_early", claim=claim, why=why)
+        if violation:
+            self.findings.add("enclosed.destroyed_early", claim=claim, why=violation)
         else:
             self.findings.add("enclosed.destroyed", claim=claim)
         return True
 
-    def _destroyed_lines(self) -> None:
+    def _check_erased_entries(self) -> None:
         for entry in self.log:
-            what = phrase("enclosed.entry", seq=entry.seq)
-            if entry.data is None and not self._destroyed(f"line/{entry.seq}", what):
-                self.findings.add("enclosed.erased_without_rule", entry.seq, what=what)
+            label = phrase("enclosed.entry", seq=entry.seq)
+            if entry.data is None and not self._report_destruction(f"line/{entry.seq}", label):
+                self.findings.add("enclosed.erased_without_rule", entry.seq, what=label)
 
-    def _metadata(self) -> None:
+    def _check_metadata(self) -> None:
         if self._has(METADATA, phrase("enclosed.metadata")):
             metadata = read_json(self.data, METADATA)
-            wrong = [
+            wrong_fields = [
                 name
-                for name, true in metadata_from_log(self.log).items()
-                if metadata.get(name) != true
+                for name, logged_value in metadata_from_log(self.log).items()
+                if metadata.get(name) != logged_value
             ]
-            faults = [finding("enclosed.metadata_differs", field=name) for name in wrong]
+            faults = [finding("enclosed.metadata_differs", field=name) for name in wrong_fields]
             self.findings.add_result(faults, finding("enclosed.metadata_matches"))
 
-    def _papers(self) -> None:
+    def _check_attachments(self) -> None:
         for part, attachment in attachments_of(self.log).items():
             if not self._has(part, phrase("enclosed.attachment", name=attachment["name"])):
                 continue
@@ -189,101 +196,118 @@ class EnclosureChecker:
             else:
                 self.findings.add("enclosed.attachment_altered", name=attachment["name"])
 
-    def _reports(self, report: Source | None) -> None:
+    def _check_reports(self, report: Source | None) -> None:
         if report is None:
             self.findings.gap("enclosed.no_report")
             return
         for part, name in readable_copies(report):
-            if self._has(part, phrase("enclosed.reading_copy")) and self.data.sha256(
-                part
-            ) != report.sha256(name):
+            is_present = self._has(part, phrase("enclosed.reading_copy"))
+            if is_present and self.data.sha256(part) != report.sha256(name):
                 self.findings.add("enclosed.copy_altered", file=part)
         manifest = read_json(report, MANIFEST)
         if manifest.get("version", 1) < max(sealed_reports(self.log), default=1):
             self.findings.add("enclosed.old_report")
         for correction in payloads_of(self.log, "report-corrected"):
-            self._former(correction["version"] - 1, correction["corrects"])
-        self._receipts(statement_hash(manifest))
+            self._check_former_report(correction["version"] - 1, correction["corrects"])
+        self._check_receipts(statement_hash(manifest))
 
-    def _former(self, version: int, digest: str) -> None:
+    def _check_former_report(self, version: int, digest: str) -> None:
         part = former_report(version)
-        what = phrase("enclosed.returned", version=version)
-        if not self._has(part, what):
+        label = phrase("enclosed.returned", version=version)
+        if not self._has(part, label):
             return
-        former = unzipped(self.data.read(part))
+        returned_report = unzipped(self.data.read(part))
         findings = Findings()
-        later = [key.key_id for key in self.evidence.cell]
-        check_report(former, self.log, self.evidence.account, findings, later)
-        same = statement_hash(read_json(former, MANIFEST)) == digest
-        if same and findings.first_break is None and PACKAGE not in former.names():
-            self.findings.add("enclosed.returned_intact", what=what)
+        cell_key_ids = [key.key_id for key in self.evidence.cell]
+        check_report(returned_report, self.log, self.evidence.account, findings, cell_key_ids)
+        is_same = statement_hash(read_json(returned_report, MANIFEST)) == digest
+        if is_same and findings.first_break is None and PACKAGE not in returned_report.names():
+            self.findings.add("enclosed.returned_intact", what=label)
         else:
-            self.findings.add("enclosed.returned_altered", file=part, what=what)
+            self.findings.add("enclosed.returned_altered", file=part, what=label)
 
-    def _receipts(self, digest: str) -> None:
+    def _check_receipts(self, digest: str) -> None:
         """Verifies the committee's receipt and review, which its dossier keeps outside the log."""
-        self._left.discard(RECEIPTS)
-        received = any(row["sha256"] == digest for row in payloads_of(self.log, "report-received"))
+        self._unchecked_names.discard(RECEIPTS)
+        has_receipt = any(
+            row["sha256"] == digest for row in payloads_of(self.log, "report-received")
+        )
         for receipt in read_json(self.data, RECEIPTS) or ():
             review = receipt["record"]
             if not _signed_by(self.evidence.committee, receipt):
-                self._strange_receipt()
+                self._report_unknown_signer()
             elif (review["session"], review["sha256"]) != (self.log[0].session, digest):
                 self.findings.add("enclosed.other_receipt")
             elif review["purpose"] == "report-receipt":
                 self.findings.add("enclosed.received", number=review["number"])
-                received = True
+                has_receipt = True
             else:
-                what = (
+                label = (
                     phrase("terms.accepted")
                     if review["state"] == "accepted"
                     else phrase("terms.returned")
                 )
-                self.findings.add("enclosed.reviewed", decision=what)
-        if not received:
+                self.findings.add("enclosed.reviewed", decision=label)
+        if not has_receipt:
             self.findings.gap("enclosed.no_receipt")
 
-    def _strange_receipt(self) -> None:
+    def _report_unknown_signer(self) -> None:
         """Reports a receipt signed by an unknown key; no fault if a key may have been lost."""
-        used = upper_key_ids(self.log)
-        what = phrase("enclosed.receipt")
-        listed = bool(used) and used <= {key.key_id for key in self.evidence.committee}
-        if listed or EVIDENCE + EXPORT in self._there:
-            self.findings.add("enclosed.wrong_signature", what=what)
+        used_key_ids = upper_key_ids(self.log)
+        label = phrase("enclosed.receipt")
+        knows_all_keys = bool(used_key_ids) and used_key_ids <= {
+            key.key_id for key in self.evidence.committee
+        }
+        if knows_all_keys or EVIDENCE + EXPORT in self._present_names:
+            self.findings.add("enclosed.wrong_signature", what=label)
         else:
-            self.findings.add("enclosed.unknown_key", what=what, whose=phrase("terms.committee"))
+            self.findings.add("enclosed.unknown_key", what=label, whose=phrase("terms.committee"))
 
-    def _documents(self, report: Source | None, signatures: SignatureVerifier) -> None:
+    def _check_documents(self, report: Source | None, signatures: SignatureVerifier) -> None:
+        """Checks each issued document, and reports those that are missing or not fully signed."""
         newest: dict[str, Mapping[str, Any]] = {}
-        for part in sorted(self._left):
+        for part in sorted(self._unchecked_names):
             if part.startswith(DOCUMENTS) and part.endswith(".json"):
-                self._left.discard(part)
-                record = self._document(part, report, signatures)
+                self._unchecked_names.discard(part)
+                record = self._check_document(part, report, signatures)
                 if record["version"] >= newest.get(record["name"], record)["version"]:
                     newest[record["name"]] = record
-        for part in sorted(self.absent.keys() - self._there):
-            if part.startswith(DOCUMENTS) and f"{part[:-3]}json" not in self._there:
-                self._destroyed(part, phrase("enclosed.document", file=part))
-        numbered = [
+        for part in sorted(self.absent.keys() - self._present_names):
+            if part.startswith(DOCUMENTS) and f"{part[:-3]}json" not in self._present_names:
+                self._report_destruction(part, phrase("enclosed.document", file=part))
+        self._report_unsigned(newest)
+        self._add_documents_caveat(newest)
+
+    def _report_unsigned(self, newest: Mapping[str, Mapping[str, Any]]) -> None:
+        """Reports missing signatures and versions. `newest` has each document's last record."""
+        numbered_kinds = [
             kind
             for data in payloads_of(self.log, "documents-numbered")
             for kind, _ in data["numbers"]
         ]
-        added = ["addendum"] if payloads_of(self.log, "report-corrected") else []
+        addendum_kinds = ["addendum"] if payloads_of(self.log, "report-corrected") else []
         for name, title in TITLES.items():
-            if name not in newest and name in ("minutes", "report", *numbered, *added):
+            if name not in newest and name in (
+                "minutes",
+                "report",
+                *numbered_kinds,
+                *addendum_kinds,
+            ):
                 self.findings.gap("enclosed.unsigned", document=title)
         for doc in newest.values():
             if doc["signed"] < len(doc["signers"]):
-                so_far = f"{doc['signed']}/{len(doc['signers'])}"
+                progress = f"{doc['signed']}/{len(doc['signers'])}"
                 self.findings.gap(
                     "enclosed.partly_signed",
                     document=_title(doc),
                     version=doc["version"],
-                    signed=so_far,
+                    signed=progress,
                 )
-            self._other_versions(doc)
-        listed = join(
+            self._check_other_versions(doc)
+
+    def _add_documents_caveat(self, newest: Mapping[str, Mapping[str, Any]]) -> None:
+        """Lists the documents in the dossier, with the caveat that more may have been issued."""
+        versions_text = join(
             (
                 phrase("enclosed.version", document=_title(doc), version=doc["version"])
                 for doc in newest.values()
@@ -291,10 +315,10 @@ class EnclosureChecker:
             "; ",
         )
         self.findings.caveats.append(
-            phrase("enclosed.maybe_more", held=listed or phrase("enclosed.none"))
+            phrase("enclosed.maybe_more", held=versions_text or phrase("enclosed.none"))
         )
 
-    def _other_versions(self, newest: Mapping[str, Any]) -> None:
+    def _check_other_versions(self, newest: Mapping[str, Any]) -> None:
         name = newest["name"]
         title = _title(newest)
         version = newest["version"]
@@ -302,41 +326,51 @@ class EnclosureChecker:
             last = 1 + sum(entry.type == "report-corrected" for entry in self.log)
             if version < last:
                 self.findings.gap("enclosed.version_unsigned", document=title, version=last)
-        elif EVIDENCE + EXPORT in self._there:  # the committee gets only those that all signed
-            for earlier in range(1, version):
-                if f"{DOCUMENTS}{name}-v{earlier}.json" not in self._there:
+        elif (
+            EVIDENCE + EXPORT in self._present_names
+        ):  # the committee gets only those that all signed
+            for earlier_version in range(1, version):
+                if f"{DOCUMENTS}{name}-v{earlier_version}.json" not in self._present_names:
                     self.findings.add(
-                        "enclosed.version_missing", document=title, version=version, earlier=earlier
+                        "enclosed.version_missing",
+                        document=title,
+                        version=version,
+                        earlier=earlier_version,
                     )
                     break
 
-    def _document(
+    def _check_document(
         self, part: str, report: Source | None, signatures: SignatureVerifier
     ) -> Mapping[str, Any]:
         signed_json = read_json(self.data, part, ISSUED)
         file = part.removesuffix("json") + "pdf"
         record: Mapping[str, Any] = signed_json["record"]
-        what = phrase("enclosed.version", document=_title(record), version=record["version"])
+        label = phrase("enclosed.version", document=_title(record), version=record["version"])
         pdf = (
-            self.data.read(file) if self._has(file, phrase("enclosed.pdf", document=what)) else None
+            self.data.read(file)
+            if self._has(file, phrase("enclosed.pdf", document=label))
+            else None
         )
-        strange = self._of_strange_key(signed_json)
-        fault = self._record_fault(
-            part, record, strange or _signed_by(self.evidence.cell, signed_json)
-        )
-        if fault := fault or ("" if pdf is None else _pdf_fault(record, pdf, report)):
-            self.findings.add("enclosed.document_altered", document=what, file=part, why=fault)
-        elif strange:
-            self.findings.add("enclosed.unknown_key", what=what, whose=phrase("terms.cell"))
+        has_unknown_key = self._has_unknown_key(signed_json)
+        accepts_seal = has_unknown_key or _signed_by(self.evidence.cell, signed_json)
+        fault = self._record_fault(part, record, accepts_seal)
+        if not fault and pdf is not None:
+            fault = _pdf_fault(record, pdf, report)
+        if fault:
+            self.findings.add("enclosed.document_altered", document=label, file=part, why=fault)
+        elif has_unknown_key:
+            self.findings.add("enclosed.unknown_key", what=label, whose=phrase("terms.cell"))
         elif pdf is not None:
-            self.findings.add("enclosed.document_matches", document=what)
+            self.findings.add("enclosed.document_matches", document=label)
             if record["signed"]:
-                self._signed(record, list(signatures(self.data.read(part), pdf, self.whole_log)))
+                self._report_signatures(
+                    record, list(signatures(self.data.read(part), pdf, self.whole_log))
+                )
             else:
-                self.findings.caveats.append(phrase("enclosed.wording_unchecked", document=what))
+                self.findings.caveats.append(phrase("enclosed.wording_unchecked", document=label))
         return record
 
-    def _signed(self, record: Mapping[str, Any], checks: Sequence[Finding]) -> None:
+    def _report_signatures(self, record: Mapping[str, Any], checks: Sequence[Finding]) -> None:
         self.findings.found += checks
         notes = sum(check.level == "note" for check in checks)  # each passed signature has one too
         corrects = any(key.startswith("decided.") for key in record.get("texts", ()))
@@ -346,11 +380,11 @@ class EnclosureChecker:
         if record["signed"] == len(record["signers"]) and notes > len(record.get("passed", ())):
             self.findings.caveats.append(phrase("enclosed.not_independent"))
 
-    def _of_strange_key(self, sealed: Mapping[str, Any]) -> bool:
+    def _has_unknown_key(self, sealed: Mapping[str, Any]) -> bool:
         """Whether the record was signed by an unknown key, as after a cell lost its own."""
         keys = (*self.evidence.cell, *self.evidence.committee)
-        named = any(key.key_id == sealed.get("key_id") for key in keys)
-        return not named and not _signed_by(keys, sealed)
+        is_known_id = any(key.key_id == sealed.get("key_id") for key in keys)
+        return not is_known_id and not _signed_by(keys, sealed)
 
     def _record_fault(self, part: str, record: Mapping[str, Any], sealed: bool) -> str:
         if not sealed or record["purpose"] != "issued-document":
@@ -363,8 +397,8 @@ class EnclosureChecker:
         if line is None or (line.session, line.hash) != (record["session"], record["head"]):
             return phrase("enclosed.other_log")
         # Minutes and report bear the hour of the close, and are numbered after it.
-        ended = next((entry for entry in self.log[: line.seq] if entry.type in ENDS), line)
-        if datetime.fromisoformat(record["issued_at"]) < ended.time - CLOCKS_DIFFER:
+        ending = next((entry for entry in self.log[: line.seq] if entry.type in ENDS), line)
+        if datetime.fromisoformat(record["issued_at"]) < ending.time - CLOCKS_DIFFER:
             return phrase("enclosed.backdated")
         return ""
 
@@ -383,7 +417,7 @@ def _pdf_fault(record: Mapping[str, Any], pdf: bytes, report: Source | None) -> 
     if report is None or record["name"] not in ("minutes", "report", "addendum"):
         return ""
     if record["name"] == "addendum" and record["version"] < read_json(report, MANIFEST)["version"]:
-        return ""  # of a report that was returned again
-    unsigned = pdf[: record["unsigned_size"]] if record["signed"] else pdf
-    same = unsigned == report.read(f"{record['name']}.pdf")
-    return "" if same else phrase("enclosed.not_in_report")
+        return ""  # the addendum belongs to an earlier report, which was returned again
+    unsigned_pdf = pdf[: record["unsigned_size"]] if record["signed"] else pdf
+    is_same = unsigned_pdf == report.read(f"{record['name']}.pdf")
+    return "" if is_same else phrase("enclosed.not_in_report")

@@ -31,7 +31,8 @@ KEYS = "keys.json"
 COVERED = (EXPORT, KEYS, LOG, STATEMENTS, PACKAGE)
 
 
-Judge = Callable[[bytes], Iterable[Finding]]  # of a log's entries
+# Replays the bytes of a log under the rules of procedure.
+Judge = Callable[[bytes], Iterable[Finding]]
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,10 +64,10 @@ def check_export(
     with checking("files", findings):
         _check_names(source, ballot_files(log), findings)
     keys = read_json(source, KEYS) or {}
-    later = _later_keys(log, _rotations(source, keys), findings)
+    later_keys = _later_keys(log, _rotations(source, keys), findings)
     committees = [_key(row["spki"]) for row in keys.get("committees", ())]
     with checking("signatures", findings):
-        _check_head(source, log, keys, later, findings)
+        _check_head(source, log, keys, later_keys, findings)
     manifest = None
     if keys:
         with checking("signatures", findings):
@@ -74,18 +75,19 @@ def check_export(
         with checking("recording", findings):
             recorder = keys["recorder"]
             key = _key(recorder["spki"]) if recorder else None
-            part = EXPORT not in source.names()  # the upper committee's: the cell kept some files
-            manifest = check_recording(source, log, key, findings, part)
+            # The upper committee's copy has no export.json, and lacks files that the cell kept.
+            is_partial = EXPORT not in source.names()
+            manifest = check_recording(source, log, key, findings, is_partial)
             check_unlisted(source, manifest, findings)
-    elif _exported(source):
+    elif _is_server_export(source):
         findings.add("export.no_keys", file=KEYS)
     with checking("report", findings):
-        check_report(source, log, account, findings, {key.key_id for key in later}, words=True)
+        check_report(source, log, account, findings, {key.key_id for key in later_keys}, words=True)
     first = log[0].data
-    cell = (_key(first["seal_spki"]), *later) if first else ()
+    cell = (_key(first["seal_spki"]), *later_keys) if first else ()
     with checking("secret_votes", findings):
-        beside = BoxEvidence(ballots_in(source), cell, committees, destructions)
-        check_boxes(log, beside, findings)
+        box_evidence = BoxEvidence(ballots_in(source), cell, committees, destructions)
+        check_boxes(log, box_evidence, findings)
     return Evidence(
         log=log,
         account=account,
@@ -102,26 +104,26 @@ def answers_of(evidence: Evidence | None, findings: Iterable[Finding]) -> Answer
     return answer(evidence.log, findings, manifest=evidence.manifest)
 
 
-def _exported(source: Source) -> bool:
+def _is_server_export(source: Source) -> bool:
     """Whether the source is a server's export, not a bare log or sealed report."""
     return bool({EXPORT, PACKAGE} & set(source.names()))
 
 
 def _check_names(source: Source, ballots: Collection[str], findings: Findings) -> None:
     """Reports extra files in an export; as faults if unpacking would overwrite checked ones."""
-    if not _exported(source):
+    if not _is_server_export(source):
         return
     for name in source.names():
         if name in COVERED or name in ballots or name.startswith(FOLDER):
             continue
-        unpacked = normpath(name.replace("\\", "/")).lstrip("/").casefold()
-        if unpacked in COVERED or unpacked in ballots or unpacked.startswith(FOLDER):
+        unpacked_name = normpath(name.replace("\\", "/")).lstrip("/").casefold()
+        if unpacked_name in COVERED or unpacked_name in ballots or unpacked_name.startswith(FOLDER):
             findings.add("export.overwrites", file=name)
         else:
             findings.add("export.extra_file", file=name)
 
 
-def _signed(source: Source, log: Sequence[VerifiedEntry]) -> bool:
+def _has_covering_signature(source: Source, log: Sequence[VerifiedEntry]) -> bool:
     """Whether the evidence has a signature, checked later, that covers the log to its end."""
     names = source.names()
     if EXPORT in names or PACKAGE not in names:
@@ -151,55 +153,65 @@ def _later_keys(
         return ()
     changes = [Rotation(**row) for row in rotations]
     try:
-        later = successors(_key(first["seal_spki"]), first["installation"], changes)
+        later_keys = successors(_key(first["seal_spki"]), first["installation"], changes)
     except BrokenSuccession:
         findings.add("export.rotation_unsigned")
         return ()
-    if later:
-        findings.add("export.rotated", count=len(later))
-    return later
+    if later_keys:
+        findings.add("export.rotated", count=len(later_keys))
+    return later_keys
+
+
+def _report_unsigned(source: Source, findings: Findings) -> None:
+    if source.names() == [LOG]:
+        findings.add("export.bare_log")
+        findings.unsigned = True
+    else:
+        findings.add("export.unsigned")
+
+
+def _check_format(export: Mapping[str, Any], findings: Findings) -> None:
+    if export["format"] != FORMAT:
+        findings.add("export.other_format", format=export["format"], known=FORMAT)
+    elif "made_at" in export and not ISO_TIME.fits(export["made_at"]):
+        findings.add("export.malformed_time", file=EXPORT)
 
 
 def _check_head(
     source: Source,
     log: Sequence[VerifiedEntry],
     keys: dict[str, Any],
-    later: Sequence[PublicKey],
+    later_keys: Sequence[PublicKey],
     findings: Findings,
 ) -> None:
     """Verifies the log head's signature by the first entry's key or a successor of it."""
     export = read_json(source, EXPORT)
     first = log[0].data
-    if not _signed(source, log):
-        if source.names() == [LOG]:
-            findings.add("export.bare_log")
-            findings.unsigned = True
-        else:
-            findings.add("export.unsigned")
+    if not _has_covering_signature(source, log):
+        _report_unsigned(source, findings)
     if export is None:
         return
-    if export["format"] != FORMAT:
-        findings.add("export.other_format", format=export["format"], known=FORMAT)
-    elif "made_at" in export and not ISO_TIME.fits(export["made_at"]):
-        findings.add("export.malformed_time", file=EXPORT)
+    _check_format(export, findings)
     if export["session"] != log[0].session:
         findings.add("export.other_session", file=EXPORT)
         return
     spki = keys["installation"]["spki"] if keys else (first or {}).get("seal_spki")
     if spki is None:
-        return  # the missing keys are named, and so is the destroyed first entry
+        return  # other checks report the missing keys and the destroyed first entry
     key = _key(spki)
     if first is not None:
-        named = _key(first["seal_spki"])
-        if named.key_id != first["seal_key"] or key not in (named, *later):
+        convening_key = _key(first["seal_spki"])
+        if convening_key.key_id != first["seal_key"] or key not in (convening_key, *later_keys):
             findings.add("export.other_key")
             return
     head = export["head"]
     if (head["seq"], head["hash"]) != (log[-1].seq, log[-1].hash):
         findings.add("export.other_head", count=len(log), signed=head["seq"])
         return
-    signed = {"session": log[0].session} | {name: head[name] for name in ("seq", "hash", "time")}
-    if not key.verify(signed, head["signature"]):
+    signed_fields = {"session": log[0].session} | {
+        name: head[name] for name in ("seq", "hash", "time")
+    }
+    if not key.verify(signed_fields, head["signature"]):
         findings.add("export.wrong_signature")
         return
     findings.add("export.signed", fingerprint=fingerprint(key))

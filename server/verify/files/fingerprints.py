@@ -20,8 +20,9 @@ def fingerprint_digits(key: PublicKey) -> str:
 
 def with_successors(key: PublicKey, changes: Sequence[Rotation]) -> tuple[PublicKey, ...]:
     """Returns the key and the keys that replaced it in turn. Raises BrokenSuccession."""
-    of = next((row.installation for row in changes if row.former == to_base64url(key.spki)), "")
-    return (key, *successors(key, of, changes))
+    spki = to_base64url(key.spki)
+    installation = next((row.installation for row in changes if row.former == spki), "")
+    return (key, *successors(key, installation, changes))
 
 
 def compare_fingerprints(
@@ -35,24 +36,27 @@ def compare_fingerprints(
 
     `upper` has each key that signed as the committee, with its successors.
     """
-    here = dict.fromkeys(hashes, phrase("fingerprints.entry"))
-    for side, keys in (("committee", [key for line in upper for key in line]), ("cell", cell)):
-        whose = KEY_OWNERS[side]
-        here |= {fingerprint_digits(key): phrase("fingerprints.key", whose=whose) for key in keys}
+    labels = dict.fromkeys(hashes, phrase("fingerprints.entry"))
+    committee_keys = [key for key_chain in upper for key in key_chain]
+    for side, keys in (("committee", committee_keys), ("cell", cell)):
+        owner = KEY_OWNERS[side]
+        labels |= {fingerprint_digits(key): phrase("fingerprints.key", whose=owner) for key in keys}
         if keys and not any(fingerprint_digits(key) in known for key in keys):
-            prints = ", ".join(dict.fromkeys(map(fingerprint, keys)))
-            findings.caveats.append(phrase("fingerprints.not_compared", whose=whose, prints=prints))
+            fingerprints = ", ".join(dict.fromkeys(map(fingerprint, keys)))
+            findings.caveats.append(
+                phrase("fingerprints.not_compared", whose=owner, prints=fingerprints)
+            )
     for code in known:
-        if code in here:
-            findings.add("fingerprints.matches", value=code, what=here[code])
+        if code in labels:
+            findings.add("fingerprints.matches", value=code, what=labels[code])
         elif re.fullmatch("([0-9a-f]{32}){1,2}", code):
             findings.add("fingerprints.absent", value=code)
         else:
             findings.add("fingerprints.malformed", value=code)
-    _one_committee(known, cell, upper, findings)
+    _check_committee_signers(known, cell, upper, findings)
 
 
-def _one_committee(
+def _check_committee_signers(
     known: Sequence[str],
     cell: Sequence[PublicKey],
     upper: Sequence[Sequence[PublicKey]],
@@ -60,17 +64,18 @@ def _one_committee(
 ) -> None:
     """Reports committee signatures made by the cell's key, or by a key unknown to the reader.
 
-    The cell writes the list of committee keys, so one true key vouches for no other.
+    The cell writes the list of committee keys, so recognising one key in it says nothing about
+    the others, except those in the same chain of successors.
     """
-    vouched = [
+    trusted_keys = [
         key
-        for line in upper
-        if any(fingerprint_digits(link) in known for link in line)
-        for key in line
+        for key_chain in upper
+        if any(fingerprint_digits(link) in known for link in key_chain)
+        for key in key_chain
     ]
-    for line in upper:
-        signer = fingerprint(line[0])
-        if any(key in cell for key in line):
+    for key_chain in upper:
+        signer = fingerprint(key_chain[0])
+        if any(key in cell for key in key_chain):
             findings.add("fingerprints.cell_as_committee", fingerprint=signer)
-        elif vouched and line[0] not in vouched:
+        elif trusted_keys and key_chain[0] not in trusted_keys:
             findings.add("fingerprints.other_key", fingerprint=signer)

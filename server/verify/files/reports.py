@@ -37,11 +37,11 @@ def check_report(
     if PACKAGE in source.names():
         try:
             with open_zip(io.BytesIO(source.read(PACKAGE))) as file:
-                _check(ZipSource(file), log, account, findings, later, words)
+                _check_package(ZipSource(file), log, account, findings, later, words)
         except zipfile.BadZipFile:
             findings.add("sealed_report.damaged")
     elif SIGNATURE in source.names():
-        _check(source, log, account, findings, later, words)
+        _check_package(source, log, account, findings, later, words)
     elif any(entry.type == "report-sealed" for entry in log):
         findings.add(
             "sealed_report.bare_log" if source.names() == [LOG] else "sealed_report.absent"
@@ -58,13 +58,13 @@ def sealed_seq(source: Source) -> int:
     return int(manifest["head"]["seq"]) if manifest else 0
 
 
-def _check(
+def _check_package(
     source: Source,
     log: Sequence[VerifiedEntry],
     account: RecomputedSession | None,
     findings: Findings,
-    later: Collection[str],
-    words: bool,
+    successor_key_ids: Collection[str],
+    checks_wording: bool,
 ) -> None:
     try:
         manifest = read_json(source, MANIFEST)
@@ -75,7 +75,7 @@ def _check(
     if manifest is None or seal is None:
         findings.add("sealed_report.no_seal")
         return
-    faults = _seal_faults(manifest, seal, account, later)
+    faults = _seal_faults(manifest, seal, account, successor_key_ids)
     if not faults:
         faults = _file_faults(source, manifest)
     if not faults:
@@ -94,11 +94,11 @@ def _check(
     if not faults:
         faults = _time_faults(manifest, log)
     findings.add_result(faults, finding("sealed_report.intact"))
-    if words and account is not None and not faults:
-        agreed = phrase("sealed_report.verbatim") if agreed_minutes(log) else ""
+    if checks_wording and account is not None and not faults:
+        verbatim_note = phrase("sealed_report.verbatim") if agreed_minutes(log) else ""
         findings.add_result(
             wording_faults(source, log, account.minutes_hash),
-            finding("sealed_report.quotes_log", verbatim=agreed),
+            finding("sealed_report.quotes_log", verbatim=verbatim_note),
         )
 
 
@@ -106,13 +106,13 @@ def _seal_faults(
     manifest: Mapping[str, Any],
     seal: Mapping[str, Any],
     account: RecomputedSession | None,
-    later: Collection[str],
+    successor_key_ids: Collection[str],
 ) -> list[Finding]:
     try:
         key = PublicKey.from_text(seal["spki"])
     except VotingError:
         return [finding("sealed_report.unusable_key")]
-    if account is not None and key.key_id not in (account.seal_key, *later):
+    if account is not None and key.key_id not in (account.seal_key, *successor_key_ids):
         return [finding("sealed_report.other_key")]
     if not key.verify(manifest, seal["signature"]):
         return [finding("sealed_report.wrong_signature")]
@@ -120,19 +120,38 @@ def _seal_faults(
 
 
 def _file_faults(source: Source, manifest: Mapping[str, Any]) -> list[Finding]:
-    listed = {file["name"]: file["sha256"] for file in manifest["files"]}
+    listed_digests = {file["name"]: file["sha256"] for file in manifest["files"]}
     names = set(source.names()) - {MANIFEST, SIGNATURE}
-    faults = [finding("quotations.file_missing", file=name) for name in sorted(set(listed) - names)]
+    faults = [
+        finding("quotations.file_missing", file=name)
+        for name in sorted(set(listed_digests) - names)
+    ]
     faults += [
-        finding("sealed_report.file_added", file=name) for name in sorted(names - set(listed))
+        finding("sealed_report.file_added", file=name)
+        for name in sorted(names - set(listed_digests))
     ]
-    return faults + [
-        finding("sealed_report.document_altered", file=name, document=title)
-        if (title := title_of(name))
-        else finding("sealed_report.file_altered", file=name)
-        for name, digest in sorted(listed.items())
-        if name in names and source.sha256(name) != digest
-    ]
+    for name, digest in sorted(listed_digests.items()):
+        if name in names and source.sha256(name) != digest:
+            faults.append(_altered_file_finding(name))
+    return faults
+
+
+def _altered_file_finding(name: str) -> Finding:
+    if title := title_of(name):
+        return finding("sealed_report.document_altered", file=name, document=title)
+    return finding("sealed_report.file_altered", file=name)
+
+
+def _has_logged_version(manifest: Mapping[str, Any], covered_log: Sequence[VerifiedEntry]) -> bool:
+    """Whether the report's version, and the report that it corrects, are those in the log."""
+    corrections = [entry for entry in covered_log if entry.type == "report-corrected"]
+    version = manifest.get("version", 1)
+    corrected_report = manifest.get("corrects", "")
+    if corrections and corrections[-1].data is None:
+        # The last correction's content was destroyed, so only the number can be compared.
+        return bool(version == 1 + len(corrections))
+    last = (corrections[-1].data or {}) if corrections else {}
+    return (version, corrected_report) == (last.get("version", 1), last.get("corrects", ""))
 
 
 def _log_faults(manifest: Mapping[str, Any], log: Sequence[VerifiedEntry]) -> list[Finding]:
@@ -142,19 +161,15 @@ def _log_faults(manifest: Mapping[str, Any], log: Sequence[VerifiedEntry]) -> li
         return [finding("sealed_report.other_log")]
     if all(entry.type not in ENDS for entry in log[:seq]):
         return [finding("sealed_report.log_cut")]
-    addenda = [entry for entry in log[:seq] if entry.type == "report-corrected"]
-    last = (addenda[-1].data or {}) if addenda else {}
-    claimed = (manifest.get("version", 1), manifest.get("corrects", ""))
-    if addenda and addenda[-1].data is None:  # destroyed: only their number is left
-        last = {"version": 1 + len(addenda), "corrects": claimed[1]}
-    if claimed != (last.get("version", 1), last.get("corrects", "")):
+    if not _has_logged_version(manifest, log[:seq]):
         return [finding("sealed_report.wrong_version")]
-    # A corrected report holds the entries that sealed the ones before; its own come after its head.
+    # A corrected report's log includes the entries that sealed earlier reports. The entries about
+    # this report come after its head.
     report_entries = [entry for entry in log[seq:] if entry.type == "report-sealed" and entry.data]
     digest = statement_hash(manifest)
-    received = [entry for entry in log[seq:] if entry.type == "report-received" and entry.data]
-    if received and all((entry.data or {})["sha256"] != digest for entry in received):
-        return [finding("sealed_report.other_receipt", received[-1].seq, seq=received[-1].seq)]
+    receipts = [entry for entry in log[seq:] if entry.type == "report-received" and entry.data]
+    if receipts and all((entry.data or {})["sha256"] != digest for entry in receipts):
+        return [finding("sealed_report.other_receipt", receipts[-1].seq, seq=receipts[-1].seq)]
     if report_entries and all((entry.data or {})["sha256"] != digest for entry in report_entries):
         return [
             finding(
@@ -165,12 +180,12 @@ def _log_faults(manifest: Mapping[str, Any], log: Sequence[VerifiedEntry]) -> li
 
 
 def _time_faults(manifest: Mapping[str, Any], log: Sequence[VerifiedEntry]) -> list[Finding]:
-    logged = _logged_times(log)
+    logged_times = _logged_times(log)
     return [
         finding("sealed_report.wrong_time", field=name)
         for name in ("starts_at", "opened_at", "ended_at")
         if not TIME.fits(manifest.get(name))
-        or (name in logged and parse_log_time(manifest[name]) != logged[name])
+        or (name in logged_times and parse_log_time(manifest[name]) != logged_times[name])
     ]
 
 
@@ -201,8 +216,10 @@ def _figure_faults(manifest: Mapping[str, Any], account: RecomputedSession) -> l
         for name, number in manifest["counts"].items()
         if account.counts.get(name) != number
     ]
-    claimed = {vote["motion"]: vote["sentence"] for vote in manifest["votes"] if vote["sentence"]}
-    if claimed != dict(account.sentences):
+    claimed_results = {
+        vote["motion"]: vote["sentence"] for vote in manifest["votes"] if vote["sentence"]
+    }
+    if claimed_results != dict(account.sentences):
         faults.append(finding("sealed_report.wrong_results"))
     if manifest["minutes_read"] != account.minutes_hash:
         faults.append(finding("sealed_report.other_minutes"))

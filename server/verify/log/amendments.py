@@ -69,46 +69,59 @@ def listed_names(log: Sequence[VerifiedEntry]) -> dict[str, str]:
 def amendment_note(entry: VerifiedEntry, before: Row, starts_at: datetime) -> Finding:
     """Describes how an amendment changed the previous summons, and its stated reason."""
     data = entry.data or {}
-    then, now = ({row["id"]: row for row in summons["roster"]} for summons in (before, data))
-    both = [(then[person], row) for person, row in now.items() if person in then]
-
-    def differing(*fields: str) -> list[str]:
-        return [new["name"] for old, new in both if any(old[f] != new[f] for f in fields)]
-
     hours = int((starts_at - entry.time).total_seconds() // 3600)
     notice = (
         phrase("summons.hours_before", hours=hours) if hours > 0 else phrase("summons.at_the_start")
     )
-    renamed = [
-        phrase("summons.renaming", old=a["name"], new=b["name"])
-        for a, b in both
-        if a["name"] != b["name"]
+    sentences = [
+        join([change, join(names, ", ")], ": ")
+        for change, names in _names_by_change(before, data, notice).items()
+        if names
     ]
-    parts: dict[Text, Sequence[str]] = {
-        phrase("summons.removed"): [
-            row["name"] for person, row in then.items() if person not in now
-        ],
-        phrase("summons.added", when=notice): [r["name"] for p, r in now.items() if p not in then],
-        phrase("summons.renamed"): renamed,
-        **{
-            what: [new["name"] for old, new in both if old[field] != new[field] == value]
-            for (field, value), what in STANDING_CHANGES.items()
-        },
-        phrase("summons.circumstance"): differing("circumstance"),
-        phrase("summons.title"): differing("title", "honour"),
-        phrase("summons.chair"): [Known(now)[data["chair"]]["name"]]
-        if data["chair"] != before["chair"]
-        else [],
-    }
-    changes = join(
-        (join([what, join(names, ", ")], ": ") for what, names in parts.items() if names), "; "
+    changes = join(sentences, "; ")
+    old_share = _share(before["eligibility"])
+    new_share = _share(data["eligibility"])
+    shares = (
+        phrase("summons.shares", old=old_share, new=new_share) if old_share != new_share else ""
     )
-    old, new = (_share(summons["eligibility"]) for summons in (before, data))
-    shares = phrase("summons.shares", old=old, new=new) if old != new else ""
     reason = str(data["reason"]).rstrip(". ")
     return finding(
         "summons.amended", entry.seq, seq=entry.seq, changes=changes, reason=reason, shares=shares
     )
+
+
+def _names_by_change(before: Row, after: Row, notice: Text) -> dict[Text, Sequence[str]]:
+    """Maps the text for each kind of change between two summonses to the people it concerns."""
+    old_rows = {row["id"]: row for row in before["roster"]}
+    new_rows = {row["id"]: row for row in after["roster"]}
+    row_pairs = [(old_rows[person], row) for person, row in new_rows.items() if person in old_rows]
+
+    def names_with_changed(*fields: str) -> list[str]:
+        return [
+            new["name"] for old, new in row_pairs if any(old[key] != new[key] for key in fields)
+        ]
+
+    renamings = [
+        phrase("summons.renaming", old=old["name"], new=new["name"])
+        for old, new in row_pairs
+        if old["name"] != new["name"]
+    ]
+    removed_names = [row["name"] for person, row in old_rows.items() if person not in new_rows]
+    added_names = [row["name"] for person, row in new_rows.items() if person not in old_rows]
+    changes: dict[Text, Sequence[str]] = {
+        phrase("summons.removed"): removed_names,
+        phrase("summons.added", when=notice): added_names,
+        phrase("summons.renamed"): renamings,
+    }
+    for (field, value), change in STANDING_CHANGES.items():
+        changes[change] = [
+            new["name"] for old, new in row_pairs if old[field] != new[field] == value
+        ]
+    changes[phrase("summons.circumstance")] = names_with_changed("circumstance")
+    changes[phrase("summons.title")] = names_with_changed("title", "honour")
+    if after["chair"] != before["chair"]:
+        changes[phrase("summons.chair")] = [Known(new_rows)[after["chair"]]["name"]]
+    return changes
 
 
 def _share(eligibility: Row) -> str:

@@ -65,9 +65,11 @@ class LoggedBox:
 
     def read(self) -> belenios.Box:
         """Parses the encrypted vote, checking its key proofs and questions. Raises BoxInvalid."""
-        about = belenios.description(self.installation, self.session, self.motion, self.motion_hash)
+        description = belenios.description(
+            self.installation, self.session, self.motion, self.motion_hash
+        )
         return belenios.read_box(
-            self.id, about, self.slip, self.keyed["election"], self.keyed["trustees"]
+            self.id, description, self.slip, self.keyed["election"], self.keyed["trustees"]
         )
 
     def key_statement(self, keyed: Data, signer: Data) -> dict[str, Any]:
@@ -102,14 +104,14 @@ def logged_boxes(log: Sequence[VerifiedEntry]) -> list[LoggedBox]:
             proposals[data["motion"]] = data
         elif entry.type == "box-requested":
             installation = (log[0].data or {})["installation"]
-            put = proposals[data["motion"]]
+            proposal = proposals[data["motion"]]
             box = LoggedBox(
                 installation=installation,
                 session=entry.session,
-                motion_hash=put["hash"],
+                motion_hash=proposal["hash"],
                 request=data,
                 seq=entry.seq,
-                title=put["text"],
+                title=proposal["text"],
             )
             boxes.append(box)
             newest[box.motion] = box
@@ -142,8 +144,8 @@ def ballot_file(digest: str) -> str:
 def ballot_files(log: Sequence[VerifiedEntry]) -> set[str]:
     """Returns the file names of the encrypted ballots of all counted boxes."""
     try:
-        counted = [box for box in logged_boxes(log) if box.count]
-        return {ballot_file(digest) for box in counted for _, digest in box.counted}
+        counted_boxes = [box for box in logged_boxes(log) if box.count]
+        return {ballot_file(digest) for box in counted_boxes for _, digest in box.counted}
     except DATA_ERRORS:  # which the checks of the boxes report
         return set()
 

@@ -21,7 +21,7 @@ from voting.ruleset import RuleSet
 
 Data = Mapping[str, Any]
 Stage = Literal["keying", "ready", "open", "closed", "counting", "counted", "over"]
-# The stage in which each entry may stand, and the one that it leads to.
+# For each type of entry: the stage in which it is allowed, and the stage that follows it.
 _STEPS: Mapping[str, tuple[Stage, Stage]] = {
     "box-keyed": ("keying", "ready"),
     "vote-opened": ("ready", "open"),
@@ -46,7 +46,7 @@ class BoxVoteChecker:
     stage: Stage = "keying"
     opened: Motion | None = None
     last: dict[str, str] = field(default_factory=dict)  # ballot hash by member, in log order
-    credentials: dict[str, str] = field(default_factory=dict)  # who used each
+    credentials: dict[str, str] = field(default_factory=dict)  # the member who used each credential
     shares: dict[str, str] = field(default_factory=dict)  # the hash of the sum, by trustee
     sheet: Data = field(default_factory=dict)
     result: str = ""
@@ -58,8 +58,8 @@ class BoxVoteChecker:
         """
         box = self.box
         data = self.box.request
-        expected = belenios.box_id(box.installation, box.session, box.motion, data["attempt"])
-        if data["attempt"] <= attempt or box.id != expected:
+        expected_id = belenios.box_id(box.installation, box.session, box.motion, data["attempt"])
+        if data["attempt"] <= attempt or box.id != expected_id:
             return phrase("box_votes.other_box")
         if data["format"] != belenios.FORMAT:
             return phrase("box_votes.other_format")
@@ -71,27 +71,27 @@ class BoxVoteChecker:
         return ""
 
     def read(self, entry: VerifiedEntry, data: Data) -> str:
-        before, after = _STEPS.get(entry.type, ("", self.stage))
-        if self.stage != before or data.get("box", self.box.id) != self.box.id:
+        required_stage, next_stage = _STEPS.get(entry.type, ("", self.stage))
+        if self.stage != required_stage or data.get("box", self.box.id) != self.box.id:
             return phrase("box_votes.out_of_order")
-        self.stage = after
+        self.stage = next_stage
         match entry.type:
             case "box-keyed":
-                return self._keyed(data)
+                return self._key_fault(data)
             case "vote-opened":
-                same = data["slip"] == self.box.request["slip"]
-                return "" if same else phrase("box_votes.other_slip")
+                has_same_slip = data["slip"] == self.box.request["slip"]
+                return "" if has_same_slip else phrase("box_votes.other_slip")
             case "slip-shown":
-                votes = self.opened is not None and data["person"] in self.opened.base
-                return "" if votes else phrase("box_votes.not_a_voter")
+                is_voter = self.opened is not None and data["person"] in self.opened.base
+                return "" if is_voter else phrase("box_votes.not_a_voter")
             case "box-closed":
-                return self._closed(data)
+                return self._closing_fault(data)
             case "box-share":
-                return self._share(entry, data)
+                return self._share_fault(entry, data)
             case "box-counted":
-                return self._counted(data)
+                return self._count_fault(data)
             case "count-announced":
-                return self._announced(data)
+                return self._result_fault(data)
             case _:
                 return ""
 
@@ -102,19 +102,19 @@ class BoxVoteChecker:
         person = self.roll.people[ballot.member]
         if not (person.here or person.dropped):
             return phrase("box_votes.absent", person=person.name)
-        if (first := self.credentials.setdefault(credential, ballot.member)) != ballot.member:
-            return phrase("box_votes.copied", person=person.name, other=self._name(first))
+        if (first_user := self.credentials.setdefault(credential, ballot.member)) != ballot.member:
+            return phrase("box_votes.copied", person=person.name, other=self._name(first_user))
         return ""
 
     def _name(self, person: str) -> str:
         return self.roll.people[person].name
 
-    def _signed(self, statement: Data, signature: str) -> bool:
+    def _is_signed_by_counter(self, statement: Data, signature: str) -> bool:
         """Whether a vote counter's device signed the statement. The log lacks the servers' keys."""
         key = self.roll.people[statement["trustee"]].keys.get(statement["device"])
         return key is not None and key.verify(statement, signature)
 
-    def _keyed(self, data: Data) -> str:
+    def _key_fault(self, data: Data) -> str:
         signatures = data["signatures"]
         if sorted(sig["trustee"] for sig in signatures) != sorted(self.box.trustees):
             return phrase("box_votes.key_unsigned")
@@ -122,38 +122,51 @@ class BoxVoteChecker:
             return phrase("box_votes.one_device")
         for sig in signatures:
             statement = self.box.key_statement(data, sig)
-            if sig["trustee"] in self.box.board and not self._signed(statement, sig["signature"]):
+            if sig["trustee"] in self.box.board and not self._is_signed_by_counter(
+                statement, sig["signature"]
+            ):
                 name = self._name(sig["trustee"])
                 return phrase("box_votes.key_signature", person=name)
         return ""
 
-    def _closed(self, data: Data) -> str:
-        counted = [(person, digest) for person, digest in data["counted"]]
-        listed = dict(counted)
-        wrong = [voter for voter in self.last | listed if self.last.get(voter) != listed.get(voter)]
-        if wrong:
-            names = ", ".join(map(self._name, wrong))
+    def _closing_fault(self, data: Data) -> str:
+        counted_ballots = [(person, digest) for person, digest in data["counted"]]
+        hash_by_voter = dict(counted_ballots)
+        mismatched_voters = [
+            voter
+            for voter in self.last | hash_by_voter
+            if self.last.get(voter) != hash_by_voter.get(voter)
+        ]
+        if mismatched_voters:
+            names = ", ".join(map(self._name, mismatched_voters))
             return phrase("box_votes.other_ballots", people=names)
-        return "" if len(counted) == len(listed) else phrase("box_votes.counted_twice")
+        return (
+            "" if len(counted_ballots) == len(hash_by_voter) else phrase("box_votes.counted_twice")
+        )
 
-    def _share(self, entry: VerifiedEntry, data: Data) -> str:
+    def _share_fault(self, entry: VerifiedEntry, data: Data) -> str:
         trustee = data["trustee"]
-        opened = self.opened
-        if opened is None or trustee not in self.box.trustees or trustee in self.shares:
+        motion = self.opened
+        if motion is None or trustee not in self.box.trustees or trustee in self.shares:
             return phrase("box_votes.not_a_trustee")
         self.shares[trustee] = data["tally"]
-        if len(self.last) < fewest_ballots(opened.threshold.needed(opened.base.size), self.rules):
+        if len(self.last) < fewest_ballots(motion.threshold.needed(motion.base.size), self.rules):
             return phrase("box_votes.too_few", count=len(self.last))
         if trustee in self.box.board:
             statement = self.box.share_statement(data)
-            if entry.actor != trustee or not self._signed(statement, data["signature"]):
+            if entry.actor != trustee or not self._is_signed_by_counter(
+                statement, data["signature"]
+            ):
                 return phrase("box_votes.share_signature", person=self._name(trustee))
         return ""
 
-    def _counted(self, data: Data) -> str:
+    def _count_fault(self, data: Data) -> str:
         self.sheet = data["sheet"]
-        board = len(self.shares.keys() & set(self.box.board))
-        if not {CELL, COMMITTEE} <= self.shares.keys() or board < self.box.request["threshold"]:
+        counter_share_count = len(self.shares.keys() & set(self.box.board))
+        if (
+            not {CELL, COMMITTEE} <= self.shares.keys()
+            or counter_share_count < self.box.request["threshold"]
+        ):
             return phrase("box_votes.shares_missing")
         if set(self.shares.values()) != {belenios.digest(data["tally"])}:
             return phrase("box_votes.other_sum")
@@ -161,7 +174,7 @@ class BoxVoteChecker:
             return phrase("box_votes.wrong_count")
         return ""
 
-    def _announced(self, data: Data) -> str:
+    def _result_fault(self, data: Data) -> str:
         assert self.opened is not None
         method = EncryptedBallot(self.box.slip, self.rules)
         result = method.count(self.opened.base, self.opened.threshold, sheet_of(self.sheet))

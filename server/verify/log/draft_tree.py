@@ -8,7 +8,7 @@ Data = Mapping[str, Any]
 
 def is_well_formed(parts: Sequence[Data]) -> bool:
     """Whether descendants directly follow their part, and a table's text has its cells' words."""
-    path = [None]
+    path = [None]  # the ids from the root, which is None, down to the previous part
     for part in parts:
         if part.get("parent") not in path:
             return False
@@ -30,18 +30,26 @@ def changed_besides(before: Sequence[Data], text: Data, voted: str) -> bool:
     """
     if not any("label" in part for part in before):
         return False
-    old, new = ({row["id"]: row for row in parts} for parts in (before, text["parts"]))
-    standing = " ".join(row["text"] for row in (*text["parts"], *text["tasks"]))
-    along = {voted} & (old.keys() ^ new.keys())
-    words = " ".join((old | new)[name]["text"] for name in old.keys() ^ new.keys())
-    for name, row in (old | new).items():
-        if name in old and name in new:
-            if name != voted and {**old[name], "label": ""} != {**row, "label": ""}:
+    old_parts = {row["id"]: row for row in before}
+    new_parts = {row["id"]: row for row in text["parts"]}
+    current_text = " ".join(row["text"] for row in (*text["parts"], *text["tasks"]))
+    # The voted part, if it was added or removed, and the parts that came or went with it.
+    accompanying_ids = {voted} & (old_parts.keys() ^ new_parts.keys())
+    added_or_removed_text = " ".join(
+        (old_parts | new_parts)[name]["text"] for name in old_parts.keys() ^ new_parts.keys()
+    )
+    for name, row in (old_parts | new_parts).items():
+        if name in old_parts and name in new_parts:
+            if name != voted and {**old_parts[name], "label": ""} != {**row, "label": ""}:
                 return True
             continue
         mark = str(row.get("label"))
-        is_note = mark.startswith("[") and mark in words and (name in new or mark not in standing)
-        if name != voted and row.get("parent") not in along and not is_note:
+        is_footnote = (
+            mark.startswith("[")
+            and mark in added_or_removed_text
+            and (name in new_parts or mark not in current_text)
+        )
+        if name != voted and row.get("parent") not in accompanying_ids and not is_footnote:
             return True
-        along.add(name)
+        accompanying_ids.add(name)
     return False

@@ -96,7 +96,7 @@ class DraftChecker:
         if entry.type != "task-given" and self.tasks_owed:
             return phrase("drafts.tasks_owed")
         if self.result and not self._carried_out(self.result, entry, data):
-            return join([phrase("drafts.against_vote"), self._where(entry, data)], "")
+            return join([phrase("drafts.against_vote"), self._changed_parts_text(entry, data)], "")
         if entry.type in DRAFT_ENTRY_TYPES:
             return self._about_draft(entry, data)
         match entry.type:
@@ -116,7 +116,7 @@ class DraftChecker:
 
     def _carried_out(self, result: _PartResult, entry: VerifiedEntry, data: Data) -> bool:
         by_vote = entry.type == "draft-revised" and data["cause"] == "voted"
-        version = self._revised(data) if by_vote else self.versions[result.item]
+        version = self._revised_version(data) if by_vote else self.versions[result.item]
         if changed_besides(self.versions[result.item].text["parts"], version.text, result.part):
             return False
         return (version.words(result.part, result.cell) == result.words) == result.has_them
@@ -130,16 +130,20 @@ class DraftChecker:
         if item not in self.items:
             return phrase("drafts.not_allowed")
         if item in self.adopted or item == self.voting:
-            return join([phrase("drafts.frozen"), self._where(entry, data)], "")
+            return join([phrase("drafts.frozen"), self._changed_parts_text(entry, data)], "")
         if data.get("comment") is not None and self.comments.get(data["comment"]) != item:
             return phrase("drafts.comment_unknown")
         number = self.versions[item].number if item in self.versions else 0
         match entry.type:
             case "draft-revised" if data["version"] != number + 1:
                 return phrase("drafts.version_number")
-            case "draft-revised" if statement_hash(self._revised(data).text) != data["hash"]:
-                return join([phrase("drafts.wrong_hash"), self._where(entry, data)], "")
-            case "draft-revised" if not is_well_formed(self._revised(data).text["parts"]):
+            case "draft-revised" if (
+                statement_hash(self._revised_version(data).text) != data["hash"]
+            ):
+                return join(
+                    [phrase("drafts.wrong_hash"), self._changed_parts_text(entry, data)], ""
+                )
+            case "draft-revised" if not is_well_formed(self._revised_version(data).text["parts"]):
                 return phrase("drafts.malformed")
             case "draft-revised" if data["cause"] == "voted" and self.result is None:
                 return phrase("drafts.vote_unknown")
@@ -158,28 +162,37 @@ class DraftChecker:
             case _:
                 return ""
 
-    def _where(self, entry: VerifiedEntry, data: Data) -> str:
+    def _changed_parts_text(self, entry: VerifiedEntry, data: Data) -> str:
         """Names the parts that a draft revision changes, for a fault message."""
         if entry.type != "draft-revised" or data["item"] not in self.versions:
             return ""
         before = self.versions[data["item"]]
-        changed = _changed_places(before.text, self._revised(data).text)
-        named = join([join(changed[:_MAX_NAMED], ", "), "…" * (len(changed) > _MAX_NAMED)], "")
-        return phrase("drafts.difference", version=before.number, places=named) if changed else ""
+        changed_places = _changed_places(before.text, self._revised_version(data).text)
+        places_text = join(
+            [join(changed_places[:_MAX_NAMED], ", "), "…" * (len(changed_places) > _MAX_NAMED)], ""
+        )
+        return (
+            phrase("drafts.difference", version=before.number, places=places_text)
+            if changed_places
+            else ""
+        )
 
     def _unaskable(self, motion: Data) -> str:
         item = motion["item"]
-        about = motion["draft"]
+        draft_reference = motion["draft"]
         version = (
             None if item in self.withdrawn or item in self.adopted else self.versions.get(item)
         )
-        if version is None or (about["version"], about["hash"]) != (version.number, version.hash):
+        if version is None or (draft_reference["version"], draft_reference["hash"]) != (
+            version.number,
+            version.hash,
+        ):
             return phrase("drafts.votes_on_other")
         if (_is_whole(motion) and not self.in_round) != (motion["decision"] == "resolution"):
             return phrase("drafts.wrong_decision")
         return ""
 
-    def _revised(self, data: Data) -> Version:
+    def _revised_version(self, data: Data) -> Version:
         before = self.versions[data["item"]].text if data["item"] in self.versions else _NO_TEXT
         parts = Known({part["id"]: part for part in (*before["parts"], *data["parts"])})
         text = {
@@ -197,7 +210,7 @@ class DraftChecker:
             case "item-added":
                 self.items.add(data["item"])
             case "draft-revised":
-                self.versions[data["item"]] = self._revised(data)
+                self.versions[data["item"]] = self._revised_version(data)
                 self.withdrawn.discard(data["item"])
                 self.open.discard(data["amendment"])
             case "draft-withdrawn":
@@ -218,14 +231,14 @@ class DraftChecker:
                 self.voting = None
             case kind if kind in _RESULTS and data["motion"] in self.motions:
                 self.voting = None
-                self._announced(entry.seq, self.motions[data["motion"]], data["passed"])
+                self._read_announcement(entry.seq, self.motions[data["motion"]], data["passed"])
             case "task-given" if owed:
                 self.tasks.add(data["id"])
                 self.tasks_owed = owed[1:]
             case _:
                 pass
 
-    def _announced(self, seq: int, motion: Data, passed: bool) -> None:
+    def _read_announcement(self, seq: int, motion: Data, passed: bool) -> None:
         item = motion["item"]
         question = motion["draft"]
         if question["amendment"] is not None:
@@ -253,11 +266,11 @@ class DraftChecker:
 
 def _changed_places(old: Data, new: Data) -> list[str]:
     rows = [row for row in new["parts"] if row not in old["parts"]]
-    kept = {row["id"] for row in new["parts"]}
+    remaining_ids = {row["id"] for row in new["parts"]}
     return [
         *([phrase("drafts.title")] if old["title"] != new["title"] else []),
         *(name for row, name in _places(new) if row in rows),
-        *(name for row, name in _places(old) if row["id"] not in kept),
+        *(name for row, name in _places(old) if row["id"] not in remaining_ids),
         *([phrase("drafts.tasks")] if old["tasks"] != new["tasks"] else []),
     ]
 

@@ -13,6 +13,7 @@ from typing import Any
 
 from server.verify.chain import VerifiedEntry
 
+_GUEST_SPEECH_LAW = 4  # in a log of an earlier law version, the guest list stays empty
 # The only entries whose `person` may be a guest.
 SPEECH_ENTRY_TYPES = (
     *("floor-asked", "floor-withdrawn", "floor-given", "floor-ended"),
@@ -54,23 +55,23 @@ class GuestList:
     """Follows whom the chair admitted. The law's replay checks which parts were open to them."""
 
     def __init__(self, summons: Mapping[str, Any]) -> None:
-        self.may_speak = summons.get("law", 0) >= 4  # before that, the list stays empty
+        self.may_speak = summons.get("law", 0) >= _GUEST_SPEECH_LAW
         self._introduced: dict[str, str] = {}  # names by pseudonym, as first given
         self.ever_admitted: dict[str, str] = {}  # names by pseudonym
         self.inside: set[str] = set()
 
     def follow(self, entry: VerifiedEntry) -> None:
         """Takes the log's next entry into account."""
-        said = _read_guest_entry(entry) if self.may_speak else None
-        if said is None:
+        guest_entry = _read_guest_entry(entry) if self.may_speak else None
+        if guest_entry is None:
             return
-        if said.name is not None:
-            self._introduced.setdefault(said.guest, said.name)
-        elif said.admits and self._can_be_admitted(said.guest):
-            self.ever_admitted[said.guest] = self._introduced[said.guest]
-            self.inside.add(said.guest)
+        if guest_entry.name is not None:
+            self._introduced.setdefault(guest_entry.guest, guest_entry.name)
+        elif guest_entry.admits and self._can_be_admitted(guest_entry.guest):
+            self.ever_admitted[guest_entry.guest] = self._introduced[guest_entry.guest]
+            self.inside.add(guest_entry.guest)
         else:
-            self.inside.discard(said.guest)
+            self.inside.discard(guest_entry.guest)
 
     def _can_be_admitted(self, guest: str) -> bool:
         """A forged log must not pass off an unnamed person, or a member, as a guest."""

@@ -58,11 +58,11 @@ class PaperVoteChecker:
         if not self.counting:
             return phrase("paper_ballots.not_counting")
         if entry.type == "count-announced":
-            return self._announced(data)
+            return self._result_fault(data)
         if entry.actor not in self.board:
             return phrase("paper_ballots.not_the_board")
         if entry.type == "count-confirmed":
-            return self._confirmed(entry, data)
+            return self._confirmation_fault(entry, data)
         self.changed = entry.seq
         self.confirmed = {}
         if entry.type == "sheet-photographed":
@@ -72,15 +72,15 @@ class PaperVoteChecker:
         wrong = any(mismatches(self.method.slip, sheet_of(data["sheet"]), len(self.voters)))
         return phrase("counting.wrong_sum") if wrong else ""
 
-    def _confirmed(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> str:
+    def _confirmation_fault(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> str:
         statement = data["statement"]
-        seen = data["statement"]["seen_seq"]
+        seen_seq = data["statement"]["seen_seq"]
         key = self.roll.people[entry.actor].keys.get(statement["device"])
         if key is None or not key.verify(statement, data["signature"]):
             return phrase("paper_ballots.wrong_signature")
-        if not 0 < self.changed <= seen < entry.seq:
+        if not 0 < self.changed <= seen_seq < entry.seq:
             return phrase("paper_ballots.unseen")
-        expected = {
+        expected_fields = {
             "purpose": "count",
             "installation": self.motion.installation,
             "session": self.motion.session,
@@ -90,15 +90,15 @@ class PaperVoteChecker:
             "photo": self.photo,
             "member": entry.actor,
             "device": key.key_id,
-            "seen_seq": seen,
-            "seen_head": self.heads[seen - 1],
+            "seen_seq": seen_seq,
+            "seen_head": self.heads[seen_seq - 1],
         }
-        if statement != expected:
+        if statement != expected_fields:
             return phrase("paper_ballots.signed_other")
         self.confirmed[entry.actor] = key.key_id
         return ""
 
-    def _announced(self, data: Mapping[str, Any]) -> str:
+    def _result_fault(self, data: Mapping[str, Any]) -> str:
         self.counting = False
         if not self.figures or not self.photo or len(set(self.confirmed.values())) < CONFIRMATIONS:
             return phrase("paper_ballots.incomplete")
@@ -108,8 +108,16 @@ class PaperVoteChecker:
 
 
 def announcement_fault(count: PaperResult, announced: Mapping[str, Any]) -> str:
-    claimed = [announced[name] for name in ("base", "needed", "verdicts", "passed", "sentence")]
-    if claimed != [count.base, count.needed, list(count.verdicts), count.passed, count.sentence_vi]:
+    announced_figures = [
+        announced[name] for name in ("base", "needed", "verdicts", "passed", "sentence")
+    ]
+    if announced_figures != [
+        count.base,
+        count.needed,
+        list(count.verdicts),
+        count.passed,
+        count.sentence_vi,
+    ]:
         return phrase("paper_ballots.wrong_result", actual=count.sentence_vi)
     return ""
 

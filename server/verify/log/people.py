@@ -17,7 +17,10 @@ from voting.errors import VotingError
 from voting.ruleset import RuleSet
 from voting.signing import PublicKey
 
-LONGEST_ISSUER = 200  # characters shown; the cell wrote it
+LONGEST_ISSUER = 200  # characters of an issuer's name that are shown; the cell supplies the name
+# The first law versions whose check-ins may record single sign-on, and a passkey without password.
+_SSO_LAW = 2
+_PASSKEY_LAW = 3
 _FACTORS = {
     "local": phrase("check_ins.local_factor"),
     "provider": phrase("check_ins.provider_factor"),
@@ -81,12 +84,20 @@ class AttendanceChecker:
 
     @property
     def excused(self) -> list[str]:
-        return [n for n, p in self.people.items() if p.excused and not (p.attended or p.removed)]
+        return [
+            name
+            for name, person in self.people.items()
+            if person.excused and not (person.attended or person.removed)
+        ]
 
     @property
     def came(self) -> list[str]:
         """The members who checked in and have since been disconnected or removed."""
-        return [n for n, p in self.people.items() if p.attended and (p.dropped or p.removed)]
+        return [
+            name
+            for name, person in self.people.items()
+            if person.attended and (person.dropped or person.removed)
+        ]
 
     @property
     def callers(self) -> frozenset[str]:
@@ -94,18 +105,16 @@ class AttendanceChecker:
         return frozenset(name for name in self.telephones.counted if self.people[name].needs_call)
 
     def read(self, entry: VerifiedEntry, heads: list[str]) -> None:
-        self._read(entry, heads)
-        before = self.telephones.counted
+        self._read_attendance(entry, heads)
+        previous_callers = self.telephones.counted
         if fault := self.telephones.read(entry):
-            self.faults.append(
-                finding("check_ins.call_invalid", entry.seq, seq=entry.seq, why=fault)
-            )
-        for name in before ^ self.telephones.counted:
+            self._add_fault("check_ins.call_invalid", entry, why=fault)
+        for name in previous_callers ^ self.telephones.counted:
             person = self.people[name]
-            if name not in before and person.dropped:
+            if name not in previous_callers and person.dropped:
                 person.here = True
                 person.dropped = False
-            elif name in before and person.here and person.needs_call:
+            elif name in previous_callers and person.here and person.needs_call:
                 person.here = False
                 person.dropped = True
                 if entry.actor == "system":
@@ -113,18 +122,21 @@ class AttendanceChecker:
         if self.telephones.turned_away:
             self.telephones.turned_away.difference_update(self.present)
 
-    def _read(self, entry: VerifiedEntry, heads: list[str]) -> None:
+    def _add_fault(self, key: str, entry: VerifiedEntry, **params: object) -> None:
+        self.faults.append(finding(key, entry.seq, seq=entry.seq, **params))
+
+    def _read_attendance(self, entry: VerifiedEntry, heads: list[str]) -> None:
         data = entry.data or {}
         person = self.people.get(str(data.get("person", "")))
         match entry.type:
             case "roll-call-started":
                 self.roll_seq = entry.seq
             case "summons-amended":
-                self._amended(entry, data)
+                self._read_amendment(entry, data)
             case "device-certified" if person:
-                self._certified(entry, person, data)
+                self._read_certificate(entry, person, data)
             case "device-key-revoked" if person:
-                self._revoked(entry, person, data)
+                self._read_revocation(entry, person, data)
             case "connected" if person:
                 person.connected = True
                 if person.dropped and not person.by_telephone:
@@ -133,20 +145,20 @@ class AttendanceChecker:
             case "disconnected" if person:
                 person.connected = False
                 person.cut_off = entry.time
-                calling = data["person"] in self.telephones.counted
-                if person.here and not person.in_room and not calling:
+                is_calling = data["person"] in self.telephones.counted
+                if person.here and not person.in_room and not is_calling:
                     person.here = False
                     person.dropped = True
             case "checked-in" if person:
-                self._checked_in(entry, person, data, heads)
+                self._read_check_in(entry, person, data, heads)
             case "check-in-struck" if person:
-                self._struck(entry, person)
+                self._undo_check_in(entry, person)
             case "standing-noted" if person:
-                self._noted(person, data)
+                self._read_standing(person, data)
             case "marked-absent" if person:
                 person.excused = bool(data["with_reason"])
             case "readmitted" if person:
-                self._readmitted(entry, person)
+                self._read_readmission(entry, person)
             case "left" | "removed" if person:
                 person.was_checked_in = person.here or person.dropped
                 person.here = person.dropped = False
@@ -155,9 +167,9 @@ class AttendanceChecker:
             case _:
                 pass
 
-    def _readmitted(self, entry: VerifiedEntry, person: Person) -> None:
+    def _read_readmission(self, entry: VerifiedEntry, person: Person) -> None:
         if not person.removed or person.barred:
-            self.faults.append(finding("check_ins.readmitted", entry.seq, seq=entry.seq))
+            self._add_fault("check_ins.readmitted", entry)
             return
         person.removed = person.connected = False
         if person.was_checked_in:
@@ -165,30 +177,35 @@ class AttendanceChecker:
             person.dropped = not person.in_room
             person.gone = False
 
-    def _amended(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
+    def _read_amendment(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
         rows = data["roster"]
-        listed = {row["id"]: row["member_id"] for row in rows}
-        ids = listed | self.member_ids
-        once = len(listed) == len(rows) and len(set(ids.values())) == len(ids)
-        if not once or not listed.items() <= ids.items():
-            self.faults.append(finding("check_ins.roster_invalid", entry.seq, seq=entry.seq))
-        known = self.former | self.people
+        roster_ids = {row["id"]: row["member_id"] for row in rows}
+        # Each row must be a different member, and an id must go on meaning the same member.
+        ids = roster_ids | self.member_ids
+        has_no_duplicates = len(roster_ids) == len(rows) and len(set(ids.values())) == len(ids)
+        if not has_no_duplicates or not roster_ids.items() <= ids.items():
+            self._add_fault("check_ins.roster_invalid", entry)
+        previous_people = self.former | self.people
         self.member_ids = ids
         self.people = Known()
         for row in rows:
-            fresh = _person(row)
-            person = self.people[row["id"]] = known.pop(row["id"], fresh)
-            noted = person.standing
-            self.convened[row["id"]] = fresh.standing
-            person.name = fresh.name
-            person.standing = fresh.standing
+            roster_person = _person(row)
+            person = self.people[row["id"]] = previous_people.pop(row["id"], roster_person)
+            noted_standing = person.standing
+            self.convened[row["id"]] = roster_person.standing
+            person.name = roster_person.name
+            person.standing = roster_person.standing
             if person.barred:
                 person.standing = replace(
-                    fresh.standing, suspended=noted.suspended, prosecuted=noted.prosecuted
+                    roster_person.standing,
+                    suspended=noted_standing.suspended,
+                    prosecuted=noted_standing.prosecuted,
                 )
-        self.former = {name: replace(person, connected=False) for name, person in known.items()}
+        self.former = {
+            name: replace(person, connected=False) for name, person in previous_people.items()
+        }
 
-    def _noted(self, person: Person, data: Mapping[str, Any]) -> None:
+    def _read_standing(self, person: Person, data: Mapping[str, Any]) -> None:
         person.standing = self.convened[data["person"]]
         person.barred = data["standing"] != "as_convened"
         if person.barred:
@@ -201,41 +218,43 @@ class AttendanceChecker:
             person.here = person.dropped = person.connected = False
             person.gone = True
 
-    def _certified(self, entry: VerifiedEntry, person: Person, data: Mapping[str, Any]) -> None:
+    def _read_certificate(
+        self, entry: VerifiedEntry, person: Person, data: Mapping[str, Any]
+    ) -> None:
         try:
             key = PublicKey.from_text(data["spki"])
         except VotingError:
-            self.faults.append(finding("check_ins.key_unusable", entry.seq, seq=entry.seq))
+            self._add_fault("check_ins.key_unusable", entry)
             return
         if key.key_id != data["key_id"] or entry.actor != data["person"]:
-            self.faults.append(finding("check_ins.certificate_invalid", entry.seq, seq=entry.seq))
+            self._add_fault("check_ins.certificate_invalid", entry)
             return
         if key.key_id in person.revoked:
-            self.faults.append(finding("check_ins.certified_again", entry.seq, seq=entry.seq))
+            self._add_fault("check_ins.certified_again", entry)
             return
         person.keys[key.key_id] = key
         self.certificates += 1
 
-    def _revoked(self, entry: VerifiedEntry, person: Person, data: Mapping[str, Any]) -> None:
-        by = data["person"] if data["by"] == "member" else "system"
-        if entry.actor != by or person.keys.pop(data["key_id"], None) is None:
-            self.faults.append(finding("check_ins.revocation_invalid", entry.seq, seq=entry.seq))
+    def _read_revocation(
+        self, entry: VerifiedEntry, person: Person, data: Mapping[str, Any]
+    ) -> None:
+        expected_actor = data["person"] if data["by"] == "member" else "system"
+        if entry.actor != expected_actor or person.keys.pop(data["key_id"], None) is None:
+            self._add_fault("check_ins.revocation_invalid", entry)
             return
         person.revoked[data["key_id"]] = entry.seq
         self.revocations += 1
 
-    def _checked_in(
+    def _read_check_in(
         self, entry: VerifiedEntry, person: Person, data: Mapping[str, Any], heads: list[str]
     ) -> None:
         if person.barred:
-            self.faults.append(finding("check_ins.barred", entry.seq, seq=entry.seq))
+            self._add_fault("check_ins.barred", entry)
             return
         if data["how"] == "device":
-            fault = self._signed(entry, person, data, heads)
+            fault = self._check_in_fault(entry, person, data, heads)
             if fault:
-                self.faults.append(
-                    finding("check_ins.invalid", entry.seq, seq=entry.seq, why=fault)
-                )
+                self._add_fault("check_ins.invalid", entry, why=fault)
                 return
             self.signed_check_ins += 1
         person.unmarked = replace(person, unmarked=None) if data["how"] == "secretary" else None
@@ -244,23 +263,25 @@ class AttendanceChecker:
         person.in_room = data["place"] == "in_room"
         person.by_telephone = data["how"] == "telephone"
 
-    def _struck(self, entry: VerifiedEntry, person: Person) -> None:
-        before = person.unmarked
-        if before is None or not person.here:
-            self.faults.append(finding("check_ins.struck", entry.seq, seq=entry.seq))
+    def _undo_check_in(self, entry: VerifiedEntry, person: Person) -> None:
+        """Undoes a check-in that the secretary entered, and restores the state before it."""
+        previous_state = person.unmarked
+        if previous_state is None or not person.here:
+            self._add_fault("check_ins.struck", entry)
             return
-        cut_off = before.dropped and (before.by_telephone or not person.connected)
-        person.by_telephone = before.by_telephone
-        person.here = before.dropped and not cut_off
+        cut_off = previous_state.dropped and (previous_state.by_telephone or not person.connected)
+        person.by_telephone = previous_state.by_telephone
+        person.here = previous_state.dropped and not cut_off
         person.dropped = cut_off
-        person.in_room = before.in_room
-        person.attended = before.attended
-        person.gone = before.gone
+        person.in_room = previous_state.in_room
+        person.attended = previous_state.attended
+        person.gone = previous_state.gone
         person.unmarked = None
 
-    def _signed(
+    def _check_in_fault(
         self, entry: VerifiedEntry, person: Person, data: Mapping[str, Any], heads: list[str]
     ) -> str:
+        """Verifies a check-in that a device signed. Returns the fault, or "" if it is valid."""
         statement = data["statement"] or {}
         key = person.keys.get(statement.get("device", ""))
         if statement.get("device") in person.revoked:
@@ -273,8 +294,11 @@ class AttendanceChecker:
             return phrase("check_ins.wrong_signature")
         if statement["session"] != entry.session or statement["installation"] != self.installation:
             return phrase("check_ins.other_session")
-        seen = statement["seen_seq"]
-        if not self.roll_seq <= seen < entry.seq or heads[seen - 1] != statement["seen_head"]:
+        seen_seq = statement["seen_seq"]
+        if (
+            not self.roll_seq <= seen_seq < entry.seq
+            or heads[seen_seq - 1] != statement["seen_head"]
+        ):
             return phrase("check_ins.other_log")
         if statement["counter"] <= person.check_ins.get(key.key_id, 0):
             return phrase("check_ins.replayed")
@@ -297,22 +321,25 @@ def _person(row: Mapping[str, Any]) -> Person:
 
 def report_single_sign_on(log: Sequence[VerifiedEntry], findings: Findings) -> None:
     """Reports who checked in after single sign-on, and who checked their second factor."""
-    ways: dict[tuple[str, str], dict[str, None]] = {}
+    people_by_provider: dict[tuple[str, str], dict[str, None]] = {}
     for entry in log:
         data = entry.data or {}
         if entry.type != "checked-in" or (sso := data.get("sso")) is None:
             continue
-        allowed = (log[0].data or {}).get("law", 2) >= 2 and data["how"] in ("device", "code")
-        if allowed and isinstance(sso, dict) and str(sso.get("factor")) in _FACTORS:
+        is_allowed = (log[0].data or {}).get("law", _SSO_LAW) >= _SSO_LAW and data["how"] in (
+            "device",
+            "code",
+        )
+        if is_allowed and isinstance(sso, dict) and str(sso.get("factor")) in _FACTORS:
             issuer = str(sso.get("issuer"))[:LONGEST_ISSUER]
-            ways.setdefault((issuer, sso["factor"]), {})[str(data["person"])] = None
+            people_by_provider.setdefault((issuer, sso["factor"]), {})[str(data["person"])] = None
         else:
             findings.add("check_ins.sign_in_invalid", entry.seq, seq=entry.seq)
-    names = names_of(log) if ways else {}
-    for (issuer, factor), people in ways.items():
-        listed = ", ".join(names.get(person, person) for person in people)
+    names = names_of(log) if people_by_provider else {}
+    for (issuer, factor), people in people_by_provider.items():
+        names_text = ", ".join(names.get(person, person) for person in people)
         findings.add(
-            "check_ins.single_sign_on", issuer=issuer, factor=_FACTORS[factor], people=listed
+            "check_ins.single_sign_on", issuer=issuer, factor=_FACTORS[factor], people=names_text
         )
         if factor == "provider":
             findings.add("check_ins.no_local_code", count=len(people), issuer=issuer)
@@ -325,12 +352,15 @@ def report_passkey_alone(log: Sequence[VerifiedEntry], findings: Findings) -> No
         data = entry.data or {}
         if entry.type != "checked-in" or "passkey_alone" not in data:
             continue
-        allowed = (log[0].data or {}).get("law", 2) >= 3 and data["how"] in ("device", "code")
-        if allowed and data["passkey_alone"] is True and "sso" not in data:
+        is_allowed = (log[0].data or {}).get("law", _SSO_LAW) >= _PASSKEY_LAW and data["how"] in (
+            "device",
+            "code",
+        )
+        if is_allowed and data["passkey_alone"] is True and "sso" not in data:
             people[str(data["person"])] = None
         else:
             findings.add("check_ins.sign_in_invalid", entry.seq, seq=entry.seq)
     if people:
         names = names_of(log)
-        listed = ", ".join(names.get(person, person) for person in people)
-        findings.add("check_ins.passkey_alone", people=listed)
+        names_text = ", ".join(names.get(person, person) for person in people)
+        findings.add("check_ins.passkey_alone", people=names_text)

@@ -1,7 +1,7 @@
 """The verifier's independent check of procedure: each entry's author and order."""
 
 from collections.abc import Mapping, Sequence
-from typing import Any
+from typing import Any, NamedTuple
 
 from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
@@ -17,18 +17,30 @@ from server.verify.values import parse_log_time
 from voting.kinds import ONE_ROOM
 
 _RECESS_FROM = ("agenda", "items", "concluding", "minutes")
-# kind of entry: the stages it may stand in, and the one that it leads to
-_MOVES: Mapping[str, tuple[tuple[str, ...], str]] = {
-    "waiting-opened": (("convened",), "waiting"),
-    "opened": (("waiting",), "open"),
-    "roll-call-started": (("open",), "roll call"),
-    "roll-call-finished": (("roll call",), "agenda"),
-    "agenda-approved": (("agenda",), "items"),
-    "recess-begun": (_RECESS_FROM, "recess"),
-    "item-reopened": (("items", "concluding", "minutes"), "items"),
-    "concluded": (("items",), "concluding"),
-    "minutes-read": (("concluding", "minutes"), "minutes"),
-    "closed": (("minutes",), "ended"),
+# The first law versions in which the score may be claimed under an agenda item, and in which a
+# leaderless session may be closed.
+_SCORE_IN_ITEMS_LAW = 2
+_LEADERLESS_CLOSE_LAW = 4
+
+
+class _Move(NamedTuple):
+    """The stages in which a type of entry is allowed, and the stage that it leads to."""
+
+    from_stages: tuple[str, ...]
+    to_stage: str
+
+
+_MOVES: Mapping[str, _Move] = {
+    "waiting-opened": _Move(("convened",), "waiting"),
+    "opened": _Move(("waiting",), "open"),
+    "roll-call-started": _Move(("open",), "roll call"),
+    "roll-call-finished": _Move(("roll call",), "agenda"),
+    "agenda-approved": _Move(("agenda",), "items"),
+    "recess-begun": _Move(_RECESS_FROM, "recess"),
+    "item-reopened": _Move(("items", "concluding", "minutes"), "items"),
+    "concluded": _Move(("items",), "concluding"),
+    "minutes-read": _Move(("concluding", "minutes"), "minutes"),
+    "closed": _Move(("minutes",), "ended"),
 }
 _BREAKING_OFF = ("vote-voided", "floor-ended", "abandoned", "closed")
 _STAGES: Mapping[str, tuple[str, ...]] = {
@@ -61,7 +73,7 @@ _PLACES = {
     "code": "in_room",
     "secretary": "in_room",
 }
-_VOTE = {
+_VOTE_STAGES = {
     "vote-opened": "open",
     "vote-closed": "closed",
     "vote-announced": "announced",
@@ -91,8 +103,8 @@ class ProcedureChecker:
         self.convened_chair = self.chair
         self.vacancy = ChairVacancyChecker(first, roll)
         self.work = tasks.WorkChecker(first, roll, self.vacancy)
-        self.scores_in_items = first.get("law", 0) >= 2
-        self.closes_itself = first.get("law", 0) >= 4
+        self.scores_in_items = first.get("law", 0) >= _SCORE_IN_ITEMS_LAW
+        self.closes_itself = first.get("law", 0) >= _LEADERLESS_CLOSE_LAW
         self.drafts = DraftChecker(first)
         self.guests = GuestList(first)
         self.one_room = first["mode"] == ONE_ROOM
@@ -115,7 +127,7 @@ class ProcedureChecker:
         self.votes: dict[str, str] = {}
         self.to_open: set[str] = set()  # motions that open as soon as their box has its key
         self.numbered = False
-        self.blind = False
+        self.blind = False  # True once an entry that the checks depend on was found erased
         self.entries_read = 0
 
     def note_erased(self, kind: str) -> None:
@@ -135,7 +147,7 @@ class ProcedureChecker:
         data = entry.data or {}
         if not self._has_valid_author(entry, data):
             self._fault(entry, phrase("course.wrong_author"))
-        elif not self._in_its_stage(entry):
+        elif not self._is_in_allowed_stage(entry):
             self._fault(entry, phrase("course.out_of_order"))
         elif fault := self._contradiction(entry, data) or self.drafts.contradiction(entry, data):
             self._fault(entry, fault)
@@ -156,9 +168,9 @@ class ProcedureChecker:
             self.convened_chair = self.vacancy.convened
             self.leaders = {*(row["id"] for row in data["roster"]), *self.conveners}
 
-    def _fault(self, entry: VerifiedEntry, why: str) -> None:
+    def _fault(self, entry: VerifiedEntry, reason: str) -> None:
         self.faults.append(
-            finding("course.invalid", entry.seq, seq=entry.seq, type=entry.type, why=why)
+            finding("course.invalid", entry.seq, seq=entry.seq, type=entry.type, why=reason)
         )
 
     def _has_valid_author(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> bool:
@@ -166,40 +178,45 @@ class ProcedureChecker:
         for author in AUTHORS.get(entry.type, ()):
             match author:
                 case "chair" | "secretary":
-                    allowed = entry.actor == getattr(self, author)
+                    is_allowed = entry.actor == getattr(self, author)
                 case "deputy":
-                    allowed = entry.actor in (self.deputy, self.convened_chair)
+                    is_allowed = entry.actor in (self.deputy, self.convened_chair)
                 case "self":
                     # A reserved opinion is the member's own note; other notes are the secretary's.
-                    own = entry.type != "note-added" or data["kind"] == "reserved"
-                    allowed = own and entry.actor == person
+                    may_be_own = entry.type != "note-added" or data["kind"] == "reserved"
+                    is_allowed = may_be_own and entry.actor == person
                 case "leader":
-                    allowed = entry.actor in self.leaders
+                    is_allowed = entry.actor in self.leaders
                 case "leader after it":
-                    allowed = entry.actor in {
+                    is_allowed = entry.actor in {
                         *(row["id"] for row in data["roster"]),
                         *self.conveners,
                     }
                 case "leader before the opening":
-                    early = self.stage in BEFORE_OPENING
-                    allowed = early and entry.actor in self.leaders
+                    is_before_opening = self.stage in BEFORE_OPENING
+                    is_allowed = is_before_opening and entry.actor in self.leaders
                 case "system as ordered":
-                    allowed = entry.actor == SYSTEM and data.get("motion") in self.to_open
-                    allowed = allowed and bool(data.get("box"))
+                    is_allowed = entry.actor == SYSTEM and data.get("motion") in self.to_open
+                    is_allowed = is_allowed and bool(data.get("box"))
                 case "trustee":
-                    server = data["trustee"] in (CELL, COMMITTEE)
-                    allowed = entry.actor == (SYSTEM if server else data["trustee"])
+                    is_server = data["trustee"] in (CELL, COMMITTEE)
+                    is_allowed = entry.actor == (SYSTEM if is_server else data["trustee"])
                 case "leaderless":
-                    allowed = self.vacancy.may_end_session(entry, self.stage, self.secretary)
-                    self.breaking_off = self.breaking_off or allowed
+                    is_allowed = self.vacancy.may_end_session(entry, self.stage, self.secretary)
+                    self.breaking_off = self.breaking_off or is_allowed
                 case _:
-                    allowed = author in ITSELF and entry.actor == author
-            if allowed:
+                    is_allowed = author in ITSELF and entry.actor == author
+            if is_allowed:
                 return True
         return False
 
-    def _in_its_stage(self, entry: VerifiedEntry) -> bool:
-        stages = _STAGES.get(entry.type) or _MOVES.get(entry.type, ((self.stage,), ""))[0]
+    def _is_in_allowed_stage(self, entry: VerifiedEntry) -> bool:
+        if entry.type in _STAGES:
+            stages = _STAGES[entry.type]
+        elif entry.type in _MOVES:
+            stages = _MOVES[entry.type].from_stages
+        else:
+            return True
         if entry.type in _SCORING and self.scores_in_items:
             stages = (*stages, "items")
         if entry.type == "closed" and self.breaking_off:
@@ -207,64 +224,71 @@ class ProcedureChecker:
         return self.stage in stages
 
     def _contradiction(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> str:
-        """How the entry contradicts the entries before it; empty if it does not."""
+        """Returns how the entry contradicts the entries before it; empty if it does not."""
+        # Each check is a condition that shows a fault, and the text for it. The first fault counts.
         checks: Sequence[tuple[bool, str]] = ()
         item = str(data.get("item", ""))
         person = str(data.get("person", ""))
-        room = entry.type == "muted" and person == "room"  # the meeting room's own device
-        named = data.get("person") is not None  # a note may be of nobody
-        guest = entry.type in SPEECH_ENTRY_TYPES and person in self.guests.ever_admitted
-        if named and person not in self.roll.people and not (room or guest):
+        is_room = entry.type == "muted" and person == "room"  # the meeting room's own device
+        names_person = data.get("person") is not None  # a note may be of nobody
+        is_guest = entry.type in SPEECH_ENTRY_TYPES and person in self.guests.ever_admitted
+        if names_person and person not in self.roll.people and not (is_room or is_guest):
             return _STRANGER
         if entry.type in tasks.WORK_ENTRY_TYPES:
             return self.work.contradiction(entry, data, self.current)
-        voting = any(stage in ("open", "closed") for stage in self.votes.values())
+        is_voting = any(stage in ("open", "closed") for stage in self.votes.values())
         match entry.type:
             case "convened" | "rescheduled" if data.get("eligibility") and not self.one_room:
-                checks = [(_ineligible(data["eligibility"]), _INELIGIBLE)]
+                checks = [(_is_ineligible(data["eligibility"]), _INELIGIBLE)]
             case "summons-amended":
                 rows = data["roster"]
-                reckoned = data["eligibility"]
-                presiding = {data["chair"], data["deputy"] or data["chair"]}
-                hindered = sum(row["circumstance"] != "none" for row in rows)
+                eligibility_claim = data["eligibility"]
+                leader_ids = {data["chair"], data["deputy"] or data["chair"]}
+                hindered_count = sum(row["circumstance"] != "none" for row in rows)
                 checks = [
                     (not data["reason"].strip(), phrase("course.no_reason")),
-                    (not presiding <= {row["id"] for row in rows}, _STRANGER),
-                    (not self.one_room and _ineligible(reckoned), _INELIGIBLE),
-                    (reckoned["cannot_meet"] > hindered, phrase("course.eligibility")),
+                    (not leader_ids <= {row["id"] for row in rows}, _STRANGER),
+                    (not self.one_room and _is_ineligible(eligibility_claim), _INELIGIBLE),
+                    (
+                        eligibility_claim["cannot_meet"] > hindered_count,
+                        phrase("course.eligibility"),
+                    ),
                 ]
             case "checked-in":
                 place = _PLACES.get(data["how"])
                 offices = {self.chair, self.secretary}
-                vouched = offices <= self.vouchers.get(person, set()) or not self.vouching_known
+                is_vouched = offices <= self.vouchers.get(person, set()) or not self.vouching_known
                 checks = [
                     (data["place"] != place, phrase("course.wrong_place")),
                     (self.one_room and place != "in_room", phrase("course.remote")),
                     (
-                        data["how"] == "vouch" and not vouched,
+                        data["how"] == "vouch" and not is_vouched,
                         phrase("course.not_vouched"),
                     ),
                 ]
             case "call-vouched" if data["identified"]:
                 call = self.roll.telephones.calls.get(person)
                 vouchers = {entry.actor, *(call.vouchers if call else ())} - {person}
-                alone = len(vouchers & {self.chair, self.secretary}) < 2
-                checks = [(alone, phrase("course.voice_not_vouched"))]
+                lacks_voucher = len(vouchers & {self.chair, self.secretary}) < 2
+                checks = [(lacks_voucher, phrase("course.voice_not_vouched"))]
             case "document-added":
                 checks = [(data["document"]["id"] in self.documents, phrase("course.paper_twice"))]
             case "document-withdrawn":
-                gone = data["document"]["id"] not in self.documents
-                checks = [(gone, phrase("course.withdraws_unknown"))]
+                is_unknown_paper = data["document"]["id"] not in self.documents
+                checks = [(is_unknown_paper, phrase("course.withdraws_unknown"))]
             case "paper-shown":
-                unknown = data["document"] not in self.documents
-                exposed = self.roll.telephones.exposes_paper(entry.type, data, data["document"])
-                checks = [(unknown, phrase("course.shows_unknown")), (exposed, _EXPOSED)]
+                shows_unknown_paper = data["document"] not in self.documents
+                is_exposed = self.roll.telephones.exposes_paper(entry.type, data, data["document"])
+                checks = [
+                    (shows_unknown_paper, phrase("course.shows_unknown")),
+                    (is_exposed, _EXPOSED),
+                ]
             case "call-admitted" | "telephones-held" if self.shown:
-                exposed = self.roll.telephones.exposes_paper(entry.type, data, self.shown)
-                checks = [(exposed, _EXPOSED)]
+                is_exposed = self.roll.telephones.exposes_paper(entry.type, data, self.shown)
+                checks = [(is_exposed, _EXPOSED)]
             case "rescheduled":
-                past = parse_log_time(data["starts_at"]) <= entry.time
-                checks = [(past, phrase("course.moved_to_past"))]
+                is_past = parse_log_time(data["starts_at"]) <= entry.time
+                checks = [(is_past, phrase("course.moved_to_past"))]
             case "server-restarted":
                 checks = [(parse_log_time(data["since"]) >= entry.time, phrase("course.no_outage"))]
             case "adjourned":
@@ -276,13 +300,13 @@ class ProcedureChecker:
                 ]
             case "abandoned" | "closed":
                 since = self.vacancy.leaderless_since(self.stage) if self.breaking_off else None
-                claimed = data.get("leaderless_since", "")
-                differs = (parse_log_time(claimed) if claimed else None) != since
+                claimed_since = data.get("leaderless_since", "")
+                differs = (parse_log_time(claimed_since) if claimed_since else None) != since
                 checks = [(differs, phrase("course.leaderless"))]
             case "chair-taken":
-                stranger = person not in (self.deputy, self.convened_chair)
+                is_not_leader = person not in (self.deputy, self.convened_chair)
                 checks = [
-                    (stranger, phrase("course.not_a_leader")),
+                    (is_not_leader, phrase("course.not_a_leader")),
                     (
                         not self.vacancy.may_take_chair(entry, self.stage),
                         phrase("course.chair_present"),
@@ -291,71 +315,78 @@ class ProcedureChecker:
             case "chair-asked" | "chair-answered":
                 checks = [(person != self.chair, phrase("course.not_the_chair"))]
             case "chair-handed":
-                unfit = person not in self.roll.people or not self.roll.people[person].connected
-                checks = [(unfit, phrase("course.chair_absent"))]
+                is_unavailable = (
+                    person not in self.roll.people or not self.roll.people[person].connected
+                )
+                checks = [(is_unavailable, phrase("course.chair_absent"))]
             case "standing-noted":
-                early = data["standing"] != "as_convened" and not data["since"]
+                lacks_date = data["standing"] != "as_convened" and not data["since"]
                 checks = [
                     (person == self.chair, phrase("course.chair_barred")),
-                    (voting, phrase("course.base_changed")),
-                    (early, phrase("course.no_date")),
+                    (is_voting, phrase("course.base_changed")),
+                    (lacks_date, phrase("course.no_date")),
                 ]
             case "item-started":
-                free = self.items.get(item) in ("waiting", "postponed")
-                busy = self.current is not None
-                checks = [(not free or busy, phrase("course.item_not_due"))]
+                is_startable = self.items.get(item) in ("waiting", "postponed")
+                has_current_item = self.current is not None
+                checks = [(not is_startable or has_current_item, phrase("course.item_not_due"))]
             case "item-finished":
                 checks = [(self.current != item, phrase("course.item_not_current"))]
             case "item-postponed":
-                late = self.items.get(item) not in ("waiting", "current")
-                checks = [(late, phrase("course.item_over"))]
+                is_too_late = self.items.get(item) not in ("waiting", "current")
+                checks = [(is_too_late, phrase("course.item_over"))]
             case "item-reopened":
-                over = self.items.get(item) in ("done", "postponed")
-                checks = [(not over, phrase("course.item_unfinished")), (voting, _DURING_VOTE)]
+                is_over = self.items.get(item) in ("done", "postponed")
+                checks = [
+                    (not is_over, phrase("course.item_unfinished")),
+                    (is_voting, _DURING_VOTE),
+                ]
             case "item-added":
                 checks = [
                     (item in self.items, phrase("course.item_twice")),
                     (data["agreed"] is not True, phrase("course.item_not_agreed")),
-                    (voting, _DURING_VOTE),
+                    (is_voting, _DURING_VOTE),
                 ]
             case "floor-asked" | "floor-given":
-                known = self.roll.people.get(person)
-                absent = not (
-                    known.here or known.dropped if known else person in self.guests.inside
+                roster_person = self.roll.people.get(person)
+                is_absent = not (
+                    roster_person.here or roster_person.dropped
+                    if roster_person
+                    else person in self.guests.inside
                 )
-                taken = entry.type == "floor-given" and self.floor is not None
+                is_floor_taken = entry.type == "floor-given" and self.floor is not None
                 checks = [
-                    (absent, phrase("course.speaker_absent")),
-                    (taken, phrase("course.floor_taken")),
+                    (is_absent, phrase("course.speaker_absent")),
+                    (is_floor_taken, phrase("course.floor_taken")),
                 ]
             case "floor-ended":
                 checks = [(self.floor != person, phrase("course.not_speaking"))]
             case "message-said":
                 checks = [(not self.chat, phrase("course.chat_closed"))]
             case "note-added":
-                odd = data["id"] != f"n{self.notes + 1}"
+                is_misnumbered = data["id"] != f"n{self.notes + 1}"
                 unknown_item = data["item"] is not None and data["item"] not in self.items
                 checks = [
-                    (odd, phrase("course.note_number")),
+                    (is_misnumbered, phrase("course.note_number")),
                     (unknown_item, phrase("course.item_unknown")),
                 ]
             case "vote-extended":
-                closed = self.votes.get(data["motion"]) != "open"
-                short = parse_log_time(data["closes_at"]) <= entry.time
-                checks = [(closed or short, phrase("course.vote_not_open"))]
+                is_closed = self.votes.get(data["motion"]) != "open"
+                closes_in_past = parse_log_time(data["closes_at"]) <= entry.time
+                checks = [(is_closed or closes_in_past, phrase("course.vote_not_open"))]
             case "objection-raised":
-                late = self.votes.get(data["motion"]) not in ("open", "closed")
-                checks = [(late, phrase("course.vote_over"))]
+                is_too_late = self.votes.get(data["motion"]) not in ("open", "closed")
+                checks = [(is_too_late, phrase("course.vote_over"))]
             case "recording-gap":
-                unsorted = data["number"] <= self.gap or data["from_ms"] > data["to_ms"]
-                checks = [(unsorted, phrase("course.gap_number"))]
+                is_out_of_order = data["number"] <= self.gap or data["from_ms"] > data["to_ms"]
+                checks = [(is_out_of_order, phrase("course.gap_number"))]
             case "documents-numbered":
                 kinds = [kind for kind, _ in data["numbers"]]
-                twice = self.numbered or len(set(kinds)) < len(kinds)
-                checks = [(twice, phrase("course.numbered_twice"))]
+                is_repeated = self.numbered or len(set(kinds)) < len(kinds)
+                checks = [(is_repeated, phrase("course.numbered_twice"))]
             case _:
                 pass
-        return next((why for wrong, why in checks if wrong), "")
+        return next((reason for is_fault, reason in checks if is_fault), "")
 
     def _follow(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
         match entry.type:
@@ -386,8 +417,8 @@ class ProcedureChecker:
                 self.current = data["item"]
                 self.items[data["item"]] = "current"
             case "item-finished" | "item-postponed":
-                done = "done" if entry.type == "item-finished" else "postponed"
-                self.items[data["item"]] = done
+                item_state = "done" if entry.type == "item-finished" else "postponed"
+                self.items[data["item"]] = item_state
                 self.current = None if self.current == data["item"] else self.current
             case "floor-given":
                 self.floor = data["person"]
@@ -401,8 +432,8 @@ class ProcedureChecker:
                 self.notes += 1
             case "box-requested" if data.get("opens") and entry.actor == self.chair:
                 self.to_open.add(data["motion"])
-            case kind if kind in _VOTE:
-                self.votes[data["motion"]] = _VOTE[entry.type]
+            case kind if kind in _VOTE_STAGES:
+                self.votes[data["motion"]] = _VOTE_STAGES[entry.type]
             case "recording-gap":
                 self.gap = data["number"]
             case "documents-numbered":
@@ -414,8 +445,8 @@ class ProcedureChecker:
         if entry.type in _MOVES:
             if entry.type == "recess-begun":
                 self.resume_to = self.stage
-            self.stage = _MOVES[entry.type][1]
+            self.stage = _MOVES[entry.type].to_stage
 
 
-def _ineligible(reckoned: Mapping[str, Any]) -> bool:
-    return reckoned["eligible"] is not True or reckoned["cannot_meet"] < reckoned["needed"]
+def _is_ineligible(claim: Mapping[str, Any]) -> bool:
+    return claim["eligible"] is not True or claim["cannot_meet"] < claim["needed"]

@@ -14,27 +14,34 @@ from voting.rules import UNSAID, Confidence, RuleSet, RuleValue, rules_at
 from voting.rules_english import rule_title, rule_words
 from voting.translatable import join
 
+# In logs of this law version or later, a rule in `replaced_keys` may differ from its default.
+FIRST_LAW_WITH_REPLACED_RULES = 4
+
 
 def note_rule_differences(rules: RuleSet, day: date, findings: Findings, law: int = 0) -> None:
     """Notes where the log's rules differ from the built-in ones; people must check the source."""
-    decided = [rule for rule in rules.entries if rule.confidence is Confidence.DECIDED]
-    for document, number in Counter(rule.source for rule in decided).items():
+    decided_rules = [rule for rule in rules.entries if rule.confidence is Confidence.DECIDED]
+    for document, number in Counter(rule.source for rule in decided_rules).items():
         findings.add("log_rules.decided", count=number, document=document)
-    known = {rule.key: rule for rule in rules_at(day).entries}
-    stated = {rule.key for rule in (*rules.entries, *UNSAID)}
-    unsaid = dict.fromkeys(rule_title(known[key]) for key in sorted(known.keys() - stated))
-    if unsaid:
-        findings.add("log_rules.unstated", rules=join(unsaid, "; "))
-    replaced = replaced_keys(rules) if law >= 4 else set()
+    default_rules = {rule.key: rule for rule in rules_at(day).entries}
+    stated_keys = {rule.key for rule in (*rules.entries, *UNSAID)}
+    unstated_titles = dict.fromkeys(
+        rule_title(default_rules[key]) for key in sorted(default_rules.keys() - stated_keys)
+    )
+    if unstated_titles:
+        findings.add("log_rules.unstated", rules=join(unstated_titles, "; "))
+    replaced_rule_keys = replaced_keys(rules) if law >= FIRST_LAW_WITH_REPLACED_RULES else set()
     for rule in rules.entries:
-        default = known.get(rule.key, rule)
+        default = default_rules.get(rule.key, rule)
         if rule.value == default.value or rule in UNSAID:
             continue
-        permitted = rule.key in replaced or (rule in decided and default.adjustable)
+        is_permitted = rule.key in replaced_rule_keys or (
+            rule in decided_rules and default.adjustable
+        )
         findings.add(
-            "log_rules.adjusted" if permitted else "log_rules.differs",
-            rule=neutral_note(default) if permitted else rule_words(default.note_vi),
-            values=_compared(rule.value, default.value),
+            "log_rules.adjusted" if is_permitted else "log_rules.differs",
+            rule=neutral_note(default) if is_permitted else rule_words(default.note_vi),
+            values=_comparison_text(rule.value, default.value),
         )
 
 
@@ -44,24 +51,25 @@ def note_decision_mismatches(
     """Flags agenda items whose vote used another decision type (majority) than was planned."""
     payloads = [entry.data or {} for entry in log if entry.type in ("convened", "motion-proposed")]
     results = (entry for entry in log if entry.type in ("vote-announced", "count-announced"))
-    announced = {(entry.data or {}).get("motion"): entry.seq for entry in results}
-    motions = [motion for motion in payloads[1:] if motion.get("motion") in announced]
-    for item in payloads[0].get("items", ()) if payloads else ():
-        voted = [motion for motion in motions if motion["item"] == item["id"]]
-        kinds = [motion["decision"] for motion in voted]
-        wanted = item.get("decision") or ""
-        if wanted and kinds and wanted not in kinds:
-            preliminary = all(map(_preliminary, voted))
+    result_seqs = {(entry.data or {}).get("motion"): entry.seq for entry in results}
+    motions = [motion for motion in payloads[1:] if motion.get("motion") in result_seqs]
+    agenda = payloads[0].get("items", ()) if payloads else ()
+    for item in agenda:
+        item_motions = [motion for motion in motions if motion["item"] == item["id"]]
+        kinds = [motion["decision"] for motion in item_motions]
+        planned_kind = item.get("decision") or ""
+        if planned_kind and kinds and planned_kind not in kinds:
+            all_preliminary = all(map(_is_preliminary, item_motions))
             findings.add(
-                "log_rules.preliminary_majority" if preliminary else "log_rules.other_majority",
-                announced[voted[-1]["motion"]],
+                "log_rules.preliminary_majority" if all_preliminary else "log_rules.other_majority",
+                result_seqs[item_motions[-1]["motion"]],
                 item=item["number"],
-                planned=_majority(rules, wanted),
-                used=_majority(rules, kinds[-1]),
+                planned=_majority_title(rules, planned_kind),
+                used=_majority_title(rules, kinds[-1]),
             )
 
 
-def _preliminary(motion: Mapping[str, Any]) -> bool:
+def _is_preliminary(motion: Mapping[str, Any]) -> bool:
     """Whether a motion only prepares the item's decision: procedure, or part of a draft."""
     matter = motion.get("matter") or {}
     draft = motion.get("draft") or {}
@@ -69,7 +77,7 @@ def _preliminary(motion: Mapping[str, Any]) -> bool:
     return on_part or matter.get("purpose") in (*OFFICES, *PROCEDURE)
 
 
-def _majority(rules: RuleSet, decision: str) -> str:
+def _majority_title(rules: RuleSet, decision: str) -> str:
     key = f"decision.{decision}.threshold"
     return next((rule_title(rule) for rule in rules.entries if rule.key == key), decision)
 
@@ -89,14 +97,13 @@ _WORDS: Mapping[RuleValue, str] = {
 }
 
 
-def _compared(logged: RuleValue, default: RuleValue) -> str:
+def _comparison_text(logged: RuleValue, default: RuleValue) -> str:
     """Returns a sentence comparing a logged rule value with the default; "" for lists."""
     if isinstance(default, tuple) or isinstance(logged, tuple):
         return ""
-    there, here = (_word(value) for value in (logged, default))
-    return phrase("log_rules.values", logged=there, default=here)
+    return phrase("log_rules.values", logged=_value_text(logged), default=_value_text(default))
 
 
-def _word(value: RuleValue) -> str:
-    named = value is None or isinstance(value, bool | str)
-    return _WORDS.get(value, str(value)) if named else str(value)
+def _value_text(value: RuleValue) -> str:
+    has_name = value is None or isinstance(value, bool | str)
+    return _WORDS.get(value, str(value)) if has_name else str(value)

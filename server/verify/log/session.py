@@ -64,8 +64,8 @@ class RecomputedSession:
 
 def uncounted_types(log: Sequence[VerifiedEntry]) -> frozenset[str]:
     """Returns the entry types whose content this log's attendance and votes do not depend on."""
-    calls = any(entry.type == "call-arrived" for entry in log)
-    return UNCOUNTED - HOLD_ENTRY_TYPES if calls else UNCOUNTED
+    has_calls = any(entry.type == "call-arrived" for entry in log)
+    return UNCOUNTED - HOLD_ENTRY_TYPES if has_calls else UNCOUNTED
 
 
 def read_session(log: Sequence[VerifiedEntry], findings: Findings) -> RecomputedSession | None:
@@ -86,11 +86,11 @@ def _recompute(log: Sequence[VerifiedEntry], findings: Findings) -> RecomputedSe
         findings.add("log.rules_version", 1)
         return None
     reader = SessionChecker(log, rules)
-    uncounted = uncounted_types(log)
+    ignored_types = uncounted_types(log)
     for entry in log:
         if entry.data is None:
             reader.procedure.note_erased(entry.type)
-            if entry.type not in uncounted:
+            if entry.type not in ignored_types:
                 reader.note_erased(entry)
             continue
         try:
@@ -122,10 +122,10 @@ class SessionChecker:
         self.end: VerifiedEntry | None = None
         self.faults: list[Finding] = []
         self.gaps = 0
-        self.noted: list[Finding] = []  # of standings and amendments, since the convening
-        self.summons: Mapping[str, Any] = first  # or its last amendment
+        self.noted: list[Finding] = []  # notes on changed standings and amended summonses
+        self.summons: Mapping[str, Any] = first  # replaced by each amendment
         self.sealed: list[str] = []  # SHA-256 of each report, as the log states them
-        self.returned = ""  # of the report that was returned last, if nothing came after
+        self.returned = ""  # SHA-256 of the report, if the latest review sent it back
         self.corrections = 0
         self.recording = False
         self.erased: list[int] = []  # entries that count, and whose content was destroyed
@@ -134,7 +134,7 @@ class SessionChecker:
     def read(self, entry: VerifiedEntry) -> None:
         data = entry.data or {}
         if self.end is not None and entry.type not in AFTER_END:
-            self.faults.append(finding("log.after_end", entry.seq, seq=entry.seq))
+            self._add_fault("log.after_end", entry)
         try:
             # An amendment's chair is looked up on its own roster.
             if entry.type == AMENDED:
@@ -143,9 +143,9 @@ class SessionChecker:
             if entry.type != AMENDED:
                 self.roll.read(entry, self.heads)
             self.count.read(entry)
-            self._read(entry, data)
+            self._read_own_entry(entry, data)
         except REFUSALS:
-            self.faults.append(finding("log.malformed", entry.seq, seq=entry.seq))
+            self._add_fault("log.malformed", entry)
 
     def report_interruption(self, error: Exception, findings: Findings) -> None:
         """Reports the faults that were found before a checker raised, and that it stopped."""
@@ -162,34 +162,37 @@ class SessionChecker:
         if entry.type in ENDS:
             self.end = entry
 
+    def _add_fault(self, key: str, entry: VerifiedEntry) -> None:
+        self.faults.append(finding(key, entry.seq, seq=entry.seq))
+
     def _faults(self) -> tuple[list[Finding], ...]:
         return self.roll.faults, self.count.faults, self.faults, self.procedure.faults
 
-    def _verdict(self, findings: Findings, faults: list[Finding], fine: Finding) -> None:
+    def _report_outcome(self, findings: Findings, faults: list[Finding], success: Finding) -> None:
         self._report_faults(findings, faults)
         if not faults:
-            findings.found.append(fine)
+            findings.found.append(success)
 
     def _report_faults(self, findings: Findings, faults: list[Finding]) -> None:
-        certain = self.faults_before.get(id(faults), len(faults))
-        findings.found += faults[:certain]
-        for fault in faults[certain:]:
+        certain_count = self.faults_before.get(id(faults), len(faults))
+        findings.found += faults[:certain_count]
+        for fault in faults[certain_count:]:
             findings.add("log.after_erasure", fault.moment, seq=self.erased[0], what=fault.sentence)
 
-    def _read(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
+    def _read_own_entry(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
         match entry.type:
             case "rescheduled" if data.get("rules") is not None:
-                self._ruled(entry, data)
+                self._switch_rules(entry, data)
             case "summons-amended":
                 self.noted.append(
                     amendment_note(entry, self.summons, self.procedure.vacancy.starts_at)
                 )
                 self.summons = data
             case "roll-call-finished":
-                self._roll_finished(entry, data)
+                self._check_roll_call(entry, data)
             case "minutes-read":
                 if hashlib.sha256(data["text"].encode()).hexdigest() != data["hash"]:
-                    self.faults.append(finding("log.minutes_hash", entry.seq, seq=entry.seq))
+                    self._add_fault("log.minutes_hash", entry)
                 self.minutes_hash = data["hash"]
                 self.minutes_agreed = False
             case "item-reopened":
@@ -198,41 +201,39 @@ class SessionChecker:
             case "minutes-agreed":
                 self.minutes_agreed = data["hash"] == self.minutes_hash
                 if data["hash"] != self.minutes_hash:
-                    self.faults.append(
-                        finding("log.other_minutes_agreed", entry.seq, seq=entry.seq)
-                    )
+                    self._add_fault("log.other_minutes_agreed", entry)
             case "standing-noted":
-                self._noted(entry, data)
+                self._note_standing(entry, data)
             case "opened":
                 self.recording = data["recorder"] == "recording"
-                self._must_record(entry, phrase("log.opening"))
+                self._require_recording(entry, phrase("log.opening"))
             case "recorder-changed":
                 self.gaps += data["state"] == "stopped"
                 self.recording = data["state"] == "recording"
             case "vote-opened":
-                self._must_record(entry, phrase("log.voting"))
+                self._require_recording(entry, phrase("log.voting"))
             case "vote-announced" | "count-announced":
-                self._must_record(entry, phrase("log.announcing"))
+                self._require_recording(entry, phrase("log.announcing"))
             case "head-witnessed":
-                earlier = 1 <= data["seq"] < entry.seq
-                if not earlier or self.heads[data["seq"] - 1] != data["head"]:
-                    self.faults.append(finding("log.other_head", entry.seq, seq=entry.seq))
+                is_earlier = 1 <= data["seq"] < entry.seq
+                if not is_earlier or self.heads[data["seq"] - 1] != data["head"]:
+                    self._add_fault("log.other_head", entry)
             case "report-sealed":
                 self.sealed.append(data["sha256"])
             case "report-reviewed":
                 if data["sha256"] not in self.sealed:
-                    self.faults.append(finding("log.review_unknown", entry.seq, seq=entry.seq))
+                    self._add_fault("log.review_unknown", entry)
                 self.returned = data["sha256"] if data["state"] == "returned" else ""
             case "report-corrected":
-                self._corrected(entry, data)
+                self._check_correction(entry, data)
             case kind if kind in ENDS:
                 self.end = entry
                 if kind == "closed":
-                    self._closed(entry, data)
+                    self._check_closing(entry, data)
             case _:
                 pass
 
-    def _noted(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
+    def _note_standing(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
         """Notes a member's suspension or reinstatement; people must check the cited document."""
         person = data["person"]
         document = data["document"]
@@ -244,11 +245,11 @@ class SessionChecker:
             return
         if data["since"] is None:
             raise Malformed("a suspension without a date")
-        voted = sum(
-            person in put.ballots or (motion, person) in self.count.ledger.counting
-            for motion, put in self.count.motions.items()
+        ballot_count = sum(
+            person in state.ballots or (motion, person) in self.count.ledger.counting
+            for motion, state in self.count.motions.items()
         )
-        before = phrase("log.voted_before", count=voted) if voted else ""
+        ballots_note = phrase("log.voted_before", count=ballot_count) if ballot_count else ""
         since = date.fromisoformat(data["since"])
         self.noted.append(
             finding(
@@ -256,43 +257,43 @@ class SessionChecker:
                 entry.seq,
                 seq=entry.seq,
                 person=name,
-                standing=_BARRED[data["standing"]],
+                standing=_STANDING_NAMES[data["standing"]],
                 day=f"{since:%d/%m/%Y}",
                 document=document,
-                ballots=before,
+                ballots=ballots_note,
             )
         )
 
-    def _ruled(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
+    def _switch_rules(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
         """Switches to the rules that a rescheduling brought, after checking their version."""
         rules = rules_of_log(data["rules"])
         if rules.version != data["rule_version"]:
-            self.faults.append(finding("log.new_rules_version", entry.seq, seq=entry.seq))
+            self._add_fault("log.new_rules_version", entry)
         self.written_rules = rules
         rules = held_under(rules, self.kind, self.mode)
         self.rules = self.count.rules = self.procedure.vacancy.rules = rules
 
-    def _corrected(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
+    def _check_correction(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
         """Checks that a correction is to the latest report, which was sent back, and its number."""
         self.corrections += 1
         newest = self.sealed[-1] if self.sealed else ""
         if data["version"] != self.corrections + 1:
-            self.faults.append(finding("log.correction_number", entry.seq, seq=entry.seq))
+            self._add_fault("log.correction_number", entry)
         if not self.returned or not data["corrects"] == self.returned == newest:
-            self.faults.append(finding("log.correction_unasked", entry.seq, seq=entry.seq))
+            self._add_fault("log.correction_unasked", entry)
 
-    def _must_record(self, entry: VerifiedEntry, act: str) -> None:
+    def _require_recording(self, entry: VerifiedEntry, act: str) -> None:
         if self.rules.flag("recording.required") and not self.recording:
             self.faults.append(finding("log.unrecorded", entry.seq, act=act, seq=entry.seq))
 
-    def _roll_finished(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
+    def _check_roll_call(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
         standings = [person.standing for person in self.roll.people.values()]
-        here = self.roll.present
-        base = voting_base(standings, here, self.rules, came=self.roll.came)
-        count = quorum(base, here, self.rules)
+        present_members = self.roll.present
+        base = voting_base(standings, present_members, self.rules, came=self.roll.came)
+        count = quorum(base, present_members, self.rules)
         present = count.present
         if self.rules.share("quorum.of_summoned") and not count.floor_met:
-            self.faults.append(finding("log.no_quorum", entry.seq, seq=entry.seq))
+            self._add_fault("log.no_quorum", entry)
         if data["present"] != present:
             self.faults.append(
                 finding(
@@ -304,7 +305,7 @@ class SessionChecker:
                 )
             )
 
-    def _closed(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
+    def _check_closing(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
         counts = self._counts()
         for name, number in counts.items():
             if data[name] != number:
@@ -313,7 +314,7 @@ class SessionChecker:
                         "log.wrong_figure",
                         entry.seq,
                         seq=entry.seq,
-                        figure=_NAMES[name],
+                        figure=_FIGURE_NAMES[name],
                         stated=data[name],
                         actual=number,
                     )
@@ -325,23 +326,23 @@ class SessionChecker:
 
     def _counts(self) -> dict[str, int]:
         people = self.roll.people.values()
-        excused = len(self.roll.excused)
-        attended = sum(p.attended for p in people)
+        excused_count = len(self.roll.excused)
+        attended_count = sum(person.attended for person in people)
         return {
             "members": len(people),
-            "official": sum(p.standing.official for p in people),
-            "attended": attended,
-            "absent_with_reason": excused,
-            "absent": len(people) - attended - excused,
+            "official": sum(person.standing.official for person in people),
+            "attended": attended_count,
+            "absent_with_reason": excused_count,
+            "absent": len(people) - attended_count - excused_count,
         }
 
     def _guests(self) -> str:
         """Returns a phrase that splits the roster's total into own and temporary members."""
-        guests = [p for p in self.roll.people.values() if p.standing.temporary_here]
+        guests = [person for person in self.roll.people.values() if person.standing.temporary_here]
         if not guests:
             return ""
-        own = len(self.roll.people) - len(guests)
-        return phrase("log.guests", own=own, guests=len(guests))
+        own_count = len(self.roll.people) - len(guests)
+        return phrase("log.guests", own=own_count, guests=len(guests))
 
     def report_findings(self, findings: Findings) -> RecomputedSession:
         roll = self.roll
@@ -349,14 +350,18 @@ class SessionChecker:
         if self.erased:
             numbers = ", ".join(map(str, self.erased))
             findings.add("log.erased", self.erased[0], entries=numbers)
-        self._verdict(findings, roll.faults, _signed(roll.certificates, roll.signed_check_ins))
+        self._report_outcome(
+            findings, roll.faults, _signatures_finding(roll.certificates, roll.signed_check_ins)
+        )
         report_single_sign_on(self.log, findings)
         report_passkey_alone(self.log, findings)
-        self._verdict(findings, count.faults, _recounted(count.ballots, count.announced))
-        fine = finding("log.recomputed", guests=self._guests())
-        self._verdict(findings, self.faults, fine)
-        fine = finding("log.in_order", count=self.procedure.entries_read)
-        self._verdict(findings, self.procedure.faults, fine)
+        self._report_outcome(
+            findings, count.faults, _recount_finding(count.ballots, count.announced)
+        )
+        success = finding("log.recomputed", guests=self._guests())
+        self._report_outcome(findings, self.faults, success)
+        success = finding("log.in_order", count=self.procedure.entries_read)
+        self._report_outcome(findings, self.procedure.faults, success)
         if self.procedure.blind:
             findings.add("log.order_unchecked")
         day = self.procedure.vacancy.starts_at.astimezone(VIETNAM).date()
@@ -377,7 +382,7 @@ class SessionChecker:
             findings.gap("log.recorder_stopped", count=self.gaps)
         if self.end is None:
             findings.gap("log.not_ended")
-        results = {name: put.result for name, put in count.motions.items() if put.result}
+        results = {name: state.result for name, state in count.motions.items() if state.result}
         return RecomputedSession(
             session=self.log[0].session,
             installation=roll.installation,
@@ -390,11 +395,11 @@ class SessionChecker:
         )
 
 
-_BARRED = {
+_STANDING_NAMES = {
     "suspended": phrase("summons.suspended"),
     "prosecuted": phrase("summons.prosecuted"),
 }
-_NAMES = {
+_FIGURE_NAMES = {
     "members": phrase("log.members"),
     "official": phrase("log.official"),
     "attended": phrase("log.attended"),
@@ -414,52 +419,52 @@ def check_witness(
     `unknown` is the finding level for a signature by another key: `broken` at the committee, which
     knows all its keys.
     """
-    by_id = {key.key_id: key for key in keys}
-    good = 0
-    last = 0
-    strange = list[int]()
-    used: dict[str, str] = {}
+    keys_by_id = {key.key_id: key for key in keys}
+    countersigned_count = 0
+    countersigned_seq = 0
+    unknown_key_seqs = list[int]()
+    fingerprints: dict[str, str] = {}
     for entry in log:
         statement = _upper_statement(entry)
         if statement is None or entry.data is None:
             continue
-        key = by_id.get(entry.data["key_id"])
+        key = keys_by_id.get(entry.data["key_id"])
         if key is None:
-            strange.append(entry.seq)
+            unknown_key_seqs.append(entry.seq)
         elif not key.verify(statement, entry.data["signature"]):
             findings.add("log.countersignature_invalid", entry.seq, seq=entry.seq)
             return
         elif entry.type == "report-reviewed":
-            what = (
-                phrase("terms.accepted")
-                if entry.data["state"] == "accepted"
-                else phrase("terms.returned")
-            )
-            findings.add("log.reviewed", entry.seq, decision=what, seq=entry.seq)
+            is_accepted = entry.data["state"] == "accepted"
+            decision = phrase("terms.accepted") if is_accepted else phrase("terms.returned")
+            findings.add("log.reviewed", entry.seq, decision=decision, seq=entry.seq)
         elif entry.type == "report-received":
             findings.add("enclosed.received", entry.seq, number=entry.data["number"])
         else:
-            good = good + 1
-            last = entry.data["seq"]
+            countersigned_count += 1
+            countersigned_seq = entry.data["seq"]
         if key is not None:
-            used[key.key_id] = fingerprint(key)
+            fingerprints[key.key_id] = fingerprint(key)
     # The keys come with the evidence: only the comparison shows whose they are.
-    if good:
+    if countersigned_count:
         findings.add(
-            "log.countersigned", count=good, seq=last, fingerprint=", ".join(used.values())
+            "log.countersigned",
+            count=countersigned_count,
+            seq=countersigned_seq,
+            fingerprint=", ".join(fingerprints.values()),
         )
-    elif used:
-        findings.add("log.committee_key", fingerprint=", ".join(used.values()))
-    if strange and unknown == "broken":
-        numbers = ", ".join(map(str, strange))
-        findings.add("log.countersignature_forged", strange[0], entries=numbers)
-    elif strange:
+    elif fingerprints:
+        findings.add("log.committee_key", fingerprint=", ".join(fingerprints.values()))
+    if unknown_key_seqs and unknown == "broken":
+        numbers = ", ".join(map(str, unknown_key_seqs))
+        findings.add("log.countersignature_forged", unknown_key_seqs[0], entries=numbers)
+    elif unknown_key_seqs:
         findings.add(
             "log.key_unknown" if unknown == "note" else "log.key_absent",
-            strange[0],
-            count=len(strange),
+            unknown_key_seqs[0],
+            count=len(unknown_key_seqs),
         )
-    if not good and not strange:
+    if not countersigned_count and not unknown_key_seqs:
         findings.gap("log.not_countersigned")
 
 
@@ -480,14 +485,14 @@ def _upper_statement(entry: VerifiedEntry) -> dict[str, Any] | None:
     return {"purpose": purpose, "session": entry.session, **signed_fields}
 
 
-def _signed(keys: int, check_ins: int) -> Finding:
+def _signatures_finding(keys: int, check_ins: int) -> Finding:
     """Returns the finding on valid device keys and check-ins, avoiding a misleading zero."""
     if not check_ins:
         return finding("log.keys_signed", keys=keys) if keys else finding("log.no_devices")
     return finding("log.check_ins_signed", keys=keys, check_ins=check_ins)
 
 
-def _recounted(ballots: int, results: int) -> Finding:
-    signed = phrase("log.ballots", count=ballots) if ballots else phrase("log.no_ballots")
-    again = phrase("log.results", count=results) if results else phrase("log.no_results")
-    return finding("log.recounted", ballots=signed, results=again)
+def _recount_finding(ballots: int, results: int) -> Finding:
+    ballots_text = phrase("log.ballots", count=ballots) if ballots else phrase("log.no_ballots")
+    results_text = phrase("log.results", count=results) if results else phrase("log.no_results")
+    return finding("log.recounted", ballots=ballots_text, results=results_text)

@@ -7,7 +7,7 @@ from bisect import bisect_right
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import Any
+from typing import Any, NamedTuple
 
 from server.verify.catalogue import Text, phrase
 from server.verify.chain import VerifiedEntry
@@ -30,28 +30,41 @@ class FloorTurn:
     in_room: bool  # together with others: the room's own device may have the voice
 
 
+class LoggedGap(NamedTuple):
+    """A gap in the recording, as the log declares it."""
+
+    track: str  # empty if nothing at all was recorded
+    from_ms: int
+    to_ms: int
+
+
+class _Floor(NamedTuple):
+    person: str
+    since: float
+
+
 @dataclass(slots=True)
 class SessionTimeline:
     """The times of a session. Spans are sorted and disjoint."""
 
-    gathered: float  # since when the recorder is there
+    gathered: float  # when the waiting room opened; the recorder runs from then on
     opened: float
     ended: float
     names: Mapping[str, str]
     working: list[Span] = field(default_factory=list)  # without the breaks
     stops: list[Span] = field(default_factory=list)  # the log says that nothing was recorded
     heads: list[float] = field(default_factory=list)  # the recorder reported its manifest's end
-    entries: list[float] = field(default_factory=list)  # what others wrote from the opening on
-    gaps: dict[int, tuple[str, int, int]] = field(default_factory=dict)  # track, from, to in ms
+    entries: list[float] = field(default_factory=list)  # times of entries by people or the system
+    gaps: dict[int, LoggedGap] = field(default_factory=dict)  # by the number of the gap
     turns: list[FloorTurn] = field(default_factory=list)
     pauses: dict[str, list[Span]] = field(default_factory=dict)  # by person: their slip was open
-    results: list[float] = field(default_factory=list)  # announced
+    results: list[float] = field(default_factory=list)  # when results were announced
     stopped_for_good: float = float("inf")
-    closed: bool = True  # and not broken off
+    closed: bool = True  # False if the session was adjourned or abandoned
 
     def name(self, person: str) -> str:
-        known = self.names.get(person)
-        return phrase("terms.comrade", name=known) if known else phrase("terms.room")
+        full_name = self.names.get(person)
+        return phrase("terms.comrade", name=full_name) if full_name else phrase("terms.room")
 
 
 def session_timeline(log: Sequence[VerifiedEntry]) -> SessionTimeline | None:
@@ -68,25 +81,32 @@ def session_timeline(log: Sequence[VerifiedEntry]) -> SessionTimeline | None:
         names_of(log),
     )
     times.closed = end.type == "closed"
-    _record(times, log)
-    _people(times, log[: end.seq])
+    _add_recorder_times(times, log)
+    _add_turns_and_results(times, log[: end.seq])
     for by_person in slip_pauses(log).values():
         for person, spans in by_person.items():
             times.pauses[person] = merge_spans([*times.pauses.get(person, ()), *spans])
+    breaks = _recesses(log[: end.seq], times.ended)
+    times.working = subtract_spans([(times.opened, times.ended)], breaks)
+    return times
+
+
+def _recesses(log: Sequence[VerifiedEntry], session_end: float) -> list[Span]:
+    """Returns the session's breaks. A break that was never ended lasts until `session_end`."""
     breaks = list[Span]()
     since = None
-    for entry in log[: end.seq]:
+    for entry in log:
         if entry.type == "recess-begun":
             since = entry.time.timestamp()
         elif entry.type == "resumed" and since is not None:
             breaks.append((since, entry.time.timestamp()))
             since = None
-    breaks += [(since, times.ended)] if since is not None else []
-    times.working = subtract_spans([(times.opened, times.ended)], merge_spans(breaks))
-    return times
+    if since is not None:
+        breaks.append((since, session_end))
+    return merge_spans(breaks)
 
 
-def _record(times: SessionTimeline, log: Sequence[VerifiedEntry]) -> None:
+def _add_recorder_times(times: SessionTimeline, log: Sequence[VerifiedEntry]) -> None:
     """Adds the recorder's logged checkpoints, gaps and stops to the timeline."""
     stops = list[Span]()
     since = None
@@ -97,42 +117,45 @@ def _record(times: SessionTimeline, log: Sequence[VerifiedEntry]) -> None:
             times.heads.append(at)
             times.stopped_for_good = at if entry.type == "recording-finished" else float("inf")
         elif entry.type == "recording-gap" and data:
-            times.gaps[data["number"]] = (data["track"], data["from_ms"], data["to_ms"])
+            times.gaps[data["number"]] = LoggedGap(data["track"], data["from_ms"], data["to_ms"])
         elif entry.type in ("opened", "recorder-changed") and data:
-            recording = data.get("recorder", data.get("state")) == "recording"
-            if recording and since is not None:
+            is_recording = data.get("recorder", data.get("state")) == "recording"
+            if is_recording and since is not None:
                 stops.append((since, at))
                 since = None
-            elif not recording and since is None:
-                earlier = data.get("since")
-                since = datetime.fromisoformat(earlier).timestamp() if earlier else at
+            elif not is_recording and since is None:
+                logged_start = data.get("since")
+                since = datetime.fromisoformat(logged_start).timestamp() if logged_start else at
         if times.opened < at <= times.ended and entry.actor not in _NOT_BY_PEOPLE:
             times.entries.append(at)
-    stops += [(since, times.ended)] if since is not None and since < times.ended else []
+    if since is not None and since < times.ended:
+        stops.append((since, times.ended))
     times.stops = merge_spans(stops)
 
 
 _OFF_THE_FLOOR = ("floor-ended", "left", "removed", "check-in-struck", "standing-noted")
 
 
-def _people(times: SessionTimeline, log: Iterable[VerifiedEntry]) -> None:
+def _add_turns_and_results(times: SessionTimeline, log: Iterable[VerifiedEntry]) -> None:
     """Adds speaking turns and the times of announced results to the timeline."""
     in_room = set[str]()
-    floor: tuple[str, float] | None = None
+    floor: _Floor | None = None
     for entry in log:
         at = entry.time.timestamp()
         data = entry.data or {}
         person = str(data.get("person", ""))
-        gone = entry.type in _OFF_THE_FLOOR and floor and floor[0] == person
-        if floor and (gone or entry.type in ("floor-given", *ENDS)):
-            times.turns.append(FloorTurn(*floor, at, floor[0] in in_room))
+        has_left_floor = entry.type in _OFF_THE_FLOOR and floor and floor.person == person
+        if floor and (has_left_floor or entry.type in ("floor-given", *ENDS)):
+            times.turns.append(FloorTurn(floor.person, floor.since, at, floor.person in in_room))
             floor = None
-        if entry.type == "checked-in":
-            (in_room.add if data.get("place") == "in_room" else in_room.discard)(person)
+        if entry.type == "checked-in" and data.get("place") == "in_room":
+            in_room.add(person)
+        elif entry.type == "checked-in":
+            in_room.discard(person)
         elif seats_guest_in_room(entry):
             in_room.add(str(data.get("guest")))
         elif entry.type == "floor-given":
-            floor = (person, at)
+            floor = _Floor(person, at)
         elif entry.type in ("vote-announced", "count-announced"):
             times.results.append(at)
 
@@ -147,26 +170,30 @@ def slip_pauses(
     """
     pauses = dict[str, dict[str, list[Span]]]()
     since = dict[str, float]()
-    voting = None
+    open_motion = None
     for entry in log:
         at = entry.time.timestamp()
         data = entry.data or {}
         person = str(data.get("person"))
-        ended = list[str]()
-        in_vote = voting is not None and data.get("motion") == voting
+        resuming_people = list[str]()
+        in_vote = open_motion is not None and data.get("motion") == open_motion
         if entry.type == "slip-shown" and in_vote:
             since.setdefault(person, at)
         elif entry.type == "slip-hidden" and in_vote and person in since:
-            ended = [person]
-        over = entry.type in ("vote-opened", *ENDS)
-        over = over or (in_vote and entry.type in ("vote-closed", "vote-voided"))
-        for who in list(since) if over else ended:
-            pauses.setdefault(str(voting), {}).setdefault(who, []).append((since.pop(who), at))
-        if over:
-            voting = data["motion"] if entry.type == "vote-opened" and data.get("box") else None
+            resuming_people = [person]
+        ends_vote = entry.type in ("vote-opened", *ENDS)
+        ends_vote = ends_vote or (in_vote and entry.type in ("vote-closed", "vote-voided"))
+        for member in list(since) if ends_vote else resuming_people:
+            pauses.setdefault(str(open_motion), {}).setdefault(member, []).append(
+                (since.pop(member), at)
+            )
+        if ends_vote:
+            open_motion = (
+                data["motion"] if entry.type == "vote-opened" and data.get("box") else None
+            )
     if until is not None:
         for person, at in since.items():
-            pauses.setdefault(str(voting), {}).setdefault(person, []).append((at, until))
+            pauses.setdefault(str(open_motion), {}).setdefault(person, []).append((at, until))
     return pauses
 
 
@@ -178,23 +205,23 @@ def span_of(segment: Mapping[str, Any]) -> Span:
 
 def merge_spans(spans: Iterable[Span], join: float = 0) -> list[Span]:
     """Sorts spans and merges those that overlap or are at most `join` apart."""
-    merged = list[Span]()
+    merged_spans = list[Span]()
     for begin, end in sorted(spans):
-        if merged and begin <= merged[-1][1] + join:
-            merged[-1] = (merged[-1][0], max(merged[-1][1], end))
+        if merged_spans and begin <= merged_spans[-1][1] + join:
+            merged_spans[-1] = (merged_spans[-1][0], max(merged_spans[-1][1], end))
         elif end > begin:
-            merged.append((begin, end))
-    return merged
+            merged_spans.append((begin, end))
+    return merged_spans
 
 
 def subtract_spans(spans: Iterable[Span], cut: Sequence[Span]) -> list[Span]:
     """Returns the parts of `spans` outside `cut`. Both must be sorted and disjoint."""
     remaining = list[Span]()
     for begin, end in spans:
-        for hole in _touching(cut, begin, end):
-            if hole[0] > begin:
-                remaining.append((begin, hole[0]))
-            begin = max(begin, hole[1])
+        for cut_begin, cut_end in _overlapping_spans(cut, begin, end):
+            if cut_begin > begin:
+                remaining.append((begin, cut_begin))
+            begin = max(begin, cut_end)
         if end > begin:
             remaining.append((begin, end))
     return remaining
@@ -202,11 +229,13 @@ def subtract_spans(spans: Iterable[Span], cut: Sequence[Span]) -> list[Span]:
 
 def clip_spans(spans: Sequence[Span], begin: float, end: float) -> list[Span]:
     """The parts of `spans` between the two times."""
-    return [(max(span[0], begin), min(span[1], end)) for span in _touching(spans, begin, end)]
+    return [
+        (max(start, begin), min(stop, end)) for start, stop in _overlapping_spans(spans, begin, end)
+    ]
 
 
 def span_containing(spans: Sequence[Span], at: float) -> Span | None:
-    return next(iter(_touching(spans, at, at)), None)
+    return next(iter(_overlapping_spans(spans, at, at)), None)
 
 
 def total_seconds(spans: Iterable[Span]) -> float:
@@ -237,7 +266,8 @@ def format_moment(at: float) -> str:
     return moment_at(at).strftime("%H:%M %d/%m/%Y")
 
 
-def _touching(spans: Sequence[Span], begin: float, end: float) -> Iterable[Span]:
+def _overlapping_spans(spans: Sequence[Span], begin: float, end: float) -> Iterable[Span]:
+    """Yields those of the sorted spans that overlap the period, found by binary search."""
     place = max(bisect_right(spans, (begin, float("inf"))) - 1, 0)
     while place < len(spans) and spans[place][0] <= end:
         if spans[place][1] > begin:

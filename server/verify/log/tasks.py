@@ -20,6 +20,10 @@ WORK_ENTRY_TYPES = frozenset(
     """task-given task-withdrawn task-reviewed petition-made petition-withdrawn score-claimed
     score-agreed step-begun note-corrected""".split()  # noqa: SIM905
 )
+# From this law version on, the score leaves out idle time and members who were not expected, and
+# no paper counts as sent before the summons.
+_STRICT_SCORE_LAW = 4
+# The letter with which the id of a task or a petition begins.
 _LETTERS = {"task-given": "t", "petition-made": "k"}
 Data = Mapping[str, Any]
 
@@ -40,8 +44,8 @@ class WorkChecker:
         self.passed: set[str] = set()
         self.drafted: set[str] = set()  # motions about a draft, whose tasks drafts.py checks
         self.speakers: dict[str, str] = {}  # keyed by person for a turn, else by note id
-        self.time = WorkingTime(counts_idle=self.law < 4)
-        self.summoned_at: datetime | None = None  # from law 4 on, no paper counts as sent earlier
+        self.time = WorkingTime(counts_idle=self.law < _STRICT_SCORE_LAW)
+        self.summoned_at: datetime | None = None  # only set from `_STRICT_SCORE_LAW` on
         self.total: int | None = None
 
     def contradiction(self, entry: VerifiedEntry, data: Data, current: str | None) -> str:
@@ -54,33 +58,34 @@ class WorkChecker:
                 return phrase("course.task_not_passed")
             case "task-given" if data["motion"] in self.drafted:
                 return ""  # a deadline may pass between the opening of the vote and its result
-            case "task-given" | "task-reviewed" if _past(data["due"], entry):
+            case "task-given" | "task-reviewed" if _is_past(data["due"], entry):
                 return phrase("course.due_in_past")
             case "task-shown" | "task-reviewed" if data["task"] not in self.brought:
                 return phrase("course.task_unknown")
             case "task-withdrawn" | "petition-withdrawn" | "note-corrected":
                 return (
-                    "" if _about(entry, data) in self.standing else phrase("course.not_correctable")
+                    ""
+                    if _target_id(entry, data) in self.standing
+                    else phrase("course.not_correctable")
                 )
             case "step-begun" if data["item"] != current:
                 return phrase("course.step_elsewhere")
-            case "score-claimed" if not self._adds_up(entry, data):
+            case "score-claimed" if not self._is_score_correct(entry, data):
                 return phrase("course.wrong_score")
             case "score-agreed" if data["total"] != self.total:
                 return phrase("course.other_score")
             case _:
                 return ""
 
-    def _adds_up(self, entry: VerifiedEntry, data: Data) -> bool:
+    def _is_score_correct(self, entry: VerifiedEntry, data: Data) -> bool:
         rules = self.vacancy.rules
-        claimed = {row["key"]: row["points"] for row in data["lines"]}
-        lines = list(score_lines(rules, self._measures(entry), claimed))
+        claimed_points = {row["key"]: row["points"] for row in data["lines"]}
+        lines = list(score_lines(rules, self._measures(entry), claimed_points))
         total = sum(row.points for row in lines)
-        expected = [
-            {**asdict(row), "label": ""} for row in lines
-        ]  # another version has other words
+        # Labels are not compared, because another release may word them differently.
+        expected_lines = [{**asdict(row), "label": ""} for row in lines]
         return (
-            expected == [{**row, "label": ""} for row in data["lines"]]
+            expected_lines == [{**row, "label": ""} for row in data["lines"]]
             and all(0 <= row.points <= row.most for row in lines)
             and (data["total"], data["grade"]) == (total, grade(total, rules))
         )
@@ -89,32 +94,38 @@ class WorkChecker:
         rules = self.vacancy.rules
         starts_at = self.vacancy.starts_at
         people = self.roll.people
-        if self.law >= 4:
+        if self.law >= _STRICT_SCORE_LAW:
             people = {name: p for name, p in people.items() if p.as_attendee(rules).expected}
-        expected = [p for p in people.values() if self.law >= 4 or not not_expected(p.standing)]
-        absentees = [person for person in expected if not person.attended]
-        unexcused = any(not (person.excused or person.removed) for person in absentees)
-        came = {name for name, person in people.items() if person.attended}
-        latest = starts_at - timedelta(days=rules.number("materials.lead_days"))
+        expected_members = [
+            p
+            for p in people.values()
+            if self.law >= _STRICT_SCORE_LAW or not not_expected(p.standing)
+        ]
+        absentees = [person for person in expected_members if not person.attended]
+        has_unexcused = any(not (person.excused or person.removed) for person in absentees)
+        attendees = {name for name, person in people.items() if person.attended}
+        papers_deadline = starts_at - timedelta(days=rules.number("materials.lead_days"))
         day = starts_at.astimezone(VIETNAM).date().isoformat()
-        done = [task for task, outcome in self.outcomes.items() if outcome == "done"]
-        owed = [task for task, due in self.brought.items() if due <= day or task in done]
+        done_tasks = [task for task, outcome in self.outcomes.items() if outcome == "done"]
+        due_tasks = [task for task, due in self.brought.items() if due <= day or task in done_tasks]
         minutes = self.time.until(entry.time) // timedelta(minutes=1)
-        timely = sum(parse_log_time(at) <= latest for at in self.papers.values())
-        if self.summoned_at and self.summoned_at > latest:
-            timely = 0
+        timely_papers = sum(parse_log_time(at) <= papers_deadline for at in self.papers.values())
+        if self.summoned_at and self.summoned_at > papers_deadline:
+            timely_papers = 0
         return {
             "length": Measure(max(0, minutes), least_minutes(self.kind, rules)),
-            "present": Measure(len(expected) - len(absentees), len(expected), unexcused),
-            "papers": Measure(timely, len(self.papers)),
-            "speakers": Measure(len(came & set(self.speakers.values())), len(came)),
-            "tasks": Measure(len(done), len(owed)),
+            "present": Measure(
+                len(expected_members) - len(absentees), len(expected_members), has_unexcused
+            ),
+            "papers": Measure(timely_papers, len(self.papers)),
+            "speakers": Measure(len(attendees & set(self.speakers.values())), len(attendees)),
+            "tasks": Measure(len(done_tasks), len(due_tasks)),
         }
 
     def follow(self, entry: VerifiedEntry, data: Data) -> None:
         self.time.follow(entry, self.roll.people)
         match entry.type:
-            case "convened" if self.law >= 4:
+            case "convened" if self.law >= _STRICT_SCORE_LAW:
                 self.summoned_at = entry.time
             case "document-added":
                 self.papers[data["document"]["id"]] = data["document"]["uploaded_at"]
@@ -135,8 +146,8 @@ class WorkChecker:
                 self.entered[entry.type] += 1
                 self.standing.add(data["id"])
             case "task-withdrawn" | "petition-withdrawn" | "note-corrected" if not data.get("text"):
-                self.standing.discard(_about(entry, data))
-                self.speakers.pop(_about(entry, data), None)
+                self.standing.discard(_target_id(entry, data))
+                self.speakers.pop(_target_id(entry, data), None)
             case "task-reviewed":
                 self.outcomes[data["task"]] = data["outcome"]
             case "score-claimed":
@@ -145,10 +156,10 @@ class WorkChecker:
                 pass
 
 
-def _about(entry: VerifiedEntry, data: Data) -> str:
+def _target_id(entry: VerifiedEntry, data: Data) -> str:
     """Returns the id of the task, petition or note that a log entry withdraws or corrects."""
     return str(data[entry.type.partition("-")[0]])
 
 
-def _past(due: str | None, entry: VerifiedEntry) -> bool:
+def _is_past(due: str | None, entry: VerifiedEntry) -> bool:
     return due is not None and date.fromisoformat(due) < entry.time.astimezone(VIETNAM).date()

@@ -72,8 +72,8 @@ class BarredMatters:
         return barred_from_telephone((), paper.get("contents", ()), rules)
 
     def _any_barred(self, items: set[str], rules: RuleSet) -> bool:
-        attached = (row for row in self.documents.values() if row["item_id"] in items)
-        contents = [name for row in attached for name in row.get("contents", ())]
+        attachments = (row for row in self.documents.values() if row["item_id"] in items)
+        contents = [name for row in attachments for name in row.get("contents", ())]
         contents += [name for item in items for name in self.contents.get(item, ())]
         decisions = {kind for item in items for kind in self.decisions[item]}
         return bool(items & self.secret) or barred_from_telephone(decisions, contents, rules)
@@ -120,15 +120,15 @@ class CallChecker:
         if kind == "rescheduled" and data.get("rules"):
             self.rules = rules_of_log(data["rules"])
         elif kind == "summons-amended":
-            listed = {row["id"] for row in data["roster"]}
-            self.calls = {who: call for who, call in self.calls.items() if who in listed}
-            self.turned_away &= listed
+            roster_ids = {row["id"] for row in data["roster"]}
+            self.calls = {who: call for who, call in self.calls.items() if who in roster_ids}
+            self.turned_away &= roster_ids
 
     def _follow(self, entry: VerifiedEntry, data: Data, person: str) -> str:
         match entry.type:
             case "call-arrived":
                 self.calls[person] = Call(data["call"])
-                return "" if self._allowed() else phrase("check_ins.calls_not_allowed")
+                return "" if self._are_calls_allowed() else phrase("check_ins.calls_not_allowed")
             case "telephones-held":
                 self.held_by_chair = bool(data["held"])
             case kind if kind in _ABOUT_A_CALL:
@@ -149,7 +149,7 @@ class CallChecker:
                 pass
         return ""
 
-    def _allowed(self) -> bool:
+    def _are_calls_allowed(self) -> bool:
         rule = self.rules.rule("telephone.allowed")
         barred = self.first.get("kind") in self.rules.names("telephone.barred_contents")
         ruled = rule.value is True and rule.confidence is Confidence.DECIDED
@@ -181,8 +181,8 @@ class CallChecker:
     def exposes_paper(self, kind: str, data: Data, shown: str) -> bool:
         """Whether this entry, not yet read, lets a caller listen while a barred paper is shown."""
         admitted = kind == "call-admitted" or any(call.admitted for call in self.calls.values())
-        held = data["held"] if kind == "telephones-held" else self.held_by_chair
-        if not admitted or held or self.matters.barred(self.rules):
+        is_held = data["held"] if kind == "telephones-held" else self.held_by_chair
+        if not admitted or is_held or self.matters.barred(self.rules):
             return False
         return self.matters.paper_barred(shown, self.rules)
 

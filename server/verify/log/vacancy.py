@@ -40,7 +40,7 @@ class ChairVacancyChecker:
             case "rescheduled":
                 self.starts_at = parse_log_time(data["starts_at"])
             case "summons-amended":
-                self._amended(data)
+                self._apply_amendment(data)
             case "chair-taken" | "chair-handed":
                 self.chair = data["person"]
                 self.passed_at = entry.time
@@ -54,25 +54,27 @@ class ChairVacancyChecker:
         if entry.actor == self.chair:
             self.asked_at = None
 
-    def _amended(self, data: Mapping[str, Any]) -> None:
+    def _apply_amendment(self, data: Mapping[str, Any]) -> None:
         """Applies a roster amendment. The acting chair stays unless barred or replaced by it."""
-        presiding = self.roll.people.get(self.chair)
-        barred = presiding is None or barred_from_attending(presiding.standing, self.rules)
-        if (barred or data["chair"] != self.convened) and data["chair"] != self.chair:
+        acting_chair = self.roll.people.get(self.chair)
+        is_barred = acting_chair is None or barred_from_attending(acting_chair.standing, self.rules)
+        if (is_barred or data["chair"] != self.convened) and data["chair"] != self.chair:
             self.chair = data["chair"]
             self.passed_at = None
             self.asked_at = None
         self.convened = data["chair"]
         self.deputy = data["deputy"]
 
-    def _unanswered(self, stage: str) -> datetime | None:
+    def _unanswered_deadline(self, stage: str) -> datetime | None:
         """Returns the time from which a chair who was asked and stays inactive counts as absent."""
-        pause = "recess_" if stage == "recess" else ""
+        stage_prefix = "recess_" if stage == "recess" else ""
         if self.asked_at is None:
             return None
-        return self.asked_at + timedelta(seconds=self.rules.number(f"chair.answer_{pause}seconds"))
+        return self.asked_at + timedelta(
+            seconds=self.rules.number(f"chair.answer_{stage_prefix}seconds")
+        )
 
-    def _away(self) -> datetime | None:
+    def _disconnected_since(self) -> datetime | None:
         """Returns since when the chair has been disconnected, or None."""
         chair = self.roll.people[self.chair]
         if chair.connected or self.waiting_at is None:
@@ -82,24 +84,38 @@ class ChairVacancyChecker:
 
     def may_take_chair(self, entry: VerifiedEntry, stage: str) -> bool:
         """Whether the chair had been away or unresponsive long enough for a takeover."""
-        absent_since = self._away()
-        unanswered = self._unanswered(stage)
+        absent_since = self._disconnected_since()
+        answer_deadline = self._unanswered_deadline(stage)
         takeover = timedelta(seconds=self.rules.number("chair.takeover_seconds"))
-        times = (absent_since and absent_since + takeover, unanswered)
+        times = (absent_since and absent_since + takeover, answer_deadline)
         return any(time is not None and time <= entry.time for time in times)
 
     def leaderless_since(self, stage: str) -> datetime | None:
         """Returns since when nobody entitled to chair has been present, or None."""
         names = {self.chair, self.convened, self.deputy} - {None}
-        people = {n: p for n in names if not ((p := self.roll.people[n]).removed or p.barred)}
-        idle = {name for name, person in people.items() if person.connected}
-        unanswered = self._unanswered(stage)
-        absent_since = self._away() or unanswered
-        if absent_since is None or (idle and (unanswered is None or idle & self.heard)):
+        people = {}
+        for name in names:
+            person = self.roll.people[name]
+            if not (person.removed or person.barred):
+                people[name] = person
+        connected_leaders = {name for name, person in people.items() if person.connected}
+        answer_deadline = self._unanswered_deadline(stage)
+        absent_since = self._disconnected_since() or answer_deadline
+        if absent_since is None:
             return None
-        hour = self.starts_at if stage in BEFORE_OPENING else None
-        cut_off = [p.cut_off for name, p in people.items() if name not in idle]
-        times = [absent_since, hour, unanswered if idle else None, *cut_off]
+        # A connected leader counts as present, unless the chair was asked and no leader has acted.
+        if connected_leaders and (answer_deadline is None or connected_leaders & self.heard):
+            return None
+        planned_start = self.starts_at if stage in BEFORE_OPENING else None
+        disconnection_times = [
+            person.cut_off for name, person in people.items() if name not in connected_leaders
+        ]
+        times = [
+            absent_since,
+            planned_start,
+            answer_deadline if connected_leaders else None,
+            *disconnection_times,
+        ]
         return max(time for time in times if time is not None)
 
     def may_end_session(self, entry: VerifiedEntry, stage: str, secretary: str | None) -> bool:
@@ -107,16 +123,16 @@ class ChairVacancyChecker:
         since = self.leaderless_since(stage)
         if since is None:
             return False
-        pause = "recess_" if stage == "recess" else ""
+        stage_prefix = "recess_" if stage == "recess" else ""
         if entry.actor == SYSTEM:
-            who = "end"
-            pause = "waiting_" if stage in BEFORE_OPENING else pause
+            rule_name = "end"
+            stage_prefix = "waiting_" if stage in BEFORE_OPENING else stage_prefix
         elif entry.actor == secretary and stage not in BEFORE_OPENING:
-            who = "secretary"
+            rule_name = "secretary"
         else:
             return False
         try:
-            minutes = self.rules.number(f"leaderless.{who}_{pause}minutes")
+            minutes = self.rules.number(f"leaderless.{rule_name}_{stage_prefix}minutes")
         except RuleMissing:
             return False
         return entry.time - since >= timedelta(minutes=minutes)

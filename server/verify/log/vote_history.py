@@ -57,7 +57,7 @@ class HeldVote:
     box_new_keys: set[str] = field(default_factory=set)  # whose last ballot a new key signed
     # Those who signed a ballot with a key that was certified after their account's recovery.
     recovered_voters: set[str] = field(default_factory=set)
-    opened_by: list[str] = field(default_factory=list)  # of the counting board, its box
+    opened_by: list[str] = field(default_factory=list)  # the counters who opened its box
     secret_in_favour: int | None = None  # of a single question, once it is counted
     for_names: Sequence[int] = ()  # of an election, once it is counted; the highest first
     there: frozenset[str] = frozenset()  # present, or cut off
@@ -66,13 +66,13 @@ class HeldVote:
     put_out: frozenset[str] = frozenset()  # removed by the chair, or noted as barred
     here: frozenset[str] = frozenset()  # present
     here_at_opening: frozenset[str] = frozenset()
-    callers: frozenset[str] = frozenset()  # of those, present only by telephone
+    callers: frozenset[str] = frozenset()  # present only by telephone at the opening
     callers_kept_out: frozenset[str] = frozenset()  # by the chair, at the opening or the end
     callers_barred: frozenset[str] = frozenset()  # on hold for a barred matter, at the end
     came: frozenset[str] = frozenset()  # present at any time so far
     # Noted by another as gone just before or during the vote, or connected and not checked in.
     marked_away: frozenset[str] = frozenset()
-    why_gone: Mapping[str, str] = field(default_factory=dict)  # as noted, of the first kind
+    why_gone: Mapping[str, str] = field(default_factory=dict)  # the noted reason, by member
     lasted: timedelta = timedelta(0)
 
     @property
@@ -109,45 +109,51 @@ class HeldVote:
 
         Excludes members who corrected their recorded show of hands on an already certified device.
         """
-        overridden = {}
+        original_casts = {}
         for person, final in self.counted.items():
             casts = self.casts[person]
             if final.by_telephone:  # compare it with what the member signed, if anything
                 casts = [cast for cast in casts if cast.key][-1:] or [final]
-            earlier = [cast for cast in casts if cast.key == casts[0].key][-1]
-            if earlier.choice is not final.choice and (earlier.key or final.new_key):
-                overridden[person] = earlier
-        return overridden
+            original_cast = [cast for cast in casts if cast.key == casts[0].key][-1]
+            if original_cast.choice is not final.choice and (original_cast.key or final.new_key):
+                original_casts[person] = original_cast
+        return original_casts
 
     @property
     def only_from_new_key(self) -> set[str]:
         """The members who voted only with device keys certified after the vote opened."""
-        return {who for who in self.counted if all(cast.new_key for cast in self.casts[who])}
+        return {
+            member for member in self.counted if all(cast.new_key for cast in self.casts[member])
+        }
 
     def could_change(self, people: Collection[str]) -> bool:
         """Whether the announced result could differ if these people had been counted and voted."""
         in_favour = self.secret_in_favour if self.secret else self.result["approve"]
-        outside = sum(who not in self.base.members or who in self.base.if_voting for who in people)
-        needed = self.threshold.needed(self.result["base"] + outside)
+        added_to_base = sum(
+            member not in self.base.members or member in self.base.if_voting for member in people
+        )
+        votes_needed = self.threshold.needed(self.result["base"] + added_to_base)
         if in_favour is None:
-            return not self._seats_are_safe(needed, len(people))
+            return not self._seats_are_safe(votes_needed, len(people))
         if self.result["passed"]:
-            return bool(in_favour < needed)
-        return bool(in_favour + len(people) >= needed)
+            return bool(in_favour < votes_needed)
+        return bool(in_favour + len(people) >= votes_needed)
 
-    def _seats_are_safe(self, needed: int, more: int) -> bool:
+    def _seats_are_safe(self, votes_needed: int, more: int) -> bool:
         """Whether `more` extra ballots could not change who is elected; False if no election."""
         seats = int((self.opening.data or {})["slip"].get("seats", 0))
-        elected = self.for_names[:seats]
-        others = self.for_names[seats:]
-        if not elected or elected[-1] < needed:
+        winning_counts = self.for_names[:seats]
+        losing_counts = self.for_names[seats:]
+        if not winning_counts or winning_counts[-1] < votes_needed:
             return False
-        return not others or others[0] + more < elected[-1]
+        return not losing_counts or losing_counts[0] + more < winning_counts[-1]
 
     def count(self, instead: Mapping[str, Cast] | None = None) -> Tally:
         """Tallies the vote, optionally substituting the ballots in `instead`, keyed by member."""
         casts = {**self.counted, **(instead or {})}
-        votes = (Vote(who, cast.choice, Origin.DEVICE, cast.seq) for who, cast in casts.items())
+        votes = (
+            Vote(member, cast.choice, Origin.DEVICE, cast.seq) for member, cast in casts.items()
+        )
         return tally(self.base, votes, self.threshold)
 
 
@@ -160,7 +166,7 @@ class History:
     terms: dict[str, Any]  # entry 1, with what was rescheduled or amended since
     votes: dict[str, HeldVote] = field(default_factory=dict)
     put_out: dict[str, list[VerifiedEntry]] = field(default_factory=dict)  # by member
-    noted_gone: dict[str, VerifiedEntry] = field(default_factory=dict)  # last, by somebody else
+    noted_gone: dict[str, VerifiedEntry] = field(default_factory=dict)  # when last noted as gone
     corrections: list[VerifiedEntry] = field(default_factory=list)
     recoveries: list[VerifiedEntry] = field(default_factory=list)
     # The base and who else was present, if voters attended the roll call only by telephone.
@@ -183,14 +189,21 @@ class History:
 
     def could_vote(self, vote: HeldVote, person: str) -> bool:
         """Whether the person's status in the summons entitled them to take part in this vote."""
-        who = self.roll.convened[person]
-        aside = who.suspended or who.prosecuted or who.temporary_here or who.temporary_elsewhere
-        stayed_away = who.exempt and not self.roll.people[person].attended
-        return person in vote.base.members or (who.official and not aside and not stayed_away)
+        standing = self.roll.convened[person]
+        is_excluded = (
+            standing.suspended
+            or standing.prosecuted
+            or standing.temporary_here
+            or standing.temporary_elsewhere
+        )
+        stayed_away = standing.exempt and not self.roll.people[person].attended
+        return person in vote.base.members or (
+            standing.official and not is_excluded and not stayed_away
+        )
 
     def names(self, people: Sequence[str]) -> str:
-        known = self.roll.former | self.roll.people
-        return ", ".join(known[person].name for person in people)
+        all_people = self.roll.former | self.roll.people
+        return ", ".join(all_people[person].name for person in people)
 
 
 def read_history(log: Sequence[VerifiedEntry]) -> History:
@@ -202,7 +215,7 @@ def read_history(log: Sequence[VerifiedEntry]) -> History:
     history = History(log, AttendanceChecker(first), dict(first))
     heads = [entry.hash for entry in log]
     proposals: dict[str, Data] = {}
-    certified: dict[str, int] = {}
+    key_seqs: dict[str, int] = {}  # the entry that first certified each device key
     for entry in log:
         if (data := entry.data) is None:
             continue
@@ -211,7 +224,7 @@ def read_history(log: Sequence[VerifiedEntry]) -> History:
             case "rescheduled" | "summons-amended":
                 history.terms |= {name: value for name, value in data.items() if value}
             case "device-certified":
-                certified.setdefault(data["key_id"], entry.seq)
+                key_seqs.setdefault(data["key_id"], entry.seq)
             case "account-recovered":
                 history.recoveries.append(entry)
             case "removed" | "standing-noted" if data.get("standing") != "as_convened":
@@ -225,52 +238,66 @@ def read_history(log: Sequence[VerifiedEntry]) -> History:
             case "motion-proposed":
                 proposals[data["motion"]] = data
             case "vote-opened":
-                base = Base(tuple(data["base"]), (), tuple(data.get("if_voting", ())))
-                rule = Threshold(data["threshold"])
-                secret = bool(data.get("slip"))
-                vote = HeldVote(
-                    proposal=proposals[data["motion"]],
-                    opening=entry,
-                    base=base,
-                    threshold=rule,
-                    secret=secret,
-                    last=entry,
+                history.votes[data["motion"]] = _open_vote(
+                    history, entry, proposals[data["motion"]]
                 )
-                vote.here_at_opening = frozenset(history.roll.present)
-                vote.callers = history.roll.callers
-                vote.callers_kept_out = _kept_out(history)
-                history.votes[data["motion"]] = vote
             case "roll-call-finished" if history.roll.callers:
                 history.roll_without_callers = _without_callers(history.roll)
             case "ballot-cast":
-                ballot = data["ballot"]
-                vote = history.votes[ballot["motion"]]
-                key = ballot["device"]
-                new = certified[key] > vote.opening.seq
-                cast = Cast(Choice(ballot["choice"]), entry.seq, key, new)
-                vote.casts.setdefault(ballot["member"], []).append(cast)
-                _note_recovered_voter(history, vote, ballot["member"], certified[key])
+                _add_open_ballot(history, entry.seq, data["ballot"], key_seqs)
             case "box-ballot":
-                vote = history.votes[data["motion"]]
-                member = data["ballot"]["member"]
-                new = certified[data["ballot"]["device"]] > vote.opening.seq
-                vote.box_voters.add(member)
-                (vote.box_new_keys.add if new else vote.box_new_keys.discard)(member)
-                _note_recovered_voter(history, vote, member, certified[data["ballot"]["device"]])
+                _add_box_ballot(history, history.votes[data["motion"]], data["ballot"], key_seqs)
             case _ if data.get("motion") in history.votes:
-                _continue(history.votes[data["motion"]], entry, data, history)
+                _update_vote(history.votes[data["motion"]], entry, data, history)
             case _:
                 pass
     return history
 
 
+def _open_vote(history: History, opening: VerifiedEntry, proposal: Data) -> HeldVote:
+    data = opening.data or {}
+    return HeldVote(
+        proposal=proposal,
+        opening=opening,
+        base=Base(tuple(data["base"]), (), tuple(data.get("if_voting", ()))),
+        threshold=Threshold(data["threshold"]),
+        secret=bool(data.get("slip")),
+        last=opening,
+        here_at_opening=frozenset(history.roll.present),
+        callers=history.roll.callers,
+        callers_kept_out=_callers_kept_out(history),
+    )
+
+
+def _add_open_ballot(history: History, seq: int, ballot: Data, key_seqs: Mapping[str, int]) -> None:
+    vote = history.votes[ballot["motion"]]
+    key = ballot["device"]
+    is_new_key = key_seqs[key] > vote.opening.seq
+    cast = Cast(Choice(ballot["choice"]), seq, key, is_new_key)
+    vote.casts.setdefault(ballot["member"], []).append(cast)
+    _note_recovered_voter(history, vote, ballot["member"], key_seqs[key])
+
+
+def _add_box_ballot(
+    history: History, vote: HeldVote, ballot: Data, key_seqs: Mapping[str, int]
+) -> None:
+    member = ballot["member"]
+    key_seq = key_seqs[ballot["device"]]
+    vote.box_voters.add(member)
+    if key_seq > vote.opening.seq:
+        vote.box_new_keys.add(member)
+    else:
+        vote.box_new_keys.discard(member)
+    _note_recovered_voter(history, vote, member, key_seq)
+
+
 def _note_recovered_voter(history: History, vote: HeldVote, person: str, key_seq: int) -> None:
-    earlier = (entry for entry in history.recoveries if entry.seq < key_seq)
-    if any((entry.data or {})["person"] == person for entry in earlier):
+    earlier_recoveries = (entry for entry in history.recoveries if entry.seq < key_seq)
+    if any((entry.data or {})["person"] == person for entry in earlier_recoveries):
         vote.recovered_voters.add(person)
 
 
-def _kept_out(history: History) -> frozenset[str]:
+def _callers_kept_out(history: History) -> frozenset[str]:
     return frozenset(history.roll.telephones.kept_out).difference(history.roll.present)
 
 
@@ -280,11 +307,11 @@ def _without_callers(roll: AttendanceChecker) -> tuple[Base, set[str]]:
     return base, set(roll.present) - roll.callers
 
 
-def _continue(vote: HeldVote, entry: VerifiedEntry, data: Data, history: History) -> None:
+def _update_vote(vote: HeldVote, entry: VerifiedEntry, data: Data, history: History) -> None:
     match entry.type:
         case "hand-entered" | "telephone-ballot":
-            called = entry.type == "telephone-ballot"
-            cast = Cast(Choice(data["choice"]), entry.seq, by_telephone=called)
+            is_call = entry.type == "telephone-ballot"
+            cast = Cast(Choice(data["choice"]), entry.seq, by_telephone=is_call)
             vote.casts.setdefault(data["person"], []).append(cast)
         case "hand-struck":
             vote.casts[data["person"]] = [
@@ -294,11 +321,11 @@ def _continue(vote: HeldVote, entry: VerifiedEntry, data: Data, history: History
             vote.opened_by.append(data["trustee"])
         case "count-entered" | "box-counted":
             vote.sheet = data["sheet"]
-            firsts = [int(row[0]) for row in vote.sheet["marks"]]
+            votes_in_favour = [int(row[0]) for row in vote.sheet["marks"]]
             if (vote.opening.data or {})["slip"]["form"] == "question":
-                vote.secret_in_favour = firsts[0]
+                vote.secret_in_favour = votes_in_favour[0]
             else:
-                vote.for_names = sorted(firsts, reverse=True)
+                vote.for_names = sorted(votes_in_favour, reverse=True)
         case "vote-closed" | "vote-voided":
             if vote.state == "open":
                 _end_voting(vote, entry.time, history)
@@ -312,29 +339,42 @@ def _continue(vote: HeldVote, entry: VerifiedEntry, data: Data, history: History
 
 
 def _end_voting(vote: HeldVote, at: datetime, history: History) -> None:
+    """Records in the vote who was present, absent or kept out when the voting ended."""
     people = history.roll.people.items()
     vote.lasted = at - vote.opening.time
-    vote.here = frozenset(n for n, p in people if p.here)
-    vote.callers_kept_out |= _kept_out(history)
+    vote.here = frozenset(name for name, person in people if person.here)
+    vote.callers_kept_out |= _callers_kept_out(history)
     vote.callers_barred = frozenset(history.roll.telephones.barred) - vote.here
-    vote.came = frozenset(n for n, p in people if p.attended)
-    vote.there = frozenset(n for n, p in people if p.here or p.dropped)
-    vote.in_room = frozenset(n for n, p in people if p.here and p.in_room)
-    vote.put_out = frozenset(n for n, p in people if p.barred or (p.removed and p.gone))
+    vote.came = frozenset(name for name, person in people if person.attended)
+    vote.there = frozenset(name for name, person in people if person.here or person.dropped)
+    vote.in_room = frozenset(name for name, person in people if person.here and person.in_room)
+    vote.put_out = frozenset(
+        name for name, person in people if person.barred or (person.removed and person.gone)
+    )
     # A late readmission must not hide that the member was kept from voting.
     for step in history.corrections:
         if step.type == "readmitted" and vote.opening.time - step.time < JUST_BEFORE:
-            person = (step.data or {})["person"]
-            if step.seq > vote.opening.seq or person not in vote.here_at_opening:
-                vote.put_out |= {person}
-    lost = {n for n, p in people if p.dropped or (p.cut_off and p.cut_off >= vote.opening.time)}
-    lost -= vote.callers_kept_out | vote.callers_barred  # their connection did not fail
-    lost |= {n for n, p in people if p.call_lost > vote.opening.seq}
-    vote.cut_off = (vote.there - vote.in_room) & lost
+            member = (step.data or {})["person"]
+            if step.seq > vote.opening.seq or member not in vote.here_at_opening:
+                vote.put_out |= {member}
+    vote.cut_off = (vote.there - vote.in_room) & _disconnected_members(vote, history)
     vote.why_gone = {
         name: str((entry.data or {})["reason"]).rstrip(". ")
         for name, entry in history.noted_gone.items()
         if vote.opening.time - entry.time < JUST_BEFORE
     }
-    unchecked = {n for n, p in people if p.connected and not p.attended}
-    vote.marked_away = frozenset(vote.why_gone.keys() | unchecked) - vote.there - vote.put_out
+    not_checked_in = {name for name, person in people if person.connected and not person.attended}
+    vote.marked_away = frozenset(vote.why_gone.keys() | not_checked_in) - vote.there - vote.put_out
+
+
+def _disconnected_members(vote: HeldVote, history: History) -> set[str]:
+    """Returns the members whose connection or call was down at some time during the vote."""
+    people = history.roll.people.items()
+    members = {
+        name
+        for name, person in people
+        if person.dropped or (person.cut_off and person.cut_off >= vote.opening.time)
+    }
+    members -= vote.callers_kept_out | vote.callers_barred  # their connection did not fail
+    members |= {name for name, person in people if person.call_lost > vote.opening.seq}
+    return members

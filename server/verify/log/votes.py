@@ -88,7 +88,7 @@ class VoteChecker:
         self.mode = "online"
         self.congress: tuple[str, ...] = ()  # a content of every item of a congress
         self.contents: dict[str, tuple[str, ...]] = {}  # declared for each agenda item
-        self.board: list[str] = []  # as elected last
+        self.board: list[str] = []  # the members of the counting board that was elected last
         self.notes: list[Finding] = []
 
     def read(self, entry: VerifiedEntry) -> None:
@@ -102,33 +102,35 @@ class VoteChecker:
             case "item-added":
                 self.contents[data["item"]] = (*data.get("contents", ()), *self.congress)
             case "box-requested":
-                self._requested(entry, data)
+                self._read_box_request(entry, data)
             case "motion-proposed":
-                self._proposed(entry, data)
+                self._read_proposal(entry, data)
             case "vote-opened":
-                self._opened(entry, data)
+                self._read_opening(entry, data)
             case "ballot-cast" | "box-ballot":
-                self._cast(entry, data)
+                self._read_ballot(entry, data)
             case "telephone-ballot":
-                self._by_telephone(entry, data)
+                self._read_telephone_ballot(entry, data)
             case "hand-entered":
-                self._hand(entry, data)
+                self._read_hand(entry, data)
             case "hand-struck":
-                self._struck(entry, data)
+                self._read_struck_hand(entry, data)
             case "vote-closed" | "vote-voided":
-                self._closed(entry, data)
+                self._read_closing(entry, data)
             case "count-announced" if self.motions[data["motion"]].box:
-                self._of_box(entry, data)
+                self._read_box_entry(entry, data)
             case kind if kind in BOX_ENTRY_TYPES:
-                self._of_box(entry, data)
+                self._read_box_entry(entry, data)
             case kind if kind in PAPER_ENTRY_TYPES:
-                self._counted(entry, data)
+                self._read_paper_entry(entry, data)
             case "vote-announced":
-                self._announced(entry, data)
+                self._read_announcement(entry, data)
             case _:
                 pass
-        if why := data.get("why_ordinary"):
-            self.notes.append(finding("ballots.other_matter", entry.seq, seq=entry.seq, reason=why))
+        if reason := data.get("why_ordinary"):
+            self.notes.append(
+                finding("ballots.other_matter", entry.seq, seq=entry.seq, reason=reason)
+            )
 
     def end(self) -> None:
         """Checks, after the last entry, that each member's chain of ballots is unbroken."""
@@ -136,202 +138,219 @@ class VoteChecker:
             name = self.roll.people[link.member].name
             self.faults.append(finding("ballots.chain_broken", person=name, ballot=link.at[:16]))
 
-    def _proposed(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
-        covered = f"{data['text']}\n{data['draft']['hash']}" if data.get("draft") else data["text"]
-        if hashlib.sha256(covered.encode()).hexdigest() != data["hash"]:
-            self.faults.append(finding("ballots.motion_hash", entry.seq, seq=entry.seq))
+    def _add_fault(self, key: str, entry: VerifiedEntry, **params: object) -> None:
+        self.faults.append(finding(key, entry.seq, seq=entry.seq, **params))
+
+    def _read_proposal(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
+        hashed_text = (
+            f"{data['text']}\n{data['draft']['hash']}" if data.get("draft") else data["text"]
+        )
+        if hashlib.sha256(hashed_text.encode()).hexdigest() != data["hash"]:
+            self._add_fault("ballots.motion_hash", entry)
         self.motions[data["motion"]] = MotionState(
             data["hash"], data["decision"], data.get("matter") or {}, data["item"]
         )
 
-    def _requested(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
-        put = self.motions[data["motion"]]
-        attempt = put.box.box.request["attempt"] if put.box else 0
-        logged = LoggedBox(self.roll.installation, self.session, put.text_hash, data)
-        put.box = BoxVoteChecker(logged, self.rules, self.roll)
-        late = phrase("ballots.box_late") if put.opened else ""
-        self._box_fault(entry, late or put.box.requested(attempt, self.board))
+    def _read_box_request(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
+        state = self.motions[data["motion"]]
+        attempt = state.box.box.request["attempt"] if state.box else 0
+        logged_box = LoggedBox(self.roll.installation, self.session, state.text_hash, data)
+        state.box = BoxVoteChecker(logged_box, self.rules, self.roll)
+        lateness_fault = phrase("ballots.box_late") if state.opened else ""
+        self._box_fault(entry, lateness_fault or state.box.requested(attempt, self.board))
 
-    def _of_box(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
-        put = self.motions[data["motion"]]
-        self._box_fault(entry, put.box.read(entry, data) if put.box else phrase("ballots.no_box"))
-        if put.box and put.box.result and not put.result:
-            put.result = put.box.result
+    def _read_box_entry(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
+        state = self.motions[data["motion"]]
+        self._box_fault(
+            entry, state.box.read(entry, data) if state.box else phrase("ballots.no_box")
+        )
+        if state.box and state.box.result and not state.result:
+            state.result = state.box.result
             self.announced += 1
 
     def _box_fault(self, entry: VerifiedEntry, fault: str) -> None:
         if fault:
-            self.faults.append(finding("ballots.box_invalid", entry.seq, seq=entry.seq, why=fault))
+            self._add_fault("ballots.box_invalid", entry, why=fault)
 
-    def _opened(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
-        put = self.motions[data["motion"]]
-        kind = DecisionKind(put.decision)
+    def _read_opening(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
+        state = self.motions[data["motion"]]
+        kind = DecisionKind(state.decision)
         rule = decision_rule(kind, self.rules)
         standings = [person.standing for person in self.roll.people.values()]
-        here = self.roll.present
+        present_members = self.roll.present
         roll = self.roll
-        base = voting_base(standings, here, self.rules, rule.base, roll.excused, roll.came)
+        base = voting_base(
+            standings, present_members, self.rules, rule.base, roll.excused, roll.came
+        )
         logged_base = Base(tuple(data["base"]), (), base.if_voting)
         if logged_base.members != base.members:
-            self.faults.append(finding("ballots.wrong_base", entry.seq, seq=entry.seq))
-        needed = rule.threshold.needed(base.size)
-        if (data["needed"], data["threshold"]) != (needed, rule.threshold.value):
-            self.faults.append(finding("ballots.wrong_majority", entry.seq, seq=entry.seq))
-        if not quorum(base, here, self.rules).can_pass(rule.threshold):
-            self.faults.append(finding("ballots.no_quorum", entry.seq, seq=entry.seq))
-        secret = rule.ballot is BallotForm.SECRET
-        if data.get("box"):
-            if device_bars(kind, [*map(Content, self.contents.get(put.item, ()))], self.rules):
-                self._box_fault(entry, phrase("ballots.box_not_allowed"))
-        elif bars_in(self.mode, kind, (), self.rules) or (secret and not data.get("slip")):
-            self.faults.append(finding("ballots.not_online", entry.seq, seq=entry.seq))
-        put.opened = Motion(
+            self._add_fault("ballots.wrong_base", entry)
+        votes_needed = rule.threshold.needed(base.size)
+        if (data["needed"], data["threshold"]) != (votes_needed, rule.threshold.value):
+            self._add_fault("ballots.wrong_majority", entry)
+        if not quorum(base, present_members, self.rules).can_pass(rule.threshold):
+            self._add_fault("ballots.no_quorum", entry)
+        self._check_ballot_form(entry, data, kind, is_secret=rule.ballot is BallotForm.SECRET)
+        state.opened = Motion(
             installation=self.roll.installation,
             session=self.session,
             motion=data["motion"],
-            motion_hash=put.text_hash,
+            motion_hash=state.text_hash,
             rule_version=data["rule_version"],
             kind=kind,
             threshold=rule.threshold,
             base=logged_base,
             opened_seq=entry.seq,
         )
-        put.box = put.box if data.get("box") else None
+        state.box = state.box if data.get("box") else None
         if data.get("box"):
-            self._of_box(entry, data)
-            if put.box:
-                put.box.opened = put.opened
+            self._read_box_entry(entry, data)
+            if state.box:
+                state.box.opened = state.opened
         elif slip := data.get("slip"):
             method = PaperBallot(slip_of(slip), self.rules)
-            put.paper = PaperVoteChecker(
+            state.paper = PaperVoteChecker(
                 method=method,
-                motion=put.opened,
+                motion=state.opened,
                 board=data["board"],
                 roll=roll,
                 heads=self.ledger.heads,
             )
-            put.paper.note_voters_in_room()
-            if len(put.paper.voters) < needed:
-                self.faults.append(finding("ballots.no_quorum_in_room", entry.seq, seq=entry.seq))
+            state.paper.note_voters_in_room()
+            if len(state.paper.voters) < votes_needed:
+                self._add_fault("ballots.no_quorum_in_room", entry)
             if not set(data["board"]) <= set(self.board):
-                self.faults.append(finding("ballots.board_not_elected", entry.seq, seq=entry.seq))
-        put.open = put.paper is None
+                self._add_fault("ballots.board_not_elected", entry)
+        state.open = state.paper is None
 
-    def _closed(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
-        put = self.motions[data["motion"]]
-        to_count = entry.type == "vote-closed"
-        put.open = False
-        if put.paper:
-            put.paper.note_voters_in_room()
-            put.paper.counting = to_count
-        elif put.box and to_count:
-            self._of_box(entry, data)
-        elif put.box:
-            put.box.stage = "over"
+    def _check_ballot_form(
+        self, entry: VerifiedEntry, data: Mapping[str, Any], kind: DecisionKind, is_secret: bool
+    ) -> None:
+        """Checks that the rules allow this kind of decision to be voted in the way it is opened."""
+        if data.get("box"):
+            item = self.motions[data["motion"]].item
+            contents = [Content(name) for name in self.contents.get(item, ())]
+            if device_bars(kind, contents, self.rules):
+                self._box_fault(entry, phrase("ballots.box_not_allowed"))
+        elif bars_in(self.mode, kind, (), self.rules) or (is_secret and not data.get("slip")):
+            self._add_fault("ballots.not_online", entry)
 
-    def _counted(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
-        put = self.motions[data["motion"]]
-        if fault := put.paper.read(entry, data) if put.paper else phrase("ballots.not_on_paper"):
-            self.faults.append(
-                finding("ballots.count_invalid", entry.seq, seq=entry.seq, why=fault)
-            )
-        elif put.paper and put.paper.result:
-            put.result = put.paper.result
+    def _read_closing(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
+        state = self.motions[data["motion"]]
+        will_be_counted = entry.type == "vote-closed"
+        state.open = False
+        if state.paper:
+            state.paper.note_voters_in_room()
+            state.paper.counting = will_be_counted
+        elif state.box and will_be_counted:
+            self._read_box_entry(entry, data)
+        elif state.box:
+            state.box.stage = "over"
+
+    def _read_paper_entry(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
+        state = self.motions[data["motion"]]
+        if (
+            fault := state.paper.read(entry, data)
+            if state.paper
+            else phrase("ballots.not_on_paper")
+        ):
+            self._add_fault("ballots.count_invalid", entry, why=fault)
+        elif state.paper and state.paper.result:
+            state.result = state.paper.result
             self.announced += 1
             self.notes.append(finding("ballots.paper_count", entry.seq, seq=entry.seq))
 
-    def _cast(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
+    def _read_ballot(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
         try:
             ballot = Ballot.from_statement(data["ballot"])
         except VotingError:
-            self.faults.append(finding("ballots.malformed", entry.seq, seq=entry.seq))
+            self._add_fault("ballots.malformed", entry)
             return
-        put = self.motions.get(ballot.motion)
+        state = self.motions.get(ballot.motion)
         person = self.roll.people.get(ballot.member)
-        if put is None or put.opened is None or not put.open or person is None:
-            self.faults.append(finding("ballots.outside_vote", entry.seq, seq=entry.seq))
+        if state is None or state.opened is None or not state.open or person is None:
+            self._add_fault("ballots.outside_vote", entry)
             return
-        if (entry.type == "box-ballot") != bool(put.box):
-            self.faults.append(finding("ballots.wrong_form", entry.seq, seq=entry.seq))
+        if (entry.type == "box-ballot") != bool(state.box):
+            self._add_fault("ballots.wrong_form", entry)
             return
         if data.get("motion", ballot.motion) != ballot.motion:
-            self.faults.append(finding("ballots.other_motion", entry.seq, seq=entry.seq))
+            self._add_fault("ballots.other_motion", entry)
             return
         if entry.actor != ballot.member or ballot.ballot_hash != data["hash"]:
-            self.faults.append(finding("ballots.wrong_hash", entry.seq, seq=entry.seq))
+            self._add_fault("ballots.wrong_hash", entry)
             return
         if ballot.device in person.revoked:
-            revoked = person.revoked[ballot.device]
-            self.faults.append(
-                finding("ballots.key_revoked", entry.seq, seq=entry.seq, revoked=revoked)
-            )
+            revocation = person.revoked[ballot.device]
+            self._add_fault("ballots.key_revoked", entry, revoked=revocation)
             return
         if person.by_telephone:
-            self.faults.append(finding("ballots.signed_by_caller", entry.seq, seq=entry.seq))
+            self._add_fault("ballots.signed_by_caller", entry)
             return
         key = person.keys.get(ballot.device)
-        verdict = (accept_encrypted if put.box else accept)(
+        verdict = (accept_encrypted if state.box else accept)(
             SignedBallot(ballot, data["signature"]),
             self.ledger,
-            put.opened,
+            state.opened,
             DeviceKey(ballot.member, key) if key else None,
             entry.time,
         )
         if isinstance(verdict, Rejected) or verdict.repeated:
-            why = (
-                verdict.code.text_vi
-                if isinstance(verdict, Rejected)
-                else phrase("ballots.repeated")
-            )
-            whose = phrase("ballots.whose", person=person.name) if put.box else ""
-            self.faults.append(
-                finding("ballots.refused", entry.seq, whose=whose, seq=entry.seq, why=why)
-            )
+            if isinstance(verdict, Rejected):
+                reason: str = verdict.code.text_vi
+            else:
+                reason = phrase("ballots.repeated")
+            voter_note = phrase("ballots.whose", person=person.name) if state.box else ""
+            self._add_fault("ballots.refused", entry, whose=voter_note, why=reason)
             return
-        if put.box:
-            self._box_fault(entry, put.box.cast(ballot, data["credential"]))
+        if state.box:
+            self._box_fault(entry, state.box.cast(ballot, data["credential"]))
         else:
-            put.ballots[ballot.member] = device_vote(ballot)
+            state.ballots[ballot.member] = device_vote(ballot)
         self.ballots += 1
         self.ledger.known[ballot.ballot_hash] = ballot
         self.ledger.last[ballot.member] = ballot
         self.ledger.counting[ballot.motion, ballot.member] = ballot
 
-    def _by_telephone(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
-        put = self.motions[data["motion"]]
+    def _read_telephone_ballot(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
+        state = self.motions[data["motion"]]
         person = data["person"]
-        if put.box or put.paper:
-            self.faults.append(finding("ballots.call_in_secret_vote", entry.seq, seq=entry.seq))
-        elif put.opened is None or not put.open or person not in put.opened.base:
-            self.faults.append(finding("ballots.call_invalid", entry.seq, seq=entry.seq))
+        if state.box or state.paper:
+            self._add_fault("ballots.call_in_secret_vote", entry)
+        elif state.opened is None or not state.open or person not in state.opened.base:
+            self._add_fault("ballots.call_invalid", entry)
         else:
-            put.ballots[person] = Vote(person, Choice(data["choice"]), Origin.TELEPHONE, entry.seq)
+            state.ballots[person] = Vote(
+                person, Choice(data["choice"]), Origin.TELEPHONE, entry.seq
+            )
 
-    def _hand(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
-        put = self.motions.get(data["motion"])
+    def _read_hand(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
+        state = self.motions.get(data["motion"])
         person = self.roll.people.get(data["person"])
         in_room = person is not None and person.here and person.in_room
-        if put is None or not put.open or put.box or not in_room:
-            self.faults.append(finding("ballots.hand_invalid", entry.seq, seq=entry.seq))
+        if state is None or not state.open or state.box or not in_room:
+            self._add_fault("ballots.hand_invalid", entry)
             return
         vote = Vote(data["person"], Choice(data["choice"]), Origin.HAND, entry.seq)
-        put.hands[data["person"]] = vote
+        state.hands[data["person"]] = vote
 
-    def _struck(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
-        put = self.motions.get(data["motion"])
-        if put is None or not put.open or put.hands.pop(data["person"], None) is None:
-            self.faults.append(finding("ballots.strike_invalid", entry.seq, seq=entry.seq))
+    def _read_struck_hand(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
+        state = self.motions.get(data["motion"])
+        if state is None or not state.open or state.hands.pop(data["person"], None) is None:
+            self._add_fault("ballots.strike_invalid", entry)
 
-    def _announced(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
+    def _read_announcement(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
         motion = data["motion"]
-        put = self.motions.get(motion)
-        if put is None or put.opened is None or put.open or put.paper or put.box:
-            self.faults.append(finding("ballots.announced_early", entry.seq, seq=entry.seq))
+        state = self.motions.get(motion)
+        if state is None or state.opened is None or state.open or state.paper or state.box:
+            self._add_fault("ballots.announced_early", entry)
             return
         count = tally(
-            put.opened.base, [*put.ballots.values(), *put.hands.values()], put.opened.threshold
+            state.opened.base,
+            [*state.ballots.values(), *state.hands.values()],
+            state.opened.threshold,
         )
-        claimed = {
+        expected_data = {
             "motion": motion,
             "approve": count.approve,
             "disapprove": count.disapprove,
@@ -342,7 +361,7 @@ class VoteChecker:
             "passed": count.passed,
             "sentence": count.sentence_vi,
         }
-        if claimed != data:
+        if expected_data != data:
             self.faults.append(
                 finding(
                     "ballots.wrong_result",
@@ -352,7 +371,7 @@ class VoteChecker:
                     actual=count.sentence_vi,
                 )
             )
-        put.result = count.sentence_vi
-        if count.passed and put.matter.get("purpose") == "board":
-            self.board = put.matter["names"]
+        state.result = count.sentence_vi
+        if count.passed and state.matter.get("purpose") == "board":
+            self.board = state.matter["names"]
         self.announced += 1

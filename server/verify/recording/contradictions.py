@@ -8,7 +8,7 @@ that changes its owner.
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import pairwise
-from typing import Any
+from typing import Any, NamedTuple
 
 from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
@@ -32,8 +32,9 @@ Record = Mapping[str, Any]
 SLACK = 30  # seconds that a connection may still carry sound after the log has lost somebody
 LONG = 60  # seconds of media: more than a farewell or a device briefly left on
 OVERLAP = 2  # seconds by which two segments of one track may touch unremarked
-STILL = 2000  # bytes a second; silence takes a quarter of it
+STILL = 2000  # bytes a second below which segments may be equal; silence takes a quarter of it
 SEAL = 400  # bytes that encryption adds to a small file, at most
+SOUND_EXPECTED_AFTER = 5 * LONG  # seconds; a longer session without any voice is reported
 MAX_NAMED = 5
 _ABSENCE_TEXTS = {
     "disconnected": phrase("contradictions.disconnected"),
@@ -45,7 +46,25 @@ _ABSENCE_TEXTS = {
 }
 # The absence that each entry ends. A check-in ends any.
 _ENDS = {"connected": _ABSENCE_TEXTS["disconnected"], "readmitted": _ABSENCE_TEXTS["removed"]}
-Away = tuple[float, float, str]
+
+
+class _Absence(NamedTuple):
+    begin: float
+    end: float
+    reason: str
+
+
+class _RecordedAbsence(NamedTuple):
+    """An absence during which the member's media was recorded. Sorts by its fields."""
+
+    is_minor: bool  # no vote was closed meanwhile, and the session was not abandoned
+    person: str
+    absence: _Absence
+
+
+class _Content(NamedTuple):
+    sha256: str
+    size: int
 
 
 def find_contradictions(
@@ -53,14 +72,14 @@ def find_contradictions(
 ) -> Iterator[Finding]:
     segments = [record for record in records if record["type"] == "segment"]
     yield from _recorded_while_absent(log, timeline, segments)
-    yield from _tracks(timeline, segments)
-    yield from _duplicates(timeline, segments)
+    yield from _track_findings(timeline, segments)
+    yield from _duplicate_findings(timeline, segments)
     if (log[0].data or {}).get("mode") == "online":
         strangers = {person_of(record) for record in segments} - timeline.names.keys()
         if strangers:
             yield finding("contradictions.stranger")
-    long = total_seconds(timeline.working) > 5 * LONG
-    if segments and long and not any(map(is_voice, segments)):
+    is_long = total_seconds(timeline.working) > SOUND_EXPECTED_AFTER
+    if segments and is_long and not any(map(is_voice, segments)):
         yield finding("contradictions.no_sound")
 
 
@@ -75,49 +94,54 @@ def _recorded_while_absent(
     media = defaultdict[str, list[Span]](list)
     for segment in segments:
         media[person_of(segment)].append(span_of(segment))
-    decided = [
+    decision_times = [
         entry.time.timestamp() for entry in log if entry.type in ("vote-closed", "abandoned")
     ]
     cases = []
-    harmless = 0
+    harmless_count = 0
     for person, spans in _absences(log, timeline).items():
-        seen = merge_spans(media.get(person, ()), SLACK)
-        for begin, end, why in spans:
-            there = clip_spans(seen, begin + SLACK, end)
-            if total_seconds(there) >= LONG:
-                matters = any(begin <= at <= end for at in decided)
-                if why == _ABSENCE_TEXTS["disconnected"] and not matters:
-                    harmless += 1
+        media_spans = merge_spans(media.get(person, ()), SLACK)
+        for begin, end, reason in spans:
+            recorded_spans = clip_spans(media_spans, begin + SLACK, end)
+            if total_seconds(recorded_spans) >= LONG:
+                matters = any(begin <= at <= end for at in decision_times)
+                if reason == _ABSENCE_TEXTS["disconnected"] and not matters:
+                    harmless_count += 1
                 else:
-                    cases.append((not matters, person, begin, end, why))
-    if harmless:
-        yield finding("contradictions.page_lost", count=harmless)
-    for minor, person, begin, end, why in sorted(cases)[:MAX_NAMED]:
-        span = format_span(begin, end)
-        if why == _ABSENCE_TEXTS["disconnected"]:
-            message = phrase("contradictions.sent_while_disconnected", span=span)
-        else:
-            message = phrase(
-                "contradictions.sent_while_absent",
-                person=timeline.name(person),
-                state=why,
-                span=span,
-            )
-        if minor:
-            yield finding("contradictions.still_sending", moment_at(begin), what=message)
-        else:
-            yield finding("contradictions.still_sending_at_vote", moment_at(begin), what=message)
+                    cases.append(
+                        _RecordedAbsence(not matters, person, _Absence(begin, end, reason))
+                    )
+    if harmless_count:
+        yield finding("contradictions.page_lost", count=harmless_count)
+    for case in sorted(cases)[:MAX_NAMED]:
+        yield _recorded_absence_finding(timeline, case)
     if len(cases) > MAX_NAMED:
-        minor = all(case[0] for case in cases)
+        all_minor = all(case.is_minor for case in cases)
         yield finding(
-            "contradictions.more" if minor else "contradictions.more_at_vote",
+            "contradictions.more" if all_minor else "contradictions.more_at_vote",
             count=len(cases) - MAX_NAMED,
         )
 
 
-def _absences(log: Sequence[VerifiedEntry], times: SessionTimeline) -> Mapping[str, Sequence[Away]]:
+def _recorded_absence_finding(timeline: SessionTimeline, case: _RecordedAbsence) -> Finding:
+    begin, end, reason = case.absence
+    span = format_span(begin, end)
+    if reason == _ABSENCE_TEXTS["disconnected"]:
+        message = phrase("contradictions.sent_while_disconnected", span=span)
+    else:
+        name = timeline.name(case.person)
+        message = phrase("contradictions.sent_while_absent", person=name, state=reason, span=span)
+    if case.is_minor:
+        return finding("contradictions.still_sending", moment_at(begin), what=message)
+    return finding("contradictions.still_sending_at_vote", moment_at(begin), what=message)
+
+
+def _absences(
+    log: Sequence[VerifiedEntry], times: SessionTimeline
+) -> Mapping[str, Sequence[_Absence]]:
+    """Returns each member's absences after the opening, without the time spent on a call."""
     calls = _call_times(log, times)
-    absences = defaultdict[str, list[Away]](list)
+    absences = defaultdict[str, list[_Absence]](list)
     since = dict[str, tuple[float, str]]()
     for entry in log:
         at = entry.time.timestamp()
@@ -127,19 +151,19 @@ def _absences(log: Sequence[VerifiedEntry], times: SessionTimeline) -> Mapping[s
         if entry.type in _ABSENCE_TEXTS:
             since.setdefault(person, (at, _ABSENCE_TEXTS[entry.type]))
         elif person in since:
-            begin, why = since[person]
-            if entry.type == "checked-in" or why == _ENDS.get(entry.type):
-                absences[person].append((begin, at, why))
+            begin, reason = since[person]
+            if entry.type == "checked-in" or reason == _ENDS.get(entry.type):
+                absences[person].append(_Absence(begin, at, reason))
                 del since[person]
-    for person, (begin, why) in since.items():
-        absences[person].append((begin, times.ended, why))
-    opened = times.opened
+    for person, (begin, reason) in since.items():
+        absences[person].append(_Absence(begin, times.ended, reason))
+    opened_at = times.opened
     return {
         person: [
-            (*part, why)
-            for begin, end, why in spans
-            if end > opened
-            for part in subtract_spans([(max(begin, opened), end)], calls.get(person, []))
+            _Absence(*part, reason)
+            for begin, end, reason in spans
+            if end > opened_at
+            for part in subtract_spans([(max(begin, opened_at), end)], calls.get(person, []))
         ]
         for person, spans in absences.items()
     }
@@ -161,29 +185,31 @@ def _call_times(log: Sequence[VerifiedEntry], times: SessionTimeline) -> dict[st
     return spans
 
 
-def _tracks(timeline: SessionTimeline, segments: Iterable[Record]) -> Iterator[Finding]:
+def _track_findings(timeline: SessionTimeline, segments: Iterable[Record]) -> Iterator[Finding]:
     tracks = defaultdict[str, list[Record]](list)
     for segment in segments:
         tracks[segment["track"]].append(segment)
-    touching = 0
+    overlap_count = 0
     for records in tracks.values():
         people = list(dict.fromkeys(person_of(segment) for segment in records))
         if len(people) > 1:
             names = join(map(timeline.name, people), ", ")
             yield finding("contradictions.shared_track", people=names)
         spans = sorted(map(span_of, records))
-        over = [after[0] for before, after in pairwise(spans) if before[1] - after[0] > OVERLAP]
-        if over and _longer_than_it_ran(records):
+        overlap_starts = [
+            start for (_, end), (start, _) in pairwise(spans) if end - start > OVERLAP
+        ]
+        if overlap_starts and _longer_than_it_ran(records):
             yield finding(
                 "contradictions.track_too_long",
-                moment_at(over[0]),
-                count=len(over),
-                time=format_clock(over[0]),
+                moment_at(overlap_starts[0]),
+                count=len(overlap_starts),
+                time=format_clock(overlap_starts[0]),
             )
         else:
-            touching += len(over)
-    if touching:
-        yield finding("contradictions.overlaps", count=touching)
+            overlap_count += len(overlap_starts)
+    if overlap_count:
+        yield finding("contradictions.overlaps", count=overlap_count)
 
 
 def _longer_than_it_ran(track: Sequence[Record]) -> bool:
@@ -194,23 +220,31 @@ def _longer_than_it_ran(track: Sequence[Record]) -> bool:
     """
     spans = [span_of(record) for record in track]
     length = total_seconds(spans)
-    written: list[float] = [record["time_ms"] / 1000 for record in track if "time_ms" in record]
-    ran = total_seconds(spans[:1]) + sum(max(0, b - a) for a, b in pairwise(written))
-    return length > max(ran, total_seconds(merge_spans(spans))) + SLACK
+    write_times: list[float] = [record["time_ms"] / 1000 for record in track if "time_ms" in record]
+    running_seconds = total_seconds(spans[:1]) + sum(
+        max(0, b - a) for a, b in pairwise(write_times)
+    )
+    return length > max(running_seconds, total_seconds(merge_spans(spans))) + SLACK
 
 
-def _content(record: Record) -> tuple[str, int]:
+def _content(record: Record) -> _Content:
     """Returns a segment's plaintext hash and size, as equal data encrypts to different files."""
     if decrypted_name(record):
-        return str(record["clear_sha256"]), record["bytes"] - SEAL
-    return record["sha256"], record["bytes"]
+        return _Content(str(record["clear_sha256"]), record["bytes"] - SEAL)
+    return _Content(record["sha256"], record["bytes"])
 
 
-def _duplicates(timeline: SessionTimeline, segments: Iterable[Record]) -> Iterator[Finding]:
+def _duplicate_findings(timeline: SessionTimeline, segments: Iterable[Record]) -> Iterator[Finding]:
     """Reports identical recording segments, except small ones (silence, a covered camera)."""
-    segments = [seg for seg in segments if _content(seg)[1] * 1000 > STILL * seg["duration_ms"]]
-    times = Counter(_content(seg)[0] for seg in segments)
-    again = [seg for seg in segments if times[_content(seg)[0]] > 1]
-    if again:
-        names = join(dict.fromkeys(timeline.name(person_of(seg)) for seg in again), ", ")
-        yield finding("contradictions.duplicates", count=len(again), people=names)
+    segments = [
+        segment
+        for segment in segments
+        if _content(segment).size * 1000 > STILL * segment["duration_ms"]
+    ]
+    hash_counts = Counter(_content(segment).sha256 for segment in segments)
+    duplicates = [segment for segment in segments if hash_counts[_content(segment).sha256] > 1]
+    if duplicates:
+        names = join(
+            dict.fromkeys(timeline.name(person_of(segment)) for segment in duplicates), ", "
+        )
+        yield finding("contradictions.duplicates", count=len(duplicates), people=names)

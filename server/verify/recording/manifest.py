@@ -6,7 +6,7 @@ import time
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import takewhile
-from typing import Any
+from typing import Any, NamedTuple
 
 from server.verify.catalogue import phrase
 from server.verify.chain import FIRST_PREV, VerifiedEntry
@@ -27,8 +27,11 @@ FOLDER = "recording/"
 MANIFEST = FOLDER + "manifest.jsonl"
 SUPPLEMENT = FOLDER + supplement.NAME
 DESTRUCTION = FOLDER + "destruction.json"
-_NAMED = {"checkpointed": "manifest_head", "recording-finished": "head"}
-_SILENT = ("resume", "pause", "end")  # allowed after the final report: these hold no media
+_VIETNAM_OFFSET_SECONDS = 7 * 3600
+_SECONDS_PER_DAY = 24 * 3600
+# For each type of log entry that reports a manifest head, the field that holds it.
+_HEAD_FIELDS = {"checkpointed": "manifest_head", "recording-finished": "head"}
+_MARKER_TYPES = ("resume", "pause", "end")  # allowed after the final report: these hold no media
 _TIME: Shape = (MILLISECONDS, Format(float, MILLISECONDS.accepts))
 # The fields that the checks read, in whichever type of record has them.
 _RECORD: Shape = {
@@ -72,6 +75,22 @@ class LocalKnowledge:
     unasked: Collection[str] = ()  # files in a store that does not answer
 
 
+class _SignedHead(NamedTuple):
+    """A manifest head in a statement whose signature was verified."""
+
+    statement_number: int
+    head: str
+
+
+class _Claim(NamedTuple):
+    """What a recorder's statement asserts. The log's checkpoint must assert the same."""
+
+    key_id: str
+    session: str | None
+    manifest_seq: int | None
+    manifest_head: str | None
+
+
 def person_of(record: Mapping[str, Any]) -> str:
     """Returns the person in a record's participant identity, `<person>.<device>`."""
     return str(record["participant"]).partition(".")[0]
@@ -90,13 +109,15 @@ def decrypted_name(record: Mapping[str, Any]) -> str:
 
 def hashes_by_name(record: Mapping[str, Any]) -> dict[str, str]:
     """Maps a recording segment's encrypted and decrypted file names to their hashes."""
-    clear = {decrypted_name(record): record["clear_sha256"]} if decrypted_name(record) else {}
-    return {record["file"]: record["sha256"], **clear}
+    decrypted_hashes = (
+        {decrypted_name(record): record["clear_sha256"]} if decrypted_name(record) else {}
+    )
+    return {record["file"]: record["sha256"], **decrypted_hashes}
 
 
 def recording_continues(records: Sequence[Mapping[str, Any]]) -> bool:
     """Whether any of these manifest records is more than a pause, resume or end marker."""
-    return any(record["type"] not in _SILENT for record in records)
+    return any(record["type"] not in _MARKER_TYPES for record in records)
 
 
 def read_manifest(lines: Sequence[bytes]) -> Manifest | int:
@@ -125,21 +146,23 @@ def _is_record(record: Any) -> bool:
 
 def read_supplement(data: bytes) -> Supplement:
     """Parses the hash-chained list of audio clips uploaded late, up to its first broken line."""
-    *lines, torn = data.split(b"\n")
+    *lines, partial_line = data.split(b"\n")
     chain = read_manifest(lines)
     while isinstance(chain, int):
         chain = read_manifest(lines[: chain - 1])
     pieces = [row for row in takewhile(bool, map(supplement.piece_of, chain.records)) if row]
-    broken_line = len(pieces) + 1 if torn or len(pieces) < len(lines) else None
+    broken_line = len(pieces) + 1 if partial_line or len(pieces) < len(lines) else None
     return Supplement(data, pieces, [FIRST_PREV, *chain.heads][len(pieces)], broken_line)
 
 
 def logged_heads(log: Sequence[VerifiedEntry]) -> list[tuple[VerifiedEntry, str]]:
     """Returns each recording manifest hash that the log names, with its log entry."""
-    reported = [
-        (entry, entry.data) for entry in log if entry.type in _NAMED and entry.data is not None
+    reports = [
+        (entry, entry.data)
+        for entry in log
+        if entry.type in _HEAD_FIELDS and entry.data is not None
     ]
-    heads = [(entry, str(data[_NAMED[entry.type]])) for entry, data in reported]
+    heads = [(entry, str(data[_HEAD_FIELDS[entry.type]])) for entry, data in reports]
     return [(entry, head) for entry, head in heads if head]
 
 
@@ -155,31 +178,42 @@ def check_recording(
 
     Returns the manifest, or None if it is missing or broken. With `part`, files may be missing.
     """
-    signed = _statements(source, log, key, findings)
+    signed_heads = _check_statements(source, log, key, findings)
     lines = read_lines(source, MANIFEST)
-    wanted = logged_heads(log)
+    log_heads = logged_heads(log)
     if not lines:
-        _no_manifest(source, log, findings)
+        _report_no_manifest(source, log, findings)
         return None
     manifest = read_manifest(lines)
     if isinstance(manifest, int):
         findings.add("manifest.altered", line=manifest)
         return None
-    logged = [(phrase("manifest.logged", seq=entry.seq), head) for entry, head in wanted]
-    logged += [(phrase("manifest.signed", number=number), head) for number, head in signed]
-    for where, head in logged:
+    attested_heads = [(phrase("manifest.logged", seq=entry.seq), head) for entry, head in log_heads]
+    attested_heads += [
+        (phrase("manifest.signed", number=number), head) for number, head in signed_heads
+    ]
+    for origin, head in attested_heads:
         if head not in manifest.heads:
-            findings.add("manifest.head_missing", where=where)
+            findings.add("manifest.head_missing", where=origin)
             return manifest
-    if logged:
-        findings.add("manifest.matches", count=len(wanted))
-    vouched = max((manifest.heads[head] for _, head in logged), default=0)
-    gone = _destroyed(source, log, manifest, findings, part, home)
-    late = _late_pieces(source, log, manifest, findings, home)
-    _files(source, log, [*manifest.segments, *late], vouched, findings, part, home, gone)
-    _tail(manifest, vouched, log, findings)
-    if home is None:  # a verdict has its own sentence, beside a timeline that shows them
-        _gaps(manifest, findings)
+    if attested_heads:
+        findings.add("manifest.matches", count=len(log_heads))
+    attested_count = max((manifest.heads[head] for _, head in attested_heads), default=0)
+    is_destroyed = _check_destruction(source, log, manifest, findings, part, home)
+    late_pieces = _late_pieces(source, log, manifest, findings, home)
+    _check_files(
+        source,
+        log,
+        [*manifest.segments, *late_pieces],
+        attested_count,
+        findings,
+        part,
+        home,
+        is_destroyed,
+    )
+    _check_tail(manifest, attested_count, log, findings)
+    if home is None:  # the server's own verdict reports the gaps separately, beside a timeline
+        _report_gaps(manifest, findings)
     return manifest
 
 
@@ -188,14 +222,14 @@ def check_unlisted(source: Source, manifest: Manifest | None, findings: Findings
     if manifest is None:
         return  # the fault is already reported
     files = [*manifest.segments, *_supplement_in(source).pieces]
-    listed = {
+    listed_names = {
         MANIFEST,
         SUPPLEMENT,
         DESTRUCTION,
         *(FOLDER + name for record in files for name in hashes_by_name(record)),
     }
     for name in source.names():
-        if not name.startswith(FOLDER) or name in listed:
+        if not name.startswith(FOLDER) or name in listed_names:
             continue
         if name.rpartition("/")[2].startswith("."):  # put there by the system that unpacked it
             findings.add("export.extra_file", file=name)
@@ -215,66 +249,85 @@ def _late_pieces(
     home: LocalKnowledge | None,
 ) -> Sequence[supplement.Piece]:
     """Verifies audio clips uploaded after a lost connection; returns them with a `valid` flag."""
-    late = _supplement_in(source)
+    late_uploads = _supplement_in(source)
     names = set(source.names())
-    valid = False
-    if late.broken_line:
-        findings.add("manifest.supplement_altered", line=late.broken_line)
-    elif late.pieces:
-        valid = supplement.check_pieces(late.pieces, log, manifest.records, findings)
-    if home is None and any(FOLDER + piece["file"] in names for piece in late.pieces):
+    is_valid = False
+    if late_uploads.broken_line:
+        findings.add("manifest.supplement_altered", line=late_uploads.broken_line)
+    elif late_uploads.pieces:
+        is_valid = supplement.check_pieces(late_uploads.pieces, log, manifest.records, findings)
+    if home is None and any(FOLDER + piece["file"] in names for piece in late_uploads.pieces):
         findings.add("manifest.supplement_encrypted")
-    return [{**piece, "valid": valid} for piece in late.pieces]
+    return [{**piece, "valid": is_valid} for piece in late_uploads.pieces]
 
 
-def _statements(
+def _check_statements(
     source: Source, log: Sequence[VerifiedEntry], key: PublicKey | None, findings: Findings
-) -> list[tuple[int, str]]:
-    """Verifies the recorder's statements; returns (statement number, signed manifest head)."""
-    posted: dict[str, tuple[Any, ...]] = {}
-    signed: list[tuple[int, str]] = []
-    good = 0
+) -> list[_SignedHead]:
+    """Verifies the recorder's statements, and returns the manifest heads that `key` signed."""
+    claims_by_hash: dict[str, _Claim] = {}
+    signed_heads: list[_SignedHead] = []
+    verified_count = 0
     for number, raw in enumerate(read_lines(source, STATEMENTS), 1):
-        row, statement = _read(raw)
+        row, statement = _parse_statement(raw)
         if row is None or statement is None:
             findings.add("manifest.statement_malformed", number=number)
-            return signed
+            return signed_heads
         body = row["body"].encode()
         if key is not None and row["key_id"] == key.key_id:
             if not key.verify_bytes(body, row["signature"]):
                 findings.add("manifest.statement_forged", number=number)
-                return signed
-            good += 1
+                return signed_heads
+            verified_count += 1
             if statement.get("head"):
-                signed.append((number, statement["head"]))
-        claimed = (row["key_id"], *(statement.get(name) for name in ("session_id", "seq", "head")))
-        posted[hashlib.sha256(body).hexdigest()] = claimed
-    points = [(entry, entry.data) for entry in log if entry.type == "checkpointed" and entry.data]
-    if points and key is not None and all(data["key_id"] != key.key_id for _, data in points):
-        signed = []  # a key that the log does not name vouches for nothing
-    for entry, data in points if posted else ():
-        claimed = (data["key_id"], entry.session, data["manifest_seq"], data["manifest_head"])
-        if data["hash"] not in posted:
-            findings.add("manifest.statement_missing", entry.seq, seq=entry.seq)
-            return signed
-        if posted[data["hash"]] != claimed:
-            findings.add("manifest.statement_differs", entry.seq, seq=entry.seq)
-            return signed
-    if not posted:
-        if points:
-            findings.add("manifest.statements_absent", points[0][0].seq, seq=points[0][0].seq)
-        else:
-            findings.add("manifest.no_statements")
-    elif good:
-        findings.add("manifest.statements_signed", count=good)
-    if posted and good < len(posted):
-        left = len(posted) - good
-        findings.add("manifest.statements_without_key", count=left)
+                signed_heads.append(_SignedHead(number, statement["head"]))
+        claims_by_hash[hashlib.sha256(body).hexdigest()] = _Claim(
+            row["key_id"], statement.get("session_id"), statement.get("seq"), statement.get("head")
+        )
+    checkpoints = [entry for entry in log if entry.type == "checkpointed" and entry.data]
+    logged_key_ids = ((entry.data or {})["key_id"] for entry in checkpoints)
+    if checkpoints and key is not None and key.key_id not in logged_key_ids:
+        signed_heads = []  # a key that the log does not name vouches for nothing
+    if not claims_by_hash:
+        _report_no_statements(checkpoints, findings)
+    elif fault := _checkpoint_fault(checkpoints, claims_by_hash):
+        findings.found.append(fault)
+    else:
+        _report_signatures(verified_count, len(claims_by_hash), findings)
+    return signed_heads
+
+
+def _checkpoint_fault(
+    checkpoints: Sequence[VerifiedEntry], claims_by_hash: Mapping[str, _Claim]
+) -> Finding | None:
+    """Returns a fault for the first checkpoint in the log without a matching statement."""
+    for entry in checkpoints:
+        data = entry.data or {}
+        claim = _Claim(data["key_id"], entry.session, data["manifest_seq"], data["manifest_head"])
+        if data["hash"] not in claims_by_hash:
+            return finding("manifest.statement_missing", entry.seq, seq=entry.seq)
+        if claims_by_hash[data["hash"]] != claim:
+            return finding("manifest.statement_differs", entry.seq, seq=entry.seq)
+    return None
+
+
+def _report_no_statements(checkpoints: Sequence[VerifiedEntry], findings: Findings) -> None:
+    if checkpoints:
+        first_seq = checkpoints[0].seq
+        findings.add("manifest.statements_absent", first_seq, seq=first_seq)
+    else:
+        findings.add("manifest.no_statements")
+
+
+def _report_signatures(verified_count: int, statement_count: int, findings: Findings) -> None:
+    if verified_count:
+        findings.add("manifest.statements_signed", count=verified_count)
+    if verified_count < statement_count:
+        findings.add("manifest.statements_without_key", count=statement_count - verified_count)
         findings.caveats.append(findings.found[-1].sentence)
-    return signed
 
 
-def _read(raw: bytes) -> tuple[Any, Any]:
+def _parse_statement(raw: bytes) -> tuple[Any, Any]:
     """Parses a recorder statement and its signed content; None for each that is malformed."""
     try:
         row = json.loads(raw)
@@ -283,20 +336,22 @@ def _read(raw: bytes) -> tuple[Any, Any]:
         statement = json.loads(row["body"])
     except DATA_ERRORS:
         return None, None
-    return row, statement if shape_mismatch(statement, SAID) is None else None
+    if shape_mismatch(statement, SAID) is not None:
+        return row, None
+    return row, statement
 
 
-def _no_manifest(source: Source, log: Sequence[VerifiedEntry], findings: Findings) -> None:
-    named = next((entry.seq for entry in log if entry.type in _NAMED), 0)
+def _report_no_manifest(source: Source, log: Sequence[VerifiedEntry], findings: Findings) -> None:
+    first_head_seq = next((entry.seq for entry in log if entry.type in _HEAD_FIELDS), 0)
     if any(name.startswith(FOLDER) and name != MANIFEST for name in source.names()):
         findings.add("manifest.missing")
-    elif named:
-        findings.add("manifest.recording_absent", named, seq=named)
+    elif first_head_seq:
+        findings.add("manifest.recording_absent", first_head_seq, seq=first_head_seq)
     else:
         findings.add("manifest.no_recording")
 
 
-def _destroyed(
+def _check_destruction(
     source: Source,
     log: Sequence[VerifiedEntry],
     manifest: Manifest,
@@ -304,63 +359,74 @@ def _destroyed(
     part: bool,
     home: LocalKnowledge | None,
 ) -> bool:
-    """Whether a valid destruction certificate explains missing files; a cell needs its own."""
-    known = home.committees if home else ()
-    destroyed = False
+    """Whether a valid destruction certificate explains missing files.
+
+    For a complete recording, only a certificate of the cell's side explains them.
+    """
+    committee_keys = home.committees if home else ()
+    is_destroyed = False
     for certificate in read_json(source, DESTRUCTION) or ():
-        if check_certificate(certificate, log, manifest.heads, known, findings):
-            destroyed |= part or certificate["statement"]["side"] == "cell"
-    return destroyed
+        if check_certificate(certificate, log, manifest.heads, committee_keys, findings):
+            is_destroyed |= part or certificate["statement"]["side"] == "cell"
+    return is_destroyed
 
 
-def _files(
+def _check_files(
     source: Source,
     log: Sequence[VerifiedEntry],
     records: Sequence[Mapping[str, Any]],
-    vouched: int,
+    attested_count: int,
     findings: Findings,
     part: bool,
     home: LocalKnowledge | None,
-    destroyed: bool,
+    is_destroyed: bool,
 ) -> None:
     """Checks each recorded file against its manifest hash. A name listed twice is a fault."""
     names = set(source.names())
-    seen: set[str] = set()
-    missing: list[str] = []
-    checked = good = 0
+    seen_names: set[str] = set()
+    missing_names: list[str] = []
+    checked_count = 0
+    attested_files = 0  # intact files that an attested head or a valid late upload covers
     for record in records:
         name = record["file"]
-        if name in seen:
+        if name in seen_names:
             findings.add("manifest.listed_twice", file=name)
             return
-        seen.add(name)
+        seen_names.add(name)
         digests = {
             form: digest
             for form, digest in hashes_by_name(record).items()
             if FOLDER + form in names
         }
         if not digests:
-            missing += [] if home and name in home.unasked else [name]
+            if not (home and name in home.unasked):
+                missing_names.append(name)
             continue
         for form, digest in digests.items():
             if source.sha256(FOLDER + form) != digest:
-                findings.found.append(_altered(form, record, log))
+                findings.found.append(_altered_file_finding(form, record, log))
                 return
-        checked += 1
-        good += record["valid"] if supplement.is_late(record) else record["seq"] < vouched
-    if destroyed or not missing:
-        if good or not seen:
-            findings.add("manifest.files_intact", count=good)
-    elif checked == 0 and home is None:
-        findings.add("manifest.files_absent", count=len(seen))
+        checked_count += 1
+        attested_files += (
+            record["valid"] if supplement.is_late(record) else record["seq"] < attested_count
+        )
+    if is_destroyed or not missing_names:
+        if attested_files or not seen_names:
+            findings.add("manifest.files_intact", count=attested_files)
+    elif checked_count == 0 and home is None:
+        findings.add("manifest.files_absent", count=len(seen_names))
     elif part:
-        findings.add("manifest.files_intact", count=good)
-        findings.gap("manifest.files_partly_absent", count=len(missing))
+        findings.add("manifest.files_intact", count=attested_files)
+        findings.gap("manifest.files_partly_absent", count=len(missing_names))
     else:
-        findings.add("manifest.files_missing", count=len(missing), files=abbreviate_list(missing))
+        findings.add(
+            "manifest.files_missing", count=len(missing_names), files=abbreviate_list(missing_names)
+        )
 
 
-def _altered(form: str, record: Mapping[str, Any], log: Sequence[VerifiedEntry]) -> Finding:
+def _altered_file_finding(
+    form: str, record: Mapping[str, Any], log: Sequence[VerifiedEntry]
+) -> Finding:
     """Reports an altered file, with whose it is and when, if its record says so."""
     try:
         begin, end = span_of(record)
@@ -378,11 +444,12 @@ def _altered(form: str, record: Mapping[str, Any], log: Sequence[VerifiedEntry])
         return finding("manifest.file_altered", file=form)
 
 
-def _gaps(manifest: Manifest, findings: Findings) -> None:
+def _report_gaps(manifest: Manifest, findings: Findings) -> None:
     """Adds a note on the periods in which the manifest says nothing was recorded."""
 
     def clock(ms: int) -> str:
-        return time.strftime("%H:%M:%S", time.gmtime((ms // 1000 + 7 * 3600) % 86400))  # in Vietnam
+        second_of_day = (ms // 1000 + _VIETNAM_OFFSET_SECONDS) % _SECONDS_PER_DAY
+        return time.strftime("%H:%M:%S", time.gmtime(second_of_day))
 
     gaps = [
         record for record in manifest.records if record["type"] == "gap" and not record["track"]
@@ -394,19 +461,25 @@ def _gaps(manifest: Manifest, findings: Findings) -> None:
         findings.add("manifest.interrupted", count=len(spans), spans=abbreviate_list(spans))
 
 
-def _tail(
-    manifest: Manifest, vouched: int, log: Sequence[VerifiedEntry], findings: Findings
+def _check_tail(
+    manifest: Manifest, attested_count: int, log: Sequence[VerifiedEntry], findings: Findings
 ) -> None:
     """Reports manifest records after the last attested head, which anybody could have added."""
-    tail = manifest.records[vouched:]
+    tail = manifest.records[attested_count:]
     files = sum(record["type"] == "segment" for record in tail)
     if any(entry.type == "recording-finished" and entry.data for entry in log):
         if recording_continues(tail):
-            findings.add("manifest.appended", line=vouched + 1)
+            findings.add("manifest.appended", line=attested_count + 1)
     elif files:
-        destroyed = [str(entry.seq) for entry in log if entry.type in _NAMED and entry.data is None]
-        why = phrase("manifest.entries_erased", entries=", ".join(destroyed)) if destroyed else ""
-        ended = any(entry.type in ENDS for entry in log)
+        erased_seqs = [
+            str(entry.seq) for entry in log if entry.type in _HEAD_FIELDS and entry.data is None
+        ]
+        erasure_note = (
+            phrase("manifest.entries_erased", entries=", ".join(erased_seqs)) if erased_seqs else ""
+        )
+        has_ended = any(entry.type in ENDS for entry in log)
         findings.add(
-            "manifest.end_unreported" if ended else "manifest.still_recording", count=files, why=why
+            "manifest.end_unreported" if has_ended else "manifest.still_recording",
+            count=files,
+            why=erasure_note,
         )

@@ -65,27 +65,27 @@ def piece_of(line: Mapping[str, Any]) -> Piece | None:
     """Converts the record of an audio clip uploaded late to a segment; None if malformed."""
     if line["type"] != TYPE or shape_mismatch(line, _LINE) is not None:
         return None
-    signed = line["statement"]
-    duration = signed["to_ms"] - signed["from_ms"]
+    signed_statement = line["statement"]
+    duration = signed_statement["to_ms"] - signed_statement["from_ms"]
     if not (
         line["seq"] < MAX_PIECES
         and SHORTEST_MS <= duration <= LONGEST_MS
-        and 0 < signed["from_ms"] < 10**13
+        and 0 < signed_statement["from_ms"] < 10**13
         and 0 < line["bytes"] <= 2 * MAX_AUDIO_BYTES
-        and signed["format"] in ("ogg", "wav")
+        and signed_statement["format"] in ("ogg", "wav")
         and re.fullmatch("[0-9a-f]{64}", line["sha256"])
     ):
         return None
     return {
         **line,
-        "file": file_name(line["seq"], signed["format"]),
-        "clear_sha256": signed["sha256"],
-        "track": TRACK_PREFIX + signed["person"],
+        "file": file_name(line["seq"], signed_statement["format"]),
+        "clear_sha256": signed_statement["sha256"],
+        "track": TRACK_PREFIX + signed_statement["person"],
         "index": line["seq"],
-        "participant": f"{signed['person']}.{signed['device']}",
+        "participant": f"{signed_statement['person']}.{signed_statement['device']}",
         "kind": "audio",
         "source": "microphone",
-        "start_utc_ms": signed["from_ms"],
+        "start_utc_ms": signed_statement["from_ms"],
         "duration_ms": duration,
         "width": 0,
         "height": 0,
@@ -112,13 +112,13 @@ def late_segments(pieces: Sequence[Piece], manifest: Sequence[Mapping[str, Any]]
     The spans count from the clip's start. Live sound wins even if it arrived after the clip.
     """
     speakers = {piece["statement"]["person"] for piece in pieces}
-    live = {person: times.recorded_times(manifest, person) for person in speakers}
+    recorded_spans = {person: times.recorded_times(manifest, person) for person in speakers}
     segments = []
     for piece in pieces:
         begin, end = times.segment_times(piece)
-        overlaps = clip_spans(live[piece["statement"]["person"]], begin, end)
-        silenced = [(round(a - begin), round(b - begin)) for a, b in overlaps]
-        segments.append({**piece, "silenced": silenced})
+        overlaps = clip_spans(recorded_spans[piece["statement"]["person"]], begin, end)
+        silenced_spans = [(round(a - begin), round(b - begin)) for a, b in overlaps]
+        segments.append({**piece, "silenced": silenced_spans})
     return segments
 
 
@@ -136,7 +136,7 @@ class PieceRule:
         self._keys: dict[Device, str] = {}
         self._certified: dict[Device, int] = {}
         self._revoked: dict[Device, int] = {}
-        self._erased = {entry.type for entry in log if entry.data is None}
+        self._erased_types = {entry.type for entry in log if entry.data is None}
         for entry in log:
             data = entry.data or {}
             device = entry.session, str(data.get("person")), str(data.get("key_id"))
@@ -175,8 +175,8 @@ class PieceRule:
     def erasure_explains(self, piece: Piece, fault: Fault) -> bool:
         """Whether erased log entries could explain why an audio clip uploaded late is invalid."""
         if fault == "late_signature":
-            return _device_of(piece) not in self._keys and "device-certified" in self._erased
-        return fault == "late_not_allowed" and not self._erased.isdisjoint(times.ENTRY_TYPES)
+            return _device_of(piece) not in self._keys and "device-certified" in self._erased_types
+        return fault == "late_not_allowed" and not self._erased_types.isdisjoint(times.ENTRY_TYPES)
 
     def has_newer_key(self, piece: Piece) -> bool:
         """Whether an uploaded audio clip's signing key was certified only after it was spoken."""
@@ -233,7 +233,7 @@ def _start(piece: Piece) -> datetime:
     return moment_at(piece["start_utc_ms"] / 1000)
 
 
-def _when(from_ms: float, to_ms: float) -> str:
+def _period_text(from_ms: float, to_ms: float) -> str:
     begin, end = format_clock(from_ms / 1000), format_clock(to_ms / 1000)
     return (
         phrase("supplement.at", time=begin)
@@ -244,7 +244,7 @@ def _when(from_ms: float, to_ms: float) -> str:
 
 def _describe(pieces: Sequence[Piece], names: Mapping[str, str]) -> str:
     spans = [
-        phrase("supplement.piece", person=names.get(person, person), when=_when(a, b))
+        phrase("supplement.piece", person=names.get(person, person), when=_period_text(a, b))
         for person in dict.fromkeys(piece["statement"]["person"] for piece in pieces)
         for a, b in supplied_times(pieces, person)
     ]

@@ -67,38 +67,61 @@ def answer(
     `outside` is given only at the committee. `manifest` holds the recorder's records.
     """
     checks = list(findings)
-    known = outside or Outside()
-    grounds = [*map(_as_ground, checks), *known.grounds]
-    intact = _intact(_of(grounds, "intact"))
+    outside_evidence = outside or Outside()
+    grounds = [*map(_as_ground, checks), *outside_evidence.grounds]
+    intact = _intact_answer(_grounds_for(grounds, "intact"))
     if any(row.code == CHECK_FAILED for row in grounds):  # it may have concerned any answer
         grounds += [replace(_INCOMPLETE, question=name) for name in ("lawful", "witnesses")]
-    broken = intact.tone == "bad" or any(check.level == "broken" for check in checks)
+    is_broken = intact.tone == "bad" or any(check.level == "broken" for check in checks)
     if not log:
         return with_points(_without_history(_UNREADABLE, grounds, intact, outside), log)
     if {entry.type for entry in log if entry.data is None} - uncounted_types(log):
         return with_points(_without_history(_ERASED, grounds, intact, outside), log)
     try:
         history = read_history(log)
-        own = [*vote_grounds(history), *session_grounds(history), *correction_grounds(history)]
-        own = _not_replaced([*own, *recovery_grounds(history)], grounds)
-        first = _lawful(history, _of(own, "lawful"), _of(grounds, "lawful"), intact.tone == "bad")
-        more = _of([*grounds, *own], "witnesses")
-        third, votes = witnesses_answer(history, _recorded(manifest, known), outside, more)
+        log_grounds = [
+            *vote_grounds(history),
+            *session_grounds(history),
+            *correction_grounds(history),
+        ]
+        log_grounds = _without_superseded([*log_grounds, *recovery_grounds(history)], grounds)
+        lawful = _lawful_answer(
+            history,
+            _grounds_for(log_grounds, "lawful"),
+            _grounds_for(grounds, "lawful"),
+            intact.tone == "bad",
+        )
+        witness_grounds = _grounds_for([*grounds, *log_grounds], "witnesses")
+        witnesses, votes = witnesses_answer(
+            history, _recorded_people(manifest, outside_evidence), outside, witness_grounds
+        )
         votes = tuple(_with_box(history, vote, intact) for vote in votes)
     except REFUSALS:
         return with_points(_without_history(_UNREADABLE, grounds, intact, outside), log)
     except Exception as error:
-        why = _UNREADABLE
-        if (failure := not_checked("answers", error, broken)).code == CHECK_FAILED:
-            why = _as_ground(failure)
-            intact = _intact([*_of(grounds, "intact"), why])
-        return with_points(_without_history(why, grounds, intact, outside), log)
-    if third.tone == "good" and any(row.code == CHECK_FAILED for row in grounds):
-        third = replace(third, tone="open", headline=_UNKNOWN, sentence=_INCOMPLETE.sentence)
-    if third.tone == "good" and broken:
-        reasons = (_ALTERED, *third.grounds)
-        third = replace(third, tone="open", sentence=_ALTERED.sentence, grounds=reasons)
-    return with_points(Answers(replace(first, facts=tuple(known.facts)), intact, third, votes), log)
+        cause = _UNREADABLE
+        if (failure := not_checked("answers", error, is_broken)).code == CHECK_FAILED:
+            cause = _as_ground(failure)
+            intact = _intact_answer([*_grounds_for(grounds, "intact"), cause])
+        return with_points(_without_history(cause, grounds, intact, outside), log)
+    witnesses = _downgrade_if_unreliable(witnesses, grounds, is_broken)
+    return with_points(
+        Answers(replace(lawful, facts=tuple(outside_evidence.facts)), intact, witnesses, votes), log
+    )
+
+
+def _downgrade_if_unreliable(
+    witnesses: Answer, grounds: Sequence[Ground], is_broken: bool
+) -> Answer:
+    """Turns a good answer on witnesses into an open one if a check failed to run or to pass."""
+    if witnesses.tone != "good":
+        return witnesses
+    if any(row.code == CHECK_FAILED for row in grounds):
+        return replace(witnesses, tone="open", headline=_UNKNOWN, sentence=_INCOMPLETE.sentence)
+    if is_broken:
+        reasons = (_ALTERED, *witnesses.grounds)
+        return replace(witnesses, tone="open", sentence=_ALTERED.sentence, grounds=reasons)
+    return witnesses
 
 
 def own_failures(answers: Answers) -> list[Finding]:
@@ -120,24 +143,26 @@ def _as_ground(check: Finding) -> Ground:
     return Ground(tone, code, words, question=check.topic, english=translate(words, "en"))
 
 
-def _of(grounds: Iterable[Ground], question: Question) -> list[Ground]:
+def _grounds_for(grounds: Iterable[Ground], question: Question) -> list[Ground]:
     return [row for row in grounds if row.question == question]
 
 
-def _not_replaced(own: Sequence[Ground], others: Sequence[Ground]) -> list[Ground]:
-    """Leaves out what the committee's evidence states better."""
-    replaced = {row_of(row.key).replaces for row in others if row.key} - {""}
+def _without_superseded(log_grounds: Sequence[Ground], others: Sequence[Ground]) -> list[Ground]:
+    """Leaves out each ground from the log that a ground from the committee's evidence replaces."""
+    replaced_keys = {row_of(row.key).replaces for row in others if row.key} - {""}
     if any(row.code.startswith("permit") for row in others):
-        replaced.add("session.permit_cited")
-    return [row for row in own if row.key not in replaced]
+        replaced_keys.add("session.permit_cited")
+    return [row for row in log_grounds if row.key not in replaced_keys]
 
 
 def _with_box(history: History, vote: VoteWitnesses, intact: Answer) -> VoteWitnesses:
     checks = [row for row in intact.grounds if row.code == box_code(vote.motion)]
-    if intact.tone == "bad":  # its proofs may hold, though the log lists other ballots
+    if intact.tone == "bad":  # the box's proofs may be valid although the log was altered
         checks = [row for row in checks if row.tone == "bad"] or [_ALTERED]
-    held = history.votes[vote.motion]
-    return replace(vote, box=secret_vote(history, held, checks), paper=paper_count(history, held))
+    held_vote = history.votes[vote.motion]
+    return replace(
+        vote, box=secret_vote(history, held_vote, checks), paper=paper_count(history, held_vote)
+    )
 
 
 def vote_sentences(answers: Answers) -> list[str]:
@@ -157,27 +182,27 @@ def vote_sentence(vote: VoteWitnesses) -> str:
     )
 
 
-def _recorded(manifest: Sequence[Mapping[str, Any]], known: Outside) -> Recorded:
+def _recorded_people(manifest: Sequence[Mapping[str, Any]], outside_evidence: Outside) -> Recorded:
     try:
-        return Recorded(manifest, known.presence)
-    except DATA_ERRORS:  # the checks of the recording say so
-        return Recorded((), known.presence)
+        return Recorded(manifest, outside_evidence.presence)
+    except DATA_ERRORS:  # the checks of the recording report a malformed manifest
+        return Recorded((), outside_evidence.presence)
 
 
-def _intact(found: Sequence[Ground]) -> Answer:
-    if not (grounds := worst_first(found)):
+def _intact_answer(intact_grounds: Sequence[Ground]) -> Answer:
+    if not (grounds := worst_first(intact_grounds)):
         return Answer("open", _UNKNOWN, _UNREADABLE.sentence, ())
     tone = worst(row.tone for row in grounds)
-    leading = [
+    leading_grounds = [
         row for row in grounds if row.tone == tone and "erased" not in (row.code, row.weight)
     ]
     if tone == "good":
-        lost = [row.sentence for row in grounds if row.code == SPEECH_LOST]
+        lost_speech_notes = [row.sentence for row in grounds if row.code == SPEECH_LOST]
         headline = "unchanged"
-        sentence = join([_extent_checked(grounds), *lost])
-    elif leading:
+        sentence = join([_extent_checked(grounds), *lost_speech_notes])
+    elif leading_grounds:
         headline = {"bad": "differs", "doubt": "look"}.get(tone, "in_part")
-        sentence = _leading(leading)
+        sentence = _leading_sentence(leading_grounds)
     else:
         headline = "destroyed"
         sentence = phrase("answers.rest_unchanged")
@@ -200,27 +225,29 @@ def _extent_checked(grounds: Sequence[Ground]) -> str:
     return phrase("answers.nothing_altered")
 
 
-def _part_fact(part: Part, grounds: Sequence[Ground], whole: Tone) -> Fact:
+def _part_fact(part: Part, grounds: Sequence[Ground], overall_tone: Tone) -> Fact:
     checks = [row for row in grounds if row.part == part and row.tone != "info"]
-    state = "skipped" if whole == "bad" else "none"
+    state = "skipped" if overall_tone == "bad" else "none"
     if part != "log" and any((row.part, row.tone) == ("log", "bad") for row in grounds):
         state = "log_altered"
     elif checks:
         state = "pending" if is_pending(checks) else checks[0].tone
-    unsigned = any(row.key == "issuing.awaited" for row in grounds)
-    if unsigned and (part, state) == ("documents", "good"):
+    awaits_signature = any(row.key == "issuing.awaited" for row in grounds)
+    if awaits_signature and (part, state) == ("documents", "good"):
         state = "awaited"
     return Fact(phrase(f"facts.{part}"), phrase(f"facts.{state}"))
 
 
-def _lawful(history: History, own: list[Ground], others: list[Ground], altered: bool) -> Answer:
-    if altered:
-        own = [_ALTERED, *(row for row in own if row.tone != "good")]
+def _lawful_answer(
+    history: History, log_grounds: list[Ground], others: list[Ground], is_altered: bool
+) -> Answer:
+    if is_altered:
+        log_grounds = [_ALTERED, *(row for row in log_grounds if row.tone != "good")]
     elif count := len(history.announced):
-        own.append(ground("votes.majorities", count=count))
-    if not altered and all(row.code != LAW_REPLAYED for row in others):
-        own.append(_NO_LAW)
-    grounds = worst_first([*own, *others])
+        log_grounds.append(ground("votes.majorities", count=count))
+    if not is_altered and all(row.code != LAW_REPLAYED for row in others):
+        log_grounds.append(_NO_LAW)
+    grounds = worst_first([*log_grounds, *others])
     if worst(row.tone for row in grounds) != "good":
         return _not_plainly_lawful(grounds)
     permit = _permit_state(history, grounds)
@@ -242,41 +269,47 @@ def _not_plainly_lawful(grounds: tuple[Ground, ...]) -> Answer:
     first = grounds[0]
     if first in (_ALTERED, _ERASED, _UNREADABLE) or first.code == CHECK_FAILED:
         return Answer("open", _UNKNOWN, first.sentence, grounds)
-    usual = {"bad": "answers.unlawful", "doubt": "answers.look"}.get(first.tone, "answers.in_part")
+    default_key = {"bad": "answers.unlawful", "doubt": "answers.look"}.get(
+        first.tone, "answers.in_part"
+    )
     try:
         headline = phrase(f"answers.on_{first.code}")
     except KeyError:
-        headline = phrase(usual)
-    return Answer(first.tone, headline, _leading(grounds), grounds)
+        headline = phrase(default_key)
+    return Answer(first.tone, headline, _leading_sentence(grounds), grounds)
 
 
 def _summary(history: History, grounds: Sequence[Ground], permit: str) -> Text:
-    attended, expected = attendance(history)
-    needed = any(row.code == "telephone_quorum" for row in grounds)
-    key = "answers.callers_made_quorum" if needed else "answers.callers"
+    attended_count, expected_count = attendance(history)
+    callers_made_quorum = any(row.code == "telephone_quorum" for row in grounds)
+    key = "answers.callers_made_quorum" if callers_made_quorum else "answers.callers"
     callers = len(history.roll.telephones.identified)
     return phrase(
         "answers.summary",
         permit=phrase(f"answers.{permit}"),
-        attended=attended,
-        expected=expected,
+        attended=attended_count,
+        expected=expected_count,
         calls=phrase(key, count=callers) if callers else "",
     )
 
 
-def _leading(grounds: Sequence[Ground]) -> str:
+def _leading_sentence(grounds: Sequence[Ground]) -> str:
     """Returns the text of a verdict's first reason, and how many others are equally severe."""
-    more = sum(row.tone == grounds[0].tone for row in grounds) - 1
-    return join([grounds[0].sentence, phrase("answers.more", count=more) if more else ""])
+    other_count = sum(row.tone == grounds[0].tone for row in grounds) - 1
+    return join(
+        [grounds[0].sentence, phrase("answers.more", count=other_count) if other_count else ""]
+    )
 
 
 def _without_history(
-    why: Ground, known: Sequence[Ground], intact: Answer, outside: Outside | None
+    cause: Ground, check_grounds: Sequence[Ground], intact: Answer, outside: Outside | None
 ) -> Answers:
     """Builds the verdict for an unreadable or erased log, still showing members' disputes."""
-    grounds = worst_first([why, *disputes(outside), *_of(known, "witnesses")])
-    third = (
-        Answer("open", _UNKNOWN, why.sentence, grounds) if grounds[0] == why else alarmed(grounds)
+    grounds = worst_first([cause, *disputes(outside), *_grounds_for(check_grounds, "witnesses")])
+    witnesses = (
+        Answer("open", _UNKNOWN, cause.sentence, grounds)
+        if grounds[0] == cause
+        else alarmed(grounds)
     )
-    first = _not_plainly_lawful(worst_first([why, *_of(known, "lawful")]))
-    return Answers(first, intact, third, (), votes_known=False)
+    lawful = _not_plainly_lawful(worst_first([cause, *_grounds_for(check_grounds, "lawful")]))
+    return Answers(lawful, intact, witnesses, (), votes_known=False)

@@ -32,8 +32,12 @@ def with_count(history: History, vote: HeldVote, void: Ground) -> Ground:
     if not (vote.on_devices and vote.sheet):
         return void
     figures = _all_figures(history, vote)
-    counted = ground("votes.voided_after_count", void.seq, void=void.sentence, figures=figures)
-    return replace(counted, code=void.code) if void.tone == "doubt" else counted
+    after_count_ground = ground(
+        "votes.voided_after_count", void.seq, void=void.sentence, figures=figures
+    )
+    return (
+        replace(after_count_ground, code=void.code) if void.tone == "doubt" else after_count_ground
+    )
 
 
 def pause_grounds(history: History) -> Iterator[Ground]:
@@ -50,14 +54,14 @@ def secret_vote(history: History, vote: HeldVote, checks: Sequence[Ground]) -> S
     """Summarises an encrypted vote's turnout, result and integrity checks; None if uncounted."""
     if not vote.on_devices or not vote.sheet:
         return None
-    listed = listed_names(history.log)
+    ballot_names = listed_names(history.log)
     return SecretVote(
         voted=len(vote.box_voters),
         invalid=int(vote.sheet["invalid"]),
-        opened_by=", ".join(listed[person] for person in vote.opened_by),
+        opened_by=", ".join(ballot_names[person] for person in vote.opened_by),
         sentence=logged_text("result", str(vote.result["sentence"])),
         rows=_rows(history, vote),
-        checks=worst_first(_untitled(check, vote) for check in checks),
+        checks=worst_first(_without_title(check, vote) for check in checks),
     )
 
 
@@ -76,7 +80,7 @@ def _rows(history: History, vote: HeldVote) -> tuple[BoxRow, ...]:
     return tuple(BoxRow(name, _figures(slip, marks, verdict)) for name, marks, verdict in rows)
 
 
-def _untitled(check: Ground, vote: HeldVote) -> Ground:
+def _without_title(check: Ground, vote: HeldVote) -> Ground:
     """Strips the vote's title from a finding that is shown under that vote."""
     rest = check.sentence.partition(f"“{vote.title}”: ")[2] or check.sentence
     return replace(check, sentence=rest[0].upper() + rest[1:])

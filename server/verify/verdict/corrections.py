@@ -5,6 +5,9 @@ from collections.abc import Iterator
 from server.verify.answers import Ground, ground
 from server.verify.log.vote_history import History
 
+# From this law version on, an added item is named by its title, as its number is not its label.
+_ITEM_TITLE_LAW = 4
+
 
 def correction_grounds(history: History) -> Iterator[Ground]:
     numbers = {item["id"]: item["number"] for item in history.terms["items"]}
@@ -14,7 +17,7 @@ def correction_grounds(history: History) -> Iterator[Ground]:
         match entry.type:
             case "readmitted" | "hand-lowered":
                 yield ground(key, entry.seq, name=history.names([data["person"]]))
-            case "item-added" if history.terms.get("law", 0) >= 4:  # its number is not its label
+            case "item-added" if history.terms.get("law", 0) >= _ITEM_TITLE_LAW:
                 numbers[data["item"]] = f"“{data['title']}”"
                 yield ground(key, entry.seq, item=numbers[data["item"]])
             case "item-added":

@@ -19,6 +19,7 @@ from voting.rules import RuleSet, rules_of_log
 FAR_TOO_EARLY = timedelta(hours=1)  # before the time in the summons
 A_LITTLE_LATE = timedelta(hours=3)  # an opening this late may fall on the next day
 CLOSING_WORDS = timedelta(minutes=15)  # a later close was forgotten, and does not add time
+_HOURS_FROM_MINUTES = 180  # a length of at least this many minutes is stated in hours
 _NO_WORK = ("left", "floor-ended", "chair-asked")
 
 
@@ -28,12 +29,12 @@ def session_grounds(history: History) -> Iterator[Ground]:
     if terms["mode"] == ONE_ROOM:
         yield ground("session.permit_unneeded")
     else:
-        yield _permit(history, rules)
-        yield _eligibility(history, rules)
-    yield from _notice(history, rules)
-    yield from _quorum(history, rules)
+        yield _permit_ground(history, rules)
+        yield _eligibility_ground(history, rules)
+    yield from _notice_grounds(history, rules)
+    yield from _quorum_grounds(history, rules)
     yield from telephone_grounds(history, rules)
-    yield from _ending(history, rules)
+    yield from _ending_grounds(history, rules)
 
 
 def attendance(history: History) -> tuple[int, int]:
@@ -58,69 +59,89 @@ def _starts_at(history: History) -> datetime:
     return datetime.fromisoformat(history.terms["starts_at"])
 
 
-def _permit(history: History, rules: RuleSet) -> Ground:
+def _permit_ground(history: History, rules: RuleSet) -> Ground:
     permit = history.terms["authorisation"]
     if not (permit["number"] and permit["valid_until"]):
-        required = rules.flag("online.authorisation_required")
-        return ground("session.permit_missing" if required else "session.permit_optional", 1)
-    opened = history.first("opened")
-    until = date.fromisoformat(permit["valid_until"])
-    cited = {"number": permit["number"], "until": f"{until:%d/%m/%Y}"}
-    if opened and until < opened.time.astimezone(VIETNAM).date():
-        return ground("session.permit_expired", opened.seq, **cited)
-    return ground("session.permit_cited", 1, **cited, issuer=permit["issuer"])
+        is_required = rules.flag("online.authorisation_required")
+        return ground("session.permit_missing" if is_required else "session.permit_optional", 1)
+    opening = history.first("opened")
+    last_valid_day = date.fromisoformat(permit["valid_until"])
+    citation = {"number": permit["number"], "until": f"{last_valid_day:%d/%m/%Y}"}
+    if opening and last_valid_day < opening.time.astimezone(VIETNAM).date():
+        return ground("session.permit_expired", opening.seq, **citation)
+    return ground("session.permit_cited", 1, **citation, issuer=permit["issuer"])
 
 
-def _eligibility(history: History, rules: RuleSet) -> Ground:
+def _eligibility_ground(history: History, rules: RuleSet) -> Ground:
     claim = history.terms["eligibility"]
     people = history.roll.people
-    claimed = claim["cannot_meet"]
-    needed = claim["needed"]
-    share = {"claimed": claimed, "members": claim["denominator"], "needed": needed}
-    if claimed < needed:
+    claimed_count = claim["cannot_meet"]
+    needed_count = claim["needed"]
+    share = {"claimed": claimed_count, "members": claim["denominator"], "needed": needed_count}
+    if claimed_count < needed_count:
         return ground("session.ineligible", 1, **share)
     roster = (
         MemberCircumstance(history.roll.convened[row["id"]], Circumstance(row["circumstance"]))
         for row in history.terms["roster"]
     )
-    hindered = eligibility(roster, rules).cannot_meet_members
-    came = sum(people[person].attended and people[person].in_room for person in hindered)
-    if not came:
+    hindered_members = eligibility(roster, rules).cannot_meet_members
+    in_room_count = sum(
+        people[person].attended and people[person].in_room for person in hindered_members
+    )
+    if not in_room_count:
         return ground("session.eligible", 1, **share)
-    if claimed - came >= needed:
-        return ground("session.still_eligible", 1, **share, came=came)
-    left = max(claimed - came, 0)
-    return ground("session.eligibility_contradicted", 1, **share, came=came, left=left)
+    if claimed_count - in_room_count >= needed_count:
+        return ground("session.still_eligible", 1, **share, came=in_room_count)
+    remaining_count = max(claimed_count - in_room_count, 0)
+    return ground(
+        "session.eligibility_contradicted", 1, **share, came=in_room_count, left=remaining_count
+    )
 
 
-def _notice(history: History, rules: RuleSet) -> Iterator[Ground]:
+def _notice_grounds(history: History, rules: RuleSet) -> Iterator[Ground]:
     """Yields findings on the notice period (never a fault), late documents and the start."""
     starts_at = _starts_at(history)
     summons = [entry for entry in history.log if entry.type in ("convened", "rescheduled")][-1]
-    ahead = starts_at - summons.time
+    notice = starts_at - summons.time
     lead = timedelta(days=rules.number("materials.lead_days"))
-    key = "session.notice" if ahead >= lead else "session.short_notice"
-    yield ground(key, summons.seq, what=phrase(f"session.{summons.type}"), when=_notice_text(ahead))
-    added = (
+    key = "session.notice" if notice >= lead else "session.short_notice"
+    yield ground(
+        key, summons.seq, what=phrase(f"session.{summons.type}"), when=_notice_text(notice)
+    )
+    if late_count := _late_document_count(history):
+        yield ground("session.documents_late", count=late_count)
+    yield from _start_grounds(history, starts_at)
+
+
+def _late_document_count(history: History) -> int:
+    added_documents = (
         row.data["document"] for row in history.log if row.type == "document-added" and row.data
     )
-    if late := sum(bool(doc.get("late_reason")) for doc in (*history.terms["documents"], *added)):
-        yield ground("session.documents_late", count=late)
-    opened = history.first("opened")
-    missed = sum(
+    documents = (*history.terms["documents"], *added_documents)
+    return sum(bool(document.get("late_reason")) for document in documents)
+
+
+def _start_grounds(history: History, starts_at: datetime) -> Iterator[Ground]:
+    """Reports a session that was held well before the time in its summons, or on a later day."""
+    opening = history.first("opened")
+    absent_count = sum(
         not (person.attended or person.excused or person.barred or person.standing.exempt)
         for person in history.roll.people.values()
     )
-    if opened and missed and starts_at - opened.time > FAR_TOO_EARLY:
-        early = rough_length(starts_at - opened.time)
-        yield ground("session.opened_early", opened.seq, length=early, missed=missed)
-    elif opened and missed and history.end and history.end.time < starts_at:
-        yield ground("session.ended_early", opened.seq, missed=missed)
-    if opened and opened.time - starts_at > A_LITTLE_LATE:
-        summoned, met = (at.astimezone(VIETNAM).date() for at in (starts_at, opened.time))
-        if met > summoned:
-            key = "session.opened_late" if missed else "session.opened_late_with_all"
-            yield ground(key, opened.seq, summoned=f"{summoned:%d/%m/%Y}", met=f"{met:%d/%m/%Y}")
+    if opening and absent_count and starts_at - opening.time > FAR_TOO_EARLY:
+        time_ahead = rough_length(starts_at - opening.time)
+        yield ground("session.opened_early", opening.seq, length=time_ahead, missed=absent_count)
+    elif opening and absent_count and history.end and history.end.time < starts_at:
+        yield ground("session.ended_early", opening.seq, missed=absent_count)
+    if opening and opening.time - starts_at > A_LITTLE_LATE:
+        summoned_day, meeting_day = (
+            at.astimezone(VIETNAM).date() for at in (starts_at, opening.time)
+        )
+        if meeting_day > summoned_day:
+            key = "session.opened_late" if absent_count else "session.opened_late_with_all"
+            yield ground(
+                key, opening.seq, summoned=f"{summoned_day:%d/%m/%Y}", met=f"{meeting_day:%d/%m/%Y}"
+            )
 
 
 def _approval(history: History) -> VerifiedEntry | None:
@@ -142,46 +163,50 @@ def _approval_without_quorum(history: History, rules: RuleSet) -> Ground | None:
     return ground("session.minutes_quorum_low", approval.seq, present=present, base=base.size)
 
 
-def _quorum(history: History, rules: RuleSet) -> Iterator[Ground]:
+def _quorum_grounds(history: History, rules: RuleSet) -> Iterator[Ground]:
     if (counts := _most_voters(history)) is None:
         return
     present, base = counts
     if 2 * present > base:
-        good = ground("session.quorum", present=present, base=base)
-        yield _approval_without_quorum(history, rules) or good
+        quorum_ground = ground("session.quorum", present=present, base=base)
+        yield _approval_without_quorum(history, rules) or quorum_ground
     elif roll := history.first("roll-call-finished"):
         key = "session.quorum_low" if history.first("closed") else "session.quorum_never"
         yield ground(key, roll.seq, present=present, base=base)
 
 
-def _ending(history: History, rules: RuleSet) -> Iterator[Ground]:
+def _ending_grounds(history: History, rules: RuleSet) -> Iterator[Ground]:
     if (end := history.end) is None:
         yield ground("session.unfinished")
     elif end.type != "closed":
         reason = str((end.data or {}).get("reason", "")).rstrip(". ")
-        how = end.type if history.first("opened") or end.type == "adjourned" else "cancelled"
-        yield ground(f"session.{how}", end.seq, reason=reason and f": “{reason}”")
+        ending = end.type if history.first("opened") or end.type == "adjourned" else "cancelled"
+        yield ground(f"session.{ending}", end.seq, reason=reason and f": “{reason}”")
     elif (length := working_time(history)) is not None:
         if (end.data or {}).get("leaderless_since"):
             yield ground("session.closed_leaderless", end.seq)
-        least = least_minutes(history.terms.get("kind", "monthly"), rules)
-        if (minutes := length // timedelta(minutes=1)) < least:
+        minimum_minutes = least_minutes(history.terms.get("kind", "monthly"), rules)
+        if (minutes := length // timedelta(minutes=1)) < minimum_minutes:
             last = _approval(history) or end
-            yield ground("session.short", last.seq, minutes=minutes, least=least)
+            yield ground("session.short", last.seq, minutes=minutes, least=minimum_minutes)
 
 
 def working_time(history: History) -> timedelta | None:
-    """Returns a closed session's length without recesses and the time it was left open."""
+    """Returns a closed session's length without recesses and the time it was left open.
+
+    The work ends with the approval of the minutes. Each later step extends it only if it follows
+    within `CLOSING_WORDS`, so a session that nobody closed for hours does not count as long.
+    """
     if (end := history.first("closed")) is None or history.first("opened") is None:
         return None
     leaderless = (end.data or {}).get("leaderless_since")
     approval = _approval(history) or end
-    afterwards = history.log[approval.seq : end.seq]
+    later_entries = history.log[approval.seq : end.seq]
     end = approval
-    for entry in afterwards:
-        acted = is_step(entry, history.roll.people) and entry.type not in _NO_WORK
-        works = not leaderless if entry.type == "closed" else acted
-        if works and entry.time - end.time <= CLOSING_WORDS:
+    for entry in later_entries:
+        is_member_step = is_step(entry, history.roll.people) and entry.type not in _NO_WORK
+        is_work = not leaderless if entry.type == "closed" else is_member_step
+        if is_work and entry.time - end.time <= CLOSING_WORDS:
             end = entry
     time = WorkingTime()
     for entry in history.log[: end.seq]:
@@ -189,17 +214,17 @@ def working_time(history: History) -> timedelta | None:
     return time.until(end.time)
 
 
-def _notice_text(ahead: timedelta) -> Text:
-    if ahead < timedelta(minutes=1):
+def _notice_text(notice: timedelta) -> Text:
+    if notice < timedelta(minutes=1):
         return phrase("session.no_notice")
-    return phrase("session.ahead", length=rough_length(ahead))
+    return phrase("session.ahead", length=rough_length(notice))
 
 
 def rough_length(length: timedelta) -> Text:
     minutes = length // timedelta(minutes=1)
     if length.days:
         return phrase("session.days", n=length.days)
-    if minutes >= 180:
+    if minutes >= _HOURS_FROM_MINUTES:
         return phrase("session.hours", n=minutes // 60)
     seconds = max(length.seconds, 1) if length else 0
     return phrase("session.minutes" if minutes else "session.seconds", n=minutes or seconds)

@@ -11,14 +11,14 @@ from server.verify.log.session import ENDS
 
 def is_pending(grounds: Sequence[Ground]) -> bool:
     """Whether the answer is open, and waits for something that is under way."""
-    waits = any(row.weight == "pending" for row in grounds)
-    return waits and worst(row.tone for row in grounds) == "open"
+    is_waiting = any(row.weight == "pending" for row in grounds)
+    return is_waiting and worst(row.tone for row in grounds) == "open"
 
 
 def with_points(answers: Answers, log: Sequence[VerifiedEntry]) -> Answers:
     times = _times_in_session(log)
 
-    def timed(answer: Answer) -> Answer:
+    def annotate(answer: Answer) -> Answer:
         grounds = tuple(
             replace(row, at=row.at or times.get(row.seq), point=_is_point(row))
             for row in answer.grounds
@@ -26,16 +26,16 @@ def with_points(answers: Answers, log: Sequence[VerifiedEntry]) -> Answers:
         pending = answer.tone == "open" and is_pending(grounds)
         return replace(answer, grounds=grounds, pending=pending)
 
-    first, second, third = map(timed, (answers.lawful, answers.intact, answers.witnesses))
-    points = (row for answer in (first, second, third) for row in answer.grounds if row.point)
-    ranked = tuple(sorted(points, key=_rank))
-    return replace(answers, lawful=first, intact=second, witnesses=third, points=ranked)
+    lawful, intact, witnesses = map(annotate, (answers.lawful, answers.intact, answers.witnesses))
+    points = (row for answer in (lawful, intact, witnesses) for row in answer.grounds if row.point)
+    ranked_points = tuple(sorted(points, key=_rank))
+    return replace(answers, lawful=lawful, intact=intact, witnesses=witnesses, points=ranked_points)
 
 
 def _times_in_session(log: Sequence[VerifiedEntry]) -> dict[int, datetime]:
-    first = next((entry.seq for entry in log if entry.type == "opened"), len(log) + 1)
-    last = next((entry.seq for entry in log if entry.type in ENDS), len(log))
-    return {entry.seq: entry.time for entry in log if first <= entry.seq <= last}
+    opening_seq = next((entry.seq for entry in log if entry.type == "opened"), len(log) + 1)
+    end_seq = next((entry.seq for entry in log if entry.type in ENDS), len(log))
+    return {entry.seq: entry.time for entry in log if opening_seq <= entry.seq <= end_seq}
 
 
 def _is_point(row: Ground) -> bool:
@@ -45,5 +45,6 @@ def _is_point(row: Ground) -> bool:
 
 
 def _rank(row: Ground) -> tuple[int, bool, bool, float]:
+    """Sorts the worst points first, then those that affect a result, then by time."""
     time = row.at.timestamp() if row.at else 0
     return WORST_FIRST.index(row.tone), row.affects != "result", row.at is None, time

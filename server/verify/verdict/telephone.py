@@ -9,25 +9,31 @@ from voting.ruleset import RuleSet
 
 
 def telephone_grounds(history: History, rules: RuleSet) -> Iterator[Ground]:
-    if (first := history.first("call-arrived")) is None:
+    if (first_call := history.first("call-arrived")) is None:
         return
     calls = history.roll.telephones
     if callers := sorted(calls.identified):
         names = history.names(callers)
         source = rules.rule("telephone.allowed").source
-        yield ground("session.telephone", first.seq, count=len(callers), names=names, source=source)
+        yield ground(
+            "session.telephone", first_call.seq, count=len(callers), names=names, source=source
+        )
     if calls.unidentified:
-        yield ground("session.call_unidentified", first.seq, count=calls.unidentified)
-    yield from _quorum(history, rules)
+        yield ground("session.call_unidentified", first_call.seq, count=calls.unidentified)
+    yield from _quorum_grounds(history, rules)
     for vote in history.announced:
-        yield from _missed(history, vote, vote.callers_kept_out, "session.callers_kept_out")
-        yield from _missed(history, vote, vote.callers_barred, "session.callers_barred")
+        yield from _missed_vote_grounds(
+            history, vote, vote.callers_kept_out, "session.callers_kept_out"
+        )
+        yield from _missed_vote_grounds(
+            history, vote, vote.callers_barred, "session.callers_barred"
+        )
 
 
-def _quorum(history: History, rules: RuleSet) -> Iterator[Ground]:
+def _quorum_grounds(history: History, rules: RuleSet) -> Iterator[Ground]:
     if (roll := history.first("roll-call-finished")) and history.roll_without_callers:
-        base, others = history.roll_without_callers
-        count = quorum(base, others, rules)
+        base, present_without_callers = history.roll_without_callers
+        count = quorum(base, present_without_callers, rules)
         if not (count.half_met and count.floor_met):
             yield ground("session.telephone_quorum", roll.seq)
     for vote in history.announced:
@@ -36,11 +42,11 @@ def _quorum(history: History, rules: RuleSet) -> Iterator[Ground]:
             yield ground("session.telephone_quorum_at_vote", vote.opening.seq, title=vote.title)
 
 
-def _missed(
+def _missed_vote_grounds(
     history: History, vote: HeldVote, callers: frozenset[str], key: str
 ) -> Iterator[Ground]:
-    silent = callers - vote.counted.keys() - vote.secret_voters
-    people = sorted(person for person in silent if history.could_vote(vote, person))
+    non_voters = callers - vote.counted.keys() - vote.secret_voters
+    people = sorted(person for person in non_voters if history.could_vote(vote, person))
     if people and vote.could_change(people):
         names = history.names(people)
         yield ground(key, vote.last.seq, title=vote.title, count=len(people), names=names)

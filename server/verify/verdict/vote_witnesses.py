@@ -1,4 +1,9 @@
-"""Where the ballots of one vote came from, and whether its result needs unconfirmed ones."""
+"""Finds where the ballots of one vote came from, and whether its result needs unconfirmed ones.
+
+The "carriers" of a result are the members on whom it depends: those in favour of a motion that
+passed, the other voters of one that failed, the voters of a secret vote on devices, or the
+counters of a vote on paper.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -29,7 +34,7 @@ class WeighedVote:
     grounds: tuple[Ground, ...]
     vote: HeldVote
     carriers: int  # the members among whom `figures.confirmed` counts
-    wanted: int  # of them
+    wanted: int  # how many of the carriers must confirm
 
 
 class Recorded:
@@ -49,13 +54,19 @@ class Recorded:
         self.heard = {person_of(segment) for segment in segments if is_voice(segment)}
         self.discounted = False  # a track turned out to be blank or repeated
         for person, presence in examined.items():
-            for people, detected in ((self.seen, presence.seen), (self.heard, presence.heard)):
-                if detected is not None:
-                    self.discounted |= not detected and person in people
-                    (people.add if detected else people.discard)(person)
+            self._apply_detection(self.seen, person, presence.seen)
+            self._apply_detection(self.heard, person, presence.heard)
         self._room: list[Span] = merge_spans(
             span_of(segment) for segment in segments if person_of(segment) == ROOM
         )
+
+    def _apply_detection(self, people: set[str], person: str, is_detected: bool | None) -> None:
+        """Corrects the manifest's `people` by the examined content. None means not examined."""
+        if is_detected:
+            people.add(person)
+        elif is_detected is not None and person in people:
+            self.discounted = True
+            people.discard(person)
 
     def shows(self, person: str) -> bool:
         return person in self.seen or person in self.heard
@@ -70,24 +81,25 @@ def weigh_vote(
     vote: HeldVote,
     recorded: Recorded,
     direct: Mapping[str, Statement],
-    earlier: bool,
+    is_legacy: bool,
 ) -> WeighedVote:
-    """Assesses a result by its `direct` witnesses. `earlier`: an earlier release asked them."""
-    support = _Support(history, vote, direct, earlier)
+    """Assesses a result by the statements that members made directly (`direct`, by member).
+
+    `is_legacy` is true if an earlier release asked for the confirmations.
+    """
+    support = _Support(history, vote, direct, is_legacy)
     ballots = _Ballots(
         history=history, vote=vote, recorded=recorded, direct=set(direct), vouched=support.vouched
     )
     # Where nobody is shown their choice, members can still confirm that they themselves voted.
     hides_choices = vote.secret or STATE_SECRET in support.contents
-    confirmed = set(direct) if hides_choices else support.vouched
-    recovered = recovered_ballot_grounds(history, vote, confirmed)
-    grounds = (*recovered, *ballots.grounds(), *support.grounds())
+    confirming_members = set(direct) if hides_choices else support.vouched
+    recovery_grounds = recovered_ballot_grounds(history, vote, confirming_members)
+    grounds = (*recovery_grounds, *ballots.grounds(), *support.grounds())
     missing = support.missing
     in_favour = ballots.in_favour
     tone: Tone = "open" if missing else "good"
-    label = "counted" if vote.secret else "passed" if ballots.passed else "rejected"
-    if missing:
-        label = "missing" if support.confirmable else "unconfirmable"
+    label = _label(vote, support)
     figures = VoteWitnesses(
         motion=vote.proposal["motion"],
         seq=vote.last.seq,
@@ -114,18 +126,31 @@ def weigh_vote(
         tone="doubt" if any(row.tone == "doubt" for row in grounds) else tone,
         label=phrase(f"vote_witnesses.label_{label}", missing=missing),
     )
-    wanted = support.wanted(support.vouched)
+    confirmations_needed = support.wanted(support.vouched)
     return WeighedVote(
-        figures=figures, grounds=grounds, vote=vote, carriers=len(support.carriers), wanted=wanted
+        figures=figures,
+        grounds=grounds,
+        vote=vote,
+        carriers=len(support.carriers),
+        wanted=confirmations_needed,
     )
 
 
-def _about(vote: HeldVote, name: str, seq: int = 0, **params: object) -> Ground:
+def _label(vote: HeldVote, support: "_Support") -> str:
+    """Returns the last part of the text code that sums up how far a vote is confirmed."""
+    if support.missing:
+        return "missing" if support.confirmable else "unconfirmable"
+    if vote.secret:
+        return "counted"
+    return "passed" if vote.result["passed"] else "rejected"
+
+
+def _vote_ground(vote: HeldVote, name: str, seq: int = 0, **params: object) -> Ground:
     return ground(f"vote_witnesses.{name}", seq or vote.last.seq, title=vote.title, **params)
 
 
 def _in_favour(vote: HeldVote) -> set[str]:
-    return {who for who, cast in vote.counted.items() if cast.choice is Choice.APPROVE}
+    return {member for member, cast in vote.counted.items() if cast.choice is Choice.APPROVE}
 
 
 def _counters(history: History, vote: HeldVote) -> set[str]:
@@ -143,41 +168,56 @@ class _Support:
     """Whether a result survives every unconfirmed ballot going the other way."""
 
     def __init__(
-        self, history: History, vote: HeldVote, direct: Mapping[str, Statement], earlier: bool
+        self, history: History, vote: HeldVote, direct: Mapping[str, Statement], is_legacy: bool
     ) -> None:
         self.vote = vote
         base = set(vote.base.members)
         cast = set(vote.counted)
-        declared = {item["id"]: item.get("contents", ()) for item in history.terms["items"]}
-        self.contents = declared.get(vote.proposal["item"], ())
-        excluded = (vote.opening.data or {})["excluded"]
-        away = {who for who, why in excluded if why in _FOR_ABSENCE}
+        contents_by_item = {item["id"]: item.get("contents", ()) for item in history.terms["items"]}
+        self.contents = contents_by_item.get(vote.proposal["item"], ())
+        exclusions = (vote.opening.data or {})["excluded"]
+        absentees = {member for member, reason in exclusions if reason in _FOR_ABSENCE}
         # Their ballots would have enlarged the base.
-        self.uncounted = set() if vote.secret else away | (set(vote.base.if_voting) - cast)
+        self.uncounted = set() if vote.secret else absentees | (set(vote.base.if_voting) - cast)
         if vote.secret:
             self.carriers = set(vote.box_voters) if vote.on_devices else _counters(history, vote)
         elif vote.result["passed"]:
             self.carriers = _in_favour(vote)
         else:
             self.carriers = base - self.uncounted - _in_favour(vote)
-        silent = (base | away) - cast - vote.secret_voters
-        said = {who: s.votes.get(vote.opening.time, s.other_votes) for who, s in direct.items()}
-        asked = self._asked(cast, silent, earlier)
-        self.unable = {who for who in silent if said.get(who) == "unable"}
-        self.vouched = {who for who in asked if said.get(who) == "confirmed"}
-        awaited = {who for who in asked if said.get(who, "withheld") == "withheld"}
-        self.confirmable = not self._shortfall(self.vouched | awaited)
-        self.missing = self._fewest(awaited) if self.confirmable else self._shortfall(self.vouched)
+        non_voters = (base | absentees) - cast - vote.secret_voters
+        answers = {
+            member: s.votes.get(vote.opening.time, s.other_votes) for member, s in direct.items()
+        }
+        asked_members = self._members_asked(cast, non_voters, is_legacy)
+        self.unable = {member for member in non_voters if answers.get(member) == "unable"}
+        self.vouched = {member for member in asked_members if answers.get(member) == "confirmed"}
+        awaited_members = {
+            member for member in asked_members if answers.get(member, "withheld") == "withheld"
+        }
+        self.confirmable = not self._shortfall(self.vouched | awaited_members)
+        self.missing = (
+            self._fewest_confirmations(awaited_members)
+            if self.confirmable
+            else self._shortfall(self.vouched)
+        )
 
-    def _asked(self, cast: set[str], silent: set[str], earlier: bool) -> set[str]:
+    def _members_asked(self, cast: set[str], non_voters: set[str], is_legacy: bool) -> set[str]:
         """Returns the members whose statement shows their part in this vote."""
         vote = self.vote
         if vote.secret:
-            return set() if vote.on_devices or earlier else self.carriers
-        if earlier:
-            things = vote.proposal["decision"] in (DecisionKind.ORDINARY, DecisionKind.RESOLUTION)
-            return cast if things and not (vote.proposal.get("matter") or self.contents) else set()
-        return (silent - vote.put_out) | (set() if STATE_SECRET in self.contents else cast)
+            return set() if vote.on_devices or is_legacy else self.carriers
+        if is_legacy:
+            is_plain_decision = vote.proposal["decision"] in (
+                DecisionKind.ORDINARY,
+                DecisionKind.RESOLUTION,
+            )
+            return (
+                cast
+                if is_plain_decision and not (vote.proposal.get("matter") or self.contents)
+                else set()
+            )
+        return (non_voters - vote.put_out) | (set() if STATE_SECRET in self.contents else cast)
 
     def wanted(self, vouched: set[str]) -> int:
         """Returns how many of those who carry the result must confirm their part."""
@@ -185,15 +225,18 @@ class _Support:
         if vote.secret and not vote.on_devices:
             return CONFIRMATIONS
         base = int(vote.result["base"]) + len(self.uncounted - vouched)
-        needed = vote.threshold.needed(base)
-        return max(1, needed if vote.result["passed"] else base - needed + 1)
+        votes_needed = vote.threshold.needed(base)
+        return max(1, votes_needed if vote.result["passed"] else base - votes_needed + 1)
 
     def _shortfall(self, vouched: set[str]) -> int:
         return max(0, self.wanted(vouched) - len(self.carriers & vouched))
 
-    def _fewest(self, awaited: set[str]) -> int:
-        """Returns the fewest further confirmations that settle it. A carrier's weighs most."""
-        order = [*awaited & self.carriers, *awaited & self.uncounted]
+    def _fewest_confirmations(self, awaited_members: set[str]) -> int:
+        """Returns the fewest further confirmations that settle the result.
+
+        Carriers are tried first, because their confirmations reduce the shortfall most.
+        """
+        order = [*awaited_members & self.carriers, *awaited_members & self.uncounted]
         sizes = range(len(order) + 1)
         return next(n for n in sizes if not self._shortfall(self.vouched.union(order[:n])))
 
@@ -201,19 +244,19 @@ class _Support:
         vote = self.vote
         if self.unable:
             # The first answer already reports those whom the chair or a rule kept out.
-            known = vote.put_out | vote.callers_kept_out | vote.callers_barred
-            decides = not self.unable <= known and vote.could_change(self.unable)
+            already_reported = vote.put_out | vote.callers_kept_out | vote.callers_barred
+            decides = not self.unable <= already_reported and vote.could_change(self.unable)
             if decides:
-                lost = not (vote.result["passed"] or vote.for_names)
-                outcome = phrase("votes.lost" if lost else "votes.decided")
-                yield _about(vote, "unable_decided", count=len(self.unable), outcome=outcome)
+                is_lost = not (vote.result["passed"] or vote.for_names)
+                outcome = phrase("votes.lost" if is_lost else "votes.decided")
+                yield _vote_ground(vote, "unable_decided", count=len(self.unable), outcome=outcome)
                 return
-            yield _about(vote, "unable", count=len(self.unable))
+            yield _vote_ground(vote, "unable", count=len(self.unable))
         if vote.on_devices:
-            yield _about(vote, "box_unconfirmable")
+            yield _vote_ground(vote, "box_unconfirmable")
         elif not self.confirmable:
-            hidden = STATE_SECRET in self.contents and not vote.secret
-            yield _about(vote, "state_secret" if hidden else "not_shown")
+            is_state_secret = STATE_SECRET in self.contents and not vote.secret
+            yield _vote_ground(vote, "state_secret" if is_state_secret else "not_shown")
 
 
 class _Ballots:
@@ -233,23 +276,27 @@ class _Ballots:
         self.passed = bool(vote.result["passed"])
         self.base = int(vote.result["base"])
         self.needed = int(vote.result["needed"])
-        self.changed = {who: cast for who, cast in vote.replaced.items() if who not in vouched}
-        counted = vote.counted
-        self.cast = len(counted)
+        self.changed = {
+            member: cast for member, cast in vote.replaced.items() if member not in vouched
+        }
+        counted_ballots = vote.counted
+        self.cast = len(counted_ballots)
         self.in_favour = _in_favour(vote)
-        self.hands = {who for who, cast in counted.items() if cast.by_hand}
-        self.callers = {who for who, cast in counted.items() if cast.by_telephone}
+        self.hands = {member for member, cast in counted_ballots.items() if cast.by_hand}
+        self.callers = {member for member, cast in counted_ballots.items() if cast.by_telephone}
         self.room_recorded = recorded.shows_room(vote.opening.time, vote.last.time)
         self.room_expected = recorded.known and history.terms["mode"] != ONE_ROOM
-        covered = vote.in_room | self.hands if self.room_recorded else frozenset()
+        seen_in_room = vote.in_room | self.hands if self.room_recorded else frozenset()
         self.unseen = {
-            who for who in counted if recorded.known and not recorded.shows(who)
-        } - covered
-        self.bare_hands = {who for who in self.hands - covered if not recorded.shows(who)}
+            member for member in counted_ballots if recorded.known and not recorded.shows(member)
+        } - seen_in_room
+        self.bare_hands = {
+            member for member in self.hands - seen_in_room if not recorded.shows(member)
+        }
         self.new_keys = vote.only_from_new_key - direct
-        unvouched = (self.unseen | self.bare_hands | self.callers) - direct
-        recovered = vote.recovered_voters - direct
-        self.doubtful = unvouched | self.new_keys | self.changed.keys() | recovered
+        unvouched_voters = (self.unseen | self.bare_hands | self.callers) - direct
+        recovered_voters = vote.recovered_voters - direct
+        self.doubtful = unvouched_voters | self.new_keys | self.changed.keys() | recovered_voters
 
     def decided_by(self, people: set[str]) -> bool:
         """Whether the result could flip if these people's ballots were forged."""
@@ -262,42 +309,53 @@ class _Ballots:
     def grounds(self) -> Iterator[Ground]:
         vote = self.vote
         if vote.on_devices:
-            yield _about(vote, "box", count=len(vote.box_voters), base=self.base)
+            yield _vote_ground(vote, "box", count=len(vote.box_voters), base=self.base)
         elif vote.secret:
-            yield _about(vote, "paper")
-        if new := sorted(vote.box_new_keys - self.direct):
-            yield _about(vote, "box_new_key", count=len(new), names=self.history.names(new))
+            yield _vote_ground(vote, "paper")
+        if new_key_voters := sorted(vote.box_new_keys - self.direct):
+            yield _vote_ground(
+                vote,
+                "box_new_key",
+                count=len(new_key_voters),
+                names=self.history.names(new_key_voters),
+            )
         if vote.replaced:
-            yield self._replaced()
+            yield self._replaced_ballots_ground()
         if self.new_keys and self.decided_by(self.new_keys):
-            yield self._share("new_key", self.new_keys, True)
+            yield self._share_ground("new_key", self.new_keys, True)
         if self.hands:
-            yield self._hands()
+            yield self._hands_ground()
         if self.callers:
-            yield self._by_telephone()
+            yield self._telephone_ground()
         if (unseen := self.unseen - self.direct) - self.hands:
             decides = self.decided_by(unseen)
-            yield self._share("unseen_decided" if decides else "unseen", unseen, decides)
+            yield self._share_ground("unseen_decided" if decides else "unseen", unseen, decides)
 
-    def _by_telephone(self) -> Ground:
+    def _telephone_ground(self) -> Ground:
         if self.decided_by(self.callers - self.direct):
-            return self._share("telephone_decided", self.callers, True)
+            return self._share_ground("telephone_decided", self.callers, True)
         decides = self.decided_by(self.callers)
-        return self._share("telephone_confirmed" if decides else "telephone", self.callers, decides)
+        return self._share_ground(
+            "telephone_confirmed" if decides else "telephone", self.callers, decides
+        )
 
-    def _replaced(self) -> Ground:
+    def _replaced_ballots_ground(self) -> Ground:
         vote = self.vote
-        unconfirmed = self.changed
-        if vote.count(unconfirmed).passed == self.passed:
-            name = "replaced" if unconfirmed else "replaced_confirmed"
-            return _about(vote, name, count=len(vote.replaced))
-        counted = [vote.counted[who] for who in unconfirmed]
-        new = all(cast.new_key for cast in counted)
-        device = phrase("vote_witnesses.key_made_in_vote" if new else "vote_witnesses.other_device")
-        names = self.history.names(sorted(unconfirmed))
-        return _about(vote, "replaced_decided", counted[0].seq, device=device, names=names)
+        unconfirmed_ballots = self.changed
+        if vote.count(unconfirmed_ballots).passed == self.passed:
+            name = "replaced" if unconfirmed_ballots else "replaced_confirmed"
+            return _vote_ground(vote, name, count=len(vote.replaced))
+        counted_ballots = [vote.counted[member] for member in unconfirmed_ballots]
+        all_keys_new = all(cast.new_key for cast in counted_ballots)
+        device = phrase(
+            "vote_witnesses.key_made_in_vote" if all_keys_new else "vote_witnesses.other_device"
+        )
+        names = self.history.names(sorted(unconfirmed_ballots))
+        return _vote_ground(
+            vote, "replaced_decided", counted_ballots[0].seq, device=device, names=names
+        )
 
-    def _hands(self) -> Ground:
+    def _hands_ground(self) -> Ground:
         decides = self.decided_by(self.bare_hands - self.direct)
         if self.room_recorded:
             name = "hands_recorded"
@@ -305,9 +363,9 @@ class _Ballots:
             name = "hands_decided" if decides else "hands_unrecorded"
         else:
             name = "hands_unconfirmed" if decides else "hands"
-        return self._share(name, self.hands, decides)
+        return self._share_ground(name, self.hands, decides)
 
-    def _share(self, name: str, people: set[str], decides: bool) -> Ground:
-        deciding = "fails_without" if self.passed else "decisive"
-        effect = phrase(f"vote_witnesses.{deciding if decides else 'stands_without'}")
-        return _about(self.vote, name, count=len(people), cast=self.cast, effect=effect)
+    def _share_ground(self, name: str, people: set[str], decides: bool) -> Ground:
+        effect_code = "fails_without" if self.passed else "decisive"
+        effect = phrase(f"vote_witnesses.{effect_code if decides else 'stands_without'}")
+        return _vote_ground(self.vote, name, count=len(people), cast=self.cast, effect=effect)

@@ -22,7 +22,7 @@ from voting.signing import PrivateKey
 
 VERDICT = "server.oversight.verdict"
 VERIFIER = (
-    "server.verify.log.votes.VoteChecker._announced",
+    "server.verify.log.votes.VoteChecker._read_announcement",
     "server.verify.log.session.note_rule_differences",
     "server.verify.files.reports._figure_faults",
     "server.verify.verdict.answering.read_history",
