@@ -3,6 +3,7 @@
 import asyncio
 from datetime import datetime, timedelta
 from functools import partial
+from typing import NamedTuple
 
 import structlog
 
@@ -31,6 +32,13 @@ AFTER_FAILED_VOID = timedelta(minutes=1)
 log = structlog.get_logger()
 
 
+class _Retry(NamedTuple):
+    """When to try a box again. The wait ends early if the box reaches another stage."""
+
+    stage: BoxStage | None  # None if the box is finished and its clean-up failed
+    due_at: datetime
+
+
 class BoxJob:
     """Advances ballot boxes. Its memory is only a cache; a new worker resumes from the database."""
 
@@ -39,11 +47,14 @@ class BoxJob:
         self.app = app
         self.client = client
         self._logs: SessionLog | None = None
-        self._retries: dict[str, tuple[BoxStage | None, datetime]] = {}  # by box
-        self._forwarded: dict[str, int] = {}  # by box: seq of the last ballot that was sent on
+        self._retries: dict[str, _Retry] = {}  # by box
+        self._forwarded_seqs: dict[str, int] = {}  # by box: seq of the last ballot that was sent on
 
     async def parts(self) -> list[str]:
-        """Returns the job's partitions: committee ids plus "" (no committee); [] if under two."""
+        """Returns the job's partitions: each committee's id, and "" for sessions without one.
+
+        With fewer than two committees the job is not partitioned, and the list is empty.
+        """
         committees = await self.services.database.read(routing.committee_ids)
         return [*committees, ""] if len(committees) > 1 else []
 
@@ -53,12 +64,12 @@ class BoxJob:
         if not rows:
             self._logs = None
             self._retries = {}
-            self._forwarded = {}
+            self._forwarded_seqs = {}
             return None
         if part is not None:
             query = {row.session_id for row in rows}, vietnam_day(self.services.clock())
-            bound = await self.services.database.read(routing.committees_of_sessions, *query)
-            owners = {session_id: committee.id for session_id, committee in bound.items()}
+            committees = await self.services.database.read(routing.committees_of_sessions, *query)
+            owners = {session_id: committee.id for session_id, committee in committees.items()}
             rows = [row for row in rows if owners.get(row.session_id, "") == part]
         self._logs = logs = self._logs or SessionLog(self.services.database, lambda _: None)
         outcomes = await asyncio.gather(
@@ -68,7 +79,7 @@ class BoxJob:
             if isinstance(outcome, BaseException):
                 raise outcome
         retries = filter(None, (self._retries.get(row.id) for row in rows))
-        return min((due for _, due in retries), default=None)
+        return min((retry.due_at for retry in retries), default=None)
 
     async def _advance(self, logs: SessionLog, row: CellBoxRow) -> None:
         try:
@@ -76,8 +87,8 @@ class BoxJob:
         except NotFound:
             current = None
         stage = current.box.stage if current and current.is_live else None
-        failed_at, due = self._retries.get(row.id, (None, None))
-        if due and failed_at is stage and self.services.clock() < due:
+        retry = self._retries.get(row.id)
+        if retry and retry.stage is stage and self.services.clock() < retry.due_at:
             return
         self._retries.pop(row.id, None)
         committee = CommitteeTrustee(self.services, self.client, row.session_id, row.id)
@@ -86,15 +97,15 @@ class BoxJob:
             return
         problem, pause = await self._step(CellTrustee(self.services, self.app, committee, current))
         if pause:
-            self._retries[row.id] = stage, self.services.clock() + pause
+            self._retries[row.id] = _Retry(stage, self.services.clock() + pause)
         if problem != row.problem:
             await self.services.database.write(cell_boxes.set_problem, row.id, problem)
 
     async def _step(self, trustee: CellTrustee) -> tuple[str, timedelta | None]:
         """Runs one trustee step. Returns any problem to show the chair, and the retry delay."""
         box = trustee.current.box
-        last = max((cast.seq for cast in box.ballots.values()), default=0)
-        if box.stage is BoxStage.OPEN and self._forwarded.get(box.id) == last:
+        last_ballot_seq = max((cast.seq for cast in box.ballots.values()), default=0)
+        if box.stage is BoxStage.OPEN and self._forwarded_seqs.get(box.id) == last_ballot_seq:
             return "", None
         try:
             await trustee.step()
@@ -112,7 +123,7 @@ class BoxJob:
             code = type(error).__name__
             sentence = say("box_problem.unusable")
         else:
-            self._forwarded[box.id] = last
+            self._forwarded_seqs[box.id] = last_ballot_seq
             return "", None
         log.warning("box_held_up", box=box.id, reason=code)
         return sentence, AFTER_REFUSAL
@@ -128,7 +139,7 @@ class BoxJob:
             if current is None or current.box.stage is not BoxStage.COUNTED:
                 await committee.void()
         except PeerUnavailable:
-            self._retries[row.id] = None, self.services.clock() + AFTER_FAILED_VOID
+            self._retries[row.id] = _Retry(None, self.services.clock() + AFTER_FAILED_VOID)
             return
         except BoxRefused as refusal:  # the committee's key part expires anyway
             log.warning("box_not_voided_above", box=row.id, reason=refusal.code)
@@ -146,5 +157,11 @@ def jobs(services: CoreServices, client: PeerClient, app: AppClient) -> list[Job
             min_interval=0.1,
             parts=boxes.parts,
         ),
-        Job("abandoned_boxes", partial(erase_abandoned_parts, services), ["followed"], 600, 10),
+        Job(
+            name="abandoned_boxes",
+            run=partial(erase_abandoned_parts, services),
+            woken_by=["followed"],
+            max_interval=600,
+            min_interval=10,
+        ),
     ]

@@ -35,7 +35,7 @@ def box_status_kind(services: CoreServices, client: PeerClient) -> Kind[None]:
     async def compare(to: Peer) -> None:
         database = services.database
         now = services.clock()
-        local = await database.read(_allowed, to.id, vietnam_day(now))
+        local = await database.read(_allowed_kinds_by_cell, to.id, vietnam_day(now))
         remote = protocol.TrusteeStatus(allowed=[], ballots={}, wanted_since=now)
         try:
             if local:
@@ -45,14 +45,14 @@ def box_status_kind(services: CoreServices, client: PeerClient) -> Kind[None]:
                 raise
         if _is_lacking(local, remote):  # it may have withdrawn a binding ruling a moment ago
             await sync_tree(services, client, to)
-            local = await database.read(_allowed, to.id, vietnam_day(now))
+            local = await database.read(_allowed_kinds_by_cell, to.id, vietnam_day(now))
         (lacking.add if _is_lacking(local, remote) else lacking.discard)(to.id)
         await database.write(key_values.set_flag, RULING_MISSING, bool(lacking), now)
 
     return poll("secret_ballots", compare, INTERVAL)
 
 
-def _allowed(conn: Connection, peer_id: str, today: date) -> dict[str, set[str]]:
+def _allowed_kinds_by_cell(conn: Connection, peer_id: str, today: date) -> dict[str, set[str]]:
     """Returns, by cell, the kinds of decision for which secret ballots are allowed."""
     book = RuleBook(conn)
     placements = placements_on(conn, today)
@@ -92,8 +92,8 @@ async def _list_older(link: Link) -> Inventory:
 
 
 def _held_by_committee(conn: Connection, scope: Scope) -> Held:
-    destroyed = holdings.disposed(conn, scope.subjects, "ballots")
-    yield from holdings.for_each_session(destroyed, holdings.EVERYTHING)
+    destroyed_subjects = holdings.disposed(conn, scope.subjects, "ballots")
+    yield from holdings.for_each_session(destroyed_subjects, holdings.EVERYTHING)
     yield from ballots.counted_ballots(conn, scope.peer_id, scope.subjects)
 
 

@@ -51,8 +51,8 @@ async def _find(call: Call) -> tuple[CurrentBox, str]:
 
 async def _rounds(call: Call, current: CurrentBox) -> KeyRounds:
     services = call.services
-    stored = await services.database.read(secrets.of_box, services.keys, current.box.id)
-    return KeyRounds(current, stored)
+    stored_secrets = await services.database.read(secrets.of_box, services.keys, current.box.id)
+    return KeyRounds(current, stored_secrets)
 
 
 async def show_box(call: Call) -> models.BoxStatus:
@@ -159,8 +159,8 @@ async def list_ballots(call: Call) -> models.BoxBallots:
         raise Conflict("box_stopped")
     log = await session_service(call.services).log.entries(current.state.session)
     stored = await call.services.database.read(ballots.of_box, current.box.id)
-    counted = await _in_proof_pool(current.counted_ballots, stored)
-    return models.BoxBallots(entries=entries.for_count(log), ballots=counted)
+    counted_ballots = await _in_proof_pool(current.counted_ballots, stored)
+    return models.BoxBallots(entries=entries.for_count(log), ballots=counted_ballots)
 
 
 async def send_share(call: Call[models.BoxShareBody]) -> Ack:
@@ -169,8 +169,8 @@ async def send_share(call: Call[models.BoxShareBody]) -> Ack:
     services = call.services
     body = call.body
     box = current.box
-    signed = body.device, body.tally, body.share, body.signature
-    share = BoxShare(current.motion.id, box.id, me, *signed)
+    share_fields = body.device, body.tally, body.share, body.signature
+    share = BoxShare(current.motion.id, box.id, me, *share_fields)
 
     def check(stored: dict[str, str]) -> None:
         belenios.check_share(current.read(), current.add_up(stored), current.owner(me), body.share)

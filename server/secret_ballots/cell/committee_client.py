@@ -59,7 +59,7 @@ class CommitteeTrustee:
         try:
             formats = await exchange_formats(self.services, self.client, await self._committee())
         except PeerRefused as refusal:
-            raise _refused(refusal) from None
+            raise _refusal_error(refusal) from None
         if formats.lacks(SECRET_BALLOT):
             raise _own_refusal("committee_older", release=formats.release)
         return (
@@ -100,7 +100,7 @@ class CommitteeTrustee:
             for batch in protocol.batches(lacking.values()):
                 await self._post_ballots(batch, log)
         except PeerRefused as refusal:
-            raise _refused(refusal) from None
+            raise _refusal_error(refusal) from None
 
     async def count(self) -> protocol.BoxCount:
         """Requests the last decryption share and the result, once the other shares are logged."""
@@ -115,7 +115,7 @@ class CommitteeTrustee:
             await self._post("void", protocol.BoxRequest(session_id=self.session), Done)
         except PeerRefused as refusal:
             if not refusal.is_unknown_route:  # such a committee has no part
-                raise _refused(refusal) from None
+                raise _refusal_error(refusal) from None
 
     async def require_same_log(self) -> None:
         """Raises BoxRefused if the committee countersigned a different log, as after a restore."""
@@ -126,7 +126,7 @@ class CommitteeTrustee:
             except PeerRefused as refusal:
                 await self._send_missing_headers(log, refusal)
         except PeerRefused as refusal:
-            raise _refused(refusal) from None
+            raise _refusal_error(refusal) from None
 
     def _entries(self, entries: list[KeyPayload]) -> protocol.BoxEntries:
         return protocol.BoxEntries(session_id=self.session, entries=entries)
@@ -150,7 +150,7 @@ class CommitteeTrustee:
             except PeerRefused as refusal:
                 await self.require_same_log()  # else the refusal would name only a consequence
                 if refusal.code not in ("box_entry_missing", "headers_missing"):
-                    raise _refused(refusal) from None
+                    raise _refusal_error(refusal) from None
         raise PeerUnavailable("the log keeps growing")
 
     async def _post_synced(
@@ -178,10 +178,12 @@ class CommitteeTrustee:
         assert state is not None
         headers = [header_of(entry) for entry in log]
         keys = event_payloads(log)
-        to = address(await self._committee())
+        committee_address = address(await self._committee())
         while after < len(headers):
             status = build_live_status(state, headers, keys, after)
-            await self.client.post_model(to, "/api/peer/running", status, Countersignature)
+            await self.client.post_model(
+                committee_address, "/api/peer/running", status, Countersignature
+            )
             after = status.seq
 
     async def _post_ballots(self, texts: list[str], log: Sequence[Entry]) -> protocol.BallotsHeld:
@@ -206,7 +208,7 @@ def _own_refusal(code: str, **params: str) -> BoxRefused:
     return BoxRefused(code, say(f"trustee.{code}", **params))
 
 
-def _refused(refusal: PeerRefused) -> BoxRefused:
+def _refusal_error(refusal: PeerRefused) -> BoxRefused:
     """Converts the committee's refusal to BoxRefused, using local text to prevent injection."""
     if refusal.code == "history_differs":
         return _own_refusal(refusal.code)

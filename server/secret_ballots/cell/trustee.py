@@ -114,8 +114,8 @@ class CellTrustee:
         signature = seal.sign(at.key_statement(*texts, CELL_TRUSTEE, seal.key_id))
         by_cell = KeySignature(CELL_TRUSTEE, seal.key_id, signature)
         board = rounds.board_signatures
-        sent = [TrusteeSignature.from_row(signed) for signed in (by_cell, *board)]
-        answer = await self.committee.sign(*texts, sent)
+        trustee_signatures = [TrusteeSignature.from_row(signed) for signed in (by_cell, *board)]
+        answer = await self.committee.sign(*texts, trustee_signatures)
         statement = at.key_statement(*texts, COMMITTEE_TRUSTEE, answer.device)
         await self._verify_committee(statement, answer.device, answer.signature)
         by_committee = KeySignature(COMMITTEE_TRUSTEE, answer.device, answer.signature)
@@ -154,9 +154,9 @@ class CellTrustee:
         at = self.current.address
         tally = await self._add_up()
         answer = await self.committee.count()
-        counted = [digest for _, digest in current.box.counted]
+        counted_hashes = [digest for _, digest in current.box.counted]
         form = current.box.slip.form
-        await self.services.database.write(ballots.keep_counted, at.box, counted, form)
+        await self.services.database.write(ballots.keep_counted, at.box, counted_hashes, form)
         digest = belenios.digest(tally)
         trustee = COMMITTEE_TRUSTEE
         statement = at.share_statement(digest, answer.share, trustee, answer.device)
@@ -181,8 +181,8 @@ class CellTrustee:
         shares = {current.owner(trustee): logged.share for trustee, logged in box.shares.items()}
         shares.setdefault(belenios.COMMITTEE, answer.share)
         result = belenios.result(current.read(), tally, shares, len(box.ballots))
-        issued = len(current.motion.counting.voters)
-        sheet = belenios.sheet(box.slip, result, issued, len(box.ballots))
+        issued_count = len(current.motion.counting.voters)
+        sheet = belenios.sheet(box.slip, result, issued_count, len(box.ballots))
         return BoxCounted(current.motion.id, box.id, tally, result, sheet)
 
     async def _verify_committee(self, statement: object, device: str, signature: str) -> None:
@@ -190,11 +190,11 @@ class CellTrustee:
 
         def keys(conn: Connection) -> list[PublicKey]:
             committee = routing.bound_committee(conn, self.current.state.session)
-            known = peer_keys.keys_of(conn, committee.id) if committee else []
-            return [PublicKey.from_text(spki) for spki in known]
+            known_keys = peer_keys.keys_of(conn, committee.id) if committee else []
+            return [PublicKey.from_text(spki) for spki in known_keys]
 
-        known = await self.services.database.read(keys)
-        if not any(key.key_id == device and key.verify(statement, signature) for key in known):
+        known_keys = await self.services.database.read(keys)
+        if not any(key.key_id == device and key.verify(statement, signature) for key in known_keys):
             raise Conflict("box_committee_unsigned")
 
     async def _log(self, event: BoxKeyed | BoxShare) -> None:

@@ -46,11 +46,11 @@ async def make_key(call: Call[protocol.BoxEntries]) -> protocol.BoxKey:
     """Creates the committee's part of a ballot box's key, if its rules allow the logged vote."""
     database = call.services.database
     log = await _verified_log(call, protocol.KEY_ENTRIES)
-    request = await _judged(checks.read_request, log, *_subject(call))
+    request = await _run_log_check(checks.read_request, log, *_subject(call))
     rules = await database.read(_rules, call, call.now)
-    await _judged(checks.require_allowed, log, request, rules)
+    await _run_log_check(checks.require_allowed, log, request, rules)
     secret, key = belenios.make_key(os.urandom)
-    new = CommitteeBox(
+    new_box = CommitteeBox(
         id=request.address.box,
         peer_id=request.address.installation,
         session_id=request.address.session,
@@ -61,30 +61,30 @@ async def make_key(call: Call[protocol.BoxEntries]) -> protocol.BoxKey:
         description=request.description,
         slip=json.dumps(asdict(request.event.slip)),
     )
-    row, replaced = await database.write(_store_key, call.services.keys, new, secret)
+    row, replaced = await database.write(_store_key, call.services.keys, new_box, secret)
     if replaced:
         await database.clear_journal()
     return protocol.BoxKey(key=row.public_key)
 
 
 def _store_key(
-    conn: Connection, keys: Keyring, new: CommitteeBox, secret: str
+    conn: Connection, keys: Keyring, new_box: CommitteeBox, secret: str
 ) -> tuple[CommitteeBox, bool]:
     """Stores a box's key unless it has one. Returns (box, whether an earlier key was erased)."""
-    peers.followed_row(conn, new.peer_id, new.session_id)  # locks the session
-    if old := committee_boxes.get(conn, new.id):
+    peers.followed_row(conn, new_box.peer_id, new_box.session_id)  # locks the session
+    if old := committee_boxes.get(conn, new_box.id):
         _part(conn, keys, old)
         return old, False
-    others = committee_boxes.of_session(conn, new.peer_id, new.session_id)
-    if len(others) >= MAX_BOXES:
+    session_boxes = committee_boxes.of_session(conn, new_box.peer_id, new_box.session_id)
+    if len(session_boxes) >= MAX_BOXES:
         raise Conflict("box_too_many")
-    earlier = [box for box in others if box.motion == new.motion]
-    if any(box.stage == "counted" for box in earlier):
+    earlier_attempts = [box for box in session_boxes if box.motion == new_box.motion]
+    if any(box.stage == "counted" for box in earlier_attempts):
         raise Conflict("box_counted")
-    erased = [void_box(conn, box.id) for box in earlier]
-    committee_boxes.add(conn, new)
-    secrets.put(conn, keys, new.session_id, new.id, PART, secret, new.created_at)
-    return new, any(erased)
+    erased = [void_box(conn, box.id) for box in earlier_attempts]
+    committee_boxes.add(conn, new_box)
+    secrets.put(conn, keys, new_box.session_id, new_box.id, PART, secret, new_box.created_at)
+    return new_box, any(erased)
 
 
 async def sign_election(call: Call[protocol.BoxElection]) -> protocol.TrusteeSignature:
@@ -94,8 +94,8 @@ async def sign_election(call: Call[protocol.BoxElection]) -> protocol.TrusteeSig
     body = call.body
     secret = await database.read(lambda conn: _part(conn, keys, _own_box(conn, call)))
     log = await _verified_log(call, protocol.KEY_ENTRIES)
-    request = await _judged(checks.read_request, log, *_subject(call))
-    await _judged(checks.check_election, log, request, body, secret, await _cell_keys(call))
+    request = await _run_log_check(checks.read_request, log, *_subject(call))
+    await _run_log_check(checks.check_election, log, request, body, secret, await _cell_keys(call))
 
     def write(conn: Connection) -> None:
         row = _own_box(conn, call, lock=True)
@@ -120,22 +120,27 @@ async def receive_ballots(call: Call[protocol.SentBallots]) -> protocol.BallotsH
     row = await database.read(_own_box, call)
     if row.stage != "counted":
         await database.read(_signed_part, call.services.keys, row)
-    stored = await database.read(ballots.hashes, row.id)
-    sent = {belenios.digest(text): text for text in call.body.ballots}
-    new = {digest: text for digest, text in sent.items() if digest not in stored}
-    if row.stage == "counted" or not new:
-        return protocol.BallotsHeld(hashes=sorted(stored))
-    if len(stored) + len(new) > UNWITNESSED_BALLOTS:
+    stored_hashes = await database.read(ballots.hashes, row.id)
+    sent_ballots = {belenios.digest(text): text for text in call.body.ballots}
+    new_ballots = {
+        digest: text for digest, text in sent_ballots.items() if digest not in stored_hashes
+    }
+    if row.stage == "counted" or not new_ballots:
+        return protocol.BallotsHeld(hashes=sorted(stored_hashes))
+    if len(stored_hashes) + len(new_ballots) > UNWITNESSED_BALLOTS:
         headers = await _headers(call)
-        logged = sum(header["type"] == "box-ballot" for header in headers)
-        if len(stored) + len(new) > UNWITNESSED_BALLOTS + logged:
+        logged_ballot_count = sum(header["type"] == "box-ballot" for header in headers)
+        if len(stored_hashes) + len(new_ballots) > UNWITNESSED_BALLOTS + logged_ballot_count:
             raise Conflict("headers_missing", seq=len(headers))
-    for digest, text in new.items():  # singly, so that countersigning gets its turn in the pool
+    for (
+        digest,
+        text,
+    ) in new_ballots.items():  # singly, so that countersigning gets its turn in the pool
         await in_thread_pool(_check_ballot, row, digest, text)
 
     def write(conn: Connection) -> set[str]:
         if _own_box(conn, call, lock=True).stage == "signed":
-            for digest, text in new.items():
+            for digest, text in new_ballots.items():
                 ballots.add(conn, row.session_id, row.id, digest, text, call.now)
         return ballots.hashes(conn, row.id)
 
@@ -167,10 +172,10 @@ async def count(call: Call[protocol.BoxEntries]) -> protocol.BoxCount:
         answer, counted = await _count(call, row, log)
 
         def write(conn: Connection) -> CommitteeBox:
-            locked = _own_box(conn, call, lock=True)
-            if locked.stage == "counted":
-                return locked
-            _part(conn, keys, locked)
+            locked_row = _own_box(conn, call, lock=True)
+            if locked_row.stage == "counted":
+                return locked_row
+            _part(conn, keys, locked_row)
             stored = {"answer": answer.model_dump_json(), "counted_at": call.now}
             committee_boxes.change(conn, row.id, stage="counted", **stored)
             ballots.keep_counted(conn, row.id, counted, row.read_slip().form)
@@ -211,7 +216,7 @@ async def _count(
         )
         return answer, counted
 
-    return await _judged(work)
+    return await _run_log_check(work)
 
 
 async def void(call: Call[protocol.BoxRequest]) -> Done:
@@ -280,10 +285,10 @@ async def _headers(call: Call[Any]) -> list[dict[str, Any]]:
 
 
 async def _verified_log(call: Call[Any], types: Collection[str]) -> CountersignedLog:
-    return await _judged(read_countersigned, await _headers(call), call.body.entries, types)
+    return await _run_log_check(read_countersigned, await _headers(call), call.body.entries, types)
 
 
-async def _judged(work: Callable[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
+async def _run_log_check(work: Callable[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
     """Runs a check in a thread, converting errors from a malformed log to BadInput."""
     try:
         return await in_thread_pool(work, *args, **kwargs)

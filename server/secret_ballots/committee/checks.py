@@ -76,8 +76,8 @@ class CountersignedLog:
 
     @property
     def roster(self) -> tuple[log_events.RosterLine, ...]:
-        amended = [event.roster for _, event in self.each(log_events.SummonsAmended)]
-        return amended[-1] if amended else self.convened.roster
+        amended_rosters = [event.roster for _, event in self.each(log_events.SummonsAmended)]
+        return amended_rosters[-1] if amended_rosters else self.convened.roster
 
     def device_key(self, person: str, device: str, seq: int) -> PublicKey | None:
         """Returns a person's device key if it was certified and unrevoked before entry `seq`."""
@@ -148,10 +148,10 @@ def check_election(
     except BoxInvalid:
         valid = False
     _require(valid, "box_key_differs")
-    signed = {entry.trustee: entry for entry in body.signatures}
+    signature_by_trustee = {entry.trustee: entry for entry in body.signatures}
     for trustee in (CELL_TRUSTEE, *event.board):
-        _require(trustee in signed, "box_signature", trustee=trustee)
-        entry = signed[trustee]
+        _require(trustee in signature_by_trustee, "box_signature", trustee=trustee)
+        entry = signature_by_trustee[trustee]
         key = _trustee_key(log, trustee, entry.device, len(log.headers) + 1, cell_keys)
         text = request.address.key_statement(body.election, body.trustees, trustee, entry.device)
         _require(key and key.verify(text, entry.signature), "box_signature", trustee=trustee)
@@ -190,11 +190,11 @@ def counted_ballots(
         if motion not in (cast.motion, cast.ballot["motion"]):
             continue
         ballot = _signed_ballot(log, request, seq, cast)
-        earlier = last.pop(ballot.member, None)
+        previous_ballot = last.pop(ballot.member, None)
         _require(
             ballot.member in opened.base
             and opened_seq <= ballot.seen_seq < seq < closed_seq
-            and (earlier is None or earlier.counter < ballot.counter),
+            and (previous_ballot is None or previous_ballot.counter < ballot.counter),
             "box_ballot_unlawful",
             seq=seq,
         )
@@ -204,13 +204,13 @@ def counted_ballots(
         _require(owner == ballot.member, "box_ballot_copied", seq=seq)
         _require(credential == cast.credential, "box_ballot_unlawful", seq=seq)
         last[ballot.member] = ballot
-    counted = [(person, ballot.choice) for person, ballot in last.items()]
-    if differing := set(counted) ^ set(closed.counted):
+    counted_ballots = [(person, ballot.choice) for person, ballot in last.items()]
+    if differing := set(counted_ballots) ^ set(closed.counted):
         raise BadInput("box_list_differs", person=min(differing)[0])
-    needed = decision_rule(request.kind, rules).threshold.needed(len(set(opened.base)))
-    if len(counted) < fewest_ballots(needed, rules):
+    votes_needed = decision_rule(request.kind, rules).threshold.needed(len(set(opened.base)))
+    if len(counted_ballots) < fewest_ballots(votes_needed, rules):
         raise Conflict("box_too_few")
-    return [digest for _, digest in counted]
+    return [digest for _, digest in counted_ballots]
 
 
 def _check_base(
@@ -227,8 +227,8 @@ def _check_base(
     }
     eligible = {person for person, why in reasons.items() if why in (None, Exclusion.EXEMPT)}
     exempt = {line.id for line in log.roster if line.exempt}
-    away = {person for person, why in opened.excluded if why in AWAY}
-    _require(eligible - exempt - away <= set(opened.base) <= eligible, "box_base_differs")
+    absentees = {person for person, why in opened.excluded if why in AWAY}
+    _require(eligible - exempt - absentees <= set(opened.base) <= eligible, "box_base_differs")
 
 
 def _signed_ballot(
@@ -237,10 +237,10 @@ def _signed_ballot(
     ballot = Ballot.from_statement(cast.ballot)
     at = request.address
     key = log.device_key(ballot.member, ballot.device, seq)
-    about = ballot.installation, ballot.session, ballot.motion, ballot.motion_hash
+    ballot_subject = ballot.installation, ballot.session, ballot.motion, ballot.motion_hash
     _require(
         ballot.purpose == PURPOSE
-        and about == (at.installation, at.session, at.motion, request.motion.hash)
+        and ballot_subject == (at.installation, at.session, at.motion, request.motion.hash)
         and log.hash_at(ballot.seen_seq) == ballot.seen_head
         and key
         and key.verify(cast.ballot, cast.signature),

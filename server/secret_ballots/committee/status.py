@@ -40,33 +40,42 @@ class _ClosedBox:
 async def show_status(call: Call) -> protocol.TrusteeStatus:
     """Returns which secret votes are allowed and, unless `?ballots=0`, stored ballot counts."""
     peer_id = call.peer_id
-    counts = call.request.query_params.get("ballots") != "0"
-    return await call.services.database.read(_status, peer_id, call.now, counts)
+    with_counts = call.request.query_params.get("ballots") != "0"
+    return await call.services.database.read(_status, peer_id, call.now, with_counts)
 
 
-def _status(conn: Connection, peer_id: str, now: datetime, counts: bool) -> protocol.TrusteeStatus:
+def _status(
+    conn: Connection, peer_id: str, now: datetime, with_counts: bool
+) -> protocol.TrusteeStatus:
     book = RuleBook(conn)
     today = now.astimezone(VIETNAM).date()
     periods = cell_periods(conn, peer_id).items()
-    placed = {cell[1]: at.body_id for cell, spans in periods if (at := period_on(spans, today))}
-    paired = body_of_cell(conn, (peer_id, ""), today)
-    rules = {body_id: book.of_body(body_id, today) for body_id in {paired, *placed.values()}}
-    allowed = {body_id: protocol.allowed_kinds(ruleset) for body_id, ruleset in rules.items()}
+    body_by_cell = {}
+    for (_, cell_id), spans in periods:
+        if period := period_on(spans, today):
+            body_by_cell[cell_id] = period.body_id
+    default_body = body_of_cell(conn, (peer_id, ""), today)
+    rules = {
+        body_id: book.of_body(body_id, today) for body_id in {default_body, *body_by_cell.values()}
+    }
+    kinds_by_body = {body_id: protocol.allowed_kinds(ruleset) for body_id, ruleset in rules.items()}
     return protocol.TrusteeStatus(
-        allowed=allowed[paired],
+        allowed=kinds_by_body[default_body],
         allowed_by_cell={
-            cell_id: allowed[body_id]
-            for cell_id, body_id in placed.items()
-            if allowed[body_id] != allowed[paired]
+            cell_id: kinds_by_body[body_id]
+            for cell_id, body_id in body_by_cell.items()
+            if kinds_by_body[body_id] != kinds_by_body[default_body]
         },
-        ballots=committee_boxes.ballots_by_report(conn, peer_id) if counts else {},
+        ballots=committee_boxes.ballots_by_report(conn, peer_id) if with_counts else {},
         wanted_since=WANTED_SINCE,
     )
 
 
 async def restore_ballots(call: Call[protocol.SentBallots]) -> Done:
-    """Stores counted ballots that a cell resends for its report, unless they were destroyed here
-    or have expired. Retention runs from the vote.
+    """Stores the counted ballots that a cell resends for its report.
+
+    Ballots that were destroyed here or have expired are not stored again. The retention period
+    runs from the vote, not from this call.
     """
     peer_id = call.peer_id
     session_id = call.body.session_id
@@ -75,12 +84,14 @@ async def restore_ballots(call: Call[protocol.SentBallots]) -> Done:
         raise NotFound
     package = await load_received_package(call.services, row.blob)
     try:
-        counted = await in_thread_pool(lambda: dict(_counted(package, peer_id, session_id)))
+        box_by_hash = await in_thread_pool(
+            lambda: dict(_counted_ballots(package, peer_id, session_id))
+        )
     except DATA_ERRORS:
         raise BadInput("box_log_unusable") from None
     texts = {belenios.digest(text): text for text in call.body.ballots}
-    if unknown := texts.keys() - counted.keys():
-        raise BadInput("box_ballot_invalid", ballot=min(unknown))
+    if unknown_hashes := texts.keys() - box_by_hash.keys():
+        raise BadInput("box_ballot_invalid", ballot=min(unknown_hashes))
 
     def is_wanted(conn: Connection, box: _ClosedBox) -> bool:
         if box.form != EXPIRING_FORM:
@@ -91,21 +102,21 @@ async def restore_ballots(call: Call[protocol.SentBallots]) -> Done:
         retention.lock_row(conn, session_id)
         if disposals.destroyed(conn, session_id, "ballots"):
             return
-        boxes = {box for box in set(counted.values()) if is_wanted(conn, box)}
-        wanted = [digest for digest in texts if counted[digest] in boxes]
-        for digest in wanted:
-            box = counted[digest]
+        boxes = {box for box in set(box_by_hash.values()) if is_wanted(conn, box)}
+        wanted_hashes = [digest for digest in texts if box_by_hash[digest] in boxes]
+        for digest in wanted_hashes:
+            box = box_by_hash[digest]
             voted_at = min(box.closed_at, call.now)
             ballots.add(conn, session_id, box.id, digest, texts[digest], voted_at)
             ballots.keep_counted(conn, box.id, [digest], box.form)
-        if wanted:
+        if wanted_hashes:
             verdicts.mark_stale(conn, peer_id, session_id)
 
     await call.services.database.write(write)
     return Done()
 
 
-def _counted(
+def _counted_ballots(
     package: ReportPackage, peer_id: str, session_id: str
 ) -> Iterator[tuple[str, _ClosedBox]]:
     """Yields the hash of each ballot in a closed box of that session, with the box."""
@@ -113,10 +124,10 @@ def _counted(
     for entry in entries_of(package):
         if entry.type not in ("box-requested", "box-closed"):
             continue
-        logged = entry.logged()
-        match logged.event:
+        logged_event = entry.logged()
+        match logged_event.event:
             case BoxRequested(motion=motion, attempt=attempt, slip=slip):
                 forms[belenios.box_id(peer_id, session_id, motion, attempt)] = slip.form
             case BoxClosed(box=box, counted=counted) if box in forms:
-                closed = _ClosedBox(box, forms[box], logged.time)
-                yield from ((digest, closed) for _, digest in counted)
+                closed_box = _ClosedBox(box, forms[box], logged_event.time)
+                yield from ((digest, closed_box) for _, digest in counted)

@@ -18,8 +18,9 @@ from server.verify.files.box_proofs import BallotDestruction
 
 c = box_ballot.c
 EXPIRY_ACTION = "disposal.ballots"  # in the security log
+_LAST_RECEIVED = func.max(c.received_at).label("last_at")
 _EXPIRING = c.counted & (c.form == EXPIRING_FORM)
-_KEPT = c.counted & (c.form != EXPIRING_FORM)
+_NEEDS_APPROVAL = c.counted & (c.form != EXPIRING_FORM)
 
 
 def add(conn: Connection, session_id: str, box: str, digest: str, text: str, now: datetime) -> None:
@@ -67,36 +68,40 @@ def drop_box(conn: Connection, box: str) -> None:
 
 def drop_uncounted(conn: Connection, before: datetime) -> None:
     """Deletes old ballots of boxes that were never counted, and on which no work is left."""
-    finished = c.box.not_in(select(cell_box.c.id))
-    conn.execute(delete(box_ballot).where(~c.counted, c.received_at < before, finished))
+    is_finished = c.box.not_in(select(cell_box.c.id))
+    conn.execute(delete(box_ballot).where(~c.counted, c.received_at < before, is_finished))
 
 
 def sessions(conn: Connection) -> dict[str, datetime]:
     """Returns the sessions that have counted ballots, each with the time of its last one."""
-    query = select(c.session_id, func.max(c.received_at)).where(c.counted).group_by(c.session_id)
-    return {row[0]: row[1] for row in conn.execute(query)}
+    query = select(c.session_id, _LAST_RECEIVED).where(c.counted).group_by(c.session_id)
+    return {row.session_id: row.last_at for row in conn.execute(query)}
 
 
 def expiring_sessions(conn: Connection) -> dict[str, datetime]:
     """Returns the sessions that have ballots of a classification, with the time of the last."""
-    query = select(c.session_id, func.max(c.received_at)).where(_EXPIRING).group_by(c.session_id)
-    return {row[0]: row[1] for row in conn.execute(query)}
+    query = select(c.session_id, _LAST_RECEIVED).where(_EXPIRING).group_by(c.session_id)
+    return {row.session_id: row.last_at for row in conn.execute(query)}
 
 
 def drop_expiring(conn: Connection, session_id: str) -> int:
     """Deletes a session's ballots, except those whose destruction needs an approval."""
-    return conn.execute(delete(box_ballot).where(c.session_id == session_id, ~_KEPT)).rowcount
+    return conn.execute(
+        delete(box_ballot).where(c.session_id == session_id, ~_NEEDS_APPROVAL)
+    ).rowcount
 
 
 def kept_forms(conn: Connection, session_id: str) -> set[str]:
     """Returns the forms of the session's ballots whose destruction needs an approval."""
-    return set(conn.scalars(select(c.form).where(c.session_id == session_id, _KEPT).distinct()))
+    return set(
+        conn.scalars(select(c.form).where(c.session_id == session_id, _NEEDS_APPROVAL).distinct())
+    )
 
 
 def reported_with_counted(conn: Connection, peer_id: str) -> list[str]:
     """Returns the peer's reported sessions of which counted ballots are stored here."""
-    reported = select(inbox.c.session_id).filter_by(peer_id=peer_id)
-    query = select(c.session_id).where(c.counted, c.session_id.in_(reported))
+    reported_sessions = select(inbox.c.session_id).filter_by(peer_id=peer_id)
+    query = select(c.session_id).where(c.counted, c.session_id.in_(reported_sessions))
     return list(conn.scalars(query.distinct()))
 
 
@@ -116,4 +121,5 @@ def destructions(conn: Connection, session_id: str) -> list[BallotDestruction]:
 def counted_ballots(conn: Connection, _peer_id: str, sessions: Ids) -> Held:
     c = box_ballot.c
     query = select(c.session_id, func.count()).where(one_of(c.session_id, sessions), c.counted)
-    return [(row[0], f"{row[1]:09}") for row in conn.execute(query.group_by(c.session_id))]
+    rows = conn.execute(query.group_by(c.session_id))
+    return [(session_id, f"{count:09}") for session_id, count in rows]
