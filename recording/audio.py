@@ -2,17 +2,22 @@
 
 import io
 import wave
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 
 import av
+from av.container import InputContainer
 
 from recording.errors import BadSegment
 
 RATE = 16_000
-DECODERS = {"ogg": "opus", "wav": "adpcm_ima_wav"}  # no other codec's decoder sees a member's file
+# The one codec allowed in each upload format, so that no other decoder reads a member's file.
+DECODERS = {"ogg": "opus", "wav": "adpcm_ima_wav"}
 PADDING_MS = 80  # encoders round a length up to whole frames
 BIT_RATE = 32_000
-_BYTES_PER_MS = 2 * RATE // 1000
+MIN_UPLOAD_RATE = 8000  # Hz
+MAX_UPLOAD_RATE = 48_000
+_BYTES_PER_SAMPLE = 2
+_BYTES_PER_MS = _BYTES_PER_SAMPLE * RATE // 1000
 
 
 def decoded(file: bytes) -> bytes:
@@ -27,19 +32,22 @@ def decoded(file: bytes) -> bytes:
 
 def excerpt(segments: Iterable[tuple[int, bytes]], from_ms: int, to_ms: int) -> bytes:
     """Cuts a time range from (start in ms, segment) pairs as a WAV file. Raises BadSegment."""
-    per_ms = 2 * RATE // 1000  # bytes
-    parts = (
-        decoded(file)[max(0, from_ms - at) * per_ms : (to_ms - at) * per_ms]
-        for at, file in segments
-    )
+    parts = []
+    for start_ms, file in segments:
+        first_byte = max(0, from_ms - start_ms) * _BYTES_PER_MS
+        end_byte = (to_ms - start_ms) * _BYTES_PER_MS
+        parts.append(decoded(file)[first_byte:end_byte])
     return wav(b"".join(parts))
 
 
 def wav(samples: bytes) -> bytes:
+    """Wraps 16-bit mono samples in a WAV file."""
     file = io.BytesIO()
-    with wave.open(file, "wb") as out:
-        out.setparams((1, 2, RATE, len(samples) // 2, "NONE", ""))
-        out.writeframes(samples)
+    with wave.open(file, "wb") as writer:
+        writer.setparams(
+            (1, _BYTES_PER_SAMPLE, RATE, len(samples) // _BYTES_PER_SAMPLE, "NONE", "")
+        )
+        writer.writeframes(samples)
     return file.getvalue()
 
 
@@ -59,8 +67,9 @@ class Decoder:
 
 
 def _samples(resampler: av.AudioResampler, frames: Iterable[av.AudioFrame | None]) -> bytes:
+    """Resamples frames and joins their samples. A frame of None flushes the resampler."""
     parts = (part for frame in frames for part in resampler.resample(frame))
-    return b"".join(bytes(part.planes[0])[: 2 * part.samples] for part in parts)
+    return b"".join(bytes(part.planes[0])[: _BYTES_PER_SAMPLE * part.samples] for part in parts)
 
 
 def read_samples(file: bytes, form: str, duration_ms: int) -> bytes:
@@ -68,35 +77,38 @@ def read_samples(file: bytes, form: str, duration_ms: int) -> bytes:
 
     Raises BadSegment if the file is not of that format and length. Decoding stops at the length.
     """
-    wanted = duration_ms * _BYTES_PER_MS
-    slack = PADDING_MS * _BYTES_PER_MS
+    expected_bytes = duration_ms * _BYTES_PER_MS
+    padding_bytes = PADDING_MS * _BYTES_PER_MS
     resampler = av.AudioResampler("s16", "mono", RATE)
     samples = bytearray()
     options = {"codec_whitelist": DECODERS[form]}
     try:
         with av.open(io.BytesIO(file), "r", format=form, container_options=options) as container:
-            codec = container.streams.audio[0].codec_context  # None if no decoder is known
-            if len(container.streams) > 1 or getattr(codec, "name", "") != DECODERS[form]:
-                raise BadSegment(f"not one stream of {DECODERS[form]}")
-            if codec.layout.nb_channels != 1 or not 8000 <= codec.sample_rate <= 48_000:
-                raise BadSegment("not mono at 8 to 48 kHz")
-            if form == "ogg":
-                # FFmpeg's own decoder turns some steady tones into a burst at full volume.
-                head = codec.extradata
-                codec = av.CodecContext.create("libopus", "r")
-                codec.extradata = head
-            for frame in (
-                decoded for packet in container.demux() for decoded in codec.decode(packet)
-            ):
-                for part in resampler.resample(frame):
-                    samples += bytes(part.planes[0])[: 2 * part.samples]
-                if len(samples) > wanted + slack:
+            for frame in _upload_frames(container, form):
+                samples += _samples(resampler, [frame])
+                if len(samples) > expected_bytes + padding_bytes:
                     raise BadSegment(f"longer than {duration_ms} ms")
     except (av.FFmpegError, IndexError, ValueError) as error:
         raise BadSegment(f"no sound: {error}") from error
-    if len(samples) < wanted - slack:
+    if len(samples) < expected_bytes - padding_bytes:
         raise BadSegment(f"shorter than {duration_ms} ms")
-    return bytes(samples[:wanted].ljust(wanted, b"\0"))
+    return bytes(samples[:expected_bytes].ljust(expected_bytes, b"\0"))
+
+
+def _upload_frames(container: InputContainer, form: str) -> Iterator[av.AudioFrame]:
+    """Decodes an upload. Raises BadSegment unless it is one mono stream of the allowed codec."""
+    codec = container.streams.audio[0].codec_context  # None if no decoder is known
+    if len(container.streams) > 1 or getattr(codec, "name", "") != DECODERS[form]:
+        raise BadSegment(f"not one stream of {DECODERS[form]}")
+    if codec.layout.nb_channels != 1 or not MIN_UPLOAD_RATE <= codec.sample_rate <= MAX_UPLOAD_RATE:
+        raise BadSegment("not mono at 8 to 48 kHz")
+    if form == "ogg":
+        # FFmpeg's own decoder turns some steady tones into a burst at full volume.
+        opus_header = codec.extradata
+        codec = av.CodecContext.create("libopus", "r")
+        codec.extradata = opus_header
+    for packet in container.demux():
+        yield from codec.decode(packet)
 
 
 def to_webm(samples: bytes, silenced: Iterable[tuple[int, int]] = ()) -> bytes:
@@ -108,13 +120,13 @@ def to_webm(samples: bytes, silenced: Iterable[tuple[int, int]] = ()) -> bytes:
     for from_ms, to_ms in silenced:
         part = slice(from_ms * _BYTES_PER_MS, to_ms * _BYTES_PER_MS)
         sound[part] = bytes(len(sound[part]))
-    frame = av.AudioFrame(format="s16", layout="mono", samples=len(sound) // 2)
+    frame = av.AudioFrame(format="s16", layout="mono", samples=len(sound) // _BYTES_PER_SAMPLE)
     frame.sample_rate = RATE
     frame.pts = 0
     frame.planes[0].update(bytes(sound).ljust(frame.planes[0].buffer_size, b"\0"))
     sink = io.BytesIO()
-    with av.open(sink, "w", format="webm", container_options={"fflags": "+bitexact"}) as out:
-        stream = out.add_stream("libopus", RATE, {"compression_level": "3"}, layout="mono")
+    with av.open(sink, "w", format="webm", container_options={"fflags": "+bitexact"}) as container:
+        stream = container.add_stream("libopus", RATE, {"compression_level": "3"}, layout="mono")
         stream.bit_rate = BIT_RATE
-        out.mux([*stream.encode(frame), *stream.encode(None)])
+        container.mux([*stream.encode(frame), *stream.encode(None)])
     return sink.getvalue()

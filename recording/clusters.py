@@ -47,16 +47,16 @@ def from_units(kind: Kind, units: Sequence[Unit], last_ticks: int) -> Clusters:
     items = list[Cluster]()
     blocks = bytearray()
     ms = 0
-    video = kind == "video"
-    for unit in units if video else _without_pauses(units, last_ticks):
+    is_video = kind == "video"
+    for unit in units if is_video else _without_pauses(units, last_ticks):
         ms = max(ms, milliseconds(kind, unit.ticks - units[0].ticks))
-        if not items or (video and unit.key) or ms - items[-1].ms >= CLUSTER_MS:
+        if not items or (is_video and unit.key) or ms - items[-1].ms >= CLUSTER_MS:
             items.append(Cluster(ms, unit.key, blocks := bytearray()))
         # Safari drops shorter audio packets, which would leave a hole in every pause.
-        data = unit.data if video else opus.at_least_two_bytes(unit.data)
+        data = unit.data if is_video else opus.at_least_two_bytes(unit.data)
         blocks += element_head(SIMPLE_BLOCK, _BLOCK.size + len(data))
         blocks += _BLOCK.pack(0x81, ms - items[-1].ms, unit.key << 7) + data
-    stereo = not video and any(opus.is_stereo(unit.data) for unit in units)
+    stereo = not is_video and any(opus.is_stereo(unit.data) for unit in units)
     return Clusters(items, units[-1].ticks - units[0].ticks, stereo)
 
 
@@ -66,28 +66,33 @@ def from_records(kind: Kind, records: memoryview, last_ticks: int) -> Clusters:
         ffi = module.ffi
         size = len(records)
         room = len(records) + ROOM_FOR_PAUSES
-        found = ffi.new("clusters_t *")
-        out = uncleared(ffi)("uint8_t[]", room)
+        native_result = ffi.new("clusters_t *")
+        output_buffer = uncleared(ffi)("uint8_t[]", room)
         source = ffi.from_buffer("uint8_t[]", records)
-        if module.lib.webm_clusters(source, size, kind == "video", last_ticks, found, out, room):
+        if module.lib.webm_clusters(
+            source, size, kind == "video", last_ticks, native_result, output_buffer, room
+        ):
             items = []
-            at = 0
-            blocks = memoryview(ffi.buffer(out))
-            for cluster in found.list[0 : found.count]:
-                items.append(Cluster(cluster.ms, bool(cluster.key), blocks[at : cluster.end]))
-                at = cluster.end
-            return Clusters(items, found.ticks, bool(found.stereo))
+            offset = 0
+            blocks = memoryview(ffi.buffer(output_buffer))
+            for cluster in native_result.list[0 : native_result.count]:
+                items.append(Cluster(cluster.ms, bool(cluster.key), blocks[offset : cluster.end]))
+                offset = cluster.end
+            return Clusters(items, native_result.ticks, bool(native_result.stereo))
     return from_units(kind, journal.records(bytes(records), 0)[0], last_ticks)
 
 
 def _without_pauses(units: Sequence[Unit], last_ticks: int) -> Iterator[Unit]:
-    """Fills pauses with empty packets. Silence suppression (DTX) and loss leave packets out, and
-    players join what they decode end to end, so the audio would run ahead of the video."""
-    heard = units[0].ticks  # end of the audio so far
+    """Fills pauses with empty packets.
+
+    Silence suppression (DTX) and loss leave packets out. Players join what they decode end to end,
+    so without the empty packets the audio would run ahead of the video.
+    """
+    audio_end = units[0].ticks
     ends = [unit.ticks for unit in units[1:]] + [units[-1].ticks + last_ticks]
     for unit, end in zip(units, ends, strict=True):
         yield unit
-        heard += opus.samples(unit.data) or 0
-        while (empty := opus.concealed(unit.data, end - heard)) is not None:
-            yield Unit(heard, unit.arrival_ns, unit.key, empty)
-            heard += opus.samples(empty) or 0
+        audio_end += opus.samples(unit.data) or 0
+        while (empty_packet := opus.concealed(unit.data, end - audio_end)) is not None:
+            yield Unit(audio_end, unit.arrival_ns, unit.key, empty_packet)
+            audio_end += opus.samples(empty_packet) or 0

@@ -334,17 +334,17 @@ class SessionDisk:
         # Players jump to the end after the last frame. So a last frame that was shown for long is
         # written short, and players hold it for the duration in the manifest.
         was_static = head.kind == "video" and last_ticks > RATES["video"]
-        shown = RATES["video"] // 10 if was_static else last_ticks
+        shown_ticks = RATES["video"] // 10 if was_static else last_ticks
         if slip_ns:
             units = with_pauses(journal.records(data, start)[0], slip_ns)
-            frames = clusters.from_units(head.kind, units, shown)
+            frames = clusters.from_units(head.kind, units, shown_ticks)
         else:
-            frames = clusters.from_records(head.kind, memoryview(data)[start:], shown)
+            frames = clusters.from_records(head.kind, memoryview(data)[start:], shown_ticks)
         if not frames.items:
             path.unlink()
             return
         try:
-            data = wrap(head, frames, shown)
+            data = wrap(head, frames, shown_ticks)
         except BadSegment:
             # The journal is kept for manual recovery, and the manifest gets a gap.
             log.exception("%s cannot be made into a file", path.name)

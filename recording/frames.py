@@ -204,11 +204,13 @@ class NativeReader:
     def take_run(self, last: Unit, cut_at: int) -> Run | None:
         run = self._run
         room = self._events.size + self._events.count * journal.UNIT_OVERHEAD
-        out = uncleared(self._ffi)("uint8_t[]", room)
-        end = self._lib.reader_run(self._state, last.ticks, last.arrival_ns, cut_at, run, out, room)
+        output_buffer = uncleared(self._ffi)("uint8_t[]", room)
+        end = self._lib.reader_run(
+            self._state, last.ticks, last.arrival_ns, cut_at, run, output_buffer, room
+        )
         if not end:
             return None
-        records = self._ffi.buffer(out, end)[:]
+        records = self._ffi.buffer(output_buffer, end)[:]
         last = Unit(run.ticks, run.arrival_ns, self._audio, records[-run.last_size :])
         fastest = run.fastest_ticks, run.fastest_ns
         return Run(records, run.packets, run.previous_ticks, last, fastest)

@@ -208,8 +208,8 @@ class RecordingJob:
 
     def acknowledged(self, status: RecorderStatus) -> None:
         """Stops reporting the gaps in the recording that the application has acknowledged."""
-        known = {gap.id for gap in status.gaps}
-        self._unacked_gaps = [gap for gap in self._unacked_gaps if gap.id not in known]
+        known_gap_ids = {gap.id for gap in status.gaps}
+        self._unacked_gaps = [gap for gap in self._unacked_gaps if gap.id not in known_gap_ids]
 
     def status(self) -> RecorderStatus:
         now_ms = self._clock() // 1_000_000
@@ -233,7 +233,9 @@ class RecordingJob:
                     )
                 )
         problem = self._disk_problem or self._problem
-        state: State = "stopped" if self._stopped else "waiting" if problem else "recording"
+        state: State = "waiting" if problem else "recording"
+        if self._stopped:
+            state = "stopped"
         return RecorderStatus(
             self.spec.session_id,
             self._disk.seq,
@@ -250,12 +252,12 @@ class RecordingJob:
 
     async def _run(self) -> None:
         while True:
-            due = self._clock() + int(TICK * 1e9)
+            deadline_ns = self._clock() + int(TICK * 1e9)
             await self._until_tick()
             self._read_singles()
             now = self._clock()
             # Packets that are still unread, or arrived while this process stalled, are not lost.
-            read_until = min(due, now - int(self.behind * 1e9))
+            read_until = min(deadline_ns, now - int(self.behind * 1e9))
             for sid, recorder in self._recorders.items():
                 self._take(sid, recorder.tick(read_until))
                 if (track := recorder.track).source != "screen_share_audio":
@@ -465,14 +467,17 @@ class RecordingJob:
 
 def _split_speech(effects: Sequence[Effect]) -> tuple[list[Effect], list[Effect]]:
     """Splits pending disk writes into those of the busiest microphones and the rest."""
-    sent = Counter[str]()
+    sent_counts = Counter[str]()
     for effect in effects:
         if isinstance(effect, Append) and effect.head.source == "microphone":
-            sent[effect.head.track] += len(effect.data)
-    tracks = dict(sent.most_common(CAPTIONED_TRACKS))
+            sent_counts[effect.head.track] += len(effect.data)
+    tracks = dict(sent_counts.most_common(CAPTIONED_TRACKS))
     speech = list[Effect]()
-    rest = list[Effect]()
+    other_effects = list[Effect]()
     for effect in effects:
-        spoken = isinstance(effect, Begin | Append | Close) and effect.head.track in tracks
-        (speech if spoken else rest).append(effect)
-    return speech, rest
+        is_speech = isinstance(effect, Begin | Append | Close) and effect.head.track in tracks
+        if is_speech:
+            speech.append(effect)
+        else:
+            other_effects.append(effect)
+    return speech, other_effects

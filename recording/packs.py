@@ -177,6 +177,6 @@ def scan(path: Path, file: BinaryIO) -> Iterator[tuple[str, Member]]:
             yield block[_HEADER.size :][:name_length].decode("latin-1"), Member(path, start, size)
             at = start + size
         else:
-            found = block.find(_SIGNATURE, 1)
-            at += found if found > 0 else len(block) - len(_SIGNATURE)
+            signature_offset = block.find(_SIGNATURE, 1)
+            at += signature_offset if signature_offset > 0 else len(block) - len(_SIGNATURE)
         file.seek(at)

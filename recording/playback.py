@@ -109,9 +109,8 @@ def timeline_of(records: Iterable[Record], late: Iterable[Record] = ()) -> Timel
                 raise AssertionError(f"unknown record {other}")
     for track_segments in segments.values():
         track_segments.sort(key=lambda record: record["index"])
-    for record in sorted(
-        late, key=lambda record: record["start_utc_ms"]
-    ):  # late segments are numbered by arrival, not by time
+    # Late segments are numbered in the order of their arrival, so they are sorted by time instead.
+    for record in sorted(late, key=lambda record: record["start_utc_ms"]):
         segments.setdefault(record["track"], []).append(record)
     tracks = tuple(_track(track, track_segments) for track, track_segments in segments.items())
     spans = [span for track in tracks for span in track.segments]
@@ -165,12 +164,7 @@ def moment(timeline: Timeline, among: Container[tuple[str, int]]) -> tuple[str, 
     """Picks the thumbnail's (track, segment, second) nearest the middle; None without video."""
     middle = (timeline.start_ms + timeline.end_ms) // 2
     candidates = [
-        (
-            abs(segment.start_ms + segment.duration_ms // 2 - middle),
-            -segment.width,
-            track.track,
-            segment,
-        )
+        (track.track, segment)
         for track in timeline.tracks
         if track.kind == "video"
         for segment in track.segments
@@ -178,6 +172,13 @@ def moment(timeline: Timeline, among: Container[tuple[str, int]]) -> tuple[str, 
     ]
     if not candidates:
         return None
-    _, _, track, segment = min(candidates, key=lambda choice: choice[:3])
+
+    def preference(candidate: tuple[str, PlaybackSegment]) -> tuple[int, int, str]:
+        """Prefers the segment nearest the middle, and then the widest picture."""
+        track, segment = candidate
+        distance_ms = abs(segment.start_ms + segment.duration_ms // 2 - middle)
+        return distance_ms, -segment.width, track
+
+    track, segment = min(candidates, key=preference)
     seek = min(max(middle - segment.start_ms, 0), segment.duration_ms // 2) / 1000
     return track, segment.index, seek

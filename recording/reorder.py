@@ -35,11 +35,11 @@ class ReorderBuffer:
         if number < self._next:
             return []
         if number - self._next > RESTART_AFTER:
-            out = self._drain()
-            out.append(Lost(max(1, number - self._next)))
-            out.append(packet)
+            items = self._drain()
+            items.append(Lost(max(1, number - self._next)))
+            items.append(packet)
             self._next = number + 1
-            return out
+            return items
         if not self._held:
             self._since_ns = now_ns
         self._held[number] = packet, now_ns
@@ -47,37 +47,39 @@ class ReorderBuffer:
 
     def expire(self, now_ns: int) -> list[rtp.Packet | Lost]:
         """Declares packets lost after the wait; returns the losses and the packets behind them."""
-        out: list[rtp.Packet | Lost] = []
+        items: list[rtp.Packet | Lost] = []
         while self._held and now_ns - self._since_ns >= self._wait_ns:
-            out += self._skip_hole()
-            out += self._in_order()
-        return out
+            items += self._skip_hole()
+            items += self._in_order()
+        return items
 
     def flush(self) -> list[rtp.Packet | Lost]:
         """Returns all held packets; call when the stream has ended."""
         return self._drain()
 
     def _in_order(self) -> list[rtp.Packet | Lost]:
-        out: list[rtp.Packet | Lost] = []
+        items: list[rtp.Packet | Lost] = []
         assert self._next is not None
         while self._next in self._held:
-            out.append(self._held.pop(self._next)[0])
+            packet, _ = self._held.pop(self._next)
+            items.append(packet)
             self._next += 1
-        if out and self._held:
-            # The next hole has been waiting too. Waits in a row would add up under lasting loss.
-            self._since_ns = self._held[min(self._held)][1]
-        return out
+        if items and self._held:
+            # The wait for the next hole counts from the arrival of the packet behind it.
+            # Starting it again now would add up the waits while packets keep being lost.
+            _, self._since_ns = self._held[min(self._held)]
+        return items
 
     def _skip_hole(self) -> list[rtp.Packet | Lost]:
         assert self._next is not None
         first = min(self._held)
-        lost = first - self._next
+        lost_count = first - self._next
         self._next = first
-        return [Lost(lost)] if lost else []
+        return [Lost(lost_count)] if lost_count else []
 
     def _drain(self) -> list[rtp.Packet | Lost]:
-        out: list[rtp.Packet | Lost] = []
+        items: list[rtp.Packet | Lost] = []
         while self._held:
-            out += self._skip_hole()
-            out += self._in_order()
-        return out
+            items += self._skip_hole()
+            items += self._in_order()
+        return items

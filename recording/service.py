@@ -75,25 +75,25 @@ class Recorder:
         self._reported: dict[str, _Reported] = {}
         self._backpressure = Backpressure()
         self._overload = OverloadTracker()
-        self._changed = asyncio.Event()
+        self._change_event = asyncio.Event()
         self._job_begun = asyncio.Event()
         self._reports: set[asyncio.Task[None]] = set()
         self._unreported: dict[str, dict[str, Any]] = {}
         self._retry_at: dict[str, float] = {}
-        self._refused: dict[str, str] = {}  # sessions that cannot be recorded, and why
+        self._refusal_reasons: dict[str, str] = {}  # sessions that cannot be recorded, and why
         self._recovered = False
         self._disk_problem = ""
         self._disk_tried = -DISK_CHECK_INTERVAL
 
     async def serve(self, stop: asyncio.Event) -> None:
-        stopped = spawn(stop.wait())
+        stop_task = spawn(stop.wait())
         checkpointing = spawn(self._checkpoint_loop())
         jobs = Jobs()
         while not stop.is_set():
             asked_at = time.monotonic()
             idle = not (jobs.mine or self._jobs or self._unreported)
             poll = spawn(self._fetch_jobs(wait=idle))
-            await asyncio.wait([poll, stopped], return_when=asyncio.FIRST_COMPLETED)
+            await asyncio.wait([poll, stop_task], return_when=asyncio.FIRST_COMPLETED)
             if not poll.done():
                 poll.cancel()
                 break
@@ -108,7 +108,7 @@ class Recorder:
             await self._report_finished()
             long_polled = idle and time.monotonic() - asked_at >= POLL
             if not long_polled:
-                await self._pause(stopped)
+                await self._pause(stop_task)
         for task in (checkpointing, *self._reports):
             task.cancel()
         await asyncio.gather(*(job.stop(final=False) for job in self._jobs.values()))
@@ -128,21 +128,24 @@ class Recorder:
             if not self._jobs and self._backpressure.layer == LARGEST:
                 self._job_begun.clear()
                 await self._job_begun.wait()
-            due = time.monotonic() + MIN_POLL
+            next_poll_at = time.monotonic() + MIN_POLL
             await asyncio.sleep(MIN_POLL)
-            self._apply_backpressure(stalled=time.monotonic() - due)
+            self._apply_backpressure(stalled=time.monotonic() - next_poll_at)
             for session_id, job in self._jobs.items():
-                reported = self._reported.get(session_id)
-                if reported is not None and time.monotonic() - reported.when >= CHECKPOINT_INTERVAL:
+                last_report = self._reported.get(session_id)
+                if (
+                    last_report is not None
+                    and time.monotonic() - last_report.when >= CHECKPOINT_INTERVAL
+                ):
                     self._report_if_due(job.spec)
 
     def _apply_backpressure(self, stalled: float) -> None:
         # The direct feed knows only the lag of what was read, and a stalled process reads nothing.
-        behind = max((max(job.behind, stalled) for job in self._jobs.values()), default=0.0)
+        worst_lag = max((max(job.behind, stalled) for job in self._jobs.values()), default=0.0)
         before = self._backpressure.layer
         now = time.monotonic()
-        if (layer := self._backpressure.update(behind, now)) < before:
-            log.warning("%.1f s behind: cameras are recorded smaller (layer %s)", behind, layer)
+        if (layer := self._backpressure.update(worst_lag, now)) < before:
+            log.warning("%.1f s behind: cameras are recorded smaller (layer %s)", worst_lag, layer)
         elif layer > before:
             log.info("cameras are recorded larger again (layer %s)", layer)
         self._overload.update(layer < LARGEST, now)
@@ -158,20 +161,22 @@ class Recorder:
             self._disk_problem, self._overload.ago(time.monotonic()), wait
         )
 
-    async def _pause(self, stopped: asyncio.Task[bool]) -> None:
+    async def _pause(self, stop_task: asyncio.Task[bool]) -> None:
         """Waits until the next poll, which comes early when a job's state has changed."""
-        await asyncio.wait([stopped], timeout=MIN_POLL)
-        changed = spawn(self._changed.wait())
+        await asyncio.wait([stop_task], timeout=MIN_POLL)
+        change_task = spawn(self._change_event.wait())
         await asyncio.wait(
-            [stopped, changed], timeout=POLL - MIN_POLL, return_when=asyncio.FIRST_COMPLETED
+            [stop_task, change_task], timeout=POLL - MIN_POLL, return_when=asyncio.FIRST_COMPLETED
         )
-        changed.cancel()
-        self._changed.clear()
+        change_task.cancel()
+        self._change_event.clear()
 
     async def _follow(self, jobs: Jobs) -> None:
-        wanted = {spec.session_id: spec for spec in jobs.mine}
-        self._refused = {s: reason for s, reason in self._refused.items() if s in wanted}
-        for session_id in list(self._jobs.keys() - wanted.keys()):
+        wanted_specs = {spec.session_id: spec for spec in jobs.mine}
+        self._refusal_reasons = {
+            s: reason for s, reason in self._refusal_reasons.items() if s in wanted_specs
+        }
+        for session_id in list(self._jobs.keys() - wanted_specs.keys()):
             job = self._jobs.pop(session_id)
             self._reported.pop(session_id, None)
             reassigned = session_id in jobs.elsewhere
@@ -182,27 +187,30 @@ class Recorder:
             except (OSError, RecordingError) as error:
                 log.error("%s cannot be ended yet: %s", session_id, error)
                 self._recovered = False
-        for session_id, spec in wanted.items():
+        for session_id, spec in wanted_specs.items():
             if session_id in self._jobs:
                 self._jobs[session_id].update(spec)
             else:
                 await self._begin(spec)
         if not self._recovered:
             self._recovered = True
-            await asyncio.to_thread(self._recover_abandoned, wanted.keys() | jobs.elsewhere)
+            await asyncio.to_thread(self._recover_abandoned, wanted_specs.keys() | jobs.elsewhere)
 
     async def _begin(self, spec: JobSpec) -> None:
         config = self._config
         try:
             job = RecordingJob(
-                spec, config.directory, livekit_url=config.livekit_url, on_change=self._changed.set
+                spec,
+                config.directory,
+                livekit_url=config.livekit_url,
+                on_change=self._change_event.set,
             )
             await job.start()
         except (OSError, RecordingError) as error:
             log.error("%s cannot be recorded: %s", spec.session_id, error)
-            self._refused[spec.session_id] = str(error)
+            self._refusal_reasons[spec.session_id] = str(error)
             return
-        self._refused.pop(spec.session_id, None)
+        self._refusal_reasons.pop(spec.session_id, None)
         (config.directory / spec.session_id / ACK_FILE).unlink(missing_ok=True)
         self._unreported.pop(spec.session_id, None)
         self._jobs[spec.session_id] = job
@@ -223,18 +231,22 @@ class Recorder:
                     log.error("%s cannot be ended: %s", path.name, error)
 
     def _report_if_due(self, spec: JobSpec) -> None:
-        reported = self._reported.get(spec.session_id, _Reported())
+        last_report = self._reported.get(spec.session_id, _Reported())
         now = time.monotonic()
         job = self._jobs.get(spec.session_id)
         status = job.status() if job else None
         state: State = status.state if status else "stopped"
         outages = [gap.id for gap in status.gaps if not gap.track_sid] if status else []
-        new = _Reported(now, spec.checkpoint_nonce, state, max(outages, default=reported.gap))
+        new_report = _Reported(
+            now, spec.checkpoint_nonce, state, max(outages, default=last_report.gap)
+        )
         # A chair waits for this: report at once when recording stops or resumes, and again when the
         # gap is known.
-        if now - reported.when < CHECKPOINT_INTERVAL and new == replace(reported, when=now):
+        if now - last_report.when < CHECKPOINT_INTERVAL and new_report == replace(
+            last_report, when=now
+        ):
             return
-        self._reported[spec.session_id] = new
+        self._reported[spec.session_id] = new_report
         task = spawn(self._report(spec))
         self._reports.add(task)
         task.add_done_callback(self._reports.discard)
@@ -242,7 +254,7 @@ class Recorder:
     async def _report(self, spec: JobSpec) -> None:
         job = self._jobs.get(spec.session_id)
         if job is None:
-            problem = self._refused.get(spec.session_id, "ended")
+            problem = self._refusal_reasons.get(spec.session_id, "ended")
             status = not_recording(spec.session_id, problem, time.time_ns() // 1_000_000)
         else:
             await job.flush()

@@ -44,35 +44,35 @@ class SpeechLog:
     def level(self, participant: str, dbov: int, now_ns: int) -> None:
         """Records a participant's peak audio level in the second before `now_ns`."""
         if dbov < HEARD_DBOV:
-            self._heard(participant, 1 - dbov / rtp.SILENT, now_ns, holding=False)
+            self._extend_speech(participant, 1 - dbov / rtp.SILENT, now_ns, holding=False)
 
     def announced(self, participant: str, level: float, now_ns: int) -> None:
         """Records the server's active-speaker event; level 0 means that the speaker stopped."""
         if level > 0:
-            self._heard(participant, level, now_ns, holding=True)
+            self._extend_speech(participant, level, now_ns, holding=True)
         elif participant in self._speaking:
             self._speaking[participant].holding = False
 
     def tick(self, now_ns: int) -> list[Speech]:
-        done = []
+        finished_speeches = []
         for participant, speaking in list(self._speaking.items()):
             if speaking.holding:
                 speaking.until_ns = now_ns
-            quiet = now_ns - speaking.until_ns > PAUSE_NS
-            if quiet or now_ns - speaking.since_ns > LONGEST_NS:
-                done.append(_speech(participant, speaking))
-                if quiet:
+            is_quiet = now_ns - speaking.until_ns > PAUSE_NS
+            if is_quiet or now_ns - speaking.since_ns > LONGEST_NS:
+                finished_speeches.append(_speech(participant, speaking))
+                if is_quiet:
                     del self._speaking[participant]
                 else:
                     speaking.since_ns = speaking.until_ns
-        return done
+        return finished_speeches
 
     def finish(self) -> list[Speech]:
-        done = [_speech(*item) for item in self._speaking.items()]
+        finished_speeches = [_speech(*item) for item in self._speaking.items()]
         self._speaking.clear()
-        return done
+        return finished_speeches
 
-    def _heard(self, participant: str, level: float, now_ns: int, *, holding: bool) -> None:
+    def _extend_speech(self, participant: str, level: float, now_ns: int, *, holding: bool) -> None:
         speaking = self._speaking.get(participant)
         if speaking is None:
             self._speaking[participant] = _Speaking(now_ns, now_ns, level, holding)
@@ -109,14 +109,14 @@ class CameraChoice:
         """
         if large is None:
             return frozenset()
-        exempt = {
+        large_people = {
             *large,
             *(person for person, until in self._large_until.items() if now_ns < until),
         }
         return frozenset(
             track.sid
             for track in tracks
-            if track.source == "camera" and _person(track.participant_identity) not in exempt
+            if track.source == "camera" and _person(track.participant_identity) not in large_people
         )
 
 

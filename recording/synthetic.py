@@ -52,17 +52,17 @@ def movements(name: str, hue: int, moves: Iterable[tuple[Offset, Offset]]) -> As
 
 def speech(path: Path, text: str = SPOKEN, seconds: int = 8) -> None:
     """Writes an audio loop of `text` spoken by espeak-ng. Raises OSError if it is missing."""
-    spoken = subprocess.run(
+    speech_wav = subprocess.run(
         ["espeak-ng", "-v", "vi", "-s", "150", "--stdout", text],
         check=True,
         capture_output=True,
     ).stdout
-    voice(path, spoken, seconds)
+    voice(path, speech_wav, seconds)
 
 
 def voice(path: Path, wav: bytes, seconds: int = 8) -> None:
     """Writes an audio loop made from a WAV file."""
-    write(path, _encode_audio(_resampled(wav)[: seconds * AUDIO_CLOCK], seconds, 24_000))
+    write(path, _encode_audio(_resample(wav)[: seconds * AUDIO_CLOCK], seconds, 24_000))
 
 
 def hum(path: Path, seconds: int = 8, pitch: int = 160) -> None:
@@ -152,7 +152,7 @@ def _picture(image: Image.Image) -> av.VideoFrame:
 
 
 def _encode_audio(samples: Samples, seconds: int, bit_rate: int) -> Asset:
-    whole = samples + array("h", bytes(2 * (seconds * AUDIO_CLOCK - len(samples))))
+    padded_samples = samples + array("h", bytes(2 * (seconds * AUDIO_CLOCK - len(samples))))
     context = av.CodecContext.create("libopus", "w")
     context.sample_rate = AUDIO_CLOCK
     context.layout = "mono"
@@ -160,7 +160,9 @@ def _encode_audio(samples: Samples, seconds: int, bit_rate: int) -> Asset:
     context.bit_rate = bit_rate
     context.options = {"application": "voip", "frame_duration": "20"}
     context.open()
-    blocks = [whole[at : at + OPUS_SAMPLES] for at in range(0, len(whole), OPUS_SAMPLES)]
+    blocks = [
+        padded_samples[at : at + OPUS_SAMPLES] for at in range(0, len(padded_samples), OPUS_SAMPLES)
+    ]
     packets: list[bytes] = []
     for n, block in enumerate(blocks):
         frame = av.AudioFrame(format="s16", layout="mono", samples=OPUS_SAMPLES)
@@ -182,7 +184,7 @@ def _level(block: Samples) -> int:
     return 127 if power <= 0 else min(127, max(0, round(-20 * math.log10(power))))
 
 
-def _resampled(wav: bytes) -> Samples:
+def _resample(wav: bytes) -> Samples:
     samples = array("h")
     resampler = av.AudioResampler(format="s16", layout="mono", rate=AUDIO_CLOCK)
     with av.open(io.BytesIO(wav), mode="r", format="wav") as source:

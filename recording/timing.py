@@ -53,8 +53,8 @@ class MinOffset:
             self.value = offset_ns if self._previous is None else min(offset_ns, self._previous)
         change = (self.value or 0) - self.applied
         if change and self.in_use and abs(change) <= MAX_SLEWED_NS:
-            most = max(0, now_ns - self._slewed_ns) // SLEW
-            change = max(-most, min(change, most))
+            max_slew_ns = max(0, now_ns - self._slewed_ns) // SLEW
+            change = max(-max_slew_ns, min(change, max_slew_ns))
         self.applied += change
         self._slewed_ns = max(self._slewed_ns, now_ns)
 
@@ -78,9 +78,9 @@ class TrackClock:
         self._publisher = publisher
         self._arrival = MinOffset()
         self._report: tuple[int, int] | None = None  # publisher's ns, widened RTP time
-        kept = AUDIO_REPORTS if rate == RATES["audio"] else 1
-        self._origins = deque[int](maxlen=kept)  # by the latest reports
-        self._transits = deque[int](maxlen=kept)  # the least after each of them
+        report_limit = AUDIO_REPORTS if rate == RATES["audio"] else 1
+        self._origins = deque[int](maxlen=report_limit)  # by the latest reports
+        self._transits = deque[int](maxlen=report_limit)  # the least after each of them
         self._measured = False  # this track has contributed to the publisher's offset
         self._dated: tuple[int, int] | None = None  # the last audio segment's end: ticks, origin
         self.reports = 0
@@ -118,7 +118,7 @@ class TrackClock:
 
     def utc_ns(self, ticks: int) -> int:
         """Converts RTP time to Unix ns. Without a sender report, uses the fastest arrival."""
-        captured = self._captured(ticks)
+        captured = self._capture_time(ticks)
         offset = self._publisher.value
         if captured is not None and offset is not None:
             return captured + self._publisher.applied
@@ -127,7 +127,7 @@ class TrackClock:
 
     def may_have_slipped(self, last: int, transits: Transits) -> bool:
         """Whether audio up to RTP time `last` arrived late, and no report has yet told why."""
-        origin = self._captured(0)
+        origin = self._capture_time(0)
         offset = self._publisher.value
         if self._report is None or origin is None or offset is None or self._report[1] >= last:
             return False
@@ -139,7 +139,7 @@ class TrackClock:
         Call once for each segment, in order.
         """
         self._publisher.in_use |= self.by_report
-        origin = self._captured(0)
+        origin = self._capture_time(0)
         offset = self._publisher.value
         if origin is None or offset is None or self._rate != RATES["audio"] or not self._measured:
             return self.utc_ns(first), 0
@@ -157,11 +157,11 @@ class TrackClock:
     def _span(self, ticks: int) -> int:
         return ticks * 1_000_000_000 // self._rate
 
-    def _captured(self, ticks: int) -> int | None:
+    def _capture_time(self, ticks: int) -> int | None:
         if self._report is None:
             return None
-        ntp_ns, reported = self._report
-        return ntp_ns + self._span(ticks - reported)
+        ntp_ns, reported_ticks = self._report
+        return ntp_ns + self._span(ticks - reported_ticks)
 
 
 def with_pauses(units: Sequence[Unit], slip_ns: int) -> list[Unit]:
@@ -173,8 +173,8 @@ def with_pauses(units: Sequence[Unit], slip_ns: int) -> list[Unit]:
     moved = []
     shift = 0
     for unit, floor in zip(units, floors, strict=True):
-        late = min(floor - floors[0], slip_ns) * rate // second
-        if late - shift >= 2 * PAUSE_TICKS:
-            shift = round(late / PAUSE_TICKS) * PAUSE_TICKS
+        late_ticks = min(floor - floors[0], slip_ns) * rate // second
+        if late_ticks - shift >= 2 * PAUSE_TICKS:
+            shift = round(late_ticks / PAUSE_TICKS) * PAUSE_TICKS
         moved.append(replace(unit, ticks=unit.ticks + shift))
     return moved

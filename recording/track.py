@@ -269,26 +269,29 @@ class TrackRecorder:
         return []
 
     def _write(self, unit: Unit, size: tuple[int, int]) -> list[Effect]:
-        returned = self._returned
+        """Adds a frame to the open segment, first cutting or beginning a segment if necessary."""
+        has_returned = self._returned
         self._returned = False
         effects: list[Effect] = []
-        if returned:
-            late = unit.arrival_ns - self._clock.utc_ns(unit.ticks) > STILL_NS
-            if self._open is None and late:
+        if has_returned:
+            is_late = unit.arrival_ns - self._clock.utc_ns(unit.ticks) > STILL_NS
+            if self._open is None and is_late:
                 effects += self._date()
                 self._clock.restart()  # a microphone that is off may stop its RTP time
         self._clock.arrived(unit.ticks, unit.arrival_ns)
-        ahead = self._ahead_ns(unit)
-        if ahead is not None and -JUMP_NS <= ahead <= 0:  # a repeat
+        ahead_ns = self._ahead_ns(unit)
+        if (
+            ahead_ns is not None and -JUMP_NS <= ahead_ns <= 0
+        ):  # the frame repeats one that was written
             return []
         if self._unheard:
             self._judge_loss(unit)
-        if ahead is not None:
-            if self._jumps(unit, ahead):
-                if not returned and self._paused(unit):
+        if ahead_ns is not None:
+            if self._jumps(unit, ahead_ns):
+                if not has_returned and self._has_camera_paused(unit):
                     self._hole = self._hole or "no-media"
                 effects += self._close("cut")
-            elif not returned and self._may_have_stopped(unit, ahead):
+            elif not has_returned and self._may_have_stopped(unit, ahead_ns):
                 effects += self._close("cut")  # before a report moves the clock
                 self._note_stall()
             elif unit.key and (self._needs_cut(unit) or size != self._size):
@@ -316,8 +319,10 @@ class TrackRecorder:
         transits.least = min(transits.least, transit)
         transits.final = transit
         if self._undated:  # a delay that passes was no slip
-            before = self._undated[1].transits
-            before.final = max(before.least, min(before.final, transit))
+            previous_transits = self._undated[1].transits
+            previous_transits.final = max(
+                previous_transits.least, min(previous_transits.final, transit)
+            )
         if last is not segment.first:
             segment.previous_ticks = previous_ticks
             segment.last = last
@@ -329,18 +334,18 @@ class TrackRecorder:
             data += journal.clock_bytes(last.ticks, utc)
         return Append(segment.head, data, utc)
 
-    def _paused(self, unit: Unit) -> bool:
+    def _has_camera_paused(self, unit: Unit) -> bool:
         """Returns whether an unmuted camera sent nothing for over JUMP_NS before this frame."""
         assert self._open is not None
-        waited = unit.arrival_ns - self._open.last.arrival_ns
-        return self.track.source == "camera" and not self.muted and waited > JUMP_NS
+        waited_ns = unit.arrival_ns - self._open.last.arrival_ns
+        return self.track.source == "camera" and not self.muted and waited_ns > JUMP_NS
 
-    def _may_have_stopped(self, unit: Unit, ahead: int) -> bool:
+    def _may_have_stopped(self, unit: Unit, ahead_ns: int) -> bool:
         """Whether audio resumes later than its RTP time says. The next sender report shows whether
         the device stopped capturing or the link held the packets back."""
         assert self._open is not None
-        waited = unit.arrival_ns - self._open.last.arrival_ns
-        return self.track.kind == "audio" and not self.muted and waited - ahead > STILL_NS
+        waited_ns = unit.arrival_ns - self._open.last.arrival_ns
+        return self.track.kind == "audio" and not self.muted and waited_ns - ahead_ns > STILL_NS
 
     def _note_stall(self) -> None:
         if self._newest is not None:
@@ -384,8 +389,8 @@ class TrackRecorder:
         if stall is None or self._clock.reports == stall.reports:
             return None
         self._stall = None
-        played = (unit.ticks - stall.unit.ticks) * 1_000_000_000 // self._rate
-        missing_ns = utc - stall.utc_ns - played
+        played_ns = (unit.ticks - stall.unit.ticks) * 1_000_000_000 // self._rate
+        missing_ns = utc - stall.utc_ns - played_ns
         if missing_ns < STILL_NS:
             return None
         return Gap(stall.utc_ns // MS, (stall.utc_ns + missing_ns) // MS, "no-media")
@@ -432,9 +437,11 @@ class TrackRecorder:
             if self.track.source == "screen_share":
                 stood = self._covered_ns - self._clock.utc_ns(segment.last.ticks)
                 last_ticks = max(last_ticks, stood * self._rate // 1_000_000_000)
-        lost = segment.lost + self._lost_in_segment
+        lost_count = segment.lost + self._lost_in_segment
         self._lost_in_segment = 0
-        close = Close(segment.head, 0, last_ticks, segment.packets, lost, tuple(segment.gaps), why)
+        close = Close(
+            segment.head, 0, last_ticks, segment.packets, lost_count, tuple(segment.gaps), why
+        )
         earlier = self._date()
         self._undated = close, segment
         # A camera begins with a frame or two of its smallest layer. Their arrival alone would date

@@ -25,7 +25,7 @@ def grey_pictures(file: bytes, seconds: int) -> NDArray[np.uint8]:
                     break
                 if index >= len(pictures):
                     pictures += pictures[-1:] * (index - len(pictures))
-                    pictures.append(_small(frame))
+                    pictures.append(_grey_picture(frame))
     except (av.FFmpegError, IndexError, ValueError) as error:
         raise BadSegment(f"no picture: {error}") from error
     if not pictures:
@@ -33,6 +33,6 @@ def grey_pictures(file: bytes, seconds: int) -> NDArray[np.uint8]:
     return np.stack(pictures)
 
 
-def _small(frame: av.VideoFrame) -> NDArray[np.uint8]:
-    small = frame.reformat(WIDTH, HEIGHT, "gray", interpolation="AREA", threads=1)
-    return np.array(small.to_ndarray(), np.uint8)
+def _grey_picture(frame: av.VideoFrame) -> NDArray[np.uint8]:
+    scaled_frame = frame.reformat(WIDTH, HEIGHT, "gray", interpolation="AREA", threads=1)
+    return np.array(scaled_frame.to_ndarray(), np.uint8)

@@ -10,6 +10,11 @@ from signaling.client.interface import rtp
 SMALLEST = 16  # LiveKit closes a track with blank 8×8 keyframes; nobody sends so small a picture
 LONGEST_FRAME = 4 << 20
 MAX_PARTS = 8192  # packets of one frame: tiny ones take far more memory than their size
+_TAG_BYTES = 3  # every frame begins with a tag
+_KEYFRAME_HEADER_BYTES = 10  # the tag, the start code, the width and the height
+_START_CODE = b"\x9d\x01\x2a"
+_MAX_VERSION = 3
+_SIZE_MASK = 0x3FFF  # the two bits above a width or height hold a scaling factor
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,41 +43,45 @@ def descriptor(payload: bytes) -> tuple[int, bool] | None:
     """Returns a VP8 payload descriptor's length and start-of-frame flag; None if truncated."""
     if not payload:
         return None
+    # The bits are named as in RFC 7741, section 4.2.
     first = payload[0]
-    at = 1
-    if first & 0x80:
+    length = 1
+    if first & 0x80:  # X: an extension byte follows
         if len(payload) < 2:
             return None
         extension = payload[1]
-        at = 2
-        if extension & 0x80:
+        length = 2
+        if extension & 0x80:  # I: a picture id follows, of two bytes if its top bit is set
             if len(payload) < 3:
                 return None
-            at += 2 if payload[2] & 0x80 else 1
-        if extension & 0x40:
-            at += 1
-        if extension & 0x30:
-            at += 1
-    if at >= len(payload):
+            length += 2 if payload[2] & 0x80 else 1
+        if extension & 0x40:  # L: a TL0PICIDX byte follows
+            length += 1
+        if extension & 0x30:  # T or K: a byte with the layer and key index follows
+            length += 1
+    if length >= len(payload):
         return None
-    return at, bool(first & 0x10) and first & 0x07 == 0
+    # A frame begins where S (start of a partition) is set and the partition index is 0.
+    return length, bool(first & 0x10) and first & 0x07 == 0
 
 
 def frame_header(frame: bytes) -> FrameHeader | None:
     """Parses a VP8 frame's header; returns None if it is invalid."""
-    if len(frame) < 3:
+    if len(frame) < _TAG_BYTES:
         return None
-    tag = int.from_bytes(frame[:3], "little")
-    key = tag & 1 == 0
-    overhead = 10 if key else 3
-    if tag >> 1 & 7 > 3 or len(frame) < overhead or (tag >> 5) + overhead > len(frame):
+    tag = int.from_bytes(frame[:_TAG_BYTES], "little")
+    is_keyframe = tag & 1 == 0
+    header_bytes = _KEYFRAME_HEADER_BYTES if is_keyframe else _TAG_BYTES
+    version = tag >> 1 & 7
+    first_partition_bytes = tag >> 5
+    if version > _MAX_VERSION or header_bytes + first_partition_bytes > len(frame):
         return None
-    if not key:
+    if not is_keyframe:
         return FOLLOWING
-    if frame[3:6] != b"\x9d\x01\x2a":
+    if frame[3:6] != _START_CODE:
         return None
-    width = int.from_bytes(frame[6:8], "little") & 0x3FFF
-    height = int.from_bytes(frame[8:10], "little") & 0x3FFF
+    width = int.from_bytes(frame[6:8], "little") & _SIZE_MASK
+    height = int.from_bytes(frame[8:10], "little") & _SIZE_MASK
     return FrameHeader(True, width, height) if width and height else None
 
 
@@ -91,27 +100,27 @@ class PictureAssembler:
             return []
         if not item.payload:  # padding, sent as a bandwidth probe
             return []
-        parsed = descriptor(item.payload)
-        if parsed is None:
+        description = descriptor(item.payload)
+        if description is None:
             self._break()
             return []
-        length, begins = parsed
-        finished: list[Picture] = []
-        if begins and self._parts:
-            finished = self._finish()  # its last packet had no marker
-        if begins:
+        length, starts_frame = description
+        pictures: list[Picture] = []
+        if starts_frame and self._parts:
+            pictures = self._finish()  # its last packet had no marker
+        if starts_frame:
             self._timestamp = item.timestamp
         elif not self._parts or item.timestamp != self._timestamp:
             self._break()
-            return finished
+            return pictures
         self._parts.append(item.payload[length:])
         self._arrival_ns = item.arrival_ns
         self._size += len(item.payload) - length
         if self._size > LONGEST_FRAME or len(self._parts) > MAX_PARTS:
             self._break()
         elif item.marker:
-            finished += self._finish()
-        return finished
+            pictures += self._finish()
+        return pictures
 
     def _break(self) -> None:
         self.broken = True
