@@ -7,7 +7,7 @@ from time import process_time
 
 from server.documents.papers.comparison import compared
 from server.documents.papers.limits import MAX_PAGES
-from server.documents.papers.pdf.layout import blocks_of, without_headers
+from server.documents.papers.pdf.layout import blocks_of
 from server.documents.papers.pdf.page_doubts import (
     letters,
     seen_lines,
@@ -17,6 +17,7 @@ from server.documents.papers.pdf.page_doubts import (
 from server.documents.papers.pdf.page_pictures import as_pictured
 from server.documents.papers.pdf.page_words import Page
 from server.documents.papers.pdf.pdf_pages import read_page
+from server.documents.papers.pdf.running_headers import without_headers
 from server.documents.papers.text import PaperText, TextSource, within_limits
 
 INK_SECONDS = 35  # of processor time, after which pages are no longer checked
