@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import partial
-from typing import Literal
+from typing import Literal, NamedTuple
 
 from server.base.texts import say, wording_before
 from server.base.times import date_vi
@@ -58,14 +58,16 @@ class Passage:
         return self.name[:1].upper() + self.name[1:]
 
     def corrected(self, texts: Mapping[str, str]) -> str | None:
+        """The passage's wording among a version's `texts`, if it differs from the original."""
         words = texts.get(self.key, self.words)
         return None if words == self.words else words
 
-    def _cited(self, texts: Mapping[str, str]) -> str:
+    def _cited_wording(self, texts: Mapping[str, str]) -> str:
         return replace(self.typed, raw=texts.get(self.key, self.words)).cited()
 
     def marked(self, texts: Mapping[str, str]) -> str:
-        words = self._cited(texts)
+        """The wording to print, followed by a mark if it was corrected after the session."""
+        words = self._cited_wording(texts)
         return words if self.corrected(texts) is None else f"{words} {text('later.mark')}"
 
     def blocks(self, texts: Mapping[str, str]) -> list[Block]:
@@ -74,32 +76,41 @@ class Passage:
         if self.form in ("heading", "enacting"):
             words = f"{self.label} {self.marked(texts)}".lstrip()
             return [Heading(words, centred=self.form == "enacting")]
-        corrected = self.corrected(texts)
-        words = self._cited(texts)
+        correction = self.corrected(texts)
+        words = self._cited_wording(texts)
         lines = [words] if self.form == "paragraph" else list(filter(None, words.splitlines()))
         paragraphs = [paragraph(line, "" if n else self.label) for n, line in enumerate(lines)]
         if self.form == "item" and lines:  # the mark of a sub-item is not bold
             paragraphs[0] = paragraph(f"{self.label} {lines[0]}")
-        if corrected is not None and paragraphs:
+        if correction is not None and paragraphs:
             paragraphs[-1] = Paragraph(
                 (*paragraphs[-1].runs, Run(f" {text('later.mark')}", bold=True))
             )
         return [*paragraphs]
 
 
+class TaskRow(NamedTuple):
+    task: Passage
+    assignee: str
+    deadline: str
+
+
 @dataclass(frozen=True, slots=True)
 class TaskTable:
     """The table of an adopted resolution's tasks, each with assignee and deadline."""
 
-    rows: tuple[tuple[Passage, str, str], ...]
+    rows: tuple[TaskRow, ...]
 
     @property
     def passages(self) -> list[Passage]:
-        return [task for task, _, _ in self.rows]
+        return [row.task for row in self.rows]
 
     def blocks(self, texts: Mapping[str, str]) -> list[Block]:
         head = tuple(text(f"adopted.column.{key}") for key in ("n", "task", "who", "due"))
-        rows = tuple((task.label, task.marked(texts), *rest) for task, *rest in self.rows)
+        rows = tuple(
+            (row.task.label, row.task.marked(texts), row.assignee, row.deadline)
+            for row in self.rows
+        )
         return [Table((3, 22, 11, 7), head, rows)]
 
 
@@ -128,11 +139,13 @@ def passed_motions(history: SessionHistory, *kinds: str) -> Iterator[Block | Dec
 def adopted_resolutions(history: SessionHistory) -> Iterator[Block | Decided]:
     """Yields the text of each resolution passed: its full draft, or else the motion."""
     texts = {adopted.motion: adopted for adopted in adopted_texts(history.state)}
-    resolving = (vote for vote in passed_votes(history) if vote.decision == DecisionKind.RESOLUTION)
-    votes = [vote for vote in resolving if vote.matter is None]
+    resolution_votes = (
+        vote for vote in passed_votes(history) if vote.decision == DecisionKind.RESOLUTION
+    )
+    votes = [vote for vote in resolution_votes if vote.matter is None]
     for vote in votes:
         if adopted := texts.get(vote.motion):
-            yield from _adopted_text(history, adopted, alone=len(votes) == 1)
+            yield from _adopted_text(history, adopted, is_only_resolution=len(votes) == 1)
             yield _adoption(history.ended, adopted, approval_share(vote))
         else:
             yield from _passed_motion(history.ended, vote)
@@ -153,29 +166,30 @@ def _passed_motion(facts: SessionFacts, vote: VoteFacts) -> Iterator[Block | Dec
 
 
 def _adopted_text(
-    history: SessionHistory, adopted: AdoptedText, alone: bool
+    history: SessionHistory, adopted: AdoptedText, is_only_resolution: bool
 ) -> Iterator[Block | Decided]:
     """Yields an adopted resolution's title, paragraphs and task table.
 
-    If it is the session's only resolution (`alone`), its title is the document's subject line.
+    If it is the session's only resolution, its title is the document's subject line.
     """
 
     def passage(own_id: str, name: str, words: str, form: Form, label: str = "") -> Passage:
-        name = (
-            name
-            if alone
-            else text("name.in_item", name=name, item=_label(history.ended, adopted.item_number))
-        )
+        if not is_only_resolution:
+            name = text(
+                "name.in_item", name=name, item=_item_label(history.ended, adopted.item_number)
+            )
         return Passage(
             f"{adopted.motion}.{own_id}", name, TypedText(words, Origin.VOTED), form, label
         )
 
-    voted = adopted.text
+    resolution = adopted.text
     numbers = labels(adopted.text.parts)
     names = places(adopted.text)
-    title = _after_kind(voted.title) if alone else voted.title
-    yield passage("title", text("name.title"), title, "subject" if alone else "heading")
-    for part in voted.parts:
+    title = _after_kind(resolution.title) if is_only_resolution else resolution.title
+    yield passage(
+        "title", text("name.title"), title, "subject" if is_only_resolution else "heading"
+    )
+    for part in resolution.parts:
         if part.rows:
             name = partial(say, "drafts.place.cell", place=names[part.id])
             cells = (
@@ -186,26 +200,30 @@ def _adopted_text(
             )
             yield VotedTable(part.rows, tuple(cells))
             continue
-        form: Form = "heading" if part.kind == "section" or not part.text else "lines"
-        form = "item" if form == "lines" and part.kind == "paragraph" and part.label else form
+        form: Form
         if _ENACTING.fullmatch(part.text) and not numbers[part.id] and not wording_before(4):
             form = "enacting"
+        elif part.kind == "section" or not part.text:
+            form = "heading"
+        elif part.kind == "paragraph" and part.label:
+            form = "item"
+        else:
+            form = "lines"
         yield passage(f"part.{part.id}", names[part.id], part.text, form, numbers[part.id])
-    rows = tuple(
-        (
-            passage(f"task.{task.id}", text("name.task", label=n), task.text, "paragraph", str(n)),
-            (history.state if wording_before(4) else history.ended.record.state).name(task.person),
-            f"{date.fromisoformat(task.due):%d/%m/%Y}" if task.due else "",
-        )
-        for n, task in enumerate(voted.tasks, 1)
-    )
+    rows = []
+    for number, task in enumerate(resolution.tasks, 1):
+        task_name = text("name.task", label=number)
+        task_passage = passage(f"task.{task.id}", task_name, task.text, "paragraph", str(number))
+        state = history.state if wording_before(4) else history.ended.record.state
+        deadline = f"{date.fromisoformat(task.due):%d/%m/%Y}" if task.due else ""
+        rows.append(TaskRow(task_passage, state.name(task.person), deadline))
     if rows:
-        if not wording_before(3) and voted.parts[-1].kind != "section":
+        if not wording_before(3) and resolution.parts[-1].kind != "section":
             yield Heading(text("adopted.tasks"))
-        yield TaskTable(rows)
+        yield TaskTable(tuple(rows))
 
 
-def _label(facts: SessionFacts, number: int) -> int | str:
+def _item_label(facts: SessionFacts, number: int) -> int | str:
     return next(i.label for i in facts.record.state.items.values() if i.line.number == number)
 
 
@@ -217,22 +235,31 @@ def _after_kind(title: str) -> str:
 def motion_passage(facts: SessionFacts, vote: VoteFacts) -> Passage:
     item = next(item for item in facts.items if vote in item.votes)
     return Passage(
-        vote.motion, text("name.motion", item=_label(facts, item.number)), sentence(vote.text)
+        vote.motion, text("name.motion", item=_item_label(facts, item.number)), sentence(vote.text)
     )
 
 
 def conclusions(facts: SessionFacts) -> Iterator[Passage]:
+    """Yields the conclusions on each agenda item, and then those on the whole session."""
+    yield from _item_conclusions(facts)
+    yield from _overall_conclusions(facts)
+
+
+def _item_conclusions(facts: SessionFacts) -> Iterator[Passage]:
     for item in facts.items:
-        noted = [remark.text for remark in item.said if remark.kind == "conclusion"]
-        texts = [sentence(words) for words in (*noted, item.conclusion) if words]
+        remarks = [remark.text for remark in item.said if remark.kind == "conclusion"]
+        texts = [sentence(words) for words in (*remarks, item.conclusion) if words]
         if texts and wording_before(3):
             texts = [said_by_chair(" ".join(words.raw for words in texts))]
-        name = text("name.item_conclusion", item=_label(facts, item.number))
+        name = text("name.item_conclusion", item=_item_label(facts, item.number))
         title = sentence(item.title).cited()
         for n, words in enumerate(texts):
             own_id = f"item{item.number}.{n}" if n else f"item{item.number}"
             yield Passage(own_id, name, words, "paragraph", "" if n else title)
-    noted = [remark.text for remark in facts.said if remark.kind == "conclusion"]
-    for n, words in enumerate(filter(None, (*noted, facts.conclusion)), 1):
+
+
+def _overall_conclusions(facts: SessionFacts) -> Iterator[Passage]:
+    remarks = [remark.text for remark in facts.said if remark.kind == "conclusion"]
+    for n, words in enumerate(filter(None, (*remarks, facts.conclusion)), 1):
         label = "" if n > 1 or wording_before(4) else say("reports.record.overall")
         yield Passage(f"end{n}", text("name.conclusion"), sentence(words), "paragraph", label)

@@ -39,28 +39,32 @@ async def pass_signature(
     record = version.record
     history = folder.history
     signer, reason = folder.impeded_signer(record) or (None, None)
-    newest = version is folder.versions[record.name][-1]
-    if not newest or signer is None or reason is None or signer.person != person:
+    is_newest = version is folder.versions[record.name][-1]
+    if not is_newest or signer is None or reason is None or signer.person != person:
         raise Conflict("issue_changed")
     if can_be_reissued(folder, record.name):
-        why = say("signers.reissued", name=signer.name, reason=phrase(f"issuing.reason_{reason}"))
+        reissue_reason = say(
+            "signers.reissued", name=signer.name, reason=phrase(f"issuing.reason_{reason}")
+        )
         if record.corrects:  # the new version still has to say why
-            why = shorten(f"{why}. {record.reason}", MAX_REASON)
+            reissue_reason = shorten(f"{reissue_reason}. {record.reason}", MAX_REASON)
         revision = folder.drafts[record.name].revision
-        body = IssueBody(revision=revision, version=record.version + 1, reason=why)
+        body = IssueBody(revision=revision, version=record.version + 1, reason=reissue_reason)
         await freeze_version(services, actor, folder, record.name, body)
         return
     leader = await services.database.read(accounts.by_id, actor.required_account_id)
-    by = leader.name if leader else ""
-    at = actor.now.replace(microsecond=0)
-    record = _passed(folder, record, PassedSignature(signer=signer, reason=reason, by=by, at=at))
+    leader_name = leader.name if leader else ""
+    passed_at = actor.now.replace(microsecond=0)
+    record = _with_signature_passed(
+        folder, record, PassedSignature(signer=signer, reason=reason, by=leader_name, at=passed_at)
+    )
     if version.row is None:
         await store_sealed_forms(services, history, version)
         pdf = await read_issued_blob(services, version.blobs["pdf"])
         await services.blobs.put(record.blob_name(), pdf)
     values = record.columns(issuing.OURS, record.signed_json(services.keys.seal))
-    earlier = version.row.findings if version.row else []
-    values["findings"] = [*earlier, asdict(passing_findings(record)[-1])]
+    earlier_findings = version.row.findings if version.row else []
+    values["findings"] = [*earlier_findings, asdict(passing_findings(record)[-1])]
 
     def save(conn: Connection) -> None:
         if not issuing.put(conn, version.row, values):
@@ -73,12 +77,12 @@ async def pass_signature(
 
 def impeded_signer(folder: SessionDocuments, record: Record) -> ImpededSigner | None:
     """Describes the signer who cannot sign, if any, and what reassigning would do."""
-    if (impeded := folder.impeded_signer(record)) is None:
+    if (impediment := folder.impeded_signer(record)) is None:
         return None
-    signer, reason = impeded
+    signer, reason = impediment
     if can_be_reissued(folder, record.name):
-        taker = signers_of(folder.history, record.name, folder.able_leaders)[0].name
-        outcome = say("signers.new_version", name=taker)
+        new_signer_name = signers_of(folder.history, record.name, folder.able_leaders)[0].name
+        outcome = say("signers.new_version", name=new_signer_name)
     elif signer.left:
         outcome = phrase("issuing.lapsed")
     elif person := substitute(folder):
@@ -109,12 +113,18 @@ def substitute(folder: SessionDocuments) -> str | None:
     )
 
 
-def _passed(folder: SessionDocuments, record: Record, passed: PassedSignature) -> Record:
+def _with_signature_passed(
+    folder: SessionDocuments, record: Record, passed_signature: PassedSignature
+) -> Record:
     """Returns a document's metadata with a signer replaced, or dropped if the minute-taker."""
-    gone = passed.signer
-    signers: list[Signer] = [signer for signer in record.signers if signer != gone]
-    if not gone.left:
+    former_signer = passed_signature.signer
+    signers: list[Signer] = [signer for signer in record.signers if signer != former_signer]
+    if not former_signer.left:
         if (person := substitute(folder)) is None:
             raise Conflict("sign_no_substitute")
-        signers.append(replace(gone, person=person, name=folder.history.state.name(person)))
-    return record.model_copy(update={"signers": tuple(signers), "passed": (*record.passed, passed)})
+        signers.append(
+            replace(former_signer, person=person, name=folder.history.state.name(person))
+        )
+    return record.model_copy(
+        update={"signers": tuple(signers), "passed": (*record.passed, passed_signature)}
+    )

@@ -46,29 +46,37 @@ async def send_reminders(services: CoreServices, folder: SessionDocuments) -> No
     """Replaces each person's in-app reminder to write or sign, or removes it if they are done."""
     state = folder.history.state
     now = services.clock()
-    due = due_at(folder.history)
-    ids = {
+    deadline = due_at(folder.history)
+    notice_ids = {
         person: sha256_of(f"sign/{state.session}/{person}".encode())[:40]
         for person in state.members
     }
     params = {"session": state.convened.title, "link": f"/phien/{state.session}/ky"}
-    params["due"] = stamp_vi(due) if due else ""
+    params["due"] = stamp_vi(deadline) if deadline else ""
     notices = [
         {
-            "id": ids[person],
+            "id": notice_ids[person],
             "account_id": folder.accounts[person],
-            "code": "turn_to_sign" if due is None else "to_sign_late" if due < now else "to_sign",
+            "code": _notice_code(deadline, now),
             "params": params | {"documents": ", ".join(dict.fromkeys(titles)).lower()},
             "created_at": now,
         }
         for person, titles in pending_titles(folder).items()
         if person in folder.accounts
     ]
-    await services.database.write(issuing.replace_notices, list(ids.values()), notices)
-    await services.database.write(issuing.drop_messages, state.session, _members(folder))
+    await services.database.write(issuing.replace_notices, list(notice_ids.values()), notices)
+    await services.database.write(
+        issuing.drop_messages, state.session, _member_ids_to_remind(folder)
+    )
 
 
-def _members(folder: SessionDocuments) -> list[str]:
+def _notice_code(deadline: datetime | None, now: datetime) -> str:
+    if deadline is None:
+        return "turn_to_sign"
+    return "to_sign_late" if deadline < now else "to_sign"
+
+
+def _member_ids_to_remind(folder: SessionDocuments) -> list[str]:
     members = folder.history.state.members
     return [
         members[person].line.member_id
@@ -81,17 +89,19 @@ def _queue_messages(conn: Connection, services: CoreServices, folder: SessionDoc
     """Queues reminders by e-mail and SMS until the deadline, as an in-app notice may go unseen."""
     config = services.config
     now = services.clock()
-    due = due_at(folder.history)
-    if due is None or due <= now:
+    deadline = due_at(folder.history)
+    if deadline is None or deadline <= now:
         return
     session_id = folder.history.state.session
-    values = {"session_id": session_id, "kind": "sign", "starts_at": due, "state": "waiting"}
+    values = {"session_id": session_id, "kind": "sign", "starts_at": deadline, "state": "waiting"}
     values |= {"due_at": now, "next_try_at": now}
     ways = [
-        way for way, used in (("email", config.mail), ("sms", config.sms)) if used or config.demo
+        way
+        for way, is_configured in (("email", config.mail), ("sms", config.sms))
+        if is_configured or config.demo
     ]
     issuing.drop_messages(conn, session_id, ())
-    for member_id in _members(folder):
+    for member_id in _member_ids_to_remind(folder):
         messages.put(
             conn,
             [

@@ -37,11 +37,11 @@ def index_issued(
     rows = issuing.versions(conn, peer_id, session_id)
     records = [Record.from_signed_json(row.sealed) for row in rows]
     title = title_of(changed) if changed else None
-    unique = {
+    unique_passages = {
         (passage.name, passage.text): passage
         for passage in document_passages(records, history, title)
     }
-    search_index.put_documents(conn, session_id, unique.values(), title)
+    search_index.put_documents(conn, session_id, unique_passages.values(), title)
 
 
 def drop_from_index(conn: Connection, session_id: str, names: Collection[str]) -> None:
@@ -52,22 +52,39 @@ def drop_from_index(conn: Connection, session_id: str, names: Collection[str]) -
 def document_passages(
     records: list[Record], history: SessionHistory | None, title: str | None = None
 ) -> Iterator[Passage]:
-    newest = {record.name: record for record in records}
-    signed = {record.name: record for record in records if record.next_signer is None}
-    superseded = [record for record in newest.values() if record is not signed.get(record.name)]
-    for record in (*superseded, *signed.values()):
+    """Yields the passages of all a session's documents, or only of those with this `title`."""
+    for record in _versions_to_index(records):
         if title in (None, title_of(record.name)):
             for_members = record.name in FOR_MEMBERS and record.next_signer is None
             for line in filter(None, _lines(record, history)):
                 yield Passage(
                     "document", line, record.issued_at, title_of(record.name), for_members
                 )
-    if history and history.facts:
-        for name in issuable_names(history):
-            unsigned = name in IN_SEALED_REPORT and name not in newest
-            if unsigned and title in (None, title_of(name)):
-                for line in filter(None, _sealed_lines(name, history)):
-                    yield Passage("document", line, history.facts.ended_at, title_of(name), False)
+    if history:
+        yield from _sealed_passages(history, {record.name for record in records}, title)
+
+
+def _versions_to_index(records: list[Record]) -> list[Record]:
+    """The newest version of each document, and its newest fully signed version."""
+    newest_versions = {record.name: record for record in records}
+    signed_versions = {record.name: record for record in records if record.next_signer is None}
+    unsigned_versions = [
+        record for record in newest_versions.values() if record.next_signer is not None
+    ]
+    return [*unsigned_versions, *signed_versions.values()]
+
+
+def _sealed_passages(
+    history: SessionHistory, issued_names: set[str], title: str | None
+) -> Iterator[Passage]:
+    """Yields the passages of the sealed report's documents that have no issued version."""
+    if not history.facts:
+        return
+    for name in issuable_names(history):
+        is_only_sealed = name in IN_SEALED_REPORT and name not in issued_names
+        if is_only_sealed and title in (None, title_of(name)):
+            for line in filter(None, _sealed_lines(name, history)):
+                yield Passage("document", line, history.facts.ended_at, title_of(name), False)
 
 
 def _sealed_lines(name: str, history: SessionHistory) -> list[str]:
@@ -83,14 +100,18 @@ def _lines(record: Record, history: SessionHistory | None) -> list[str]:
             return list(lines_of(document_of(record, history)))
     kind = kind_of(record.name)
     number = record.number
-    numbered = format_document_number(kind, [(kind, number)]) if number and kind in SYMBOLS else ""
-    return [numbered, *"\n".join(record.texts.values()).splitlines()]
+    number_line = (
+        format_document_number(kind, [(kind, number)]) if number and kind in SYMBOLS else ""
+    )
+    return [number_line, *"\n".join(record.texts.values()).splitlines()]
 
 
 def lines_of(document: Document) -> Iterator[str]:
     """Yields a document's searchable lines: heading, paragraphs, table rows and signers."""
     doc = document
-    yield _joined((doc.title, doc.number, doc.subject, doc.place_date, doc.issuer, doc.superior))
+    yield _join_with_dots(
+        (doc.title, doc.number, doc.subject, doc.place_date, doc.issuer, doc.superior)
+    )
     yield doc.addressee
     for block in (*doc.blocks, *doc.annex):
         match block:
@@ -99,12 +120,12 @@ def lines_of(document: Document) -> Iterator[str]:
             case Aside():
                 yield from (f"{block.heading}: {plain(line)}" for line in block.paragraphs)
             case Table():
-                yield from map(_joined, (block.head, *block.rows))
+                yield from map(_join_with_dots, (block.head, *block.rows))
     signers = (" ".join((*signer.lines, signer.name)) for signer in (doc.left, doc.right) if signer)
-    yield _joined((*signers, *doc.recipients))
+    yield _join_with_dots((*signers, *doc.recipients))
     yield doc.footer
 
 
-def _joined(parts: Iterable[str]) -> str:
+def _join_with_dots(parts: Iterable[str]) -> str:
     """Joins the parts with a dot, so that adjacent numbers are not read as one."""
     return " · ".join(filter(None, parts))

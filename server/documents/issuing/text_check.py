@@ -19,6 +19,7 @@ from server.session.minutes.document import Aside, Block, Document, Signature, T
 
 LINE = 7  # points; lines are further apart
 KERNING = 2  # points; neighbouring letters overlap less
+BASELINE_TOLERANCE = 0.1  # points; spans of one line differ less in height
 Cells = tuple[str, ...]
 
 
@@ -32,64 +33,84 @@ class Row:
 class Page:
     """The text spans of a PDF page that have not been matched yet."""
 
-    def __init__(self, stretches: Sequence[TextSpan]) -> None:
-        self.unread = deque(stretches)
-        self.floor = math.inf
+    def __init__(self, spans: Sequence[TextSpan]) -> None:
+        self.unread = deque(spans)
+        self.floor = math.inf  # the height of the lowest matched line; y grows upwards
         self.columns: list[list[TextSpan]] = []  # the cells of the last row that had no head
 
-    def take(self, wanted: Sequence[str], row: Row) -> list[str]:
+    def take(self, cell_texts: Sequence[str], row: Row) -> list[str]:
         """Matches as much of a row as this page has; returns each cell's unmatched text."""
-        rest = list(wanted)
+        unmatched_texts = []
         cells = list[list[TextSpan]]()
-        edge = -math.inf
-        for n in range(len(rest)):
-            cell: list[TextSpan] = []
-            while self.unread and rest[n].startswith((span := self.unread[0]).text):
-                placed = edge < span.left and span.y < self.floor - LINE and _follows(cell, span)
-                hidden = span.covered and not row.signed_on
-                if hidden or not placed or (row.head and not self._in_column(span, n)):
-                    break
-                cell.append(self.unread.popleft())
-                rest[n] = rest[n][len(span.text) :]
+        left_edge = -math.inf
+        for column, text in enumerate(cell_texts):
+            cell = self._take_cell(text, row, column, left_edge)
+            matched_length = sum(len(span.text) for span in cell)
+            unmatched_texts.append(text[matched_length:])
             cells.append(cell)
-            edge = max((span.right for span in cell), default=edge)
+            left_edge = max((span.right for span in cell), default=left_edge)
         self.floor = min((span.y for cell in cells for span in cell), default=self.floor)
         if not row.head:
             self.columns = cells
-        return rest
+        return unmatched_texts
 
-    def _in_column(self, span: TextSpan, n: int) -> bool:
-        """Whether the span lies in column `n`, so that no number can shift to an empty cell."""
-        after = all(head.right < span.left for cell in self.columns[:n] for head in cell)
-        return after and all(
-            span.right < head.left for cell in self.columns[n + 1 :] for head in cell
-        )
+    def _take_cell(self, text: str, row: Row, column: int, left_edge: float) -> list[TextSpan]:
+        """Takes the next spans while they spell `text` and stand where the cell should be."""
+        cell: list[TextSpan] = []
+        while self.unread and text.startswith((span := self.unread[0]).text):
+            is_in_place = (
+                left_edge < span.left and span.y < self.floor - LINE and _follows(cell, span)
+            )
+            is_hidden = span.covered and not row.signed_on
+            if is_hidden or not is_in_place or (row.head and not self._in_column(span, column)):
+                break
+            cell.append(self.unread.popleft())
+            text = text.removeprefix(span.text)
+        return cell
+
+    def _in_column(self, span: TextSpan, column: int) -> bool:
+        """Whether the span lies in the column, so that no number can shift to an empty cell."""
+        headings_to_left = (head for cell in self.columns[:column] for head in cell)
+        headings_to_right = (head for cell in self.columns[column + 1 :] for head in cell)
+        clears_left = all(head.right < span.left for head in headings_to_left)
+        return clears_left and all(span.right < head.left for head in headings_to_right)
 
 
 def first_difference(document: Document, printed: VisibleText) -> str | None:
     """Returns the document's first passage that the PDF omits, alters or misplaces, or None."""
-    bodies = _bodies(document, printed)
+    bodies = _page_bodies(document, printed)
     if not bodies:
         return document.footer
     pages = deque(map(Page, bodies))
     for row in _rows(document):
-        rest = [_letters(cell) for cell in row.cells]
-        while any(rest := pages[0].take(rest, row)):
-            if pages.popleft().unread or not pages:
-                return next(cell for cell, left in zip(row.cells, rest, strict=True) if left)
-            if any(pages[0].take([_letters(cell) for cell in row.head], Row(row.head))):
+        unmatched_texts = [_comparable_text(cell) for cell in row.cells]
+        while any(unmatched_texts := pages[0].take(unmatched_texts, row)):
+            # The row must continue on the next page, below its table's repeated header row.
+            finished_page = pages.popleft()
+            if finished_page.unread or not pages:
+                return next(
+                    cell
+                    for cell, unmatched_text in zip(row.cells, unmatched_texts, strict=True)
+                    if unmatched_text
+                )
+            if any(pages[0].take([_comparable_text(cell) for cell in row.head], Row(row.head))):
                 return " ".join(row.head)
     return document.right.name if len(pages) > 1 or pages[0].unread else None
 
 
 def lacks_words(document: Document, printed: VisibleText, words: str) -> bool:
     """Whether these words are in the expected document but certainly missing from the PDF."""
-    wanted = _latin(_letters(words))
-    bodies = _bodies(document, printed)
+    sought_letters = _letters_and_digits(_comparable_text(words))
+    bodies = _page_bodies(document, printed)
     paragraphs = (row.cells[0] for row in _rows(document) if len(row.cells) == 1 and not row.head)
-    if not bodies or wanted in _latin("".join(span.text for body in bodies for span in body)):
+    if not bodies or sought_letters in _letters_and_digits(
+        "".join(span.text for body in bodies for span in body)
+    ):
         return False
-    return any(wanted in _latin(_letters(paragraph)) for paragraph in paragraphs)
+    return any(
+        sought_letters in _letters_and_digits(_comparable_text(paragraph))
+        for paragraph in paragraphs
+    )
 
 
 def letter_balance(document: Document, printed: VisibleText) -> tuple[int, int]:
@@ -99,14 +120,24 @@ def letter_balance(document: Document, printed: VisibleText) -> tuple[int, int]:
     not recognised as the document's.
     """
     rows = list(_rows(document))
-    bodies = _bodies(document, printed)
-    expected = _latin(_letters("".join(cell for row in rows for cell in row.cells)))
-    shown = _latin("".join(span.text for body in bodies for span in body)) if bodies else expected
-    wanted = Counter(expected)
-    actual = Counter(shown)
-    for head in {_latin(_letters("".join(row.head))) for row in rows if row.head}:
-        actual -= Counter(head * (shown.count(head) - expected.count(head)))  # again on later pages
-    return (wanted - actual).total(), (actual - wanted).total()
+    bodies = _page_bodies(document, printed)
+    expected_letters = _letters_and_digits(
+        _comparable_text("".join(cell for row in rows for cell in row.cells))
+    )
+    printed_letters = (
+        _letters_and_digits("".join(span.text for body in bodies for span in body))
+        if bodies
+        else expected_letters
+    )
+    expected_counts = Counter(expected_letters)
+    printed_counts = Counter(printed_letters)
+    for head in {
+        _letters_and_digits(_comparable_text("".join(row.head))) for row in rows if row.head
+    }:
+        # A table's header row is printed again on each later page.
+        repetitions = printed_letters.count(head) - expected_letters.count(head)
+        printed_counts -= Counter(head * repetitions)
+    return (expected_counts - printed_counts).total(), (printed_counts - expected_counts).total()
 
 
 def altered_table_row(document: Document, printed: VisibleText, cell: str) -> Cells | None:
@@ -115,18 +146,21 @@ def altered_table_row(document: Document, printed: VisibleText, cell: str) -> Ce
     A row may be split by a page break, so in a table of several pages only missing letters count as
     proof.
     """
-    bodies = _bodies(document, printed)
-    lacking = letter_balance(document, printed)[0]
-    shown = _latin("".join(span.text for body in bodies for span in body))
+    bodies = _page_bodies(document, printed)
+    missing_count, _extra_count = letter_balance(document, printed)
+    printed_letters = _letters_and_digits("".join(span.text for body in bodies for span in body))
     for row in _rows(document) if bodies else ():
         if len(row.head) > 1 and cell in row.cells:
-            head, words = (_latin(_letters("".join(cells))) for cells in (row.head, row.cells))
-            if words not in shown and (lacking or shown.count(head) == 1):
+            head, words = (
+                _letters_and_digits(_comparable_text("".join(cells)))
+                for cells in (row.head, row.cells)
+            )
+            if words not in printed_letters and (missing_count or printed_letters.count(head) == 1):
                 return row.cells
     return None
 
 
-def _latin(words: str) -> str:
+def _letters_and_digits(words: str) -> str:
     """Keeps only letters, diacritics and digits, as pdfium may alter or reorder other signs."""
     return re.sub(r"[^0-9A-Za-zĐđ\u0300-\u0323]", "", unicodedata.normalize("NFKD", words))
 
@@ -134,25 +168,29 @@ def _latin(words: str) -> str:
 def _follows(cell: Sequence[TextSpan], span: TextSpan) -> bool:
     if not cell or span.y < cell[-1].y - LINE:
         return True
-    return abs(span.y - cell[-1].y) < 0.1 and span.left > cell[-1].right - KERNING
+    return abs(span.y - cell[-1].y) < BASELINE_TOLERANCE and span.left > cell[-1].right - KERNING
 
 
-def _bodies(document: Document, printed: VisibleText) -> list[list[TextSpan]]:
+def _page_bodies(document: Document, printed: VisibleText) -> list[list[TextSpan]]:
     """Returns each PDF page's text without page number and footer; [] if a footer is wrong."""
-    footers = {_letters(document.footer + more) for more in ("", say("reports.unprintable"))}
+    footers = {
+        _comparable_text(document.footer + suffix) for suffix in ("", say("reports.unprintable"))
+    }
     bodies = []
     for number, page in enumerate(printed, 1):
-        body = [span._replace(text=_plain(span.text)) for span in page]
-        downwards = sorted(body, key=lambda span: (-span.y, span.left))
+        body = [span._replace(text=_normalise(span.text)) for span in page]
+        spans_from_top = sorted(body, key=lambda span: (-span.y, span.left))
         footer = ""
-        while downwards and footer not in footers:
-            footer = downwards.pop().text + footer
-        if not downwards:
+        while spans_from_top and footer not in footers:
+            footer = spans_from_top.pop().text + footer
+        if not spans_from_top:
             return []
-        top, *below = downwards
-        numbered = top.text == str(number) and all(span.y < top.y - LINE for span in below)
-        wanted = set(below if numbered else downwards)
-        bodies.append([span for span in body if span in wanted])
+        top_span, *lower_spans = spans_from_top
+        has_page_number = top_span.text == str(number) and all(
+            span.y < top_span.y - LINE for span in lower_spans
+        )
+        body_spans = set(lower_spans if has_page_number else spans_from_top)
+        bodies.append([span for span in body if span in body_spans])
     return bodies
 
 
@@ -163,8 +201,8 @@ def _rows(document: Document) -> Iterator[Row]:
     yield Row((f"{document.title} {document.subject}" + " -----" * bool(document.place_date),))
     yield Row((document.addressee,))
     yield from _block_rows(document.blocks)
-    left = " ".join(document.recipients) or _signed(document.left)
-    yield Row((left, _signed(document.right)), signed_on=True)
+    left_column = " ".join(document.recipients) or _signature_text(document.left)
+    yield Row((left_column, _signature_text(document.right)), signed_on=True)
     yield from _block_rows(document.annex)
 
 
@@ -180,15 +218,15 @@ def _block_rows(blocks: Sequence[Block]) -> Iterator[Row]:
             yield Row((plain(block),))
 
 
-def _signed(signature: Signature | None) -> str:
+def _signature_text(signature: Signature | None) -> str:
     return " ".join((*signature.lines, signature.name)) if signature else ""
 
 
-def _letters(words: str) -> str:
-    return _plain(printable(words))
+def _comparable_text(words: str) -> str:
+    return _normalise(printable(words))
 
 
-def _plain(words: str) -> str:
+def _normalise(words: str) -> str:
     """Normalises Unicode and ligatures, and removes whitespace and invisible characters."""
     words = unicodedata.normalize("NFD", words).replace("\ufb01", "fi").replace("\ufb02", "fl")
     return "".join(char for char in "".join(words.split()) if unicodedata.category(char) != "Cf")

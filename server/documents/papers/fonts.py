@@ -60,24 +60,37 @@ def unicode_runs(runs: Sequence[FontRun], unnamed: Font | None = None) -> list[s
     fonts = [legacy_font(font) or unnamed for _, font in runs]
     if not any(fonts):
         return [text for text, _ in runs]
-    whole = "".join(text for text, _ in runs)
+    paragraph_text = "".join(text for text, _ in runs)
     font_at = [font for (text, _), font in zip(runs, fonts, strict=True) for _ in text]
-    letters = list(whole)
+    letters = list(paragraph_text)
     for font in sorted({font for font in fonts if font}):
-        words = [w for w in _WORD.finditer(whole) if font in font_at[w.start() : w.end()]]
+        words = [w for w in _WORD.finditer(paragraph_text) if font in font_at[w.start() : w.end()]]
         for word in _legacy_words(words, font):
-            for at in range(*word.span()):
-                if not letters[at] or not (font_at[at] == font or _is_legacy(word[0], font)):
-                    continue
-                if at + 1 < word.end() and len(pair := _CONVERT[font](whole[at : at + 2])) == 1:
-                    letters[at : at + 2] = pair, ""  # the diacritics may be in the next run
-                else:
-                    letters[at] = _CONVERT[font](whole[at])
+            _convert_word(word, font, font_at, letters)
     spans = pairwise(accumulate((len(text) for text, _ in runs), initial=0))
     return [
         _in_case("".join(letters[start:end]), font)
         for (start, end), (_, font) in zip(spans, runs, strict=True)
     ]
+
+
+def _convert_word(
+    word: re.Match[str], font: Font, font_at: list[Font | None], letters: list[str]
+) -> None:
+    """Converts a word within `letters`, which has one entry for each character of the paragraph.
+
+    A letter and its diacritics may be two characters, even in two runs. The first entry then takes
+    the converted letter and the second becomes empty, so that the runs keep their positions.
+    """
+    convert = _CONVERT[font]
+    for index in range(*word.span()):
+        if not letters[index] or not (font_at[index] == font or _is_legacy(word[0], font)):
+            continue
+        converted_pair = convert(word.string[index : index + 2])
+        if index + 1 < word.end() and len(converted_pair) == 1:
+            letters[index : index + 2] = converted_pair, ""
+        else:
+            letters[index] = convert(word.string[index])
 
 
 def _in_case(text: str, font: str) -> str:
@@ -87,28 +100,35 @@ def _in_case(text: str, font: str) -> str:
 
 def _legacy_words(words: list[re.Match[str]], font: Font) -> list[re.Match[str]]:
     """Selects the words to convert. One that reads well both ways follows its neighbours."""
-    known = {n: old for n, w in enumerate(words) if (old := _is_legacy(w[0], font)) is not None}
-    places = list(known)
-    if not places or (
-        2 * sum(known.values()) > len(known) and all(max(word[0]) <= "\xff" for word in words)
-    ):
+    verdicts = {
+        index: verdict
+        for index, w in enumerate(words)
+        if (verdict := _is_legacy(w[0], font)) is not None
+    }
+    verdict_indices = list(verdicts)
+    is_mostly_legacy = 2 * sum(verdicts.values()) > len(verdicts)
+    if not verdict_indices or (is_mostly_legacy and all(max(word[0]) <= "\xff" for word in words)):
         return words
 
-    def is_old(n: int) -> bool:
-        after = bisect(places, n)
-        around = places[max(after - 1, 0) : after + 1]
-        if n not in known and words[n][0].islower():  # what is typed in later is mostly a name
-            return any(known[place] for place in around)
-        return known[min(around, key=lambda place: (abs(place - n), known[place]))]
+    def should_convert(index: int) -> bool:
+        position = bisect(verdict_indices, index)
+        neighbours = verdict_indices[max(position - 1, 0) : position + 1]
+        if (
+            index not in verdicts and words[index][0].islower()
+        ):  # what is typed in later is mostly a name
+            return any(verdicts[place] for place in neighbours)
+        return verdicts[min(neighbours, key=lambda place: (abs(place - index), verdicts[place]))]
 
-    return [word for n, word in enumerate(words) if is_old(n)]
+    return [word for index, word in enumerate(words) if should_convert(index)]
 
 
 @lru_cache(8192)
 def _is_legacy(word: str, font: Font) -> bool | None:
     """Whether the spelling shows that a word is in this encoding; None if it shows nothing."""
-    before = is_syllable(word)
-    after = is_syllable(_CONVERT[font](word))
-    if before != after and len(word) > 1:  # alone, × is as likely a sign as TCVN3's ì
-        return after
+    is_valid_as_typed = is_syllable(word)
+    is_valid_converted = is_syllable(_CONVERT[font](word))
+    if (
+        is_valid_as_typed != is_valid_converted and len(word) > 1
+    ):  # alone, × is as likely a sign as TCVN3's ì
+        return is_valid_converted
     return False if max(word) > "\xff" else None

@@ -29,56 +29,64 @@ class PaperTextJob:
 
     def __init__(self, services: CoreServices) -> None:
         self._services = services
-        self._recognised: dict[str, dict[int, tuple[int, str]]] = {}  # by attachment and page
-        self._missing: set[str] = set()  # their file is gone, which the fixity check reports
+        self._ocr_results: dict[str, dict[int, tuple[int, str]]] = {}  # by attachment and page
+        # Papers whose file is gone are skipped here; the fixity check reports them.
+        self._missing_papers: set[str] = set()
 
     async def run(self) -> datetime | None:
         read = self._services.database.read
         if await read(reports.running):
             return None
         more_to_index = await self._index_stored()
-        waiting = await read(queries.without_text, find_tesseract() is not None)
-        self._recognised = {
-            paper: self._recognised[paper] for paper in waiting if paper in self._recognised
+        waiting_papers = await read(queries.without_text, find_tesseract() is not None)
+        self._ocr_results = {
+            paper: self._ocr_results[paper]
+            for paper in waiting_papers
+            if paper in self._ocr_results
         }
-        document_id = next((paper for paper in waiting if paper not in self._missing), None)
+        document_id = next(
+            (paper for paper in waiting_papers if paper not in self._missing_papers), None
+        )
         if document_id is None:
             return self._services.clock() if more_to_index else None
         try:
             await self._step(document_id)
         except NotFound:
-            self._missing.add(document_id)
+            self._missing_papers.add(document_id)
         return self._services.clock()
 
     async def _index_stored(self) -> bool:
         """Indexes texts that came with an upload, a copy or an upgrade. True if more remain."""
         services = self._services
-        unindexed = await services.database.read(queries.without_passages)
-        waiting = [paper for paper in unindexed if paper not in self._missing]
-        for paper in waiting[:INDEXED_PER_RUN]:
+        unindexed_papers = await services.database.read(queries.without_passages)
+        waiting_papers = [paper for paper in unindexed_papers if paper not in self._missing_papers]
+        for paper in waiting_papers[:INDEXED_PER_RUN]:
             try:
                 await index_text(services, paper, await paper_text(services, paper))
             except NotFound:
-                self._missing.add(paper)
-        return len(waiting) > INDEXED_PER_RUN
+                self._missing_papers.add(paper)
+        return len(waiting_papers) > INDEXED_PER_RUN
 
     async def _step(self, document_id: str) -> None:
+        """Runs OCR on one more page of a paper, and stores the whole text after the last page."""
         services = self._services
         text = await current_text(services, document_id)
         if not text.pending:
             return
         pdf = await paper_file(services, document_id)
-        done = self._recognised.setdefault(document_id, {})
-        if left := [page for page in text.unread if page not in done]:
+        ocr_by_page = self._ocr_results.setdefault(document_id, {})
+        if remaining_pages := [page for page in text.unread if page not in ocr_by_page]:
             try:
-                done[left[0]] = await recognise(services.config.data_dir, pdf, left[0])
+                ocr_by_page[remaining_pages[0]] = await recognise(
+                    services.config.data_dir, pdf, remaining_pages[0]
+                )
             except NoIsolation as error:
                 log.warning("ocr_without_isolation", reason=str(error))
-                left = []
-        if len(left) <= 1:
-            whole = await read_pdf(pdf, recognised=done)
-            best = whole if whole.blocks else text.model_copy(update={"pending": False})
-            await keep_text(services, document_id, best)
+                remaining_pages = []
+        if len(remaining_pages) <= 1:
+            new_text = await read_pdf(pdf, recognised=ocr_by_page)
+            final_text = new_text if new_text.blocks else text.model_copy(update={"pending": False})
+            await keep_text(services, document_id, final_text)
 
 
 def jobs(services: CoreServices) -> list[Job]:

@@ -45,22 +45,41 @@ def _moved_cells(
     text: PaperText, listing: Sequence[Listed], comparison: Comparison
 ) -> Iterator[tuple[int, Doubt]]:
     """Yields a doubt for each table whose cells are not aligned as in the original."""
-    grids = {at: full_rows(block.rows) for at, block in enumerate(text.blocks) if block.rows}
-    opened: dict[int, GridCell] = {}  # by the cell's first token
+    grids = {
+        block_index: full_rows(block.rows)
+        for block_index, block in enumerate(text.blocks)
+        if block.rows
+    }
+    cells_by_token = _cells_by_first_token(grids, comparison)
+    # Each cell of the original is paired with the extracted cell that begins with its words.
+    # The pairs are grouped by the index of the block and the number of the original table.
+    tables: dict[tuple[int, int], list[tuple[CellPlace, GridCell]]] = defaultdict(list)
+    for original_token, extracted_token in comparison.in_order().items():
+        if extracted_token in cells_by_token and (
+            place := listing[comparison.line_of(original_token)].cell
+        ):
+            tables[comparison.block_of[extracted_token], place.table].append(
+                (place, cells_by_token[extracted_token])
+            )
+    for (index, _), cells in tables.items():
+        if moved_place := _first_moved(cells, grids[index]):
+            row = " | ".join(
+                one_line(cell.text) for place, cell in cells if place.row == moved_place.row
+            )
+            yield index, Doubt(kind="joined", original=shorten(row, MAX_QUOTE))
+
+
+def _cells_by_first_token(
+    grids: dict[int, list[list[GridCell]]], comparison: Comparison
+) -> dict[int, GridCell]:
+    cells = {}
     for index, grid in grids.items():
         token = comparison.tokens_of(index).start
         for cell in dict.fromkeys(cell for row in grid for cell in row):
-            if count := len(tokens(cell.text)):
-                opened[token] = cell
-                token += count
-    tables: dict[tuple[int, int], list[tuple[CellPlace, GridCell]]] = defaultdict(list)
-    for seen, read in comparison.in_order().items():
-        if read in opened and (place := listing[comparison.line_of(seen)].cell):
-            tables[comparison.block_of[read], place.table].append((place, opened[read]))
-    for (index, _), cells in tables.items():
-        if moved := _first_moved(cells, grids[index]):
-            row = " | ".join(one_line(cell.text) for at, cell in cells if at.row == moved.row)
-            yield index, Doubt(kind="joined", original=shorten(row, MAX_QUOTE))
+            if token_count := len(tokens(cell.text)):
+                cells[token] = cell
+                token += token_count
+    return cells
 
 
 def _first_moved(
@@ -70,8 +89,13 @@ def _first_moved(
     rows = {place.row: cell.row for place, cell in cells}
     columns = {place.column: cell.column for place, cell in cells}
     for place, cell in cells:
-        down = [rows[y] for y in range(place.row, place.row + place.rows) if y in rows]
-        span = range(place.column, place.column + place.columns)
-        if any(grid[y][columns[x]] != cell for x in span if x in columns for y in down):
+        spanned_rows = [rows[y] for y in range(place.row, place.row + place.rows) if y in rows]
+        spanned_columns = range(place.column, place.column + place.columns)
+        if any(
+            grid[y][columns[x]] != cell
+            for x in spanned_columns
+            if x in columns
+            for y in spanned_rows
+        ):
             return place
     return None

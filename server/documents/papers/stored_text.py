@@ -24,26 +24,26 @@ from server.store.attachment_blobs import (
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 
-_extracting: WeakValueDictionary[str, asyncio.Lock] = WeakValueDictionary()
+_extraction_locks: WeakValueDictionary[str, asyncio.Lock] = WeakValueDictionary()
 
 
 async def store_text(services: CoreServices, document_id: str, text: PaperText) -> None:
     """Stores the extracted text of a new upload, before the attachment is listed."""
-    await _put(services, document_id, _as_first_read(text))
+    await _write_text(services, document_id, _as_first_read(text))
 
 
 async def paper_text(services: CoreServices, document_id: str) -> PaperText:
     """Returns the text to show, which is an earlier release's until the job has replaced it."""
-    earlier = await _stored(services, unchecked_text_blobs(document_id)[0])
-    return earlier or await current_text(services, document_id)
+    legacy_text = await _load_first(services, unchecked_text_blobs(document_id)[0])
+    return legacy_text or await current_text(services, document_id)
 
 
 async def current_text(services: CoreServices, document_id: str) -> PaperText:
     """Returns an attachment's text, extracting it if needed. Raises NotFound."""
-    async with _extracting.setdefault(document_id, asyncio.Lock()):
-        text = await _stored(services, text_blob(document_id), partial_text_blob(document_id))
+    async with _extraction_locks.setdefault(document_id, asyncio.Lock()):
+        text = await _load_first(services, text_blob(document_id), partial_text_blob(document_id))
         if text is None:
-            text = await _stored(services, unchecked_text_blobs(document_id)[0])
+            text = await _load_first(services, unchecked_text_blobs(document_id)[0])
             if text is None or text.source != "document":  # the Office file is not kept
                 text = _as_first_read(await read_pdf(await paper_file(services, document_id)))
             await keep_text(services, document_id, text)
@@ -59,18 +59,20 @@ async def paper_file(services: CoreServices, document_id: str) -> bytes:
 
 async def keep_text(services: CoreServices, document_id: str, text: PaperText) -> None:
     """Stores an attachment's text. Raises NotFound if it was withdrawn in the meantime."""
-    earlier = await _stored(services, unchecked_text_blobs(document_id)[0])
-    if earlier and earlier.blocks and not text.blocks and not text.pending:
-        text = earlier
-    await _put(services, document_id, text)
-    still_shown = earlier if earlier and earlier.source == "ocr" and text.pending else None
-    if not still_shown:
+    legacy_text = await _load_first(services, unchecked_text_blobs(document_id)[0])
+    if legacy_text and legacy_text.blocks and not text.blocks and not text.pending:
+        text = legacy_text
+    await _write_text(services, document_id, text)
+    interim_text = (
+        legacy_text if legacy_text and legacy_text.source == "ocr" and text.pending else None
+    )
+    if not interim_text:
         for name in unchecked_text_blobs(document_id):
             await services.blobs.delete(name)
-    listed = await index_text(services, document_id, still_shown or text)
-    if not text.pending or not listed:
+    is_listed = await index_text(services, document_id, interim_text or text)
+    if not text.pending or not is_listed:
         await services.blobs.delete(partial_text_blob(document_id))
-    if not listed:
+    if not is_listed:
         await services.blobs.delete(text_blob(document_id))
         raise NotFound
 
@@ -85,14 +87,14 @@ def _as_first_read(text: PaperText) -> PaperText:
     return text.model_copy(update={"pending": bool(text.unread) and text.source != "document"})
 
 
-async def _put(services: CoreServices, document_id: str, text: PaperText) -> None:
+async def _write_text(services: CoreServices, document_id: str, text: PaperText) -> None:
     name = (partial_text_blob if text.pending else text_blob)(document_id)
     await services.blobs.put(name, text.model_dump_json(exclude_defaults=True).encode())
 
 
-async def _stored(services: CoreServices, *names: str) -> PaperText | None:
+async def _load_first(services: CoreServices, *names: str) -> PaperText | None:
     for name in names:
-        with suppress(BlobMissing, ValueError):  # a damaged one is made again
+        with suppress(BlobMissing, ValueError):  # a damaged text is extracted again
             data = await services.blobs.get(name)
             return await in_thread_pool(PaperText.model_validate_json, data)
     return None

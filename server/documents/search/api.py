@@ -28,54 +28,58 @@ async def search(call: Call[SearchBody], repair: Callable[[str], Awaitable[Sized
     if not phrases:
         raise BadInput("search_empty")
 
-    found = await call.services.database.read(_find, call, phrases)
-    checked = set[str]()
-    while unchecked := [id_ for id_ in _sessions(found) if id_ not in checked]:
-        checked.add(unchecked[0])
-        if await repair(unchecked[0]):
-            found = await call.services.database.read(_find, call, phrases)
-    await audit_log.log_cross_session_access(call, "searched", body.text, set(_sessions(found)))
-    return found
+    results = await call.services.database.read(_find, call, phrases)
+    # A repair can change the hits, so the search repeats until all their sessions are checked.
+    checked_sessions = set[str]()
+    while unchecked_sessions := [id_ for id_ in _sessions(results) if id_ not in checked_sessions]:
+        checked_sessions.add(unchecked_sessions[0])
+        if await repair(unchecked_sessions[0]):
+            results = await call.services.database.read(_find, call, phrases)
+    await audit_log.log_cross_session_access(call, "searched", body.text, set(_sessions(results)))
+    return results
 
 
-def _sessions(found: SearchHits) -> list[str]:
+def _sessions(results: SearchHits) -> list[str]:
     """The sessions whose record is among the hits. A cell logs no reading of papers."""
-    return [hit.session_id for hit in found.hits if hit.kind not in OUTSIDE_RECORD]
+    return [hit.session_id for hit in results.hits if hit.kind not in OUTSIDE_RECORD]
 
 
 def _find(conn: Connection, call: Call[SearchBody], phrases: list[Phrase]) -> SearchHits:
     kind = call.body.kind
     skip = call.body.skip
-    me = call.account_id
+    account_id = call.account_id
     end = skip + PAGE + 1
-    papers = paper_access.readable(conn, me) if kind in (None, "paper") else []
+    papers = paper_access.readable(conn, account_id) if kind in (None, "paper") else []
     hits = list(islice(find_in_papers(conn, papers, phrases), end))
     if kind in (None, "notice"):
-        hits += islice(find_in_notices(paper_access.readable_notices(conn, me), phrases), end)
-    skipped = 0 if hits else skip  # lists can be merged only from their beginnings
+        hits += islice(
+            find_in_notices(paper_access.readable_notices(conn, account_id), phrases), end
+        )
+    # Hits from several sources can be merged by time only if each list starts at its beginning.
+    query_offset = 0 if hits else skip
     if kind not in OUTSIDE_RECORD:
         scope = search_scope(conn, call)
         hits += [
             SearchHit.from_row(row, pieces=excerpt(row.text, phrases), link=_link(row, scope))
-            for row in queries.find(conn, phrases, scope, kind, skipped, end - skipped)
+            for row in queries.find(conn, phrases, scope, kind, query_offset, end - query_offset)
         ]
-    hits = sorted(hits, key=lambda hit: hit.at, reverse=True)[skip - skipped :]
-    unread = queries.count_without_text(conn, {paper.id for paper in papers})
-    return SearchHits(hits=hits[:PAGE], more=len(hits) > PAGE, papers_without_text=unread)
+    hits = sorted(hits, key=lambda hit: hit.at, reverse=True)[skip - query_offset :]
+    unread_count = queries.count_without_text(conn, {paper.id for paper in papers})
+    return SearchHits(hits=hits[:PAGE], more=len(hits) > PAGE, papers_without_text=unread_count)
 
 
 def search_scope(conn: Connection, call: Call) -> queries.SearchScope:
-    me = call.account_id
+    account_id = call.account_id
     roles = call.principal.roles
-    officer = any(role == "officer" for role, _ in roles)
-    summoned = queries.summoned_to(conn, me)
+    is_officer = any(role == "officer" for role, _ in roles)
+    person_by_session = queries.summoned_to(conn, account_id)
     return queries.SearchScope(
-        sight=assignments.access_scope(conn, me, call.actor.today) if officer else None,
+        sight=assignments.access_scope(conn, account_id, call.actor.today) if is_officer else None,
         leads={cell for role, cell in roles if role in permissions.LEADERS and cell},
-        summoned=set(summoned),
+        summoned=set(person_by_session),
         shut_out={
             session_id
-            for session_id, person in summoned.items()
+            for session_id, person in person_by_session.items()
             if permissions.exclusion_reason(conn, session_id, person)
         },
     )

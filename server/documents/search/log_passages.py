@@ -76,10 +76,10 @@ def _work(state: State, log: Sequence[LoggedEvent]) -> Iterator[Passage]:
     for entry in log:
         match entry.event:
             case TaskGiven(task, person, text, due) if task in state.work.tasks:
-                dated = say(
+                text_with_deadline = say(
                     "desk.task_passage", text=text, due=f"{date.fromisoformat(due):%d/%m/%Y}"
                 )
-                yield Passage("task", dated, entry.time, state.name(person))
+                yield Passage("task", text_with_deadline, entry.time, state.name(person))
             case PetitionMade(petition, by, text) if petition in state.work.petitions:
                 yield Passage("petition", text, entry.time, state.name(by))
             case _:

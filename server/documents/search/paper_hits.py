@@ -17,9 +17,9 @@ def find_in_papers(
     """Yields one hit for each paper that matches, in the given order."""
     for start in range(0, len(papers), BATCH):
         batch = papers[start : start + BATCH]
-        found = queries.first_matches(conn, [paper.id for paper in batch], phrases)
+        first_matches = queries.first_matches(conn, [paper.id for paper in batch], phrases)
         for paper in batch:
-            if (passage := found.get(paper.id)) or matches(paper.name, phrases):
+            if (passage := first_matches.get(paper.id)) or matches(paper.name, phrases):
                 pieces = excerpt(passage.text if passage else paper.name, phrases)
                 link = f"/tai-lieu/{paper.id}" + (f"?trang={passage.page}" if passage else "")
                 yield SearchHit.from_row(paper, kind="paper", pieces=pieces, link=link)

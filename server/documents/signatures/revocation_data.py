@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field
-from typing import Self
+from typing import Any, Self
 
 from asn1crypto import crl, ocsp, x509
 from pyhanko.pdf_utils.reader import PdfFileReader
@@ -40,29 +40,34 @@ class RevocationData:
         return [reply for reply in self.responses if certificate.serial_number in _serials(reply)]
 
     def about(self, certificates: Iterable[x509.Certificate]) -> "RevocationData":
-        wanted = list(certificates)
-        issuers = {cert.issuer.hashable for cert in wanted}
+        certificate_list = list(certificates)
+        issuers = {cert.issuer.hashable for cert in certificate_list}
         return RevocationData(
             [cert_list for cert_list in self.lists if cert_list.issuer.hashable in issuers],
-            [response for cert in wanted for response in self.responses_about(cert)],
+            [response for cert in certificate_list for response in self.responses_about(cert)],
         )
 
 
 def embedded_revocation_data(reader: PdfFileReader) -> RevocationData:
     """Collects revocation data from a PDF's security store and signatures (Adobe, iText)."""
-    return sum(map(RevocationData.parse, dict.fromkeys(_embedded(reader))), RevocationData())
+    return sum(map(RevocationData.parse, dict.fromkeys(_embedded_items(reader))), RevocationData())
 
 
-def _embedded(reader: PdfFileReader) -> Iterator[bytes]:
+def _embedded_items(reader: PdfFileReader) -> Iterator[bytes]:
     if "/DSS" in reader.root:
         store = DocumentSecurityStore.read_dss(reader)
         yield from (stream.get_object().data for stream in (*store.crls, *store.ocsps))
     for signature in reader.embedded_regular_signatures:
         for attribute in signature.signer_info["signed_attrs"] or ():
             if attribute["type"].native == "adobe_revocation_info_archival":
-                with suppress(*PARSE_ERRORS):
-                    for kind in ("crl", "ocsp"):
-                        yield from (value.dump() for value in attribute["values"][0][kind] or ())
+                yield from _archived_items(attribute)
+
+
+def _archived_items(attribute: Any) -> Iterator[bytes]:
+    """Yields the lists and responses in a signature's attribute, up to the first damaged one."""
+    with suppress(*PARSE_ERRORS):
+        for kind in ("crl", "ocsp"):
+            yield from (value.dump() for value in attribute["values"][0][kind] or ())
 
 
 def _serials(response: ocsp.OCSPResponse) -> set[int]:

@@ -20,22 +20,31 @@ def sheet_blocks(sheets: list[Sheet]) -> Iterator[TextBlock]:
     return with_doubts(_sheets([sheet for sheet in sheets if sheet.cells or sheet.drawn]))
 
 
-def _sheets(filled: list[Sheet]) -> Iterator[TextBlock]:
-    for sheet in filled:
-        if len(filled) > 1:
+def _sheets(sheets: list[Sheet]) -> Iterator[TextBlock]:
+    for sheet in sheets:
+        if len(sheets) > 1:
             yield TextBlock(kind="heading", level=1, runs=[TextRun(text=sheet.name)])
         rows = [list(row) for _, row in groupby(sheet.cells, lambda cell: cell.rows.start)]
-        # A letterhead and the signatures have two cells in a row.
-        least = min(3, max([2, *map(len, rows)]))
-        wide = [at for at, row in enumerate(rows) if len(row) >= least]
-        first, end = (wide[0], wide[-1] + 1) if wide else (0, 0)
-        while 0 < end < len(rows) and rows[end][0].rows.start == rows[end - 1][0].rows.stop:
-            end += 1
-        yield from _paragraphs(rows[:first])
-        if wide:
-            yield _table([cell for row in rows[first:end] for cell in row])
-        yield from _paragraphs(rows[end:])
+        table_rows = _table_rows(rows)
+        yield from _paragraphs(rows[: table_rows.start])
+        if table_rows:
+            yield _table([cell for index in table_rows for cell in rows[index]])
+        yield from _paragraphs(rows[table_rows.stop :])
         yield from sheet.drawn
+
+
+def _table_rows(rows: list[list[Cell]]) -> range:
+    """The indices from the first wide row to the last, and of the rows that directly follow."""
+    # A letterhead and the signatures have two cells in a row, so a wide row needs three cells,
+    # unless no row of the sheet has that many.
+    min_cells = 3 if any(len(row) >= 3 for row in rows) else 2
+    wide_indices = [index for index, row in enumerate(rows) if len(row) >= min_cells]
+    if not wide_indices:
+        return range(0)
+    end = wide_indices[-1] + 1
+    while end < len(rows) and rows[end][0].rows.start == rows[end - 1][0].rows.stop:
+        end += 1
+    return range(wide_indices[0], end)
 
 
 def _paragraphs(rows: list[list[Cell]]) -> Iterator[TextBlock]:
@@ -77,8 +86,12 @@ def _slide(slide: Element, styles: Styles) -> Iterator[TextBlock]:
     titles: list[Box] = []
     for index, shape in enumerate(shapes_in(slide)):
         role = shape.get(name("presentation:class"))
-        unfilled = shape.get(name("presentation:placeholder")) == "true"
-        if unfilled or role in _REPEATED_ON_SLIDES or not (blocks := shape_blocks(shape, styles)):
+        is_placeholder = shape.get(name("presentation:placeholder")) == "true"
+        if (
+            is_placeholder
+            or role in _REPEATED_ON_SLIDES
+            or not (blocks := shape_blocks(shape, styles))
+        ):
             continue
         if role == "title":
             titles.append(box_of(shape, index))
@@ -86,17 +99,31 @@ def _slide(slide: Element, styles: Styles) -> Iterator[TextBlock]:
             yield TextBlock(kind="heading", level=1, runs=[TextRun(text=title)])
         else:
             content[box_of(shape, index)] = blocks
-    texts = [*titles, *(box for box, blocks in content.items() if not _is_picture(blocks[0]))]
-    boxes = [b for b in content if not (_is_picture(content[b][0]) and _is_background(b, texts))]
-    for part in reading_order(boxes):
-        rows = [[part]] if isinstance(part, Box) else part
-        blocks = [
-            block for column in zip(*rows, strict=True) for b in column for block in content[b]
-        ]
-        if isinstance(part, Box) or any(block.rows for block in blocks):
+    yield from _in_reading_order(_without_backgrounds(content, titles))
+
+
+def _without_backgrounds(
+    content: dict[Box, list[TextBlock]], titles: list[Box]
+) -> dict[Box, list[TextBlock]]:
+    pictures = [box for box, blocks in content.items() if _is_picture(blocks[0])]
+    text_boxes = titles + [box for box in content if box not in pictures]
+    backgrounds = [box for box in pictures if _is_background(box, text_boxes)]
+    return {box: blocks for box, blocks in content.items() if box not in backgrounds}
+
+
+def _in_reading_order(content: dict[Box, list[TextBlock]]) -> Iterator[TextBlock]:
+    """Yields the shapes' blocks. A grid of shapes becomes a table, unless it contains a table."""
+    for part in reading_order(list(content)):
+        if isinstance(part, Box):
+            yield from content[part]
+            continue
+        boxes_by_column = [box for column in zip(*part, strict=True) for box in column]
+        blocks = [block for box in boxes_by_column for block in content[box]]
+        if any(block.rows for block in blocks):
             yield from blocks
         else:
-            yield TextBlock(kind="table", rows=[[as_cell(content[b]) for b in row] for row in rows])
+            rows = [[as_cell(content[box]) for box in row] for row in part]
+            yield TextBlock(kind="table", rows=rows)
 
 
 def _is_picture(block: TextBlock) -> bool:

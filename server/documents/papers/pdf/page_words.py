@@ -10,11 +10,19 @@ from typing import NamedTuple
 from server.accounts.people.lists.syllables import is_syllable
 
 WIDTH = 595.0  # points: every page is measured as if its shorter side were that of A4
-SURE_LINE = 45  # minimum mean OCR confidence; less is a stamp or handwriting
-SURE_PAGE = 60  # likewise
-# With less confidence, a Vietnamese word, or a number or anything else, is shown as a picture.
-SURE_WORD = 40
-SURE_OTHER = 88
+# These four are OCR confidences, out of 100. A line or a page whose mean is lower is taken for a
+# stamp or handwriting. A word whose confidence is lower is shown as a picture.
+SURE_LINE = 45
+SURE_PAGE = 60
+SURE_WORD = 40  # for a Vietnamese syllable
+SURE_OTHER = 88  # for a number or anything else
+BASELINE_TOLERANCE = 0.6  # of the font size: words whose baselines are closer share a line
+MAX_FILLED_IN_WORDS = 8  # a longer line is not taken for the content of a blank
+TALL_LINE_RATIO = 1.6  # a scanned line that exceeds the usual height by this has its own font size
+FONT_SIZE_PER_HEIGHT = 1.1
+MAX_ROMAN_ONE_WIDTH = 0.56  # per character of "I." or "II.", as a share of the height
+_TSV_COLUMNS = 12
+_TSV_WORD_LEVEL = "5"
 _BEFORE_BLANK = re.compile(r"(?:[:/…_]|\.\.|số|ngày|tháng|năm)$", re.IGNORECASE)
 _ADDRESS_REST = re.compile(r"(?!.*(?:://|@))[!-~]*(?:[a-z][/?=_&.]\w|[a-z][A-Z\d])[!-~]*")
 _MISREAD_DIGIT = re.compile(r"\b(?:[A-Z]h|[lIO])\d|\d[lIO]\b|\d[lIOo]\d")  # Th10 for 7h10
@@ -48,8 +56,10 @@ class Box(NamedTuple):
         return Box(self.left - by, self.top - by, self.right + by, self.bottom + by)
 
     def meets(self, other: "Box", gap: float = 0) -> bool:
-        level = self.top < other.bottom + gap and other.top < self.bottom + gap
-        return level and self.left < other.right + gap and other.left < self.right + gap
+        overlaps_vertically = self.top < other.bottom + gap and other.top < self.bottom + gap
+        return (
+            overlaps_vertically and self.left < other.right + gap and other.left < self.right + gap
+        )
 
     def holds(self, other: "Box") -> bool:
         return Box.around([self, other]) == self
@@ -57,14 +67,14 @@ class Box(NamedTuple):
 
 def merged(boxes: Iterable[Box], gap: float) -> list[Box]:
     """Replaces boxes that are less than `gap` apart by the box around them."""
-    apart: list[Box] = []
+    separate_boxes: list[Box] = []
     for box in boxes:
-        whole = box
-        while near := [other for other in apart if whole.meets(other, gap)]:
-            apart = [other for other in apart if other not in near]
-            whole = Box.around([whole, *near])
-        apart.append(whole)
-    return apart
+        merged_box = box
+        while neighbours := [other for other in separate_boxes if merged_box.meets(other, gap)]:
+            separate_boxes = [other for other in separate_boxes if other not in neighbours]
+            merged_box = Box.around([merged_box, *neighbours])
+        separate_boxes.append(merged_box)
+    return separate_boxes
 
 
 @dataclass(slots=True, eq=False)
@@ -116,7 +126,7 @@ class Page:
     fills: list[Box] = field(default_factory=list)  # filled rectangles
     shapes: list[Box] = field(default_factory=list)  # with curved outlines
     plots: list[Box] = field(default_factory=list)  # sloping parts of lines, as in a chart
-    areas: dict[Box, int] = field(default_factory=dict)  # that gave no text, with their checksums
+    areas: dict[Box, int] = field(default_factory=dict)  # ink that gave no text, and its checksum
 
     def shares(self, box: Box) -> tuple[float, float, float, float]:
         """The box as parts of the width and the height of the page, before it was turned."""
@@ -145,107 +155,168 @@ class Line:
         return Box(self.left, self.baseline - self.size, self.right, self.baseline + self.size / 4)
 
     def is_beside(self, other: "Line") -> bool:
-        return abs(self.baseline - other.baseline) < 0.6 * max(self.size, other.size)
+        return abs(self.baseline - other.baseline) < BASELINE_TOLERANCE * max(self.size, other.size)
 
 
 def lines_of(words: Iterable[Word], widest_gap: float = 1.8) -> Iterator[Line]:
+    """Groups consecutive words into lines. `widest_gap` is a multiple of the font size."""
     line: list[Word] = []
     for word in words:
-        if line:
-            last = line[-1]
-            size = max(word.size, last.size)
-            gap = word.left - last.right
-            motto = word.text in ("CỘNG", "ĐẢNG")  # a letterhead's right half
-            widest = min(0.8, widest_gap) if motto else widest_gap
-            if abs(word.baseline - last.baseline) > 0.6 * size or not -1 < gap / size < widest:
-                yield Line(line)
-                line = []
+        if line and _begins_line(line[-1], word, widest_gap):
+            yield Line(line)
+            line = []
         line.append(word)
     if line:
         yield Line(line)
 
 
+def _begins_line(previous_word: Word, word: Word, widest_gap: float) -> bool:
+    size = max(word.size, previous_word.size)
+    if abs(word.baseline - previous_word.baseline) > BASELINE_TOLERANCE * size:
+        return True
+    if word.text in ("CỘNG", "ĐẢNG"):  # a letterhead's right half may stand close to its left half
+        widest_gap = min(0.8, widest_gap)
+    gap = word.left - previous_word.right
+    return not -1 < gap / size < widest_gap
+
+
 def wrapped_addresses(lines: Iterable[Line]) -> dict[Word, Word]:
     """Maps each part of a web address that ends a line to the part that begins the next."""
-    rests: dict[Word, Word] = {}
-    for line, below in pairwise(lines):
-        end = line.words[-1]
-        rest = below.words[0]
-        address = "://" in end.text or end in rests.values()
-        if address and not line.is_beside(below) and _ADDRESS_REST.fullmatch(rest.text[:200]):
-            rests[end] = rest
-    return rests
+    continuations: dict[Word, Word] = {}
+    for line, next_line in pairwise(lines):
+        last_word = line.words[-1]
+        next_word = next_line.words[0]
+        is_address = "://" in last_word.text or last_word in continuations.values()
+        if (
+            is_address
+            and not line.is_beside(next_line)
+            and _ADDRESS_REST.fullmatch(next_word.text[:200])
+        ):
+            continuations[last_word] = next_word
+    return continuations
 
 
 def in_blanks(words: list[Word], page: Page) -> list[Word]:
     """Moves words that were added to a finished page, such as its date, into their line."""
     lines: list[list[Word]] = []
     for line in lines_of(words):
-        level = [n for n in lines if abs(n[0].baseline - line.baseline) < 0.6 * line.size]
-        borders = [r.at for r in page.vertical if r.start < line.baseline < r.end] if level else []
-        numbers = all(re.search(r"\d", word.text) for word in line.words)
-        rest = []
-        for word in line.words:
-            hosts = (n for n in level if _fits(word, n, at_end=numbers))
-            host = next(
-                (n for n in hosts if not any(n[-1].left < x < word.left for x in borders)), None
-            )
-            if host and len(line.words) < 9:
-                word.baseline = host[0].baseline
-                word.paragraph = host[0].paragraph
-                word.attached = False
-                host.insert(sum(other.left < word.left for other in host), word)
-            else:
-                rest.append(word)
-        if rest:
-            lines.append(rest)
+        if remaining_words := _move_into_blanks(line, lines, page):
+            lines.append(remaining_words)
     return [word for line in lines for word in line]
 
 
+def _move_into_blanks(line: Line, earlier_lines: list[list[Word]], page: Page) -> list[Word]:
+    """Inserts each word into an earlier line that has a blank for it; returns the other words."""
+    tolerance = BASELINE_TOLERANCE * line.size
+    hosts = [host for host in earlier_lines if abs(host[0].baseline - line.baseline) < tolerance]
+    if not hosts or len(line.words) > MAX_FILLED_IN_WORDS:
+        return list(line.words)
+    borders = [rule.at for rule in page.vertical if rule.start < line.baseline < rule.end]
+    is_all_numbers = all(re.search(r"\d", word.text) for word in line.words)
+    remaining_words = []
+    for word in line.words:
+        for host in hosts:
+            is_in_other_cell = any(host[-1].left < border < word.left for border in borders)
+            if not is_in_other_cell and _fits(word, host, at_end=is_all_numbers):
+                _insert_word(word, host)
+                break
+        else:
+            remaining_words.append(word)
+    return remaining_words
+
+
+def _insert_word(word: Word, line: list[Word]) -> None:
+    word.baseline = line[0].baseline
+    word.paragraph = line[0].paragraph
+    word.attached = False
+    line.insert(sum(other.left < word.left for other in line), word)
+
+
 def _fits(word: Word, line: list[Word], *, at_end: bool) -> bool:
-    at = sum(other.left < word.left for other in line)
-    neighbours = line[max(0, at - 1) : at + 1]
+    """Whether the word stands in a gap or on dots of the line, or (`at_end`) just after it."""
+    position = sum(other.left < word.left for other in line)
+    neighbours = line[max(0, position - 1) : position + 1]
     if any(abs(w.baseline - word.baseline) > 0.8 * max(w.size, word.size) for w in neighbours):
         return False  # vertically centred cells form a line whose baseline changes
     middle = (word.left + word.right) / 2
-    last = line[-1]
-    reach = 3 if _BEFORE_BLANK.search(last.text) else 0.5
-    return line[0].left < word.left < last.right + at_end * reach * last.size and not any(
-        w.left < middle < w.right and not re.search(r"\.\.|…|__", w.text) for w in line
-    )
+    last_word = line[-1]
+    reach = 3 if _BEFORE_BLANK.search(last_word.text) else 0.5
+    line_end = last_word.right + reach * last_word.size if at_end else last_word.right
+    if not line[0].left < word.left < line_end:
+        return False
+    covered_words = (other for other in line if other.left < middle < other.right)
+    return all(re.search(r"\.\.|…|__", other.text) for other in covered_words)
+
+
+class _TsvRow(NamedTuple):
+    """A row of Tesseract's TSV output. Positions are in pixels; the first row is the page."""
+
+    level: str
+    page: str
+    block: str
+    paragraph: str
+    line: str
+    word: str
+    left: str
+    top: str
+    width: str
+    height: str
+    confidence: str
+    text: str
 
 
 def recognised_page(number: int, table: str) -> Page:
     """Parses Tesseract's TSV into a page, marked unread if the confidence is low."""
-    rows = [row for line in table.splitlines()[1:] if len(row := line.split("\t")) == 12]
-    words = [row for row in rows if row[0] == "5" and row[11].strip(" |_")]
-    if not words or mean(float(row[10]) for row in words) < SURE_PAGE:
+    records = [line.split("\t") for line in table.splitlines()[1:]]
+    rows = [_TsvRow(*record) for record in records if len(record) == _TSV_COLUMNS]
+    words = [row for row in rows if row.level == _TSV_WORD_LEVEL and row.text.strip(" |_")]
+    if not words or _mean_confidence(words) < SURE_PAGE:
         return Page(number, WIDTH, WIDTH, unread=True)
-    width, height = float(rows[0][8]), float(rows[0][9])
+    width, height = float(rows[0].width), float(rows[0].height)
     scale = WIDTH / min(width, height)
     page = Page(number, width * scale, height * scale, recognised=True)
-    # Heights vary with the tone marks, so only a line that differs much has a size of its own.
-    usual = median(int(row[9]) for row in words)
-    for _, group in groupby(words, lambda row: row[2:5]):
+    usual_height = median(int(row.height) for row in words)
+    for _, group in groupby(words, lambda row: (row.block, row.paragraph, row.line)):
         line = list(group)
-        if mean(float(row[10]) for row in line) < SURE_LINE:
-            continue
-        height = median(int(row[9]) for row in line)
-        size = (height if height > 1.6 * usual else usual) * scale * 1.1
-        baseline = median(int(row[7]) + int(row[9]) for row in line) * scale
-        gap = _DATE_WITH_GAP.search(" ".join(row[11] for row in line))  # filled in by hand
-        for row in line:
-            left = int(row[6]) * scale
-            width = int(row[8]) * scale
-            text = row[11].strip(" |_")
-            top = int(row[7]) * scale
-            odd = len(text) < 2 or not is_syllable(text.strip('.,;:()“”"'))
-            sure = float(row[10]) >= (SURE_OTHER if odd else SURE_WORD)
-            if sure or re.search(r"[\w%+=<>/–-]|^—$", text):  # else a speck
-                page.words.append(Word(text, left, left + width, baseline, size, guessed=not sure))
-            # "II." is read as "I.", which is then too wide for its letters.
-            wide = re.fullmatch(r"I+\.", text) and int(row[8]) > 0.56 * len(text) * int(row[9])
-            in_date = gap and re.match(r"ngày|tháng|năm|\d{4}$", text)
-            if sure and not (wide or in_date or _MISREAD_DIGIT.search(text)):
-                page.read.append(Box(left, top, left + width, top + int(row[9]) * scale))
+        if _mean_confidence(line) >= SURE_LINE:
+            _add_recognised_line(page, line, usual_height, scale)
     return page
+
+
+def _mean_confidence(rows: list[_TsvRow]) -> float:
+    return mean(float(row.confidence) for row in rows)
+
+
+def _add_recognised_line(
+    page: Page, line: list[_TsvRow], usual_height: float, scale: float
+) -> None:
+    """Adds a line's words to the page, and the boxes of the trustworthy ones to `page.read`."""
+    # Heights vary with the tone marks, so only a line that differs much has a size of its own.
+    line_height = median(int(row.height) for row in line)
+    height = line_height if line_height > TALL_LINE_RATIO * usual_height else usual_height
+    size = height * scale * FONT_SIZE_PER_HEIGHT
+    baseline = median(int(row.top) + int(row.height) for row in line) * scale
+    has_handwritten_date = _DATE_WITH_GAP.search(" ".join(row.text for row in line))
+    for row in line:
+        text = row.text.strip(" |_")
+        left = int(row.left) * scale
+        right = left + int(row.width) * scale
+        top = int(row.top) * scale
+        is_sure = float(row.confidence) >= _required_confidence(text)
+        is_speck = not is_sure and not re.search(r"[\w%+=<>/–-]|^—$", text)
+        if not is_speck:
+            page.words.append(Word(text, left, right, baseline, size, guessed=not is_sure))
+        is_in_date = has_handwritten_date and re.match(r"ngày|tháng|năm|\d{4}$", text)
+        if is_sure and not is_in_date and not _looks_misread(text, row):
+            page.read.append(Box(left, top, right, top + int(row.height) * scale))
+
+
+def _required_confidence(text: str) -> int:
+    is_vietnamese_word = len(text) >= 2 and is_syllable(text.strip('.,;:()“”"'))
+    return SURE_WORD if is_vietnamese_word else SURE_OTHER
+
+
+def _looks_misread(text: str, row: _TsvRow) -> bool:
+    # "II." is read as "I.", which is then too wide for its letters.
+    is_too_wide = int(row.width) > MAX_ROMAN_ONE_WIDTH * len(text) * int(row.height)
+    return bool((is_too_wide and re.fullmatch(r"I+\.", text)) or _MISREAD_DIGIT.search(text))

@@ -3,12 +3,13 @@
 import ctypes
 import math
 import re
+import sys
 import zlib
 from collections import Counter
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from itertools import count, islice, pairwise
-from typing import Any
+from typing import Any, NamedTuple
 
 import numpy as np
 import pypdfium2
@@ -38,9 +39,34 @@ from server.documents.papers.pdf.typed_words import (
 LONGEST = 40 * WIDTH  # points
 MAX_PAGE_CHARACTERS = 40_000
 MAX_OBJECTS = 20_000  # of a page, and elements of its tags
+MAX_TAG_DEPTH = 30
+MAX_PATH_SEGMENTS = 2000
 THICKEST_RULE = 3.0  # points
+MIN_PLOT_WIDTH = 20  # points: a wider sloping stroke may be a line of a chart
+MAX_UPRIGHT_ANGLE = 12  # degrees: text with a greater slant is not read
+MAX_WATERMARK_ANGLE = 78  # degrees: slanted text up to this angle is taken for a watermark
+# The rest are shares of the font size.
+MAX_OVERHANG = 0.2
+RAISED_DIGIT_SIZE = 0.65
+MIN_SMALL_DIGIT_HEIGHT = 0.2
+MAX_SMALL_DIGIT_HEIGHT = 0.52
+MIN_SUPERSCRIPT_OFFSET = 0.2
+MIN_SUBSCRIPT_OFFSET = 0.06
+SUPERSCRIPT_RISE = 0.35
+SUBSCRIPT_RISE = -0.15
+
+_Point = tuple[float, float]
+_HIGH_SURROGATES = range(0xD800, 0xDC00)
+_LOW_SURROGATES = range(0xDC00, 0xE000)
+_SYMBOL_FONT_CODES = range(0xF021, 0xF100)
+_PDFIUM_HYPHEN = 2  # the code that PDFium gives a hyphen at the end of a line
 _PARAGRAPH_TAG = re.compile(r"P|H[1-6]?|Title|LI|TD|TH|Caption|TOCI|Note")
 _BOLD_FONT = re.compile(rb"bold|black|heavy|-medi", re.IGNORECASE)
+
+
+class _Tag(NamedTuple):
+    paragraph: int  # its number in the page's reading order
+    heading_level: int  # 0 for body text
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,7 +76,7 @@ class _Style:
     font: str
     angle: float  # degrees clockwise
     readable: bool  # upright and not invisible
-    tag: tuple[int, int] | None  # paragraph and heading level
+    tag: _Tag | None
 
 
 class _Space:
@@ -81,21 +107,23 @@ class _Space:
 def read_page(
     pdf: pypdfium2.PdfDocument, number: int, ocr: tuple[int, str] | None, *, hurried: bool
 ) -> Page:
-    """Reads a page, which it changes in memory. `ocr` is the turn and Tesseract's output.
+    """Reads a page, and changes it in memory while doing so.
+
+    For a page that OCR has read, `ocr` is the rotation in degrees and Tesseract's output.
 
     A hurried reading is not checked, and takes all its pictures as unread.
     """
-    source = _flattened(pdf, number)
-    turn = ocr[0] if ocr else _turn(source)
+    source = _load_flattened(pdf, number)
+    turn, ocr_table = ocr or (_upright_turn(source), None)
     source.set_rotation((source.get_rotation() + turn) % 360)
-    page, objects = _typed_page(source, number, twice=not hurried)
+    page, objects = _typed_page(source, number, with_second_reading=not hurried)
     page.turn = turn
     pixels = None
     if not hurried and (ocr or page.words or not page.pictures):
-        pixels = _hide(source, page, objects)
+        pixels = _render_without_text(source, page, objects)
     page.read = [word.box for word in page.words]
-    if ocr:
-        _add_recognised(page, recognised_page(number, ocr[1]))
+    if ocr_table is not None:
+        _add_recognised(page, recognised_page(number, ocr_table))
     page.words = in_blanks(page.words, page)
     page.seen = in_blanks(page.seen, page)
     if all(word.paragraph is not None for word in page.words):
@@ -106,7 +134,9 @@ def read_page(
     else:
         areas, seals = ink.unread_areas(page, pixels)
         page.unread = not (ocr and page.words) and ink.needs_ocr(page, areas)
-        page.areas = {a.box: zlib.crc32(pixels[ink.window(a.box)].tobytes()) for a in areas}
+        page.areas = {
+            area.box: zlib.crc32(pixels[ink.window(area.box)].tobytes()) for area in areas
+        }
         _settle_guesses(page, seals)
     page.areas |= dict.fromkeys(illegible([word for word in page.words if word.font]), 0)
     source.close()
@@ -116,22 +146,27 @@ def read_page(
 def _settle_guesses(page: Page, seals: list[Box]) -> None:
     """Doubts what OCR guessed at a seal or signature if it is in a line of text, else drops it."""
     for line in list(lines_of(page.words)):
-        covered = [w for w in line.words if w.guessed and any(map(w.box.meets, seals))]
-        if sum(len(word.text) > 1 and not word.guessed for word in line.words) > 1:
-            page.areas |= {word.box: 0 for word in covered}
-        elif covered:
-            page.words = [word for word in page.words if word not in covered]
+        guesses_at_seals = [w for w in line.words if w.guessed and any(map(w.box.meets, seals))]
+        sure_word_count = sum(len(word.text) > 1 and not word.guessed for word in line.words)
+        if sure_word_count > 1:
+            page.areas |= {word.box: 0 for word in guesses_at_seals}
+        elif guesses_at_seals:
+            page.words = [word for word in page.words if word not in guesses_at_seals]
 
 
 def without_typed_text(pdf: pypdfium2.PdfDocument, number: int) -> pypdfium2.PdfPage:
-    """The page for OCR. Else an upright stamp would be read, and a sideways scan not turned."""
-    source = _flattened(pdf, number)
-    for shape in _typed_page(source, number, twice=False)[1]:
+    """The page for OCR, with its typed text hidden.
+
+    Otherwise OCR would read an upright stamp, and would not turn a sideways scan.
+    """
+    source = _load_flattened(pdf, number)
+    _page, text_objects = _typed_page(source, number, with_second_reading=False)
+    for shape in text_objects:
         raw.FPDFPageObj_SetIsActive(shape, False)
     return source
 
 
-def _flattened(pdf: pypdfium2.PdfDocument, number: int) -> pypdfium2.PdfPage:
+def _load_flattened(pdf: pypdfium2.PdfDocument, number: int) -> pypdfium2.PdfPage:
     """Loads a page with its form fields, signatures and annotations as ordinary content."""
     source = pdf[number - 1]
     if not raw.FPDFPage_GetAnnotCount(source):
@@ -144,7 +179,7 @@ def _flattened(pdf: pypdfium2.PdfDocument, number: int) -> pypdfium2.PdfPage:
     return pdf[number - 1]
 
 
-def _turn(source: pypdfium2.PdfPage) -> int:
+def _upright_turn(source: pypdfium2.PdfPage) -> int:
     """The degrees clockwise that make most of the page's text upright."""
     text = source.get_textpage()
     space = _Space(source)
@@ -157,16 +192,18 @@ def _turn(source: pypdfium2.PdfPage) -> int:
     return max((0, 90, 180, 270), key=lambda turn: turns[turn])
 
 
-def _typed_page(source: pypdfium2.PdfPage, number: int, *, twice: bool) -> tuple[Page, list[Any]]:
+def _typed_page(
+    source: pypdfium2.PdfPage, number: int, *, with_second_reading: bool
+) -> tuple[Page, list[Any]]:
     """The page by its text layer, and the text objects that this accounts for."""
     space = _Space(source)
     objects = list[Any]()
     page = Page(number, space.width, space.height)
-    outer = {0: pypdfium2.PdfMatrix()}  # by depth in nested forms
+    form_matrices = {0: pypdfium2.PdfMatrix()}  # by depth in nested forms
     for shape in islice(source.get_objects(max_depth=8), MAX_OBJECTS):
-        matrix = outer[shape.level]
+        matrix = form_matrices[shape.level]
         if shape.type == raw.FPDF_PAGEOBJ_FORM:
-            outer[shape.level + 1] = shape.get_matrix().multiply(matrix)
+            form_matrices[shape.level + 1] = shape.get_matrix().multiply(matrix)
         elif shape.type == raw.FPDF_PAGEOBJ_IMAGE:
             page.pictures.append(space.box(*matrix.on_rect(*shape.get_bounds())))
         elif shape.type == raw.FPDF_PAGEOBJ_PATH:
@@ -174,10 +211,9 @@ def _typed_page(source: pypdfium2.PdfPage, number: int, *, twice: bool) -> tuple
     characters = dict(_characters(source, space, objects))
     rules = joined_rules(page.horizontal)[:MAX_RULES]
     mark_struck(list(characters), rules)
-    if twice:
-        page.seen = second_reading(
-            list(characters), {c for c, guess in characters.items() if guess}
-        )
+    if with_second_reading:
+        word_starts = {char for char, follows_space in characters.items() if follows_space}
+        page.seen = second_reading(list(characters), word_starts)
     words = words_of(list(characters), rules)
     if is_garbled(words):
         page.seen = []
@@ -186,32 +222,39 @@ def _typed_page(source: pypdfium2.PdfPage, number: int, *, twice: bool) -> tuple
     return page, objects
 
 
-def _hide(source: pypdfium2.PdfPage, page: Page, objects: list[Any]) -> ink.Pixels:
+def _render_without_text(source: pypdfium2.PdfPage, page: Page, objects: list[Any]) -> ink.Pixels:
     """Renders the page without its typed text, and drops the words that made no difference.
 
     Those are white, covered, or a scanner's own guess, mostly without Vietnamese letters.
     """
-    whole = _render(source)
+    full_pixels = _render(source)
     if not objects:
-        return whole
+        return full_pixels
     for shape in objects:
         raw.FPDFPageObj_SetIsActive(shape, False)
-    rest = _render(source)
-    changed = whole != rest
+    background_pixels = _render(source)
+    _drop_invisible_words(page, full_pixels != background_pixels)
+    return background_pixels
+
+
+def _drop_invisible_words(page: Page, text_mask: ink.Mask) -> None:
     lines = list(lines_of(page.words))
     page.words = []
     for line in lines:
-        seen = {
-            w
-            for w in line.words
-            if changed[ink.window(w.box._replace(top=w.baseline - 0.7 * w.size))].any()
-        }
-        # The machine's fonts may lack a letter or a sign that the file does not embed.
-        page.words += [
-            w for w in line.words if w in seen or (seen and not re.search("[!-~]", w.text))
-        ]
-        page.omitted += [word.box for word in line.words if word not in seen]
-    return rest
+        visible_words = {word for word in line.words if _is_visible(word, text_mask)}
+        for word in line.words:
+            # The machine's fonts may lack a letter or a sign that the file does not embed, so a
+            # word without ASCII characters stays if other words of its line are visible.
+            may_lack_glyphs = visible_words and not re.search("[!-~]", word.text)
+            if word in visible_words or may_lack_glyphs:
+                page.words.append(word)
+            if word not in visible_words:
+                page.omitted.append(word.box)
+
+
+def _is_visible(word: Word, text_mask: ink.Mask) -> bool:
+    letter_box = word.box._replace(top=word.baseline - 0.7 * word.size)
+    return bool(text_mask[ink.window(letter_box)].any())
 
 
 def _render(source: pypdfium2.PdfPage) -> ink.Pixels:
@@ -243,25 +286,23 @@ def _characters(
     x = ctypes.c_double()
     y = ctypes.c_double()
     advance = ctypes.c_float()
-    spaced = False
-    guessed = False
+    follows_typed_space = False
+    follows_any_space = False
     handle = text.raw
     for index in range(min(text.count_chars(), MAX_PAGE_CHARACTERS)):
-        code = raw.FPDFText_GetUnicode(handle, index)
-        if 0xD800 <= code < 0xDC00:  # the first half of a surrogate pair
-            code = (code - 0xD7C0) << 10 | raw.FPDFText_GetUnicode(handle, index + 1) & 0x3FF
-        elif 0xDC00 <= code < 0xE000:
+        code = _code_point(handle, index)
+        if code is None:
             continue
-        char = "-" if code == 2 else chr(code) if 0 < code < 0x110000 else "\ufffd"
+        char = _character_of(code)
         if char in " \r\n\t\xa0":
             # PDFium guesses spaces, also within words whose letters come from two fonts.
-            spaced = spaced or not raw.FPDFText_IsGenerated(handle, index)
-            guessed = True
+            follows_typed_space = follows_typed_space or not raw.FPDFText_IsGenerated(handle, index)
+            follows_any_space = True
             continue
         owner = raw.FPDFText_GetTextObject(handle, index)
         if (style := styles.get(bytes(owner))) is None:
             style = styles[bytes(owner)] = _style(handle, index, owner, tags, space)
-            if abs(style.angle) < 78:
+            if abs(style.angle) < MAX_WATERMARK_ANGLE:
                 objects.append(owner)
         raw.FPDFText_GetCharOrigin(handle, index, x, y)
         left, baseline = space.point(x.value, y.value)
@@ -271,42 +312,64 @@ def _characters(
         width = space.box(box.left, box.bottom, box.right, box.top).right - left
         if code > 0x7F or char == "f":  # the box includes a horn or a hook that overhangs
             raw.FPDFFont_GetGlyphWidth(raw.FPDFTextObj_GetFont(owner), code, style.scale, advance)
-            width = advance.value if 0 < width - advance.value < 0.2 * style.scale else width
-        if 0xF020 < code <= 0xF0FF:
+            if 0 < width - advance.value < MAX_OVERHANG * style.scale:
+                width = advance.value
+        if code in _SYMBOL_FONT_CODES:
             char = symbol(code, re.sub("MT$|-Regular$", "", style.font))
-        paragraph, heading = style.tag or (None, 0)
-        rise = (
-            _glyph_rise(space.box(*text.get_charbox(index)), baseline, style.scale)
-            if "0" <= char <= "9"
-            else 0
-        )
-        word = Word(
-            text=char,
-            left=left,
-            right=left + width,
-            baseline=baseline - rise,
-            size=style.scale * (0.65 if rise else 1),
-            bold=style.bold,
-            paragraph=paragraph,
-            heading=heading,
-            font=style.font,
-            attached=not spaced,
-        )
-        yield word, guessed
-        spaced = guessed = False
+        word = _styled_word(char, left, left + width, baseline, style)
+        word.attached = not follows_typed_space
+        if "0" <= char <= "9":
+            _shift_small_digit(word, space.box(*text.get_charbox(index)))
+        yield word, follows_any_space
+        follows_typed_space = follows_any_space = False
 
 
-def _glyph_rise(outline: Box, baseline: float, size: float) -> float:
-    """How far a digit is raised or lowered by its shape alone, as OpenType superscripts are."""
-    if not 0.2 < outline.height / size < 0.52:
-        return 0
-    rise = (baseline - outline.bottom) / size
-    return size * (0.35 if rise > 0.2 else -0.15 if rise < -0.06 else 0)
+def _code_point(handle: Any, index: int) -> int | None:
+    """The character's code, read from both halves of a surrogate pair; None for a second half."""
+    code: int = raw.FPDFText_GetUnicode(handle, index)
+    if code in _HIGH_SURROGATES:
+        low_half: int = raw.FPDFText_GetUnicode(handle, index + 1)
+        return 0x10000 + ((code - _HIGH_SURROGATES.start) << 10) + (low_half & 0x3FF)
+    return None if code in _LOW_SURROGATES else code
 
 
-def _style(
-    text: Any, index: int, owner: Any, tags: dict[int, tuple[int, int]], space: _Space
-) -> _Style:
+def _character_of(code: int) -> str:
+    if code == _PDFIUM_HYPHEN:
+        return "-"
+    return chr(code) if 0 < code <= sys.maxunicode else "\ufffd"
+
+
+def _styled_word(char: str, left: float, right: float, baseline: float, style: _Style) -> Word:
+    paragraph, heading = style.tag or (None, 0)
+    return Word(
+        text=char,
+        left=left,
+        right=right,
+        baseline=baseline,
+        size=style.scale,
+        bold=style.bold,
+        paragraph=paragraph,
+        heading=heading,
+        font=style.font,
+    )
+
+
+def _shift_small_digit(digit: Word, outline: Box) -> None:
+    """Moves and shrinks a digit that only its glyph raises or lowers, as OpenType's scripts do."""
+    if not MIN_SMALL_DIGIT_HEIGHT < outline.height / digit.size < MAX_SMALL_DIGIT_HEIGHT:
+        return
+    offset = (digit.baseline - outline.bottom) / digit.size
+    if offset > MIN_SUPERSCRIPT_OFFSET:
+        rise = SUPERSCRIPT_RISE
+    elif offset < -MIN_SUBSCRIPT_OFFSET:
+        rise = SUBSCRIPT_RISE
+    else:
+        return
+    digit.baseline -= digit.size * rise
+    digit.size *= RAISED_DIGIT_SIZE
+
+
+def _style(text: Any, index: int, owner: Any, tags: dict[int, _Tag], space: _Space) -> _Style:
     matrix = raw.FS_MATRIX()
     name = ctypes.create_string_buffer(128)
     raw.FPDFText_GetMatrix(text, index, matrix)
@@ -318,28 +381,28 @@ def _style(
         bold=bool(_BOLD_FONT.search(name.value)) or mode == raw.FPDF_TEXTRENDERMODE_FILL_STROKE,
         font=name.value.decode("latin-1").rpartition("+")[2],
         angle=(angle := space.angle(matrix)),
-        readable=abs(angle) < 12 and mode != raw.FPDF_TEXTRENDERMODE_INVISIBLE,
+        readable=abs(angle) < MAX_UPRIGHT_ANGLE and mode != raw.FPDF_TEXTRENDERMODE_INVISIBLE,
         tag=tags.get(raw.FPDFPageObj_GetMarkedContentID(owner)),
     )
 
 
-def _tags(page: pypdfium2.PdfPage) -> dict[int, tuple[int, int]]:
+def _tags(page: pypdfium2.PdfPage) -> dict[int, _Tag]:
     """Maps each marked-content id of a tagged PDF page to its paragraph and heading level."""
     tree = raw.FPDF_StructTree_GetForPage(page)
     if not tree:
         return {}
-    tags: dict[int, tuple[int, int]] = {}
+    tags: dict[int, _Tag] = {}
     numbers = count()
     name = ctypes.create_string_buffer(128)
 
-    def walk(element: Any, tag: tuple[int, int] | None, depth: int) -> None:
+    def walk(element: Any, tag: _Tag | None, depth: int) -> None:
         number = next(numbers)
-        if not element or depth > 30 or number > MAX_OBJECTS:
+        if not element or depth > MAX_TAG_DEPTH or number > MAX_OBJECTS:
             return
         length = raw.FPDF_StructElement_GetType(element, name, len(name))
         kind = name.raw[: max(0, length - 2)].decode("utf-16-le", "replace")
         if _PARAGRAPH_TAG.fullmatch(kind):
-            tag = number, 1 if kind in ("H", "Title") else int(kind[1]) if kind[0] == "H" else 0
+            tag = _Tag(number, _heading_level(kind))
         for child in range(raw.FPDF_StructElement_CountChildren(element)):
             content = raw.FPDF_StructElement_GetChildMarkedContentID(element, child)
             if content >= 0 and tag:
@@ -353,34 +416,53 @@ def _tags(page: pypdfium2.PdfPage) -> dict[int, tuple[int, int]]:
     return tags
 
 
+def _heading_level(tag_name: str) -> int:
+    if tag_name in ("H", "Title"):
+        return 1
+    return int(tag_name.removeprefix("H")) if tag_name.startswith("H") else 0
+
+
 def _add_path(page: Page, path: Any, matrix: pypdfium2.PdfMatrix, space: _Space) -> None:
     """Adds a path's rules, which are strokes or thin boxes, and its filled rectangles."""
-    fill = ctypes.c_int()
-    stroked = ctypes.c_int()
-    raw.FPDFPath_GetDrawMode(path, fill, stroked)
+    fill_mode = ctypes.c_int()
+    stroke_mode = ctypes.c_int()
+    raw.FPDFPath_GetDrawMode(path, fill_mode, stroke_mode)
+    figures = _polylines(path, matrix, space)
+    if sum(len(points) == 1 for points in figures) > 1:  # the control points of curves
+        page.shapes.append(_bounding_box(point for points in figures for point in points))
+    for points in figures:
+        _add_polyline(
+            page, points, is_filled=bool(fill_mode.value), is_stroked=bool(stroke_mode.value)
+        )
+
+
+def _polylines(path: Any, matrix: pypdfium2.PdfMatrix, space: _Space) -> list[list[_Point]]:
+    """Splits a path into runs of points that straight lines connect."""
     x, y = ctypes.c_float(), ctypes.c_float()
-    figures: list[list[tuple[float, float]]] = []
-    for index in range(min(raw.FPDFPath_CountSegments(path), 2000)):
+    figures: list[list[_Point]] = []
+    for index in range(min(raw.FPDFPath_CountSegments(path), MAX_PATH_SEGMENTS)):
         segment = raw.FPDFPath_GetPathSegment(path, index)
         raw.FPDFPathSegment_GetPoint(segment, x, y)
         if not figures or raw.FPDFPathSegment_GetType(segment) != raw.FPDF_SEGMENT_LINETO:
             figures.append([])
         figures[-1].append(space.point(*matrix.on_point(x.value, y.value)))
-    if sum(len(points) == 1 for points in figures) > 1:  # the control points of curves
-        page.shapes.append(_around(point for points in figures for point in points))
-    for points in figures:
-        whole = _around(points)
-        corners = len(points) > 3 and len({round(x) for x, _ in points}) == 2
-        if fill.value and corners and min(whole.width, whole.height) > THICKEST_RULE:
-            page.fills.append(whole)
-        for box in map(_around, pairwise(points)) if stroked.value else [whole]:
-            if box.height <= THICKEST_RULE < box.width:
-                page.horizontal.append(Rule(box.top, box.left, box.right))
-            elif box.width <= THICKEST_RULE < box.height:
-                page.vertical.append(Rule(box.left, box.top, box.bottom))
-            elif stroked.value and box.width > 20 and len(points) > 2:
-                page.plots.append(box)
+    return figures
 
 
-def _around(points: Iterable[tuple[float, float]]) -> Box:
+def _add_polyline(page: Page, points: list[_Point], *, is_filled: bool, is_stroked: bool) -> None:
+    outline = _bounding_box(points)
+    is_rectangle = len(points) >= 4 and len({round(x) for x, _ in points}) == 2
+    if is_filled and is_rectangle and min(outline.width, outline.height) > THICKEST_RULE:
+        page.fills.append(outline)
+    boxes = map(_bounding_box, pairwise(points)) if is_stroked else [outline]
+    for box in boxes:
+        if box.height <= THICKEST_RULE < box.width:
+            page.horizontal.append(Rule(box.top, box.left, box.right))
+        elif box.width <= THICKEST_RULE < box.height:
+            page.vertical.append(Rule(box.left, box.top, box.bottom))
+        elif is_stroked and box.width > MIN_PLOT_WIDTH and len(points) > 2:
+            page.plots.append(box)
+
+
+def _bounding_box(points: Iterable[_Point]) -> Box:
     return Box.around(Box(x, y, x, y) for x, y in points)
