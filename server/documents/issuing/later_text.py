@@ -12,8 +12,8 @@ from server.session.minutes.document import Aside, Paragraph, paragraph
 
 def frame(paragraphs: Iterable[Paragraph]) -> list[Aside]:
     """Wraps the paragraphs in the "added after the session" frame, unless there are none."""
-    inside = tuple(paragraphs)
-    return [Aside(text("later.heading"), inside)] if inside else []
+    content = tuple(paragraphs)
+    return [Aside(text("later.heading"), content)] if content else []
 
 
 def written(key: str, words: str) -> Iterator[Paragraph]:
@@ -32,8 +32,14 @@ def stated(correction: Correction) -> Iterator[Paragraph]:
 
 
 def changes_in_words(correction: Correction) -> str:
-    def describe(old: str, new: str) -> str:
-        key = "replaced" if old and new else "removed" if old else "added" if new else "spacing"
-        return text(f"later.change.{key}", old=old, new=new)
+    def describe(old_words: str, new_words: str) -> str:
+        key = _kind_of_change(old_words, new_words)
+        return text(f"later.change.{key}", old=old_words, new=new_words)
 
     return "; ".join(describe(*change) for change in correction.changes or [("", "")])
+
+
+def _kind_of_change(old_words: str, new_words: str) -> str:
+    if old_words:
+        return "replaced" if new_words else "removed"
+    return "added" if new_words else "spacing"

@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from dataclasses import replace
 from datetime import datetime
+from typing import NamedTuple
 
 from server.base.errors import BadInput, Conflict
 from server.base.revisions import require_revision
@@ -40,9 +41,18 @@ from server.store.core import CoreServices
 from server.store.database import Connection
 from server.verify.catalogue import phrase
 
-# Maximum characters and lines of a field. Recipients must fit on one page with the signature.
-DEFAULT_LIMITS = (20_000, 400)
-LIMITS_BY_PLACE = {"subject": (400, 4), "recipients": (600, 12)}
+
+class FieldLimits(NamedTuple):
+    characters: int
+    lines: int
+
+
+DEFAULT_LIMITS = FieldLimits(characters=20_000, lines=400)
+# Recipients must fit on one page with the signature.
+LIMITS_BY_PLACE = {
+    "subject": FieldLimits(characters=400, lines=4),
+    "recipients": FieldLimits(characters=600, lines=12),
+}
 
 
 def writing_places(folder: SessionDocuments, name: str) -> list[WritingPlace]:
@@ -52,7 +62,7 @@ def writing_places(folder: SessionDocuments, name: str) -> list[WritingPlace]:
             key=field.key,
             label=say(f"issuing.place.{field.key}"),
             text=texts.get(field.key, field.proposed),
-            most=LIMITS_BY_PLACE.get(field.key, DEFAULT_LIMITS)[0],
+            most=LIMITS_BY_PLACE.get(field.key, DEFAULT_LIMITS).characters,
             proposed=field.proposed,
             later=is_later_text(name, field.key),
         )
@@ -68,7 +78,7 @@ def correctable_passages(folder: SessionDocuments, name: str) -> list[WritingPla
             key=passage.key,
             label=passage.title,
             text=texts.get(passage.key, passage.words),
-            most=DEFAULT_LIMITS[0],
+            most=DEFAULT_LIMITS.characters,
             proposed=passage.words,
         )
         for passage in (decided_passages(folder.history, name) if folder.versions[name] else ())
@@ -77,8 +87,10 @@ def correctable_passages(folder: SessionDocuments, name: str) -> list[WritingPla
 
 def _stored_texts(folder: SessionDocuments, name: str) -> dict[str, str]:
     """Returns the draft's texts by key: every editable field and each corrected passage."""
-    corrected = (text for text in correctable_passages(folder, name) if text.text != text.proposed)
-    return {text.key: text.text for text in (*writing_places(folder, name), *corrected)}
+    corrected_passages = (
+        text for text in correctable_passages(folder, name) if text.text != text.proposed
+    )
+    return {text.key: text.text for text in (*writing_places(folder, name), *corrected_passages)}
 
 
 def within_limits(key: str, words: str) -> bool:
@@ -104,19 +116,21 @@ async def save_draft(
             del texts[key]
     await in_thread_pool(_require_form_only, folder.history, name, texts)
     if name in folder.drafts and folder.drafts[name].texts == texts:
-        return  # sent again, because the answer was lost
-    stored = folder.drafts[name].revision if name in folder.drafts else 0
-    require_revision(body.revision, stored, "issue_changed")
+        return  # the client sent the same draft again, because the response was lost
+    stored_revision = folder.drafts[name].revision if name in folder.drafts else 0
+    require_revision(body.revision, stored_revision, "issue_changed")
     session_id = folder.history.state.session
-    if not await services.database.write(issuing.put_draft, session_id, name, stored, texts):
+    if not await services.database.write(
+        issuing.put_draft, session_id, name, stored_revision, texts
+    ):
         raise Conflict("issue_changed")
 
 
 def _require_form_only(history: SessionHistory, name: str, texts: Mapping[str, str]) -> None:
     for correction in corrections_of(decided_passages(history, name), texts):
         if excess := correction.excess:
-            why = phrase(f"issuing.excess_{excess}")
-            raise BadInput("issue_not_form", name=correction.passage.name, why=why)
+            explanation = phrase(f"issuing.excess_{excess}")
+            raise BadInput("issue_not_form", name=correction.passage.name, why=explanation)
 
 
 def next_version_input(
@@ -132,16 +146,16 @@ def next_version_input(
         signers = signers_of(history, name, history.state.members)
     if not signers:
         raise Conflict("issue_nobody")
-    taken = folder.drafts[name].number if name in folder.drafts else None
-    number = dict(folder.history.state.numbers).get(name) or taken
+    reserved_number = folder.drafts[name].number if name in folder.drafts else None
+    number = dict(folder.history.state.numbers).get(name) or reserved_number
     texts = _stored_texts(folder, name)
     version = len(folder.versions[name]) + 1
-    at = now.replace(microsecond=0)
+    issued_at = now.replace(microsecond=0)
     return VersionInput(
         name=name,
         version=version,
         number=number,
-        at=at,
+        at=issued_at,
         signers=signers,
         texts=texts,
         reason=reason if version > 1 else "",
@@ -160,8 +174,8 @@ async def freeze_version(
         raise Conflict("issue_versions", most=MAX_VERSIONS)
     if issue.version > 1 and not issue.reason:
         raise BadInput("issue_reason")
-    issue = await services.database.write(_numbered, actor, history, issue, body.revision)
-    files = await in_thread_pool(_forms, history, issue)
+    issue = await services.database.write(_allocate_number, actor, history, issue, body.revision)
+    files = await in_thread_pool(_render_files, history, issue)
     seq, head = source_log_head(history)
     record = Record(
         session=history.state.session,
@@ -191,14 +205,18 @@ async def freeze_version(
     await services.database.write(save)
 
 
-def _numbered(
-    conn: Connection, actor: Actor, history: SessionHistory, issue: VersionInput, read: int
+def _allocate_number(
+    conn: Connection,
+    actor: Actor,
+    history: SessionHistory,
+    issue: VersionInput,
+    expected_revision: int,
 ) -> VersionInput:
     """Allocates the document's number and saves it with the draft, so a retry reuses it."""
     session_id = history.state.session
     cell_id = history.state.convened.cell_id
     draft = issuing.drafts(conn, session_id).get(issue.name)
-    require_revision(read, draft.revision if draft else 0, "issue_changed")
+    require_revision(expected_revision, draft.revision if draft else 0, "issue_changed")
     if draft is None:
         issuing.put_draft(conn, session_id, issue.name, 0, issue.texts)
     if issue.number or issue.name in ANNEXES:
@@ -218,7 +236,7 @@ def _differs_from_earlier_releases(history: SessionHistory, issue: VersionInput)
 
 
 @in_session_wording
-def _forms(history: SessionHistory, issue: VersionInput) -> dict[str, bytes]:
+def _render_files(history: SessionHistory, issue: VersionInput) -> dict[str, bytes]:
     from server.documents.render.docx import render_docx
 
     document = draft_document(history, issue)

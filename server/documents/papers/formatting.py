@@ -48,39 +48,41 @@ def with_doubts(blocks: Iterable[TextBlock]) -> Iterator[TextBlock]:
 
 def written_out(runs: Iterable[Formatted]) -> Iterator[tuple[str, bool]]:
     """Yields (text, bold) pairs, with strikethrough and superscripts shown in plain text."""
-    for struck, group in groupby(_joined(runs), lambda run: run.struck and run.text != "\n"):
+    for struck, group in groupby(_join_runs(runs), lambda run: run.struck and run.text != "\n"):
         pairs = pairwise([Formatted(""), *group])
-        pieces = [(_written(run, before.text), run.bold) for before, run in pairs]
-        whole = "".join(text for text, _ in pieces)
-        if struck and (words := whole.strip()):
-            yield whole.replace(words, say("paper_text.struck", words=words), 1), pieces[0][1]
+        pieces = [(_text_of_run(run, previous_run.text), run.bold) for previous_run, run in pairs]
+        group_text = "".join(text for text, _ in pieces)
+        if struck and (words := group_text.strip()):
+            yield group_text.replace(words, say("paper_text.struck", words=words), 1), pieces[0][1]
         else:
             yield from pieces
 
 
-def _written(run: Formatted, before: str) -> str:
+def _text_of_run(run: Formatted, previous_text: str) -> str:
     """Keeps raised or lowered words apart from the word that they are attached to."""
     text = shifted(run.text, run.position)
-    if run.position == "normal" or not touch(before, text):
+    if run.position == "normal" or not touch(previous_text, text):
         return text
     mark = "^" if run.position == "raised" else "_"
     words = text.rstrip()
     return text.replace(words, f"{mark}({words})", 1)
 
 
-def _joined(runs: Iterable[Formatted]) -> list[Formatted]:
+def _join_runs(runs: Iterable[Formatted]) -> list[Formatted]:
     """Joins the runs of one superscript, and puts a space where an equation touches a word."""
-    joined: list[Formatted] = []
+    result: list[Formatted] = []
     for run in runs:
-        last = joined[-1] if joined else Formatted("")
-        same = (run.position, run.struck) == (last.position, last.struck)
-        if same and run.position != "normal":
-            joined[-1] = replace(last, text=last.text + run.text)
+        previous_run = result[-1] if result else Formatted("")
+        has_same_format = (run.position, run.struck) == (previous_run.position, previous_run.struck)
+        if has_same_format and run.position != "normal":
+            result[-1] = replace(previous_run, text=previous_run.text + run.text)
             continue
-        if (run.apart or last.apart) and touch(last.text, shifted(run.text, run.position)):
-            joined.append(Formatted(" ", last.bold))
-        joined.append(run)
-    return joined
+        if (run.apart or previous_run.apart) and touch(
+            previous_run.text, shifted(run.text, run.position)
+        ):
+            result.append(Formatted(" ", previous_run.bold))
+        result.append(run)
+    return result
 
 
 def touch(before: str, after: str) -> bool:

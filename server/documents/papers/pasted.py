@@ -9,6 +9,7 @@ from server.base.user_text import paragraphs
 from server.documents.papers.structure import text_block
 from server.documents.papers.text import PaperText, TextBlock, TextCell, TextRun, within_limits
 
+MAX_UNWRAPPED_LINE = 40  # characters; only a longer line is taken to have wrapped
 _RULE_ROW = re.compile(r"[-:| ]+")  # under the header of a Markdown table
 _MARKDOWN_HEADING = re.compile(r"#{1,4} ")
 _MARKDOWN_BOLD = re.compile(r"\*\*(?=\S)([^*]+)\*\*")
@@ -25,18 +26,22 @@ def pasted_text(text: str) -> PaperText:
 
 def _blocks(lines: list[str]) -> Iterator[TextBlock]:
     lines = [_MARKDOWN_BOLD.sub(r"\1", line) for line in lines]
-    for is_table, places in groupby(range(len(lines)), lambda at: _is_row(lines, at)):
-        group = [lines[at] for at in places]
+    for is_table, places in groupby(range(len(lines)), lambda index: _is_row(lines, index)):
+        group = [lines[index] for index in places]
         if is_table:
             yield _table(group)
         else:
-            yield from filter(None, map(_paragraph, _unwrapped(group)))
+            yield from filter(None, map(_paragraph, _join_wrapped_lines(group)))
 
 
-def _is_row(lines: list[str], at: int) -> bool:
+def _is_row(lines: list[str], index: int) -> bool:
     """Whether a line has cells, or is a merged row before a numbered one."""
-    within = 0 < at < len(lines) - 1 and "|" in lines[at - 1] and _NUMBERED_ROW.match(lines[at + 1])
-    return "|" in lines[at] or bool(within)
+    is_merged_row = (
+        0 < index < len(lines) - 1
+        and "|" in lines[index - 1]
+        and _NUMBERED_ROW.match(lines[index + 1])
+    )
+    return "|" in lines[index] or bool(is_merged_row)
 
 
 def _paragraph(text: str) -> TextBlock | None:
@@ -59,12 +64,14 @@ def _table(lines: list[str]) -> TextBlock:
     return TextBlock(kind="table", rows=rows)
 
 
-def _unwrapped(lines: list[str]) -> Iterator[str]:
+def _join_wrapped_lines(lines: list[str]) -> Iterator[str]:
     """Joins the lines of a sentence that was copied from a PDF, and drops empty lines."""
     pieces: list[str] = []
     for line in (*lines, ""):
-        unfinished = pieces and len(pieces[-1]) > 40 and pieces[-1][-1] not in ".;:!?"
-        if not (unfinished and line[:1].islower() and not _LETTER_MARK.match(line)):
+        is_unfinished = (
+            pieces and len(pieces[-1]) > MAX_UNWRAPPED_LINE and pieces[-1][-1] not in ".;:!?"
+        )
+        if not (is_unfinished and line[:1].islower() and not _LETTER_MARK.match(line)):
             if pieces:
                 yield " ".join(pieces)
             pieces = []

@@ -38,27 +38,30 @@ class RunReader:
         self._boxes: list[Element] = []
         self._style: str | None = None
         self._shift: int | None = None
-        self._unnamed = unnamed_font(map(self._typed, body.iter("p")))
+        self._document_font = unnamed_font(map(self._font_runs, body.iter("p")))
 
     def read(self, paragraph: Element) -> tuple[list[Formatted], list[Element]]:
         """Returns a paragraph's runs in Unicode, and the text boxes that are anchored in it."""
         self._style = self._styles.of(paragraph)
         self._boxes = []
         self._shift = None
-        found = [(run, text) for run, text in self._content(paragraph) if text.text]
-        fonts = [(text.text, "" if text.apart else self._font(run)) for run, text in found]
-        return [
-            replace(text, text=new.upper() if not text.apart and self._is(run, "caps") else new)
-            for (run, text), new in zip(found, unicode_runs(fonts, self._unnamed), strict=True)
-        ], self._boxes
+        contents = [(run, text) for run, text in self._content(paragraph) if text.text]
+        fonts = [(text.text, "" if text.apart else self._font(run)) for run, text in contents]
+        converted_runs = []
+        for (run, text), words in zip(
+            contents, unicode_runs(fonts, self._document_font), strict=True
+        ):
+            in_capitals = not text.apart and self._has_format(run, "caps")
+            converted_runs.append(replace(text, text=words.upper() if in_capitals else words))
+        return converted_runs, self._boxes
 
     def label(self, text: str, font: str, paragraph: Element) -> str:
         """Converts an automatic label. Without a font of its own, it has the paragraph mark's."""
         self._style = self._styles.of(paragraph)
         font = font or self._font(next(paragraph.iterfind("pPr"), paragraph))
-        return unicode_runs([(text, font)], self._unnamed)[0]
+        return unicode_runs([(text, font)], self._document_font)[0]
 
-    def _typed(self, paragraph: Element) -> list[FontRun]:
+    def _font_runs(self, paragraph: Element) -> list[FontRun]:
         self._style = self._styles.of(paragraph)
         return [(run.findtext("t", ""), self._font(run)) for run in paragraph.findall("r")]
 
@@ -67,19 +70,19 @@ class RunReader:
             if child.tag == "r":
                 yield from ((child, text) for text in self._run(child))
             elif child.tag == "fldSimple" and child.find(".//t") is None:
-                yield child, self._whole(field_text(Field(child, child.get("instr", ""))))
+                yield child, self._standalone(field_text(Field(child, child.get("instr", ""))))
             elif child.tag == "oMath":
-                yield child, self._whole(equation_text(child))
+                yield child, self._standalone(equation_text(child))
             elif child.tag in ("subDoc", "altChunk", "contentPart") or (child.text or "").strip():
-                yield child, self._whole(unread("object"))
+                yield child, self._standalone(unread("object"))
             else:
                 yield from self._content(child)
 
-    def _whole(self, text: str) -> Formatted:
-        return Formatted(self._shown(text), apart=True)
+    def _standalone(self, text: str) -> Formatted:
+        return Formatted(self._outside_field_code(text), apart=True)
 
-    def _shown(self, text: str) -> str:
-        """Returns the text, unless it is part of a field's code."""
+    def _outside_field_code(self, text: str) -> str:
+        """Returns the text to show. Within a field's code, adds it to that code and returns ""."""
         for field in reversed(self._fields):
             if not field.in_result:
                 field.code += text
@@ -88,33 +91,44 @@ class RunReader:
         return text
 
     def _run(self, run: Element) -> Iterator[Formatted]:
-        hidden = self._is(run, "vanish")
-        bold = self._is(run, "b")
-        struck = self._is(run, "strike") or self._is(run, "dstrike")
+        is_hidden = self._has_format(run, "vanish")
+        is_bold = self._has_format(run, "b")
+        is_struck = self._has_format(run, "strike") or self._has_format(run, "dstrike")
         for part in children(run):
             if part.tag == "fldChar":
-                if (text := self._follow_field(part)) and not hidden:
-                    yield Formatted(self._shown(text), bold, struck, apart=len(text) > 1)
-            elif hidden:
+                if (text := self._follow_field(part)) and not is_hidden:
+                    yield Formatted(
+                        self._outside_field_code(text), is_bold, is_struck, apart=len(text) > 1
+                    )
+            elif is_hidden:
                 continue
             elif part.tag == "instrText":
-                self._shown(part.text or "")
+                self._outside_field_code(part.text or "")
             elif part.tag == "t":
                 text = symbols((part.text or "").replace("\n", " "), self._font(run))
-                yield Formatted(self._shown(text), bold, struck, self._position(run, text))
+                yield Formatted(
+                    self._outside_field_code(text), is_bold, is_struck, self._position(run, text)
+                )
             elif part.tag in ("ruby", "r"):
-                inner = [part] if part.tag == "r" else children(part, "r")
-                yield from (text for base in inner for text in self._run(base))
+                inner_runs = [part] if part.tag == "r" else children(part, "r")
+                yield from (text for base in inner_runs for text in self._run(base))
             elif (sign := self._sign(part)) is not None:
-                yield Formatted(self._shown(sign), bold, struck)
+                yield Formatted(self._outside_field_code(sign), is_bold, is_struck)
                 if is_on(part.get("customMarkFollows")):
                     return
-            elif part.tag in ("drawing", "pict", "object"):
-                if all(field.in_result for field in self._fields):
-                    self._boxes += text_boxes(part)
-                    yield self._whole(drawing_text(part))
-            elif part.tag not in _HARMLESS:
-                yield self._whole(equation_text(part) if part.tag == "oMath" else unread("object"))
+            else:
+                yield from self._embedded_object(part)
+
+    def _embedded_object(self, part: Element) -> Iterator[Formatted]:
+        """Yields the text of a drawing or an equation, or a placeholder for an unknown element."""
+        if part.tag in ("drawing", "pict", "object"):
+            if not self.in_field_code:
+                self._boxes += text_boxes(part)
+                yield self._standalone(drawing_text(part))
+        elif part.tag == "oMath":
+            yield self._standalone(equation_text(part))
+        elif part.tag not in _HARMLESS:
+            yield self._standalone(unread("object"))
 
     def _sign(self, part: Element) -> str | None:
         if part.tag in ("sym", "symEx"):
@@ -150,14 +164,14 @@ class RunReader:
         self._shift = shift
         return "normal"
 
-    def _is(self, run: Element, tag: str) -> bool:
+    def _has_format(self, run: Element, tag: str) -> bool:
         return is_on(self._format(run, tag))
 
     def _font(self, run: Element) -> str:
         return self._format(run, "rFonts") or ""
 
     def _format(self, run: Element, tag: str) -> str | None:
-        own = run.find("rPr")
-        if (setting := value(own, tag)) is not None:
+        properties = run.find("rPr")
+        if (setting := value(properties, tag)) is not None:
             return setting
-        return self._styles.of_run(value(own, "rStyle"), self._style, tag)
+        return self._styles.of_run(value(properties, "rStyle"), self._style, tag)
