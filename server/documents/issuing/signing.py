@@ -3,7 +3,7 @@
 from contextlib import suppress
 from dataclasses import asdict
 from datetime import datetime, timedelta
-from typing import Any
+from typing import Any, NamedTuple
 
 from server.base.errors import BadInput, Conflict, Forbidden, Refused, Unavailable
 from server.base.names import without_namesake_letter
@@ -33,10 +33,20 @@ from server.store.tables.documents import IssuedDocumentRow
 from voting.signing import to_base64url
 
 RENEW_BEFORE = timedelta(days=180)
-A_WEEK = timedelta(days=7)
+MIN_RECHECK_INTERVAL = timedelta(days=7)
 # Faults with a sentence of their own, which API clients know under a more general code.
 PUBLIC_CODES = {"weak_certificate": "weak", "sha1_authority": "weak", "certified_late": "locked"}
-_OTHER_NAME = ("person", "order", "no_token")  # faults of a certificate that bears another name
+_OTHER_NAME_FAULTS = (
+    "person",
+    "order",
+    "no_token",
+)  # faults of a certificate that bears another name
+
+
+class _SigningInputs(NamedTuple):
+    record: Record  # with this server's certificate authority added
+    expectations: SignatureExpectations
+    timestamp_source: TimestampSource
 
 
 def as_http_refusal(fault: SignatureFault) -> Refused:
@@ -46,9 +56,11 @@ def as_http_refusal(fault: SignatureFault) -> Refused:
         "stamp_away": Unavailable,
     }
     code = f"sign_{PUBLIC_CODES.get(fault.code, fault.code)}"
-    words = f"sign_{fault.code}"
-    refused = kinds.get(fault.code, BadInput)(code, fault=fault.sentence)
-    return refused.with_message(words if f"refused.{words}" in catalogue() else "sign_otherwise")
+    message_code = f"sign_{fault.code}"
+    refusal = kinds.get(fault.code, BadInput)(code, fault=fault.sentence)
+    return refusal.with_message(
+        message_code if f"refused.{message_code}" in catalogue() else "sign_otherwise"
+    )
 
 
 def require_turn(folder: SessionDocuments, version: DocumentVersion, person: str) -> Signer:
@@ -60,12 +72,12 @@ def require_turn(folder: SessionDocuments, version: DocumentVersion, person: str
         raise as_http_refusal(SignatureFault("no_authority", name=name))
     if version is not folder.versions[record.name][-1]:
         raise Conflict("issue_changed")
-    wanted = record.next_signer
-    if wanted is None or person not in people[record.signed :]:
+    next_signer = record.next_signer
+    if next_signer is None or person not in people[record.signed :]:
         raise Conflict("sign_done")
-    if wanted.person != person:
-        raise as_http_refusal(SignatureFault("order", name=name, wanted=wanted.name))
-    return wanted
+    if next_signer.person != person:
+        raise as_http_refusal(SignatureFault("order", name=name, wanted=next_signer.name))
+    return next_signer
 
 
 async def sign_version(
@@ -73,7 +85,7 @@ async def sign_version(
     actor: Actor,
     folder: SessionDocuments,
     version: DocumentVersion,
-    by: SoftwareKey | Pkcs11Token | bytes,
+    key_or_upload: SoftwareKey | Pkcs11Token | bytes,
 ) -> None:
     """Signs a document version with a key, or accepts a PDF signed elsewhere. Raises Refused."""
     record = version.record
@@ -81,13 +93,15 @@ async def sign_version(
     if not record.matches_pdf(pdf):
         raise Unavailable("issued_missing")
     try:
-        others = await services.database.read(_with_other_names, folder, record)
-        record, done = await _sign_under_any_name(services, [record, *others], pdf, by, actor.now)
+        name_variants = await services.database.read(_with_other_names, folder, record)
+        record, signed_file = await _sign_under_any_name(
+            services, [record, *name_variants], pdf, key_or_upload, actor.now
+        )
     except SignatureFault as fault:
         raise as_http_refusal(fault) from None
     if version.row is None:
         await store_sealed_forms(services, folder.history, version)
-    values = await _store_signed_file(services, record, done, actor.now)
+    values = await _store_signed_file(services, record, signed_file, actor.now)
 
     def save(conn: Connection) -> None:
         if not issuing.put(conn, version.row, values):
@@ -112,36 +126,41 @@ async def _sign_under_any_name(
     services: CoreServices,
     records: list[Record],
     pdf: bytes,
-    by: SoftwareKey | Pkcs11Token | bytes,
+    key_or_upload: SoftwareKey | Pkcs11Token | bytes,
     now: datetime,
 ) -> tuple[Record, ValidatedPdf]:
     """Signs the PDF, trying each variant of the signer's name until one fits the certificate."""
     for record in records[:-1]:
         try:
-            return await _add_signature(services, record, pdf, by, now)
+            return await _add_signature(services, record, pdf, key_or_upload, now)
         except SignatureFault as fault:
-            if fault.code not in _OTHER_NAME:
+            if fault.code not in _OTHER_NAME_FAULTS:
                 raise
-    return await _add_signature(services, records[-1], pdf, by, now)
+    return await _add_signature(services, records[-1], pdf, key_or_upload, now)
 
 
 async def _add_signature(
     services: CoreServices,
     record: Record,
     pdf: bytes,
-    by: SoftwareKey | Pkcs11Token | bytes,
+    key_or_upload: SoftwareKey | Pkcs11Token | bytes,
     now: datetime,
 ) -> tuple[Record, ValidatedPdf]:
     """Signs the PDF, or timestamps an upload that was signed elsewhere."""
-    record, expected, stamping = _prepare_signature(services, record, now)
-    if not isinstance(by, bytes):
+    record, signature_expectations, stamp_source = _prepare_signature(services, record, now)
+    if not isinstance(key_or_upload, bytes):
         return record, await isolation.signing_queue(
-            isolation.sign_pdf, pdf, expected, stamping, record.signed, by
+            isolation.sign_pdf,
+            pdf,
+            signature_expectations,
+            stamp_source,
+            record.signed,
+            key_or_upload,
         )
-    if not by.startswith(pdf):
+    if not key_or_upload.startswith(pdf):
         raise SignatureFault("other_file")
     return record, await isolation.signing_queue(
-        isolation.timestamp_pdf, by, expected, stamping, record.signed
+        isolation.timestamp_pdf, key_or_upload, signature_expectations, stamp_source, record.signed
     )
 
 
@@ -158,9 +177,9 @@ def _with_other_names(conn: Connection, folder: SessionDocuments, record: Record
         return []
     member = member_by_id(conn, state.members[signer.person].line.member_id)
     names = [signer.name, member.name] if member else [signer.name]
-    corrected = record.corrected_names
+    corrected_names = record.corrected_names
     return [
-        record.model_copy(update={"corrected_names": corrected | {signer.person: name}})
+        record.model_copy(update={"corrected_names": corrected_names | {signer.person: name}})
         for name in dict.fromkeys([*names, *map(without_namesake_letter, names)])
         if name != signer.name
     ]
@@ -169,52 +188,54 @@ def _with_other_names(conn: Connection, folder: SessionDocuments, record: Record
 async def renew_timestamp(services: CoreServices, row: IssuedDocumentRow) -> bool:
     """Renews a signed file's expiring timestamp. Returns False if it cannot be extended."""
     now = services.clock()
-    record, expected, stamping = _prepare_signature(
+    record, signature_expectations, stamp_source = _prepare_signature(
         services, Record.from_signed_json(row.sealed), now
     )
-    if not stamping.url:
-        return False  # our own stamp prolongs no independent one
+    if not stamp_source.url:
+        return False  # this server's own timestamp cannot extend an independent one
     pdf = await read_issued_blob(services, record.blob_name())
     try:
-        done = await isolation.signing_queue(isolation.timestamp_pdf, pdf, expected, stamping, None)
+        signed_file = await isolation.signing_queue(
+            isolation.timestamp_pdf, pdf, signature_expectations, stamp_source, None
+        )
     except SignatureFault:
         return False
-    if done.good_until - RENEW_BEFORE <= now:
+    if signed_file.good_until - RENEW_BEFORE <= now:
         return False
     await services.database.write(
-        issuing.put, row, await _store_signed_file(services, record, done, now)
+        issuing.put, row, await _store_signed_file(services, record, signed_file, now)
     )
     return True
 
 
-def _prepare_signature(
-    services: CoreServices, record: Record, now: datetime
-) -> tuple[Record, SignatureExpectations, TimestampSource]:
+def _prepare_signature(services: CoreServices, record: Record, now: datetime) -> _SigningInputs:
     authority = CertificateAuthority(services.keys)
     settings = services.config.signing
-    own = tuple(dict.fromkeys((*record.authorities, to_base64url(authority.certificate))))
-    record = record.model_copy(update={"authorities": own})
-    expected = record.signature_expectations(now, settings.trust_dir, settings.revocation_cache)
-    return record, expected, authority.timestamp_source(settings.stamp_url, now)
+    authorities = tuple(dict.fromkeys((*record.authorities, to_base64url(authority.certificate))))
+    record = record.model_copy(update={"authorities": authorities})
+    signature_expectations = record.signature_expectations(
+        now, settings.trust_dir, settings.revocation_cache
+    )
+    return _SigningInputs(
+        record, signature_expectations, authority.timestamp_source(settings.stamp_url, now)
+    )
 
 
 async def _store_signed_file(
-    services: CoreServices, record: Record, done: ValidatedPdf, now: datetime
+    services: CoreServices, record: Record, signed_file: ValidatedPdf, now: datetime
 ) -> dict[str, Any]:
     """Stores a signed PDF and returns the column values for its database row."""
     record = record.model_copy(
-        update={"sha256": sha256_of(done.pdf), "signed": len(done.signatures)}
+        update={"sha256": sha256_of(signed_file.pdf), "signed": len(signed_file.signatures)}
     )
-    await services.blobs.put(record.blob_name(), done.pdf)
+    await services.blobs.put(record.blob_name(), signed_file.pdf)
+    findings = [
+        *signature_findings(signed_file.signatures),
+        *passing_findings(record),
+        *record.name_findings(),
+    ]
     return record.columns(issuing.OURS, record.signed_json(services.keys.seal)) | {
-        "findings": [
-            asdict(finding)
-            for finding in (
-                *signature_findings(done.signatures),
-                *passing_findings(record),
-                *record.name_findings(),
-            )
-        ],
-        "look_at": max(done.good_until - RENEW_BEFORE, now + A_WEEK),
+        "findings": [asdict(finding) for finding in findings],
+        "look_at": max(signed_file.good_until - RENEW_BEFORE, now + MIN_RECHECK_INTERVAL),
         "send_at": None if record.next_signer else now,
     }

@@ -3,7 +3,7 @@
 import io
 from collections.abc import Iterable
 from datetime import datetime
-from typing import Any
+from typing import Any, NamedTuple
 
 from docx import Document as new_file
 from docx.enum.style import WD_STYLE_TYPE
@@ -21,54 +21,83 @@ from server.session.minutes.document import (
     Document,
     Heading,
     Paragraph,
+    Run,
     Signature,
     Table,
 )
 
 WIDTH = 165  # mm between the margins
 SHORT = 300  # characters of a cell that surely fits on one page
-# Points, cut (bold, italic, underlined), alignment, points before and after; as in page.typ.
+MAX_PROPERTY_LENGTH = 255  # characters of the file's title or author
+
+
+class Style(NamedTuple):
+    """A paragraph style. Its size and spaces are in points."""
+
+    size: int
+    alignment: Align
+    space_before: int = 0
+    space_after: int = 0
+    bold: bool = False
+    italic: bool = False
+    underline: bool = False
+
+
+# These follow the PDF's layout in page.typ.
 STYLES = {
-    "Normal": (14, "", Align.LEFT, 0, 0),
-    "Body Text": (14, "", Align.JUSTIFY, 3, 3),
-    "Heading 1": (14, "b", Align.JUSTIFY, 6, 3),
-    "Enacting": (14, "b", Align.CENTER, 9, 9),
-    "Title": (16, "b", Align.CENTER, 18, 0),
-    "Subtitle": (14, "b", Align.CENTER, 0, 6),
-    "Header": (13, "", Align.CENTER, 0, 0),
-    "Footer": (8, "", Align.CENTER, 0, 0),
-    "Letterhead": (13, "", Align.CENTER, 0, 0),
-    "Issuer": (13, "b", Align.CENTER, 0, 0),
-    "Party": (14, "bu", Align.CENTER, 0, 0),
-    "Date": (14, "i", Align.CENTER, 6, 6),
-    "Salutation": (14, "i", Align.CENTER, 6, 6),
-    "Table Head": (11, "b", Align.LEFT, 2, 2),
-    "Table Text": (11, "", Align.LEFT, 2, 2),
-    "Later Head": (13, "b", Align.CENTER, 4, 4),
-    "Later Label": (13, "b", Align.LEFT, 4, 0),
-    "Later Text": (13, "i", Align.LEFT, 2, 4),
-    "Recipients Head": (12, "iu", Align.LEFT, 0, 0),
-    "Recipients": (12, "", Align.LEFT, 0, 0),
-    "Signature": (14, "b", Align.CENTER, 0, 0),
-    "Signer": (14, "b", Align.CENTER, 57, 0),
+    "Normal": Style(14, Align.LEFT),
+    "Body Text": Style(14, Align.JUSTIFY, space_before=3, space_after=3),
+    "Heading 1": Style(14, Align.JUSTIFY, space_before=6, space_after=3, bold=True),
+    "Enacting": Style(14, Align.CENTER, space_before=9, space_after=9, bold=True),
+    "Title": Style(16, Align.CENTER, space_before=18, bold=True),
+    "Subtitle": Style(14, Align.CENTER, space_after=6, bold=True),
+    "Header": Style(13, Align.CENTER),
+    "Footer": Style(8, Align.CENTER),
+    "Letterhead": Style(13, Align.CENTER),
+    "Issuer": Style(13, Align.CENTER, bold=True),
+    "Party": Style(14, Align.CENTER, bold=True, underline=True),
+    "Date": Style(14, Align.CENTER, space_before=6, space_after=6, italic=True),
+    "Salutation": Style(14, Align.CENTER, space_before=6, space_after=6, italic=True),
+    "Table Head": Style(11, Align.LEFT, space_before=2, space_after=2, bold=True),
+    "Table Text": Style(11, Align.LEFT, space_before=2, space_after=2),
+    "Later Head": Style(13, Align.CENTER, space_before=4, space_after=4, bold=True),
+    "Later Label": Style(13, Align.LEFT, space_before=4, bold=True),
+    "Later Text": Style(13, Align.LEFT, space_before=2, space_after=4, italic=True),
+    "Recipients Head": Style(12, Align.LEFT, italic=True, underline=True),
+    "Recipients": Style(12, Align.LEFT),
+    "Signature": Style(14, Align.CENTER, bold=True),
+    "Signer": Style(14, Align.CENTER, space_before=57, bold=True),
 }
 Line = tuple[str, str]  # text, style
 
 
 def render_docx(document: Document, at: datetime) -> bytes:
     file = new_file()
-    about = file.core_properties
-    about.title = _text(f"{document.title} {document.subject}")[:255]
-    about.author = _text(document.issuer)[:255]
-    about.comments = ""
-    about.created = about.modified = at
-    _styles(file)
+    properties = file.core_properties
+    properties.title = _text(f"{document.title} {document.subject}")[:MAX_PROPERTY_LENGTH]
+    properties.author = _text(document.issuer)[:MAX_PROPERTY_LENGTH]
+    properties.comments = ""
+    properties.created = properties.modified = at
+    _define_styles(file)
     # Otherwise Word stretches a justified line that ends in a break across the page.
     file.settings.element.find(qn("w:compat")).insert(0, OxmlElement("w:doNotExpandShiftReturn"))
-    _pages(file.sections[0], footer_of(document))
+    _set_up_pages(file.sections[0], footer_of(document))
+    _add_heading_part(file, document)
+    _add_body(file, document)
+    _add_signatures(file, document)
+    _add_annex(file, document)
+    buffer = io.BytesIO()
+    file.save(buffer)
+    return buffer.getvalue()
+
+
+def _add_heading_part(file: Any, document: Document) -> None:
+    """Adds the letterhead, the title and the addressee."""
     issuer = [(document.superior, "Letterhead"), (document.issuer, "Issuer")]
     issuer += [("*", "Letterhead"), (document.number, "Letterhead")]
-    _beside(file, issuer, [(say("reports.party"), "Party"), (document.place_date, "Date")], 115)
+    _add_side_by_side(
+        file, issuer, [(say("reports.party"), "Party"), (document.place_date, "Date")], 115
+    )
     for words, style in (
         (document.title, "Title"),
         (document.subject, "Subtitle"),
@@ -77,23 +106,29 @@ def render_docx(document: Document, at: datetime) -> bytes:
     ):
         if words:
             file.add_paragraph(_text(words), style)
-    for before, block in zip((None, *document.blocks), document.blocks, strict=False):
-        if isinstance(before, Table | Aside) and isinstance(block, Table | Aside):
+
+
+def _add_body(file: Any, document: Document) -> None:
+    for previous_block, block in zip((None, *document.blocks), document.blocks, strict=False):
+        if isinstance(previous_block, Table | Aside) and isinstance(block, Table | Aside):
             file.add_paragraph()  # otherwise Word merges adjacent tables
-        _block(file, block, "Enacting" if document.kind == "decision" else "Heading 1")
+        _add_block(file, block, "Enacting" if document.kind == "decision" else "Heading 1")
+
+
+def _add_signatures(file: Any, document: Document) -> None:
     last = file.paragraphs[-1].paragraph_format
     last.keep_with_next = True  # signatures never stand alone
     last.space_after = Pt(18)
     left = [(line, "Recipients Head") for line in document.recipients[:1]]
     left += [(line, "Recipients") for line in document.recipients[1:]]
-    _beside(file, left or _signature(document.left), _signature(document.right), 100)
+    _add_side_by_side(file, left or _signature(document.left), _signature(document.right), 100)
+
+
+def _add_annex(file: Any, document: Document) -> None:
     for n, block in enumerate(document.annex):
-        _block(file, block, "Heading 1")
+        _add_block(file, block, "Heading 1")
         if n == 0:
             file.paragraphs[-1].paragraph_format.page_break_before = True
-    buffer = io.BytesIO()
-    file.save(buffer)
-    return buffer.getvalue()
 
 
 def _text(words: str) -> str:
@@ -101,24 +136,28 @@ def _text(words: str) -> str:
     return str(printable(words)).replace("\0", "")
 
 
-def _styles(file: Any) -> None:
-    for name, (size, cut, alignment, before, after) in STYLES.items():
+def _define_styles(file: Any) -> None:
+    for name, definition in STYLES.items():
         if name not in file.styles:
             file.styles.add_style(name, WD_STYLE_TYPE.PARAGRAPH)
         style = file.styles[name]
-        for themed in style.element.xpath("w:rPr | w:pPr/w:pBdr"):  # the template's colour and font
-            themed.getparent().remove(themed)
+        for template_setting in style.element.xpath(
+            "w:rPr | w:pPr/w:pBdr"
+        ):  # the template's colour and font
+            template_setting.getparent().remove(template_setting)
         font = style.font
         form = style.paragraph_format
         font.name = "Times New Roman"
-        font.size = Pt(size)
-        font.bold, font.italic, font.underline = (mark in cut for mark in "biu")
+        font.size = Pt(definition.size)
+        font.bold = definition.bold
+        font.italic = definition.italic
+        font.underline = definition.underline
         style.element.rPr.append(OxmlElement("w:lang", {qn("w:val"): "vi-VN"}))
-        form.alignment = alignment
-        form.space_before = Pt(before)
-        form.space_after = Pt(after)
+        form.alignment = definition.alignment
+        form.space_before = Pt(definition.space_before)
+        form.space_after = Pt(definition.space_after)
         form.line_spacing = 1
-        if alignment == Align.JUSTIFY:
+        if definition.alignment == Align.JUSTIFY:
             form.first_line_indent = Mm(10)
             form.line_spacing = Pt(18)
     file.styles["Enacting"].paragraph_format.keep_with_next = True
@@ -127,7 +166,7 @@ def _styles(file: Any) -> None:
         margin.set(qn("w:w"), str(Mm(0.8).twips))
 
 
-def _pages(section: Any, footer: str) -> None:
+def _set_up_pages(section: Any, footer: str) -> None:
     section.page_width, section.page_height = Mm(210), Mm(297)
     section.top_margin = section.bottom_margin = Mm(20)
     section.left_margin = Mm(30)
@@ -139,39 +178,50 @@ def _pages(section: Any, footer: str) -> None:
         foot.paragraphs[0].text = _text(footer)
 
 
-def _block(file: Any, block: Block, heading: str) -> None:
+def _add_block(file: Any, block: Block, heading: str) -> None:
     match block:
         case Paragraph(runs):
             paragraph = file.add_paragraph(style="Body Text")
             for run in runs:
-                style = "Strong" if run.bold else "Emphasis" if run.italic else None
-                paragraph.add_run(_text(run.text), style)
+                paragraph.add_run(_text(run.text), _character_style(run))
         case Heading(words, note, centred):
             paragraph = file.add_paragraph(_text(words), "Enacting" if centred else heading)
             if note:
                 paragraph.add_run(("\n" if centred else " ") + _text(note), "Emphasis").bold = False
         case Aside(words, paragraphs):
-            table = _table(file, (1,))
+            table = _new_table(file, (1,))
             table.style = "Table Grid"
             runs = tuple(run for line in paragraphs for run in line.runs)
-            _row(table, [[(words, "Later Head")]], "w:tblHeader")
-            _row(table, [[(run.text, "Later Label" if run.bold else "Later Text") for run in runs]])
-        case Table(weights, head, rows):
-            table = _table(file, weights)
-            table.style = "Table Grid"
-            if head:
-                _row(table, ([(cell, "Table Head")] for cell in head), "w:tblHeader")
-            for row in rows:
-                whole = ["w:cantSplit"] if max(map(len, row)) < SHORT else []
-                _row(table, ([(cell, "Table Text")] for cell in row), *whole)
-            for y, x, height, width in block.merged:
-                last = table.rows[y + height - 1].cells[x + width - 1]
-                merged = table.rows[y].cells[x].merge(last)
-                for empty in merged.paragraphs[1:]:
-                    merged._tc.remove(empty._p)
+            _add_row(table, [[(words, "Later Head")]], "w:tblHeader")
+            _add_row(
+                table, [[(run.text, "Later Label" if run.bold else "Later Text") for run in runs]]
+            )
+        case Table():
+            _add_table(file, block)
 
 
-def _table(file: Any, weights: tuple[int, ...]) -> Any:
+def _character_style(run: Run) -> str | None:
+    if run.bold:
+        return "Strong"
+    return "Emphasis" if run.italic else None
+
+
+def _add_table(file: Any, block: Table) -> None:
+    table = _new_table(file, block.weights)
+    table.style = "Table Grid"
+    if block.head:
+        _add_row(table, ([(cell, "Table Head")] for cell in block.head), "w:tblHeader")
+    for row in block.rows:
+        row_marks = ["w:cantSplit"] if max(map(len, row)) < SHORT else []
+        _add_row(table, ([(cell, "Table Text")] for cell in row), *row_marks)
+    for y, x, height, width in block.merged:
+        last = table.rows[y + height - 1].cells[x + width - 1]
+        merged_cell = table.rows[y].cells[x].merge(last)
+        for empty_paragraph in merged_cell.paragraphs[1:]:
+            merged_cell._tc.remove(empty_paragraph._p)
+
+
+def _new_table(file: Any, weights: tuple[int, ...]) -> Any:
     table = file.add_table(0, len(weights))
     table.autofit = False
     for column, weight in zip(table.columns, weights, strict=True):
@@ -179,7 +229,7 @@ def _table(file: Any, weights: tuple[int, ...]) -> Any:
     return table
 
 
-def _row(table: Any, cells: Iterable[list[Line]], *marks: str) -> None:
+def _add_row(table: Any, cells: Iterable[list[Line]], *marks: str) -> None:
     row = table.add_row()
     row._tr.get_or_add_trPr().extend(OxmlElement(mark) for mark in marks)
     for cell, lines in zip(row.cells, cells, strict=True):
@@ -190,8 +240,8 @@ def _row(table: Any, cells: Iterable[list[Line]], *marks: str) -> None:
             paragraph._p.style = style.replace(" ", "")
 
 
-def _beside(file: Any, left: list[Line], right: list[Line], weight: int) -> None:
-    _row(_table(file, (100, weight)), (left, right), "w:cantSplit")
+def _add_side_by_side(file: Any, left: list[Line], right: list[Line], weight: int) -> None:
+    _add_row(_new_table(file, (100, weight)), (left, right), "w:cantSplit")
 
 
 def _signature(signature: Signature | None) -> list[Line]:

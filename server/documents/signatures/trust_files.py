@@ -41,7 +41,7 @@ def read_trust_folder(folder: Path | None) -> TrustFolder:
     A file with a damaged copy of another certificate is listed too, but only that copy is skipped.
     """
     trust = TrustFolder()
-    read: list[tuple[str, x509.Certificate]] = []
+    certificates_with_files: list[tuple[str, x509.Certificate]] = []
     for file in trust_files(folder):
         try:
             items = _read_file(file)
@@ -49,12 +49,12 @@ def read_trust_folder(folder: Path | None) -> TrustFolder:
             trust.bad_files.append(file.name)
             continue
         certificates = [item for item in items if isinstance(item, x509.Certificate)]
-        read += [(file.name, cert) for cert in certificates]
+        certificates_with_files += [(file.name, cert) for cert in certificates]
         trust.lists += [item for item in items if isinstance(item, crl.CertificateList)]
         if file.name.lower().startswith(ALLOW_SHA1):
             trust.sha1_allowed |= {cert.sha256 for cert in certificates}
-    all_certs = [cert for _, cert in read]
-    for name, cert in read:
+    all_certs = [cert for _, cert in certificates_with_files]
+    for name, cert in certificates_with_files:
         if not _is_damaged_copy(cert, all_certs):
             trust.certificates.append(cert)
         elif name not in trust.bad_files:
@@ -62,33 +62,36 @@ def read_trust_folder(folder: Path | None) -> TrustFolder:
     return trust
 
 
-def _is_damaged_copy(cert: x509.Certificate, known: list[x509.Certificate]) -> bool:
+def _is_damaged_copy(cert: x509.Certificate, all_certificates: list[x509.Certificate]) -> bool:
     """Returns whether a certificate is a corrupt duplicate of an authentic one.
 
     Path building keeps only the first certificate of an issuer and serial number.
     """
 
     def is_authentic(certificate: x509.Certificate) -> bool:
-        return any(is_signed_by(certificate, issuer) for issuer in known)
+        return any(is_signed_by(certificate, issuer) for issuer in all_certificates)
 
-    same = [other for other in known if other.issuer_serial == cert.issuer_serial]
-    return any(other.sha256 != cert.sha256 and is_authentic(other) for other in same) and (
-        not is_authentic(cert)
+    same_serial_certs = [
+        other for other in all_certificates if other.issuer_serial == cert.issuer_serial
+    ]
+    has_authentic_twin = any(
+        other.sha256 != cert.sha256 and is_authentic(other) for other in same_serial_certs
     )
+    return has_authentic_twin and not is_authentic(cert)
 
 
 def is_signed_by(item: TrustItem, authority: x509.Certificate) -> bool:
     """Verifies the authority's signature on a certificate or CRL; a name may have many keys."""
-    # Slow to import, and the health check reads the folder.
+    # This library is slow to import, and the health check also uses this module.
     from pyhanko_certvalidator.sig_validate import DefaultSignatureValidator
 
     if item.issuer != authority.subject:
         return False
-    signed = item[0].dump()
+    signed_bytes = item[0].dump()
     algorithm = item["signature_algorithm"]
     try:
         DefaultSignatureValidator().validate_signature(
-            item.signature, signed, authority.public_key, algorithm
+            item.signature, signed_bytes, authority.public_key, algorithm
         )
     except (InvalidSignature, UnsupportedAlgorithm, NotImplementedError, *PARSE_ERRORS):
         return False
@@ -111,8 +114,8 @@ def _der_blocks(data: bytes) -> list[bytes]:
     """Extracts the DER structures from DER, PEM or bare base64 data."""
     if data[:1] == b"\x30" and data[1:2] >= b"\x80":  # a sequence of 128 bytes or more
         return [data]
-    wide = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-    text = data.decode("utf-16" if wide else "utf-8-sig", "replace").replace("\r", "\n")
+    is_utf16 = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
+    text = data.decode("utf-16" if is_utf16 else "utf-8-sig", "replace").replace("\r", "\n")
     blocks = _BLOCK.findall(text)
     if len(blocks) != text.count("-----BEGIN "):
         raise ValueError("cut short")
@@ -140,12 +143,13 @@ def _certificate(der: bytes) -> x509.Certificate:
 
 
 def _list(der: bytes) -> crl.CertificateList:
-    parsed = crl.CertificateList.load(der)
+    revocation_list = crl.CertificateList.load(der)
+    # Fields are parsed only when read, so reading them here reveals a damaged list.
     _ = (
-        parsed.issuer.native,
-        parsed.issuer.hashable,
-        parsed.authority_key_identifier,
-        parsed.signature,
+        revocation_list.issuer.native,
+        revocation_list.issuer.hashable,
+        revocation_list.authority_key_identifier,
+        revocation_list.signature,
     )
-    _ = [parsed["tbs_cert_list"][name].native for name in ("this_update", "next_update")]
-    return parsed
+    _ = [revocation_list["tbs_cert_list"][name].native for name in ("this_update", "next_update")]
+    return revocation_list

@@ -11,7 +11,7 @@ import unicodedata
 from collections.abc import Iterator
 from dataclasses import dataclass
 from itertools import groupby, pairwise
-from typing import Any
+from typing import Any, NamedTuple
 
 import pypdfium2
 from pypdfium2 import raw
@@ -34,12 +34,23 @@ SMALLEST = 7  # points
 LARGEST = 24  # points
 THICKEST_RULE = 2.5  # points; pdfium doubles the width of a stroke
 SCALE = 3  # pixels a point: the dot under a letter has several
-# Shades of 255: where one picture is darker than the first of a pair, the other must be darker
-# than the second, within a pixel.
-FADED = (60, 170)
-ADDED = (235, 255)
+MARK_TOLERANCE = 0.1  # points between a diacritic and the place where our renderer puts it
 NEIGHBOURS = 4  # runs on each side of a mark among which its letter is looked for
 _LIGATURES = {"fi": "\ufb01", "fl": "\ufb02"}
+
+
+class Shades(NamedTuple):
+    """Two shades of grey, from 0 (black) to 255, by which two pictures are compared.
+
+    Where one picture is darker than `ink`, the other must be darker than `match` within a pixel.
+    """
+
+    ink: int
+    match: int
+
+
+FADED = Shades(ink=60, match=170)  # finds letters that the page shows too faintly
+ADDED = Shades(ink=235, match=255)  # finds ink that the page's letters do not account for
 
 
 @dataclass(slots=True)
@@ -91,27 +102,29 @@ def _face(copy: Any, data: bytes) -> Any:
 
 def _page(document: Any, index: int, copy: Any, faces: dict[str, Any]) -> tuple[TextSpan, ...]:
     page = document[index]
-    disguised = SignatureFault("disguised", page=str(index + 1))
+    fault = SignatureFault("disguised", page=str(index + 1))
     width, height = page.get_size()
     runs = list(_runs(page))
-    legible = all(run.face in faces and _legible(run, width, height) for run in runs)
-    if not legible or max(width, height) > LONGEST_SIDE:
-        raise disguised
-    boxes = list(_annotated(page))
+    is_legible = all(run.face in faces and _is_legible(run, width, height) for run in runs)
+    if not is_legible or max(width, height) > LONGEST_SIDE:
+        raise fault
+    boxes = list(_annotation_boxes(page))
     spans = tuple(run.stretch(boxes) for run in _with_marks_attached(runs))
     for path in page.get_objects([raw.FPDF_PAGEOBJ_PATH], max_depth=1):
         if _is_rule(path, spans):
             raw.FPDFPageObj_SetIsActive(path, False)
-    redrawn = copy.new_page(width, height)
+    redrawn_page = copy.new_page(width, height)
     for run in runs:
-        _draw(run, faces[run.face], redrawn)
-    unsigned = raw.FPDF_GetSignatureCount(document) == 0
-    shown = _picture(page, unsigned)
-    expected = _picture(redrawn, False)
-    if _has_more(shown, expected, ADDED) or _has_more(expected, shown, FADED):
-        raise disguised
+        _draw(run, faces[run.face], redrawn_page)
+    is_unsigned = raw.FPDF_GetSignatureCount(document) == 0
+    actual_picture = _picture(page, is_unsigned)
+    expected_picture = _picture(redrawn_page, False)
+    if _has_more(actual_picture, expected_picture, ADDED) or _has_more(
+        expected_picture, actual_picture, FADED
+    ):
+        raise fault
     page.close()
-    redrawn.close()
+    redrawn_page.close()
     return spans
 
 
@@ -121,8 +134,8 @@ def _runs(page: Any) -> Iterator[Run]:
     y = ctypes.c_double()
     name = ctypes.create_string_buffer(100)
     signs = [chr(raw.FPDFText_GetUnicode(text, n)) for n in range(text.count_chars())]
-    inked = (n for n, sign in enumerate(signs) if not sign.isspace())
-    for _, group in groupby(inked, lambda n: bytes(raw.FPDFText_GetTextObject(text, n))):
+    letter_indices = (n for n, sign in enumerate(signs) if not sign.isspace())
+    for _, group in groupby(letter_indices, lambda n: bytes(raw.FPDFText_GetTextObject(text, n))):
         letters: list[Letter] = []
         for n in group:
             sign = signs[n].replace("\x02", "-")  # as pdfium gives a hyphen at the end of a line
@@ -138,13 +151,15 @@ def _runs(page: Any) -> Iterator[Run]:
 
 def _with_marks_attached(runs: list[Run]) -> list[Run]:
     """Moves separately set diacritics onto their letters, and returns the remaining runs."""
-    loose = [n for n, run in enumerate(runs) if is_mark(run.letters[0].text)]
-    attached: set[int] = set()
-    for n in loose * MAX_MARKS:  # pdfium orders them from left to right, not as they were set
-        near = runs[max(n - NEIGHBOURS, 0) : n + NEIGHBOURS + 1]
-        if n not in attached and any(_attach(runs[n], base) for base in near):
-            attached.add(n)
-    return [run for n, run in enumerate(runs) if n not in attached]
+    mark_indices = [n for n, run in enumerate(runs) if is_mark(run.letters[0].text)]
+    attached_indices: set[int] = set()
+    for n in (
+        mark_indices * MAX_MARKS
+    ):  # pdfium orders them from left to right, not as they were set
+        nearby_runs = runs[max(n - NEIGHBOURS, 0) : n + NEIGHBOURS + 1]
+        if n not in attached_indices and any(_attach(runs[n], base) for base in nearby_runs):
+            attached_indices.add(n)
+    return [run for n, run in enumerate(runs) if n not in attached_indices]
 
 
 def _attach(run: Run, base: Run) -> bool:
@@ -156,26 +171,36 @@ def _attach(run: Run, base: Run) -> bool:
     letter = base.letters[-1]
     if len(run.letters) > 1 or not is_mark(mark.text) or run.face not in TEXT_FACES:
         return False
-    whole = letter.text + letter.marks + mark.text
-    same_font = (run.face, run.size) == (base.face, base.size)
-    if not same_font or not whole[0].isalpha() or not printable_characters().issuperset(whole):
+    combined_text = letter.text + letter.marks + mark.text
+    has_same_font = (run.face, run.size) == (base.face, base.size)
+    if (
+        not has_same_font
+        or not combined_text[0].isalpha()
+        or not printable_characters().issuperset(combined_text)
+    ):
         return False
-    right, up = mark_offsets(run.face, whole)[-1]
-    if math.dist((mark.x, mark.y), (letter.x + right * run.size, letter.y + up * run.size)) > 0.1:
+    offset_x, offset_y = mark_offsets(run.face, combined_text)[-1]
+    if (
+        math.dist(
+            (mark.x, mark.y), (letter.x + offset_x * run.size, letter.y + offset_y * run.size)
+        )
+        > MARK_TOLERANCE
+    ):
         return False
     letter.marks += mark.text
     return True
 
 
-def _legible(run: Run, width: float, height: float) -> bool:
+def _is_legible(run: Run, width: float, height: float) -> bool:
     """Returns whether text lies on the page, on one line, in order and in a legible size."""
     first, last = run.letters[0], run.letters[-1]
-    inside = first.x >= 0 and last.right <= width and 0 <= first.y <= height - run.size
+    is_on_page = first.x >= 0 and last.right <= width and 0 <= first.y <= height - run.size
     in_order = all(
-        letter.y == after.y and max(letter.x, (letter.left + letter.right) / 2) < after.x
-        for letter, after in pairwise(run.letters)
+        letter.y == next_letter.y
+        and max(letter.x, (letter.left + letter.right) / 2) < next_letter.x
+        for letter, next_letter in pairwise(run.letters)
     )
-    return inside and in_order and SMALLEST <= run.size <= LARGEST
+    return is_on_page and in_order and SMALLEST <= run.size <= LARGEST
 
 
 def _is_rule(path: Any, spans: tuple[TextSpan, ...]) -> bool:
@@ -186,15 +211,15 @@ def _is_rule(path: Any, spans: tuple[TextSpan, ...]) -> bool:
     )
 
 
-def _annotated(page: Any) -> Iterator[Box]:
+def _annotation_boxes(page: Any) -> Iterator[Box]:
     for n in range(raw.FPDFPage_GetAnnotCount(page)):
         annotation = raw.FPDFPage_GetAnnot(page, n)
         box = raw.FS_RECTF()
         raw.FPDFAnnot_GetRect(annotation, box)
         raw.FPDFPage_CloseAnnot(annotation)
-        across = (box.left, box.right)
-        up = (box.bottom, box.top)
-        yield min(across), min(up), max(across), max(up)
+        xs = (box.left, box.right)
+        ys = (box.bottom, box.top)
+        yield min(xs), min(ys), max(xs), max(ys)
 
 
 def _overlap(box: Box, other: Box) -> bool:
@@ -204,24 +229,26 @@ def _overlap(box: Box, other: Box) -> bool:
 def _draw(run: Run, face: Any, page: Any) -> None:
     for letter in run.letters:
         glyph = raw.FPDFPageObj_CreateTextObj(page.pdf, face, run.size)
-        wide = (_LIGATURES.get(letter.text, letter.text) + "\0").encode("utf-16-le")
-        raw.FPDFText_SetText(glyph, ctypes.cast(ctypes.c_char_p(wide), raw.FPDF_WIDESTRING))
+        utf16_text = (_LIGATURES.get(letter.text, letter.text) + "\0").encode("utf-16-le")
+        raw.FPDFText_SetText(glyph, ctypes.cast(ctypes.c_char_p(utf16_text), raw.FPDF_WIDESTRING))
         raw.FPDFPageObj_Transform(glyph, 1, 0, 0, 1, letter.x, letter.y)
         raw.FPDFPage_InsertObject(page, glyph)
 
 
-def _picture(page: Any, annotated: bool) -> Any:
-    return page.render(SCALE, grayscale=True, draw_annots=annotated)
+def _picture(page: Any, with_annotations: bool) -> Any:
+    return page.render(SCALE, grayscale=True, draw_annots=with_annotations)
 
 
-def _has_more(picture: Any, other: Any, shades: tuple[int, int]) -> bool:
-    ink = _darker(picture, shades[0])
-    near = _darker(other, shades[1])
+def _has_more(picture: Any, other: Any, shades: Shades) -> bool:
+    """Whether `picture` has ink where `other` has none."""
+    ink = _mask_darker_than(picture, shades.ink)
+    other_ink = _mask_darker_than(other, shades.match)
+    # Shifting the bit mask by a pixel and by a row widens it by one pixel in every direction.
     for step in (1, other.stride):
-        near |= near << step | near >> step
-    return bool(ink & ~near)
+        other_ink |= other_ink << step | other_ink >> step
+    return bool(ink & ~other_ink)
 
 
-def _darker(picture: Any, shade: int) -> int:
+def _mask_darker_than(picture: Any, shade: int) -> int:
     """Returns a bit mask of the pixels that are darker than `shade`."""
     return int(bytes(picture.buffer).translate(b"1" * shade + b"0" * (256 - shade)), 2)

@@ -25,7 +25,9 @@ _SCRIPTS = {"sup": "superscript", "deg": "superscript", "sub": "subscript"}
 _SIGNS = {"den": "/", "softHyphen": "\xad"}
 _MATH_LETTER = re.compile("[\U0001d400-\U0001d7ff]")
 _OFF = ("0", "false", "off")
-_MAX_SPAN = 63
+_MAX_SPAN = 63  # columns, as in Word
+_MAX_FIELD_DEPTH = 100
+_MIN_SHIFT = 4  # half-points by which a figure must differ from the preceding text to be shifted
 
 _Format = dict[str, str]
 _Runs = list[tuple[Formatted, str]]  # each with its font
@@ -36,19 +38,19 @@ def docx_listing(data: bytes) -> list[Listed]:
     body, styles, _, *notes = docx_parts(data)
     walk = _Walk(styles, notes)
     walk.visit(body, walk.default, None, [])
-    typed = [[(run.text, font) for run, font in runs] for runs, _ in walk.lines]
-    unnamed = unnamed_font(typed)
+    font_runs_by_line = [[(run.text, font) for run, font in runs] for runs, _ in walk.lines]
+    document_font = unnamed_font(font_runs_by_line)
     listing = []
-    for (runs, cell), old in zip(walk.lines, typed, strict=True):
-        new = zip(runs, unicode_runs(old, unnamed), strict=True)
-        pieces = written_out(replace(run, text=text) for (run, _), text in new)
+    for (runs, cell), font_runs in zip(walk.lines, font_runs_by_line, strict=True):
+        runs_and_texts = zip(runs, unicode_runs(font_runs, document_font), strict=True)
+        pieces = written_out(replace(run, text=text) for (run, _), text in runs_and_texts)
         listing.append(Listed("".join(text for text, _ in pieces), cell))
     return listing
 
 
 def _value(element: Element, path: str) -> str | None:
-    found = element.find(path)
-    return None if found is None else found.get("val", "")
+    child = element.find(path)
+    return None if child is None else child.get("val", "")
 
 
 def _span(element: Element, path: str) -> int:
@@ -65,12 +67,15 @@ def _format(element: Element, path: str = "rPr/*") -> _Format:
     }
 
 
-def _shifted(text: str, shift: str, before: str) -> Position:
+def _position_by_shift(text: str, shift: str, previous_shift: str) -> Position:
     """The position of a short figure that is moved off the line without being a superscript."""
-    moved = re.fullmatch(r"(-?[1-9]\d?) (-?\d\d?) [\d()o]{1,4} ?", f"{shift} {before} {text}")
-    if not moved or abs(int(moved[1]) - int(moved[2])) < 4:
+    match = re.fullmatch(
+        r"(?P<shift>-?[1-9]\d?) (?P<previous>-?\d\d?) [\d()o]{1,4} ?",
+        f"{shift} {previous_shift} {text}",
+    )
+    if not match or abs(int(match["shift"]) - int(match["previous"])) < _MIN_SHIFT:
         return "normal"
-    return "raised" if int(moved[1]) > 0 else "lowered"
+    return "raised" if int(match["shift"]) > 0 else "lowered"
 
 
 def _is_compound(node: Element) -> bool:
@@ -102,7 +107,7 @@ class _Walk:
         self._normal = None if normal is None else normal.get("styleId")
         self._notes = {(f"{n.tag}Reference", n.get("id")): n for part in notes for n in part}
         self._fields: list[str] = []  # the last mark of each open field
-        self._unended: _Runs | None = None  # a paragraph whose end is deleted
+        self._open_paragraph: _Runs | None = None  # a paragraph whose end is deleted
         self._shift = "0"  # of the preceding text, in half-points
         self._numbers = count()
         self._tables: list[_Grid] = []
@@ -113,70 +118,89 @@ class _Walk:
             self._formats[name] = self._style(_value(style, "basedOn"), depth - 1) | _format(style)
         return self._formats.get(name, {})
 
-    def visit(self, node: Element, form: _Format, cell: CellPlace | None, runs: _Runs) -> None:
+    def visit(
+        self, node: Element, formatting: _Format, cell: CellPlace | None, runs: _Runs
+    ) -> None:
         if node.tag == "fldChar":
-            mark = node.get("fldCharType", "")
-            outer = self._fields[:100] if mark == "begin" else self._fields[:-1]
-            self._fields = outer if mark == "end" else [*outer, mark]
+            self._follow_field(node.get("fldCharType", ""))
         if node.tag == "tc" and self._tables and (cell := self._tables[-1].place(node)) is None:
             return
         if _is_invisible(node) or node.tag == "m":  # a matrix is always marked as unread
             return
-        form = self._inner_format(node, form)
-        shown = node.tag != "r" or form.get("vanish", "0") in _OFF
+        formatting = self._inner_format(node, formatting)
         if node.tag == "p":
             runs = self._paragraph(node, cell)
         elif node.tag == "tbl":
             self._tables.append(_Grid(next(self._numbers)))
         elif node.tag == "tr" and self._tables:
             self._tables[-1].next_row(node)
-        self._write(node, form, runs)
+        self._write(node, formatting, runs)
+        self._visit_children(node, formatting, cell, runs)
+        self._close(node, runs)
+
+    def _follow_field(self, mark: str) -> None:
+        outer_fields = self._fields[:_MAX_FIELD_DEPTH] if mark == "begin" else self._fields[:-1]
+        self._fields = outer_fields if mark == "end" else [*outer_fields, mark]
+
+    def _visit_children(
+        self, node: Element, formatting: _Format, cell: CellPlace | None, runs: _Runs
+    ) -> None:
+        """Visits what is displayed. Field marks are followed even in hidden text and field code."""
+        is_shown = node.tag != "r" or formatting.get("vanish", "0") in _OFF
         for child in node:
             in_code = node.tag == "r" and "begin" in self._fields
-            if (shown and not in_code) or child.tag == "fldChar":
-                self.visit(child, form, cell, runs)
-            shown = shown and child.get("customMarkFollows", "0") in _OFF  # notes are renumbered
+            if (is_shown and not in_code) or child.tag == "fldChar":
+                self.visit(child, formatting, cell, runs)
+            # Notes are renumbered, so the custom mark that follows a reference is left out.
+            is_shown = is_shown and child.get("customMarkFollows", "0") in _OFF
+
+    def _close(self, node: Element, runs: _Runs) -> None:
         if node.tag in _BREAKS or _is_compound(node):
             runs.append((Formatted(" " if node.tag in _BREAKS else ")"), ""))
         elif node.tag in ("tc", "txbxContent"):
-            self._unended = None
+            self._open_paragraph = None
         elif node.tag == "tbl":
             self._tables.pop()
 
-    def _inner_format(self, node: Element, form: _Format) -> _Format:
+    def _inner_format(self, node: Element, formatting: _Format) -> _Format:
         if node.tag == "p":
-            return form | self._style(_value(node, "pPr/pStyle") or self._normal)
+            return formatting | self._style(_value(node, "pPr/pStyle") or self._normal)
         if node.tag == "r":
-            return form | self._style(_value(node, "rPr/rStyle")) | _format(node)
+            return formatting | self._style(_value(node, "rPr/rStyle")) | _format(node)
         if node.tag == "tbl":
-            self._unended = None
-            return form | self._style(_value(node, "tblPr/tblStyle"))
+            self._open_paragraph = None
+            return formatting | self._style(_value(node, "tblPr/tblStyle"))
         if node.tag in _SCRIPTS and "".join(node.itertext()).strip().lstrip("-−").isdecimal():
-            return form | {"vertAlign": _SCRIPTS[node.tag]}
-        return self.default if node.tag == "txbxContent" else form
+            return formatting | {"vertAlign": _SCRIPTS[node.tag]}
+        return self.default if node.tag == "txbxContent" else formatting
 
     def _paragraph(self, node: Element, cell: CellPlace | None) -> _Runs:
-        if (runs := self._unended) is None:
+        if (runs := self._open_paragraph) is None:
             runs = []
             self.lines.append((runs, cell))
-        self._unended = runs if {"del", "moveFrom"} & set(_format(node, "pPr/rPr/*")) else None
+        self._open_paragraph = (
+            runs if {"del", "moveFrom"} & set(_format(node, "pPr/rPr/*")) else None
+        )
         return runs
 
-    def _write(self, node: Element, form: _Format, runs: _Runs) -> None:
+    def _write(self, node: Element, formatting: _Format, runs: _Runs) -> None:
         text = " " if node.tag in _BREAKS else _SIGNS.get(node.tag, "")
-        text += "(" * _is_compound(node)
+        if _is_compound(node):
+            text += "("
         if node.tag == "t":
-            text = symbols(node.text or "", form.get("rFonts", ""))
+            text = symbols(node.text or "", formatting.get("rFonts", ""))
             text = re.sub(_MATH_LETTER, lambda m: unicodedata.normalize("NFKC", m[0]), text)
         elif node.tag == "sym" and re.fullmatch("[0-9A-Fa-f]{4}", code := node.get("char", "")):
             text = symbol(int(code, 16), node.get("font", ""))
         if text:
-            struck = any(form.get(line, "0") not in _OFF for line in ("strike", "dstrike"))
-            position = _POSITIONS.get(form.get("vertAlign", ""), "normal")
+            is_struck = any(formatting.get(line, "0") not in _OFF for line in ("strike", "dstrike"))
+            position = _POSITIONS.get(formatting.get("vertAlign", ""), "normal")
             if position == "normal" and runs:
-                position = _shifted(text, form.get("position", "0"), self._shift)
-            self._shift = form.get("position", "0") if position == "normal" else self._shift
-            runs.append((Formatted(text, False, struck, position), form.get("rFonts", "")))
+                position = _position_by_shift(text, formatting.get("position", "0"), self._shift)
+            self._shift = formatting.get("position", "0") if position == "normal" else self._shift
+            runs.append(
+                (Formatted(text, struck=is_struck, position=position), formatting.get("rFonts", ""))
+            )
         if (note := self._notes.pop((node.tag, node.get("id")), None)) is not None:
             notes = self._notes
             self._notes = {}  # a note cites no other
@@ -203,9 +227,12 @@ class _Grid:
         width = _span(cell, "tcPr/gridSpan") or 1
         self._column += width
         if _value(cell, "tcPr/vMerge") in ("", "continue"):
-            above = self._above.get(column)
-            if above and (above.row + above.rows, above.columns) == (self._row, width):
-                above.rows += 1
+            cell_above = self._above.get(column)
+            if cell_above and (cell_above.row + cell_above.rows, cell_above.columns) == (
+                self._row,
+                width,
+            ):
+                cell_above.rows += 1
             return None
         if _value(cell, "tcPr/hMerge") in ("", "continue"):
             return None
