@@ -24,13 +24,14 @@ class Batcher(Generic[K, T]):
         self._run = run
         self._queue: list[tuple[K, asyncio.Future[T]]] = []
         self._task: asyncio.Task[None] | None = None
-        self.waiting = 0  # callers
+        self.waiting = 0  # the number of callers that await a result
 
     async def submit(self, item: K) -> T:
         answer: asyncio.Future[T] = asyncio.get_running_loop().create_future()
         self._queue.append((item, answer))
         if self._task is None or self._task.done():
-            # Not in the caller's task, whose cancellation and context must not affect the others.
+            # Batches run in a task of their own, so that one caller's cancellation and context
+            # do not affect the other callers.
             self._task = spawn(self._drain(), context=Context())
         self.waiting += 1
         try:
@@ -42,9 +43,9 @@ class Batcher(Generic[K, T]):
         while self._queue:
             batch = self._queue[:MAX_BATCH]
             self._queue = self._queue[MAX_BATCH:]
-            await self._answer(batch)
+            await self._run_batch(batch)
 
-    async def _answer(self, batch: list[tuple[K, asyncio.Future[T]]]) -> None:
+    async def _run_batch(self, batch: list[tuple[K, asyncio.Future[T]]]) -> None:
         """Runs a batch, bisecting it on failure so that only the faulty item gets the error."""
         try:
             results = await self._run([item for item, _ in batch])
@@ -53,8 +54,10 @@ class Batcher(Generic[K, T]):
                     answer.set_result(result)
         except Exception as error:
             if len(batch) > 1 and not isinstance(error, Unavailable):
-                await self._answer(batch[: len(batch) // 2])
-                await self._answer(batch[len(batch) // 2 :])
+                middle = len(batch) // 2
+                await self._run_batch(batch[:middle])
+                await self._run_batch(batch[middle:])
+            # If the halves were run, they have answered every item already.
             for _, answer in batch:
                 if not answer.done():
                     answer.set_exception(error)

@@ -102,7 +102,7 @@ class LocalBlobs:
             file = await asyncio.to_thread(_open, path)
             size = file.seek(0, os.SEEK_END)
         start, end = clamp_range(size, first, last)
-        return BlobStream(size, _pieces(file, start, end))
+        return BlobStream(size, _read_chunks(file, start, end))
 
     async def delete(self, name: str) -> None:
         path = self._path(name)
@@ -192,12 +192,14 @@ def _link_if_absent(part: Path, path: Path) -> None:
                 part.replace(path)
 
 
-async def _pieces(file: BinaryIO, start: int, end: int) -> AsyncIterator[bytes]:
+async def _read_chunks(file: BinaryIO, start: int, end: int) -> AsyncIterator[bytes]:
     with file:
         file.seek(start)
-        left = end - start
-        while left > 0 and (data := await asyncio.to_thread(file.read, min(CHUNK, left))):
-            left -= len(data)
+        bytes_left = end - start
+        while bytes_left > 0 and (
+            data := await asyncio.to_thread(file.read, min(CHUNK, bytes_left))
+        ):
+            bytes_left -= len(data)
             yield data
 
 

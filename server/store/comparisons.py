@@ -13,7 +13,7 @@ from server.store.rows import dialect_insert
 from server.store.tables.federation import changed_subject, outbox, peer
 from server.store.tables.oversight import inbox
 
-PREFIX = "comparison/"  # of a key in the key-value store; the peer's id follows
+PREFIX = "comparison/"  # followed by a peer's id, this is the key of that peer's `Progress`
 RESTARTED = "comparison_restarted"  # a topic that wakes jobs
 
 
@@ -40,8 +40,8 @@ def mark_changed(conn: Connection, peer_id: str, *subjects: str) -> None:
 def mark_for_all_peers(conn: Connection, subject: str) -> None:
     """Marks a record as needing a sync with every confirmed peer, in a single statement."""
     rows = select(peer.c.id, literal(subject), literal(_new_stamp()))
-    confirmed = rows.where(peer.c.confirmed_at.is_not(None))
-    conn.execute(_upsert(conn).from_select(["peer_id", "subject", "stamp"], confirmed))
+    confirmed_peer_rows = rows.where(peer.c.confirmed_at.is_not(None))
+    conn.execute(_upsert(conn).from_select(["peer_id", "subject", "stamp"], confirmed_peer_rows))
 
 
 def _new_stamp() -> int:
@@ -57,9 +57,9 @@ def _upsert(conn: Connection) -> Insert:
 
 def mark_session(conn: Connection, session_id: str) -> None:
     """Marks a session as needing a sync with its peer. Does nothing before it has a report."""
-    sent = select(outbox.c.peer_id).filter_by(session_id=session_id, kind="report")
-    received = select(inbox.c.peer_id).filter_by(session_id=session_id)
-    for peer_id in conn.scalars(sent.union(received)).all():
+    receiving_peers = select(outbox.c.peer_id).filter_by(session_id=session_id, kind="report")
+    sending_peers = select(inbox.c.peer_id).filter_by(session_id=session_id)
+    for peer_id in conn.scalars(receiving_peers.union(sending_peers)).all():
         mark_changed(conn, peer_id, session_id)
 
 
@@ -78,24 +78,29 @@ def changed(conn: Connection, peer_id: str, limit: int) -> dict[str, int]:
     return {row.subject: row.stamp for row in reversed(rows)}
 
 
-def forget_changes(conn: Connection, peer_id: str, compared: Mapping[str, int]) -> None:
+def forget_changes(conn: Connection, peer_id: str, compared_stamps: Mapping[str, int]) -> None:
     """Clears the needs-sync marks of these records, unless they have changed again."""
-    same = {"peer_id": peer_id, "subject": bindparam("id"), "stamp": bindparam("compared")}
-    if rows := [{"id": subject, "compared": stamp} for subject, stamp in compared.items()]:
-        conn.execute(delete(changed_subject).filter_by(**same), rows)
+    row_filter = {"peer_id": peer_id, "subject": bindparam("id"), "stamp": bindparam("compared")}
+    if rows := [{"id": subject, "compared": stamp} for subject, stamp in compared_stamps.items()]:
+        conn.execute(delete(changed_subject).filter_by(**row_filter), rows)
 
 
 def is_unsettled(conn: Connection, peer_id: str, session_id: str, kinds: Collection[str]) -> bool:
     """Whether a session awaits a sync with the peer, or has untried messages of these kinds."""
-    marked = select(changed_subject).filter_by(peer_id=peer_id, subject=session_id)
-    untried = select(outbox).filter_by(session_id=session_id, attempts=0)
-    either = marked.exists() | untried.where(outbox.c.kind.in_(kinds)).exists()
-    return bool(conn.scalar(select(either)))
+    change_marks = select(changed_subject).filter_by(peer_id=peer_id, subject=session_id)
+    untried_messages = select(outbox).filter_by(session_id=session_id, attempts=0)
+    has_pending_work = (
+        change_marks.exists() | untried_messages.where(outbox.c.kind.in_(kinds)).exists()
+    )
+    return bool(conn.scalar(select(has_pending_work)))
 
 
 def progress(conn: Connection, peer_id: str) -> Progress | None:
-    stored = key_values.get(conn, PREFIX + peer_id)
-    return Progress(**stored[0]) if stored else None
+    entry = key_values.get(conn, PREFIX + peer_id)
+    if entry is None:
+        return None
+    fields, _stored_at = entry
+    return Progress(**fields)
 
 
 def last_restart(conn: Connection, peer_id: str) -> str:
@@ -108,8 +113,9 @@ def put_progress(conn: Connection, peer_id: str, value: Progress, now: datetime)
 
 def restart(conn: Connection, peer_id: str, now: datetime) -> Progress:
     changes.note(conn, RESTARTED)
-    put_progress(conn, peer_id, started := Progress(restarted=now.isoformat()), now)
-    return started
+    new_progress = Progress(restarted=now.isoformat())
+    put_progress(conn, peer_id, new_progress, now)
+    return new_progress
 
 
 def forget_progress(conn: Connection) -> None:

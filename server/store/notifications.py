@@ -16,6 +16,9 @@ LOG_CHANNEL = "chibo_log"
 PING_TIMEOUT = 3.0  # seconds
 PING_INTERVAL = 5.0  # seconds of silence, after which the connection is tested
 
+APPEND_PING = "0 "  # reads as an append to no session
+CHANGE_PING = ""
+
 Listening = Callable[[], Awaitable[None]]
 
 
@@ -38,7 +41,7 @@ async def listen_for_appends(
     """
     if database.sqlite:
         await asyncio.Event().wait()
-    async with aclosing(_listen(database, LOG_CHANNEL, "0 ", listening)) as payloads:
+    async with aclosing(_listen(database, LOG_CHANNEL, APPEND_PING, listening)) as payloads:
         async for payload in payloads:
             seq, _, session_id = payload.partition(" ")
             yield session_id, int(seq)
@@ -53,7 +56,7 @@ async def listen_for_changes(database: Database, listening: Listening) -> AsyncG
     source = (
         _read_pipe(changes.pipe_path(database.url), listening)
         if database.sqlite
-        else _listen(database, changes.CHANNEL, "", listening)
+        else _listen(database, changes.CHANNEL, CHANGE_PING, listening)
     )
     async with aclosing(source) as payloads:
         async for payload in payloads:
@@ -82,18 +85,22 @@ async def _listen(
         await connection.execute(f"LISTEN {channel}")
         while True:
             await database.write(_notify, channel, ping)
-            first = [n async for n in connection.notifies(timeout=PING_TIMEOUT, stop_after=1)]
-            if not first:
+            first_notices = [
+                notification
+                async for notification in connection.notifies(timeout=PING_TIMEOUT, stop_after=1)
+            ]
+            if not first_notices:
                 raise ListenFailed
             await listening()
-            for notice in first:
+            for notice in first_notices:
                 if notice.payload != ping:  # another process's notification overtook it
                     yield notice.payload
-            confirmed = True
-            while confirmed:
-                confirmed = False
+            # Relay notifications until a whole interval passes without one, then ping again.
+            had_traffic = True
+            while had_traffic:
+                had_traffic = False
                 async for notice in connection.notifies(timeout=PING_INTERVAL):
-                    confirmed = True
+                    had_traffic = True
                     yield notice.payload
 
 

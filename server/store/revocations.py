@@ -108,8 +108,11 @@ def begin_epoch(conn: Connection, now: datetime) -> None:
 
 
 def _epoch(conn: Connection) -> str:
-    stored = key_values.get(conn, EPOCH)
-    return str(stored[0]) if stored else ""
+    entry = key_values.get(conn, EPOCH)
+    if entry is None:
+        return ""
+    epoch, _stored_at = entry
+    return str(epoch)
 
 
 def record_card_code(conn: Connection, factor_id: str, number: int, now: datetime) -> None:
@@ -156,25 +159,27 @@ def held(conn: Connection, peer_id: str, month: str, ids: Collection[str]) -> di
     return {row.id: row.encrypted for row in rows}
 
 
-def _shared(peer_id: str) -> Subquery:
+def _select_shared_ids(peer_id: str) -> Subquery:
     """Returns a subquery of our and the peer's revocation ids, which both sides should hold."""
-    remote = select(*held_revocation.c["month", "id"]).filter_by(peer_id=peer_id)
-    return select(*revocation.c["month", "id"]).union_all(remote).subquery()
+    peer_ids = select(*held_revocation.c["month", "id"]).filter_by(peer_id=peer_id)
+    return select(*revocation.c["month", "id"]).union_all(peer_ids).subquery()
 
 
 def months(peer_id: str) -> Select[Any]:
-    return select(_shared(peer_id).c.month).distinct()
+    return select(_select_shared_ids(peer_id).c.month).distinct()
 
 
 def shared_ids(conn: Connection, peer_id: str, month: str) -> set[str]:
-    shared = _shared(peer_id)
-    return set(conn.scalars(select(shared.c.id).where(shared.c.month == month)))
+    subquery = _select_shared_ids(peer_id)
+    return set(conn.scalars(select(subquery.c.id).where(subquery.c.month == month)))
 
 
 def digests(conn: Connection, peer_id: str, of_months: Collection[str]) -> list[tuple[str, str]]:
     """Returns, for each month, a hash of the revocation ids shared with the peer."""
-    listed = ((month, " ".join(sorted(shared_ids(conn, peer_id, month)))) for month in of_months)
-    return [(month, hashlib.sha256(ids.encode()).hexdigest()) for month, ids in listed if ids]
+    ids_by_month = (
+        (month, " ".join(sorted(shared_ids(conn, peer_id, month)))) for month in of_months
+    )
+    return [(month, hashlib.sha256(ids.encode()).hexdigest()) for month, ids in ids_by_month if ids]
 
 
 def all_digests(conn: Connection, peer_id: str) -> dict[str, str]:

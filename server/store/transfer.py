@@ -147,21 +147,25 @@ class Transfer:
         advance = self._progress("move.comparing")
         for table, size in self.tables.items():
             with _naming_errors(table):
-                ours = _digest(self._source, table, size.batch, lambda rows: advance(rows / 2))
-                theirs = _digest(self._target, table, size.batch, lambda rows: advance(rows / 2))
-            if ours != theirs:
+                source_digest = _digest(
+                    self._source, table, size.batch, lambda rows: advance(rows / 2)
+                )
+                target_digest = _digest(
+                    self._target, table, size.batch, lambda rows: advance(rows / 2)
+                )
+            if source_digest != target_digest:
                 raise TransferFailed(say("move.differs", table=table.name))
 
     def _progress(self, code: str) -> Callable[[float], None]:
-        done = 0.0
-        shown = 0
+        rows_done = 0.0
+        shown_percent = 0
 
         def advance(rows: float) -> None:
-            nonlocal done, shown
-            done += rows
-            percent = min(100, int(100 * done / max(1, self.rows)))
-            if percent // PROGRESS_STEP > shown // PROGRESS_STEP:
-                shown = percent
+            nonlocal rows_done, shown_percent
+            rows_done += rows
+            percent = min(100, int(100 * rows_done / max(1, self.rows)))
+            if percent // PROGRESS_STEP > shown_percent // PROGRESS_STEP:
+                shown_percent = percent
                 self._report(say(code, percent=percent, rows=self.rows))
 
         return advance

@@ -116,7 +116,7 @@ def unused_link(conn: Connection, token_hash: str, now: datetime) -> OneTimeLink
 
 def use_link(conn: Connection, token_hash: str, now: datetime) -> OneTimeLinkRow | None:
     """Consumes a one-time link and returns it, or None if it is unknown, expired or used."""
-    done = conn.execute(
+    result = conn.execute(
         update(one_time_link)
         .where(
             one_time_link.c.token_hash == token_hash,
@@ -125,7 +125,7 @@ def use_link(conn: Connection, token_hash: str, now: datetime) -> OneTimeLinkRow
         )
         .values(used_at=now)
     )
-    if done.rowcount != 1:
+    if result.rowcount != 1:
         return None
     query = select(one_time_link).where(one_time_link.c.token_hash == token_hash)
     return fetch_one(conn, OneTimeLinkRow, query)
@@ -230,10 +230,10 @@ def administrator_ids(conn: Connection) -> Sequence[str]:
 
 def role_holders(conn: Connection, roles: Collection[str] | None = None) -> Sequence[AccountRow]:
     """Returns the enabled accounts that hold one of these roles, or by default any role."""
-    held = select(role.c.account_id).where(role.c.ended_at.is_(None))
+    holder_ids = select(role.c.account_id).where(role.c.ended_at.is_(None))
     if roles is not None:
-        held = held.where(role.c.role.in_(roles))
-    query = select(account).where(account.c.id.in_(held), account.c.disabled.is_(False))
+        holder_ids = holder_ids.where(role.c.role.in_(roles))
+    query = select(account).where(account.c.id.in_(holder_ids), account.c.disabled.is_(False))
     return fetch_all(conn, AccountRow, query.order_by(account.c.phone))
 
 
@@ -256,8 +256,12 @@ def replace_notices(
 ) -> None:
     """Sends each account a notice, deleting its earlier notices with the same code."""
     conn.execute(delete(notice).filter_by(code=code).where(notice.c.account_id.in_(account_ids)))
-    same = {"code": code, "params": params, "created_at": now}
-    notify(conn, [{"id": new_id(), "account_id": id_, **same} for id_ in account_ids], push=push)
+    common_values = {"code": code, "params": params, "created_at": now}
+    notify(
+        conn,
+        [{"id": new_id(), "account_id": id_, **common_values} for id_ in account_ids],
+        push=push,
+    )
 
 
 def unseen_notices(conn: Connection, account_id: str) -> Sequence[NoticeRow]:
@@ -299,9 +303,9 @@ def outdate_notices(
     conn: Connection, account_id: str, code: str, new_code: str, now: datetime
 ) -> None:
     """Rewords an account's notices that are no longer true, and marks them as read."""
-    outdated = update(notice).filter_by(account_id=account_id, code=code)
-    conn.execute(outdated.filter_by(seen_at=None).values(seen_at=now))
-    conn.execute(outdated.values(code=new_code))
+    statement = update(notice).filter_by(account_id=account_id, code=code)
+    conn.execute(statement.filter_by(seen_at=None).values(seen_at=now))
+    conn.execute(statement.values(code=new_code))
 
 
 def drop_unseen_notices(conn: Connection, session_id: str, codes: Sequence[str]) -> None:
@@ -330,8 +334,8 @@ def forget_secrets(conn: Connection, now: datetime) -> None:
     conn.execute(outside_identity.delete())
     for table in (factor, sign_in):
         conn.execute(update(table).where(table.c.revoked_at.is_(None)).values(revoked_at=now))
-    unused = one_time_link.c.used_at.is_(None)
-    conn.execute(update(one_time_link).where(unused).values(used_at=now))
+    is_unused = one_time_link.c.used_at.is_(None)
+    conn.execute(update(one_time_link).where(is_unused).values(used_at=now))
 
 
 def create_installation(conn: Connection, values: Mapping[str, Any]) -> None:

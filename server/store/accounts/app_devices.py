@@ -47,8 +47,14 @@ def create(
     conn: Connection, device_id: str, account_id: str, sign_in_id: str, now: datetime
 ) -> None:
     """Registers a device, evicting the account's least recently used ones over the limit."""
-    owned = select(app_device.c.id).select_from(_WITH_ACCOUNT).where(account.c.id == account_id)
-    surplus = conn.execute(owned.order_by(app_device.c.seen_at.desc())).scalars().all()[MOST - 1 :]
+    account_devices = (
+        select(app_device.c.id).select_from(_WITH_ACCOUNT).where(account.c.id == account_id)
+    )
+    surplus = (
+        conn.execute(account_devices.order_by(app_device.c.seen_at.desc()))
+        .scalars()
+        .all()[MOST - 1 :]
+    )
     _forget(conn, app_device.c.id.in_(surplus) | (app_device.c.seen_at <= now - UNUSED))
     conn.execute(insert(app_device).values(id=device_id, sign_in_id=sign_in_id, seen_at=now))
 
@@ -77,10 +83,10 @@ def forget(conn: Connection, device_id: str) -> None:
 
 def forget_revoked(conn: Connection) -> None:
     """Deletes the devices of revoked sign-ins. Call it after ending sign-ins."""
-    ended = select(sign_in.c.id).where(
+    revoked_sign_in = select(sign_in.c.id).where(
         sign_in.c.id == app_device.c.sign_in_id, sign_in.c.revoked_at.is_not(None)
     )
-    _forget(conn, ended.exists())
+    _forget(conn, revoked_sign_in.exists())
 
 
 def _forget(conn: Connection, which: ColumnElement[bool]) -> None:
@@ -115,12 +121,17 @@ def push_notice(conn: Connection, account_ids: Collection[str], now: datetime) -
 def _queue(conn: Connection, device_id: str, rows: Sequence[Mapping[str, Any]]) -> None:
     for row in rows:
         session_id = row.get("session_id")
-        same = {"way": PUSH, "recipient": device_id, "session_id": session_id, "kind": row["kind"]}
+        push_key = {
+            "way": PUSH,
+            "recipient": device_id,
+            "session_id": session_id,
+            "kind": row["kind"],
+        }
         # Pushes of one kind have the same text, so the newest replaces the others.
-        conn.execute(delete(message).filter_by(**same))
+        conn.execute(delete(message).filter_by(**push_key))
         conn.execute(
             insert(message).values(
-                **same,
+                **push_key,
                 id=new_id(),
                 member_id=row.get("member_id"),
                 starts_at=row["starts_at"],
@@ -133,10 +144,10 @@ def _queue(conn: Connection, device_id: str, rows: Sequence[Mapping[str, Any]]) 
 
 def push_planned(conn: Connection, device_id: str, account_id: str, now: datetime) -> None:
     """Queues for a new subscriber the reminders that were planned before it subscribed."""
-    planned = (
+    planned_messages = (
         select(message)
         .join(member, member.c.id == message.c.member_id)
         .where(member.c.account_id == account_id, message.c.way != PUSH)
         .where(message.c.state == "waiting", message.c.due_at > now)
     )
-    _queue(conn, device_id, [dict(row) for row in conn.execute(planned).mappings()])
+    _queue(conn, device_id, [dict(row) for row in conn.execute(planned_messages).mappings()])

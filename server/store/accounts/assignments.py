@@ -36,6 +36,8 @@ from server.store.tables.federation import told_cell
 from server.store.tables.oversight import followed, inbox
 from server.store.tables.people import role
 
+MAX_LISTED_GRANTS = 500
+
 
 def officers(conn: Connection) -> dict[str, str]:
     """Maps the account ids of all current officers to their names, in name order."""
@@ -68,8 +70,8 @@ def officers_by_body(conn: Connection, tree: Tree) -> dict[str, dict[str, str]]:
 
 def followers(conn: Connection, cell: Cell, today: date) -> dict[str, str]:
     """Returns the officers assigned to a cell, or else all of the Party body above it."""
-    named = assigned(conn, today, cell).get(cell)
-    return named or officers_of(conn, body_of_cell(conn, cell, today), today)
+    assigned_officers = assigned(conn, today, cell).get(cell)
+    return assigned_officers or officers_of(conn, body_of_cell(conn, cell, today), today)
 
 
 def assigned(conn: Connection, today: date, only: Cell | None = None) -> dict[Cell, dict[str, str]]:
@@ -84,7 +86,8 @@ def assign(conn: Connection, cell: Cell, accounts: Iterable[str], now: datetime)
     put_assignment(conn, cell, accounts, now)
     today = now.astimezone(VIETNAM).date()
     names = json.dumps(assigned(conn, today, cell).get(cell, {}), ensure_ascii=False)
-    detail = {"peer": cell[0], "cell": cell[1], "body": body_of_cell(conn, cell, today)}
+    peer_id, cell_id = cell
+    detail = {"peer": peer_id, "cell": cell_id, "body": body_of_cell(conn, cell, today)}
     subject = hashlib.sha256("/".join(cell).encode()).hexdigest()[:32]
     revocations.record_state(conn, "assignment", subject, now, officers=names, **detail)
 
@@ -92,12 +95,14 @@ def assign(conn: Connection, cell: Cell, accounts: Iterable[str], now: datetime)
 def put_assignment(conn: Connection, cell: Cell, accounts: Iterable[str], now: datetime) -> None:
     """Writes an assignment without logging it for the peers."""
     today = now.astimezone(VIETNAM).date()
-    chosen = set(accounts)
-    key = {"peer_id": cell[0], "cell_id": cell[1]}
-    replaced = cell_officer.c.account_id.in_({*chosen, *assigned(conn, today, cell).get(cell, ())})
-    conn.execute(delete(cell_officer).filter_by(**key).where(replaced))
+    new_ids = set(accounts)
+    peer_id, cell_id = cell
+    key = {"peer_id": peer_id, "cell_id": cell_id}
+    current_ids = assigned(conn, today, cell).get(cell, ())
+    is_replaced = cell_officer.c.account_id.in_({*new_ids, *current_ids})
+    conn.execute(delete(cell_officer).filter_by(**key).where(is_replaced))
     key["body_id"] = body_of_cell(conn, cell, today)
-    for officer in sorted(chosen):
+    for officer in sorted(new_ids):
         conn.execute(insert(cell_officer).values(**key, account_id=officer, assigned_at=now))
 
 
@@ -113,9 +118,9 @@ def cells_where(
     return _names(conn, lambda table: scopes.cell_filter(scope, table, wanted))
 
 
-def cell_names(conn: Connection, these: Collection[Cell]) -> dict[Cell, str]:
+def cell_names(conn: Connection, wanted_cells: Collection[Cell]) -> dict[Cell, str]:
     """Returns the names of the given cells, omitting unknown cells."""
-    return _names(conn, lambda table: scopes.among_cells(table, these))
+    return _names(conn, lambda table: scopes.among_cells(table, wanted_cells))
 
 
 def cell_name(conn: Connection, cell: Cell) -> str | None:
@@ -123,9 +128,12 @@ def cell_name(conn: Connection, cell: Cell) -> str | None:
 
 
 def _names(conn: Connection, where: Callable[[Table], ColumnElement[bool]]) -> dict[Cell, str]:
+    """Returns cell names. A name that the peer listed overrides that of the latest session."""
     columns = followed.c["peer_id", "cell_id", "cell_name"]
-    seen = select(*columns).group_by(*columns).order_by(func.max(followed.c.starts_at))
-    queries = seen.where(where(followed)), select(told_cell).where(where(told_cell))
+    names_from_sessions = (
+        select(*columns).group_by(*columns).order_by(func.max(followed.c.starts_at))
+    )
+    queries = names_from_sessions.where(where(followed)), select(told_cell).where(where(told_cell))
     return {(peer, cell): name for query in queries for peer, cell, name in conn.execute(query)}
 
 
@@ -137,25 +145,32 @@ def listed_cells(conn: Connection, scope: AccessScope) -> dict[Cell, str]:
 
 def cell_of(conn: Connection, session_id: str) -> Cell | None:
     location = locate(conn, session_id)
-    return location[0] if location else None
+    return location.cell if location else None
 
 
-def locate(conn: Connection, session_id: str) -> tuple[Cell, datetime] | None:
+class SessionLocation(NamedTuple):
+    cell: Cell
+    starts_at: datetime
+
+
+def locate(conn: Connection, session_id: str) -> SessionLocation | None:
     """Returns a session's cell and start time. If peers share the id, the first report wins."""
-    on = and_(inbox.c.peer_id == followed.c.peer_id, inbox.c.session_id == followed.c.session_id)
+    is_same_session = and_(
+        inbox.c.peer_id == followed.c.peer_id, inbox.c.session_id == followed.c.session_id
+    )
     query = (
         select(*followed.c["peer_id", "cell_id", "starts_at"])
-        .outerjoin(inbox, on)
+        .outerjoin(inbox, is_same_session)
         .where(followed.c.session_id == session_id)
         .order_by(inbox.c.received_at.is_(None), inbox.c.received_at)
     )
     row = conn.execute(query.limit(1)).first()
-    return ((row.peer_id, row.cell_id), row.starts_at) if row else None
+    return SessionLocation((row.peer_id, row.cell_id), row.starts_at) if row else None
 
 
 class SessionAccess(NamedTuple):
     readable: bool
-    in_own_body: bool  # its cell, today
+    in_own_body: bool  # the session's cell is now in one of the officer's own Party bodies
 
 
 def session_access(
@@ -175,9 +190,9 @@ def administered(
     conn: Connection, account_id: str, today: date, only: Cell | None = None
 ) -> AccessScope:
     """Returns the scope of cells to which this administrator may assign officers."""
-    whole = bodies_of_role(conn, account_id, "administrator")
-    name = "administrator" if whole else "body_administrator"
-    return access_scope(conn, account_id, today, only, name)
+    administrator_bodies = bodies_of_role(conn, account_id, "administrator")
+    role_name = "administrator" if administrator_bodies else "body_administrator"
+    return access_scope(conn, account_id, today, only, role_name)
 
 
 @dataclass(frozen=True, slots=True)
@@ -192,22 +207,22 @@ class NamedGrant(ReadingGrantRow):
 
 def grants(conn: Connection, officer: AccessScope, admin: AccessScope) -> Sequence[NamedGrant]:
     """Lists the access grants that the account requested or may decide, newest first."""
-    concerns = (
+    concerns_account = (
         (reading_grant.c.account_id == officer.account_id)
         | scopes.cell_filter(officer, reading_grant, officer.assigned_to)
         | scopes.cell_filter(admin, reading_grant, admin.oversees)
     )
-    by = account.alias()
+    decider = account.alias()
     query = (
         select(
             reading_grant,
             account.c.name,
-            by.c.name.label("decider"),
+            decider.c.name.label("decider"),
             followed.c.title,
             followed.c.starts_at,
         )
         .join(account, account.c.id == reading_grant.c.account_id)
-        .outerjoin(by, by.c.id == reading_grant.c.decided_by)
+        .outerjoin(decider, decider.c.id == reading_grant.c.decided_by)
         .outerjoin(
             followed,
             and_(
@@ -217,7 +232,7 @@ def grants(conn: Connection, officer: AccessScope, admin: AccessScope) -> Sequen
         )
         .order_by(reading_grant.c.asked_at.desc(), reading_grant.c.id)
     )
-    return fetch_all(conn, NamedGrant, query.where(concerns).limit(500))
+    return fetch_all(conn, NamedGrant, query.where(concerns_account).limit(MAX_LISTED_GRANTS))
 
 
 def grant_row(conn: Connection, grant_id: str) -> ReadingGrantRow | None:
@@ -225,26 +240,32 @@ def grant_row(conn: Connection, grant_id: str) -> ReadingGrantRow | None:
     return fetch_first(conn, ReadingGrantRow, query)
 
 
-def grant_requester(conn: Connection, grant_id: str) -> tuple[str, str, Cell]:
+class GrantRequester(NamedTuple):
+    account_id: str
+    name: str
+    cell: Cell
+
+
+def grant_requester(conn: Connection, grant_id: str) -> GrantRequester:
     """Returns the id and name of the officer who requested a grant, and the cell it is for."""
     query = select(reading_grant, account.c.name).join(
         account, account.c.id == reading_grant.c.account_id
     )
     row = conn.execute(query.where(reading_grant.c.id == grant_id)).one()
-    return row.account_id, row.name, (row.peer_id, row.cell_id)
+    return GrantRequester(row.account_id, row.name, (row.peer_id, row.cell_id))
 
 
-def has_pending_request(conn: Connection, account_id: str, of: Values) -> bool:
+def has_pending_request(conn: Connection, account_id: str, request_values: Values) -> bool:
     """Returns whether the officer already has an undecided request for the same access."""
     query = select(reading_grant.c.id).where(
         reading_grant.c.account_id == account_id,
         reading_grant.c.decided_at.is_(None),
-        *(reading_grant.c[name] == value for name, value in of.items()),
+        *(reading_grant.c[name] == value for name, value in request_values.items()),
     )
     return conn.execute(query.limit(1)).first() is not None
 
 
-def may_grant(conn: Connection, by: str, grant_id: str, today: date) -> bool | None:
+def may_grant(conn: Connection, decider_id: str, grant_id: str, today: date) -> bool | None:
     """Returns whether the account may decide an access request; None if unknown or hidden.
 
     Nobody grants what they asked for themselves.
@@ -252,12 +273,12 @@ def may_grant(conn: Connection, by: str, grant_id: str, today: date) -> bool | N
     row = grant_row(conn, grant_id)
     if row is None:
         return None
-    if row.account_id == by:
+    if row.account_id == decider_id:
         return False
     cell = row.peer_id, row.cell_id
-    if administered(conn, by, today, cell).oversees(cell):
+    if administered(conn, decider_id, today, cell).oversees(cell):
         return True
-    scope = access_scope(conn, by, today, cell)
+    scope = access_scope(conn, decider_id, today, cell)
     return scope.assigned_to(cell) if scope.oversees(cell) else None
 
 
@@ -266,21 +287,21 @@ def request_grant(conn: Connection, values: Values) -> None:
 
 
 def decide_grant(
-    conn: Connection, grant_id: str, by: str, until: date | None, now: datetime
+    conn: Connection, grant_id: str, decider_id: str, until: date | None, now: datetime
 ) -> bool:
     """Records the decision on an access request. Returns False if it was already decided."""
-    done = conn.execute(
+    result = conn.execute(
         update(reading_grant)
         .where(reading_grant.c.id == grant_id, reading_grant.c.decided_at.is_(None))
-        .values(decided_by=by, decided_at=now, until=until)
+        .values(decided_by=decider_id, decided_at=now, until=until)
     )
-    return done.rowcount == 1
+    return result.rowcount == 1
 
 
 def end_grant(conn: Connection, grant_id: str, today: date, now: datetime) -> bool:
     """Revokes an access grant early. Returns False if it was not active."""
-    running = (reading_grant.c.until >= today) & reading_grant.c.ended_at.is_(None)
-    change = update(reading_grant).where(reading_grant.c.id == grant_id, running)
+    is_active = (reading_grant.c.until >= today) & reading_grant.c.ended_at.is_(None)
+    change = update(reading_grant).where(reading_grant.c.id == grant_id, is_active)
     if not conn.execute(change.values(ended_at=now)).rowcount:
         return False
     revocations.record(conn, "reading_grant", grant_id, now)

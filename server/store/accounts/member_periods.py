@@ -32,14 +32,14 @@ def history_of(conn: Connection, member_id: str) -> MemberHistory:
     return history
 
 
-def _histories(conn: Connection, chosen: ColumnElement[bool]) -> list[MemberHistory]:
-    ended = defaultdict[str, dict[DatedField, tuple[Period, ...]]](dict)
-    periods = select(member_period).join(member).where(chosen).order_by(member_period.c.until)
+def _histories(conn: Connection, condition: ColumnElement[bool]) -> list[MemberHistory]:
+    past_periods = defaultdict[str, dict[DatedField, tuple[Period, ...]]](dict)
+    periods = select(member_period).join(member).where(condition).order_by(member_period.c.until)
     for row in fetch_all(conn, MemberPeriodRow, periods):
-        fields = ended[row.member_id]
+        fields = past_periods[row.member_id]
         fields[row.field] = (*fields.get(row.field, ()), Period(row.value, row.until))
-    members = select(member).where(chosen).order_by(member.c.created_at, member.c.id)
-    return [MemberHistory(row, ended[row.id]) for row in fetch_all(conn, MemberRow, members)]
+    members = select(member).where(condition).order_by(member.c.created_at, member.c.id)
+    return [MemberHistory(row, past_periods[row.id]) for row in fetch_all(conn, MemberRow, members)]
 
 
 def put_timeline(conn: Connection, member_id: str, field: DatedField, timeline: Timeline) -> None:
@@ -106,29 +106,35 @@ def _first_roster(conn: Connection, rows: Sequence[Mapping[str, Any]]) -> set[st
     Omits people who have left another cell of this installation, which counts them until then.
     """
     cells = {row["cell_id"] for row in rows}
-    unused = one_of(member.c.cell_id, cells - _cells_with_records(conn, cells))
-    began = select(member.c.cell_id, func.min(member.c.created_at)).where(unused)
+    is_in_new_cell = one_of(member.c.cell_id, cells - _cells_with_records(conn, cells))
+    first_entries = select(member.c.cell_id, func.min(member.c.created_at)).where(is_in_new_cell)
     first_month = {
         cell_id: vietnam_day(at).replace(day=1)
-        for cell_id, at in conn.execute(began.group_by(member.c.cell_id))
+        for cell_id, at in conn.execute(first_entries.group_by(member.c.cell_id))
     }
     accounts = {
         row["id"]: row.get("account_id") or row.get("waiting_account_id") or ""
         for row in rows
         if first_month.get(row["cell_id"]) == vietnam_day(row["created_at"]).replace(day=1)
     }
-    former = select(member.c.account_id, member.c.id).where(
+    former_members = select(member.c.account_id, member.c.id).where(
         member.c.left_at.is_not(None), one_of(member.c.account_id, accounts.values())
     )
-    moved = {row.account_id for row in conn.execute(former) if row.id not in accounts}
-    return {member_id for member_id, account_id in accounts.items() if account_id not in moved}
+    moved_account_ids = {
+        row.account_id for row in conn.execute(former_members) if row.id not in accounts
+    }
+    return {
+        member_id
+        for member_id, account_id in accounts.items()
+        if account_id not in moved_account_ids
+    }
 
 
 def _cells_with_records(conn: Connection, cells: Collection[str]) -> set[str]:
     """Returns those of the cells that have opened a session, or have entries such as dues."""
-    held = select(session.c.cell_id).where(
+    cells_with_sessions = select(session.c.cell_id).where(
         one_of(session.c.cell_id, cells), session.c.opened_at.is_not(None)
     )
     members = select(member.c.cell_id).where(one_of(member.c.cell_id, cells))
     entries = (members.join(table) for table in tables_tagged("private"))
-    return set(conn.scalars(union(held, *entries)))
+    return set(conn.scalars(union(cells_with_sessions, *entries)))

@@ -58,22 +58,22 @@ def readable(conn: Connection, account_id: str, only: str | None = None) -> list
 
     A file that several notices carry is listed for each.
     """
-    attached = fetch_all(conn, ReadablePaper, _of_sessions(account_id, only))
-    sent = fetch_all(conn, ReadablePaper, _of_notices(conn, account_id, only))
-    return _newest_first(_permitted(conn, account_id, attached) + sent)
+    session_papers = fetch_all(conn, ReadablePaper, _select_session_papers(account_id, only))
+    notice_papers = fetch_all(conn, ReadablePaper, _select_notice_papers(conn, account_id, only))
+    return _newest_first(_filter_readable(conn, account_id, session_papers) + notice_papers)
 
 
 def newest(conn: Connection, account_id: str, cell_id: str, most: int) -> list[ReadablePaper]:
     """Returns the first `most` of a cell's readable papers, without loading the others."""
     in_cell = cell.c.id == cell_id
     attached: list[ReadablePaper] = []
-    query = _of_sessions(account_id, None).where(in_cell).limit(most)
+    query = _select_session_papers(account_id, None).where(in_cell).limit(most)
     for skip in count(0, most):
         batch = fetch_all(conn, ReadablePaper, query.offset(skip))
-        attached += _permitted(conn, account_id, batch)
+        attached += _filter_readable(conn, account_id, batch)
         if len(batch) < most or len(attached) >= most:
             break
-    query = _of_notices(conn, account_id, None).where(in_cell).limit(most)
+    query = _select_notice_papers(conn, account_id, None).where(in_cell).limit(most)
     return _newest_first(attached + fetch_all(conn, ReadablePaper, query))[:most]
 
 
@@ -93,8 +93,8 @@ def _newest_first(papers: list[ReadablePaper]) -> list[ReadablePaper]:
     return sorted(papers, key=lambda paper: paper.at, reverse=True)
 
 
-def _of_sessions(account_id: str, only: str | None) -> Any:
-    """Selects the attachments in the account's cells, which `_permitted` must then filter."""
+def _select_session_papers(account_id: str, only: str | None) -> Any:
+    """Selects the attachments in the account's cells, which `_filter_readable` must then filter."""
     query = (
         select(*document.c["id", "name", "pages", "size", "session_id"], session.c.title)
         .add_columns(literal("").label("notice_id"), meets_at(session).element.label("at"))
@@ -106,14 +106,16 @@ def _of_sessions(account_id: str, only: str | None) -> Any:
     return _with_mark(_in_own_cells(query, account_id, session), document, read_mark)
 
 
-def _permitted(
+def _filter_readable(
     conn: Connection, account_id: str, papers: list[ReadablePaper]
 ) -> list[ReadablePaper]:
     ids = list({paper.session_id for paper in papers})
     roles = permissions.roles_held(conn, account_id)
     relations = permissions.session_relations(conn, [(id_, account_id, roles) for id_ in ids])
-    allowed = {id_ for id_, to in zip(ids, relations, strict=True) if to and to.may_read}
-    return [paper for paper in papers if paper.session_id in allowed]
+    readable_ids = {
+        id_ for id_, relation in zip(ids, relations, strict=True) if relation and relation.may_read
+    }
+    return [paper for paper in papers if paper.session_id in readable_ids]
 
 
 def _may_read_notice(conn: Connection, account_id: str) -> Any:
@@ -123,7 +125,7 @@ def _may_read_notice(conn: Connection, account_id: str) -> Any:
     return cell_notice.c.withdrawn_at.is_(None) & (_RECEIVED | cell_notice.c.cell_id.in_(led))
 
 
-def _of_notices(conn: Connection, account_id: str, only: str | None) -> Any:
+def _select_notice_papers(conn: Connection, account_id: str, only: str | None) -> Any:
     query = (
         select(*notice_file.c["id", "pages", "size"], *notice_enclosure.c["name", "notice_id"])
         .add_columns(literal("").label("session_id"), cell_notice.c.title)
@@ -148,9 +150,9 @@ def _in_own_cells(query: Any, account_id: str, owner: Table) -> Any:
 
 def _with_mark(query: Any, paper: Table, marks: Table) -> Any:
     """Adds the reader's membership and read mark."""
-    own = (marks.c.document_id == paper.c.id) & (marks.c.member_id == member.c.id)
+    is_readers_mark = (marks.c.document_id == paper.c.id) & (marks.c.member_id == member.c.id)
     return (
-        query.outerjoin(marks, own)
+        query.outerjoin(marks, is_readers_mark)
         .add_columns(member.c.cell_id, member.c.id.label("member_id"))
         .add_columns(func.coalesce(marks.c.last_page, 0).label("my_last_page"))
     )

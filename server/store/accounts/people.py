@@ -90,8 +90,8 @@ def change_cell(conn: Connection, cell_id: str, values: Values) -> None:
 
 def cell_has_history(conn: Connection, cell_id: str) -> bool:
     """Whether the cell has ever had members, sessions, permits or committee messages."""
-    addressed = conn.scalar(select(exists().where(dispatch.c.cell_id == cell_id)))
-    return addressed or is_referenced(conn, cell, cell_id)
+    has_messages = conn.scalar(select(exists().where(dispatch.c.cell_id == cell_id)))
+    return has_messages or is_referenced(conn, cell, cell_id)
 
 
 def delete_cell(conn: Connection, cell_id: str) -> None:
@@ -118,19 +118,21 @@ def member_by_id(conn: Connection, member_id: str) -> MemberWithFactor | None:
 
 
 def member_by_phone(conn: Connection, cell_id: str, phone: str) -> MemberWithFactor | None:
-    same = member.c.phone.in_(stored_phone_forms(phone))
-    query = _members().where(member.c.cell_id == cell_id, same).order_by(member.c.phone != phone)
+    has_phone = member.c.phone.in_(stored_phone_forms(phone))
+    query = (
+        _members().where(member.c.cell_id == cell_id, has_phone).order_by(member.c.phone != phone)
+    )
     return fetch_first(conn, MemberWithFactor, query)
 
 
 def _members() -> Any:
-    confirmed = exists().where(
+    has_factor = exists().where(
         factor.c.account_id == member.c.account_id,
         factor.c.confirmed_at.is_not(None),
         factor.c.revoked_at.is_(None),
         factor.c.kind != "recovery",
     )
-    return select(member, confirmed.label("has_factor")).order_by(member.c.created_at, member.c.id)
+    return select(member, has_factor.label("has_factor")).order_by(member.c.created_at, member.c.id)
 
 
 def create_member(conn: Connection, values: Values, day: date | None = None) -> None:
@@ -167,8 +169,10 @@ def record_suspensions(
 
 def record_manager(conn: Connection, account_id: str, now: datetime) -> None:
     """Logs for the peers which roster entry manages an account. Call it after that has changed."""
-    named = (member.c.account_id == account_id) | (member.c.waiting_account_id == account_id)
-    manager = conn.scalar(select(member.c.id).filter_by(control="manages").where(named))
+    names_account = (member.c.account_id == account_id) | (
+        member.c.waiting_account_id == account_id
+    )
+    manager = conn.scalar(select(member.c.id).filter_by(control="manages").where(names_account))
     revocations.record_state(conn, "manager", account_id, now, member=manager or "")
     key_values.forget(conn, MANAGER_LOST + account_id)
 

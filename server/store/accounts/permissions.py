@@ -170,20 +170,20 @@ def session_relations(
     """Returns the relation for each (session, account, its roles); None for an unknown session."""
     sessions = fetch_grouped(conn, _SESSIONS, (session_id for session_id, _, _ in lookups))
     accounts = {account_id for _, account_id, _ in lookups}
-    summoned = fetch_grouped(conn, _SUMMONED, accounts, sessions=list(sessions))
+    summonses_by_account = fetch_grouped(conn, _SUMMONED, accounts, sessions=list(sessions))
     exclusions = fetch_grouped(conn, _EXCLUSION_EVENTS, sessions)
 
     def relation(session_id: str, account_id: str, roles: Roles) -> SessionRelation | None:
         if session_id not in sessions:
             return None
         [(cell_id, stage)] = sessions[session_id]
-        leads = any((name, cell_id) in roles for name in LEADERS)
-        for summoned_to, member_id, person in summoned[account_id]:
-            if summoned_to == session_id:
+        is_leader = any((name, cell_id) in roles for name in LEADERS)
+        for summons_session_id, member_id, person in summonses_by_account[account_id]:
+            if summons_session_id == session_id:
                 exclusion = _exclusion(exclusions[session_id], person)
-                return SessionRelation(cell_id, stage, member_id, leads, exclusion)
-        own_id = member_in(conn, account_id, cell_id) if leads else None
-        return SessionRelation(cell_id, stage, own_id, leads, "")
+                return SessionRelation(cell_id, stage, member_id, is_leader, exclusion)
+        own_id = member_in(conn, account_id, cell_id) if is_leader else None
+        return SessionRelation(cell_id, stage, own_id, is_leader, "")
 
     return [relation(*lookup) for lookup in lookups]
 

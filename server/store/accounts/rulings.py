@@ -154,27 +154,31 @@ def standing_rulings(conn: Connection, body_id: str | None = None) -> Sequence[R
 
 def is_allowed_anywhere(conn: Connection, key: str) -> bool:
     """Returns whether any body's unwithdrawn ruling, own or received, sets this rule to true."""
-    own = _STANDING.with_only_columns(ruling.c.value).where(ruling.c.key == key).order_by(None)
-    upper = select(received_ruling.c.value).filter_by(key=key, withdrawn=None)
-    return any(conn.scalars(own.union_all(upper)).all())
+    own_values = (
+        _STANDING.with_only_columns(ruling.c.value).where(ruling.c.key == key).order_by(None)
+    )
+    received_values = select(received_ruling.c.value).filter_by(key=key, withdrawn=None)
+    return any(conn.scalars(own_values.union_all(received_values)).all())
 
 
 def with_unusable_value(conn: Connection, keys: Collection[str]) -> list[str]:
     """Returns those of these rules that have a ruling which `resolve` would skip for its value."""
-    own = _STANDING.where(ruling.c.key.in_(keys))
-    paired = select(peer.c.id).where(peer.c.removed_at.is_(None))
-    upper = select(received_ruling).filter_by(withdrawn=None)
-    upper = upper.where(received_ruling.c.key.in_(keys), received_ruling.c.peer_id.in_(paired))
+    own_rulings = _STANDING.where(ruling.c.key.in_(keys))
+    paired_peer_ids = select(peer.c.id).where(peer.c.removed_at.is_(None))
+    received_rulings = select(received_ruling).filter_by(withdrawn=None)
+    received_rulings = received_rulings.where(
+        received_ruling.c.key.in_(keys), received_ruling.c.peer_id.in_(paired_peer_ids)
+    )
     rows: list[RulingRow | ReceivedRulingRow] = [
-        *fetch_all(conn, RulingRow, own),
-        *fetch_all(conn, ReceivedRulingRow, upper),
+        *fetch_all(conn, RulingRow, own_rulings),
+        *fetch_all(conn, ReceivedRulingRow, received_rulings),
     ]
-    unusable = {
+    unusable_keys = {
         row.key
         for row in rows
         if not any(rule.accepts(value_of(row)) for rule in ENTRIES if rule.key == row.key)
     }
-    return sorted(unusable)
+    return sorted(unusable_keys)
 
 
 def standing_ids(conn: Connection) -> list[str]:

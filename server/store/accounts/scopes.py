@@ -3,6 +3,7 @@
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, datetime, time
+from typing import NamedTuple
 
 from sqlalchemy import ColumnElement, Connection, FromClause, or_, select, true
 
@@ -17,9 +18,17 @@ from server.store.tables.bodies import cell_body
 from server.store.tables.federation import peer
 from server.store.tables.oversight import followed
 
-Assignments = dict[tuple[Cell, str], dict[str, str]]  # by cell and body: account and name
-Period = tuple[date, date, str]  # since, until, body
+# For each pair of cell and Party body, the names of the assigned officers by account id.
+Assignments = dict[tuple[Cell, str], dict[str, str]]
 INDEXED_CELLS = 500  # more cells than this are found faster by reading the whole table
+
+
+class Period(NamedTuple):
+    """A past period in which a cell was under a Party body."""
+
+    since: date
+    until: date
+    body_id: str
 
 
 def access_scope(
@@ -30,44 +39,57 @@ def access_scope(
     With `only` it is quick to build, and valid for that cell alone.
     """
     tree = tree_on(conn, today)
-    own, below = bodies_overseen(conn, tree, account_id, role)
-    near = None if tree.root in own else own | below
-    placements, past = placement_history(conn, tree, today, only, near)
-    by_body = assignments_by_body(conn, tree, only, near)
+    own_bodies, lower_bodies = bodies_overseen(conn, tree, account_id, role)
+    bodies_to_read = None if tree.root in own_bodies else own_bodies | lower_bodies
+    placements, past_periods = placement_history(conn, tree, today, only, bodies_to_read)
+    assignments = assignments_by_body(conn, tree, only, bodies_to_read)
 
-    def stay(cell: Cell, since: date, until: date, body: str) -> Stay:
-        readable = body in own and account_id in by_body.get((cell, body), (account_id,))
-        return Stay(_midnight(since), _midnight(until), readable or body in below, readable, body)
+    def stay(cell: Cell, period: Period) -> Stay:
+        body = period.body_id
+        officers = assignments.get((cell, body))
+        # A cell without assigned officers is open to every officer of its body.
+        is_readable = body in own_bodies and (officers is None or account_id in officers)
+        shows_figures = is_readable or body in lower_bodies
+        return Stay(
+            _midnight(period.since), _midnight(period.until), shows_figures, is_readable, body
+        )
 
-    former = {
-        cell: stays
-        for cell, periods in past.items()
-        if (stays := [stay(cell, *span) for span in periods if span[2] in own or span[2] in below])
-    }
-    assigned = present_assignments(by_body, placements)
-    scope = AccessScope(account_id, assigned, own=own, below=below, placements=placements)
-    return _with_grants(conn, replace(scope, former=former), today)
+    overseen_bodies = own_bodies | lower_bodies
+    former_stays = {}
+    for cell, periods in past_periods.items():
+        stays = [stay(cell, period) for period in periods if period.body_id in overseen_bodies]
+        if stays:
+            former_stays[cell] = stays
+    officers_by_cell = present_assignments(assignments, placements)
+    scope = AccessScope(
+        account_id, officers_by_cell, own=own_bodies, below=lower_bodies, placements=placements
+    )
+    return _with_grants(conn, replace(scope, former=former_stays), today)
 
 
 def body_scope(conn: Connection, body_id: str, today: date) -> AccessScope:
     """Returns an access scope for exactly the cells directly under this Party body."""
     tree = tree_on(conn, today)
-    own = frozenset(
+    own_bodies = frozenset(
         id_ for id_ in {*tree.bodies, tree.root} if tree.heir(id_) == tree.heir(body_id)
     )
-    placements, _ = placement_history(conn, tree, today, None, None if tree.root in own else own)
-    return AccessScope("", {}, own=own, placements=placements)
+    placements, _ = placement_history(
+        conn, tree, today, None, None if tree.root in own_bodies else own_bodies
+    )
+    return AccessScope("", {}, own=own_bodies, placements=placements)
 
 
 def bodies_overseen(
     conn: Connection, tree: Tree, account_id: str, role: str = "officer"
 ) -> tuple[frozenset[str], frozenset[str]]:
     """Returns the Party bodies where the account has `role`, and those below; merged ones too."""
-    tops = {tree.heir(body_id) for body_id in bodies_of_role(conn, account_id, role)}
+    role_bodies = {tree.heir(body_id) for body_id in bodies_of_role(conn, account_id, role)}
     chains = {body_id: tree.chain(tree.heir(body_id)) for body_id in {*tree.bodies, tree.root}}
     return (
-        frozenset(body_id for body_id, chain in chains.items() if chain[0] in tops),
-        frozenset(body_id for body_id, chain in chains.items() if tops.intersection(chain[1:])),
+        frozenset(body_id for body_id, chain in chains.items() if chain[0] in role_bodies),
+        frozenset(
+            body_id for body_id, chain in chains.items() if role_bodies.intersection(chain[1:])
+        ),
     )
 
 
@@ -82,29 +104,36 @@ def placement_history(
 
     With `bodies`, which must lack the root, only cells that were ever in one of them are read.
     """
-    paired = select(*peer.c["id", "body_id"]).where(peer.c.body_id != "")
-    rows = select(*cell_body.c["peer_id", "cell_id", "since", "until", "body_id"])
+    peer_query = select(*peer.c["id", "body_id"]).where(peer.c.body_id != "")
+    placement_query = select(*cell_body.c["peer_id", "cell_id", "since", "until", "body_id"])
     if only:
-        paired = paired.filter_by(id=only[0])
-        rows = rows.filter_by(peer_id=only[0], cell_id=only[1])
-    of_peers = {peer_id: tree.heir(body) for peer_id, body in conn.execute(paired)}
+        only_peer_id, only_cell_id = only
+        peer_query = peer_query.filter_by(id=only_peer_id)
+        placement_query = placement_query.filter_by(peer_id=only_peer_id, cell_id=only_cell_id)
+    body_by_peer = {peer_id: tree.heir(body) for peer_id, body in conn.execute(peer_query)}
     if bodies is not None and not only:
-        ever = cell_body.alias()
-        placed_there = select(ever.c.cell_id).where(one_of(ever.c.body_id, bodies))
-        paired_there = one_of(cell_body.c.peer_id, [p for p in of_peers if of_peers[p] in bodies])
-        rows = rows.where(cell_body.c.cell_id.in_(placed_there) | paired_there)
-    placed: dict[Cell, str] = {}
-    past: dict[Cell, list[Period]] = {}
-    begun = rows.where(cell_body.c.since <= today).order_by(cell_body.c.since)
-    for peer_id, cell_id, since, until, body in conn.execute(begun):
+        any_placement = cell_body.alias()
+        cells_of_bodies = select(any_placement.c.cell_id).where(
+            one_of(any_placement.c.body_id, bodies)
+        )
+        peer_ids = [peer_id for peer_id, body in body_by_peer.items() if body in bodies]
+        is_peer_of_bodies = one_of(cell_body.c.peer_id, peer_ids)
+        placement_query = placement_query.where(
+            cell_body.c.cell_id.in_(cells_of_bodies) | is_peer_of_bodies
+        )
+    body_by_cell: dict[Cell, str] = {}
+    past_periods: dict[Cell, list[Period]] = {}
+    history_query = placement_query.where(cell_body.c.since <= today).order_by(cell_body.c.since)
+    for peer_id, cell_id, since, until, body in conn.execute(history_query):
         cell = peer_id, cell_id
-        if since > ALWAYS and cell not in past:
-            past[cell] = [(ALWAYS, since, of_peers.get(peer_id, tree.root))]
+        # Before its first placement, a cell was under the body of its installation.
+        if since > ALWAYS and cell not in past_periods:
+            past_periods[cell] = [Period(ALWAYS, since, body_by_peer.get(peer_id, tree.root))]
         if until is None or today < until:
-            placed[cell] = tree.heir(body)
+            body_by_cell[cell] = tree.heir(body)
         else:
-            past.setdefault(cell, []).append((since, until, tree.heir(body)))
-    return Placements(tree.root, placed, of_peers), past
+            past_periods.setdefault(cell, []).append(Period(since, until, tree.heir(body)))
+    return Placements(tree.root, body_by_cell, body_by_peer), past_periods
 
 
 def assignments_by_body(
@@ -114,7 +143,8 @@ def assignments_by_body(
         account, account.c.id == cell_officer.c.account_id
     )
     if only:
-        query = query.where(cell_officer.c.peer_id == only[0], cell_officer.c.cell_id == only[1])
+        peer_id, cell_id = only
+        query = query.where(cell_officer.c.peer_id == peer_id, cell_officer.c.cell_id == cell_id)
     if bodies is not None:
         query = query.where(one_of(cell_officer.c.body_id, bodies))
     assignments: Assignments = {}
@@ -126,17 +156,21 @@ def assignments_by_body(
 
 def present_assignments(named: Assignments, placements: Placements) -> dict[Cell, dict[str, str]]:
     """Returns each cell's assigned officers, ignoring assignments by its former Party bodies."""
-    return {cell: who for (cell, body), who in named.items() if body == placements.body_of(cell)}
+    return {
+        cell: officers
+        for (cell, body), officers in named.items()
+        if body == placements.body_of(cell)
+    }
 
 
 def _with_grants(conn: Connection, scope: AccessScope, today: date) -> AccessScope:
     """Adds an officer's temporary read grants to the scope, unless a cell's move voided them."""
-    same = (followed.c.peer_id == reading_grant.c.peer_id) & (
+    is_same_session = (followed.c.peer_id == reading_grant.c.peer_id) & (
         followed.c.session_id == reading_grant.c.session_id
     )
     query = (
         select(*reading_grant.c["peer_id", "cell_id", "session_id"], followed.c.starts_at)
-        .outerjoin(followed, same)
+        .outerjoin(followed, is_same_session)
         .where(reading_grant.c.account_id == scope.account_id, reading_grant.c.until >= today)
         .where(reading_grant.c.ended_at.is_(None))
     )
@@ -160,8 +194,8 @@ def scope_filter(scope: AccessScope, table: FromClause) -> ColumnElement[bool]:
 
     The table must have the columns `peer_id`, `cell_id`, `session_id` and `starts_at`.
     """
-    whole = cell_filter(scope, table, scope.covers_cell)
-    return or_(whole, *_single_sessions(scope, table, lambda stay: stay.readable))
+    in_whole_cell = cell_filter(scope, table, scope.covers_cell)
+    return or_(in_whole_cell, *_single_sessions(scope, table, lambda stay: stay.readable))
 
 
 def work_filter(scope: AccessScope, table: FromClause) -> ColumnElement[bool]:
@@ -171,8 +205,8 @@ def work_filter(scope: AccessScope, table: FromClause) -> ColumnElement[bool]:
 
 def figures_filter(scope: AccessScope, table: FromClause) -> ColumnElement[bool]:
     """Returns an SQL condition for the sessions whose statistics the officer may see."""
-    whole = cell_filter(scope, table, scope.sees_cell_figures)
-    return or_(whole, *_single_sessions(scope, table, lambda stay: stay.figures))
+    in_whole_cell = cell_filter(scope, table, scope.sees_cell_figures)
+    return or_(in_whole_cell, *_single_sessions(scope, table, lambda stay: stay.figures))
 
 
 def cell_filter(
@@ -180,42 +214,58 @@ def cell_filter(
 ) -> ColumnElement[bool]:
     """Converts a per-cell access check into an SQL condition on `peer_id` and `cell_id`.
 
-    All cells of an installation get the same answer, except those that the scope names.
+    The condition lists only exceptions. The check is asked about an unknown installation, which
+    gives the default answer, then about an unknown cell of each installation, and last about
+    each cell that the scope names. An empty id stands for the unknown installation or cell.
     """
-    of_peers = scope.placements.of_peers
-    by_default = {peer_id: wanted((peer_id, "")) for peer_id in of_peers}
-    unpaired = wanted(("", ""))
-    differing = [peer_id for peer_id in of_peers if by_default[peer_id] != unpaired]
-    of_peer = one_of(table.c.peer_id, differing)
-    added: list[Cell] = []
-    removed: list[Cell] = []
+    body_by_peer = scope.placements.of_peers
+    answer_by_peer = {peer_id: wanted((peer_id, "")) for peer_id in body_by_peer}
+    default_answer = wanted(("", ""))
+    differing_peer_ids = [
+        peer_id for peer_id in body_by_peer if answer_by_peer[peer_id] != default_answer
+    ]
+    is_differing_peer = one_of(table.c.peer_id, differing_peer_ids)
+    added_cells: list[Cell] = []
+    removed_cells: list[Cell] = []
     for cell in {*scope.placements.placed, *scope.assigned, *scope.cells, *scope.former}:
-        if (answer := wanted(cell)) != by_default.get(cell[0], unpaired):
-            (added if answer else removed).append(cell)
-    kept = ~one_of(_key(table), ["/".join(cell) for cell in removed]) if removed else true()
-    return or_((~of_peer if unpaired else of_peer) & kept, among_cells(table, added))
+        peer_id, _ = cell
+        answer = wanted(cell)
+        if answer == answer_by_peer.get(peer_id, default_answer):
+            continue
+        if answer:
+            added_cells.append(cell)
+        else:
+            removed_cells.append(cell)
+    is_not_removed = (
+        ~one_of(_cell_key(table), ["/".join(cell) for cell in removed_cells])
+        if removed_cells
+        else true()
+    )
+    is_allowed_by_peer = ~is_differing_peer if default_answer else is_differing_peer
+    return or_(is_allowed_by_peer & is_not_removed, among_cells(table, added_cells))
 
 
 def among_cells(table: FromClause, cells: Collection[Cell]) -> ColumnElement[bool]:
     """Returns an SQL condition for these cells, which can use an index if they are few."""
-    exact = one_of(_key(table), ["/".join(cell) for cell in cells])
+    exact_condition = one_of(_cell_key(table), ["/".join(cell) for cell in cells])
     if len(cells) > INDEXED_CELLS:
-        return exact
-    peers = {cell[0] for cell in cells}
-    ids = {cell[1] for cell in cells}
-    indexed = one_of(table.c.peer_id, peers) & one_of(table.c.cell_id, ids)
-    return indexed & exact if len(peers) > 1 else indexed
+        return exact_condition
+    peer_ids = {peer_id for peer_id, _ in cells}
+    cell_ids = {cell_id for _, cell_id in cells}
+    indexed_condition = one_of(table.c.peer_id, peer_ids) & one_of(table.c.cell_id, cell_ids)
+    return indexed_condition & exact_condition if len(peer_ids) > 1 else indexed_condition
 
 
 def _single_sessions(
     scope: AccessScope, table: FromClause, wanted: Callable[[Stay], bool]
 ) -> Iterator[ColumnElement[bool]]:
+    """Yields conditions for granted sessions, and for those from a cell's former stays in scope."""
     yield one_of(table.c.session_id, scope.sessions)
-    for (since, until), cells in _by_period(scope, wanted).items():
+    for (since, until), cells in _cells_by_period(scope, wanted).items():
         yield among_cells(table, cells) & (table.c.starts_at >= since) & (table.c.starts_at < until)
 
 
-def _by_period(
+def _cells_by_period(
     scope: AccessScope, wanted: Callable[[Stay], bool]
 ) -> Mapping[tuple[datetime, datetime], Sequence[Cell]]:
     cells: dict[tuple[datetime, datetime], list[Cell]] = {}
@@ -226,5 +276,5 @@ def _by_period(
     return cells
 
 
-def _key(table: FromClause) -> ColumnElement[str]:
+def _cell_key(table: FromClause) -> ColumnElement[str]:
     return table.c.peer_id.concat("/").concat(table.c.cell_id)

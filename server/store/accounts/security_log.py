@@ -29,7 +29,7 @@ def write_audit(
     address: str = "",
     command: bool = False,
 ) -> None:
-    """Logs what `account_id` did to the account `about`. `command`: at the command line.
+    """Logs what `account_id` did to the account `about`, at the command line if `command`.
 
     Entries without a subject, such as sign-ins, can be repeated at will by any account. After the
     first ones of an hour they are counted by address.
@@ -37,8 +37,12 @@ def write_audit(
     entry = {"at": now, "account_id": account_id, "action": action, "subject": subject}
     source = {"address": address[:64], "origin": "command" if command else "server"}
     # The concatenation keeps the planner on the account's index.
-    same = audit.c.account_id == account_id, audit.c.action.concat("") == action
-    if account_id and not (subject or about) and _rows_in_window(conn, now, *same) >= MAX_SINGLE:
+    same_action_conditions = audit.c.account_id == account_id, audit.c.action.concat("") == action
+    if (
+        account_id
+        and not (subject or about)
+        and _rows_in_window(conn, now, *same_action_conditions) >= MAX_SINGLE
+    ):
         counter = f"{window_start(now):%Y%m%d%H} {action} {account_id} {source['address']}"
         _count(conn, counter, {**entry, **source})
     else:
@@ -72,16 +76,16 @@ def write_failure(
         raise ValueError(f"{action} does not start with {FAILED}")
     start = window_start(now)
     address = address[:64]
-    rows = _rows_in_window(conn, now, audit.c.action == action)
-    if rows < MAX_SINGLE:
+    row_count = _rows_in_window(conn, now, audit.c.action == action)
+    if row_count < MAX_SINGLE:
         write_audit(conn, now, None, action, route, about=about, address=address)
         return
-    shared = f"{start:%Y%m%d%H} {action}"
-    counter = f"{shared} {about or ''} {'' if about else address}"
-    if rows >= (MAX_BY_ACCOUNT if about else MAX_BY_ADDRESS):
-        staff = exists().where(role.c.account_id == (about or ""), role.c.cell_id.is_(None))
-        if not conn.scalar(select(exists().where(audit.c.counter == counter) | staff)):
-            counter = shared
+    shared_counter = f"{start:%Y%m%d%H} {action}"
+    counter = f"{shared_counter} {about or ''} {'' if about else address}"
+    if row_count >= (MAX_BY_ACCOUNT if about else MAX_BY_ADDRESS):
+        is_staff = exists().where(role.c.account_id == (about or ""), role.c.cell_id.is_(None))
+        if not conn.scalar(select(exists().where(audit.c.counter == counter) | is_staff)):
+            counter = shared_counter
             about = None
     _count(conn, counter, {"at": now, "action": action, "about_id": about, "address": address})
 
@@ -94,7 +98,7 @@ def _rows_in_window(conn: Connection, now: datetime, *where: ColumnElement[bool]
 
 def _count(conn: Connection, counter: str, entry: Values) -> None:
     values = {"origin": "server", **entry, "counter": counter}
-    first = dialect_insert(conn.dialect.name, audit).values(values)
+    statement = dialect_insert(conn.dialect.name, audit).values(values)
     common_address = case((audit.c.address == entry["address"], audit.c.address), else_="")
-    again = {"times": audit.c.times + 1, "address": common_address}
-    conn.execute(first.on_conflict_do_update(index_elements=["counter"], set_=again))
+    repeat_values = {"times": audit.c.times + 1, "address": common_address}
+    conn.execute(statement.on_conflict_do_update(index_elements=["counter"], set_=repeat_values))

@@ -21,8 +21,8 @@ def create(
     conn: Connection, values: dict[str, Any], now: datetime, lasts: timedelta = IDLE
 ) -> None:
     """Inserts a sign-in from id, token_hash, account_id, device and optionally how it began."""
-    more = {"created_at": now, "last_seen_at": now, "expires_at": now + lasts}
-    conn.execute(insert(sign_in).values(**values, **more))
+    times = {"created_at": now, "last_seen_at": now, "expires_at": now + lasts}
+    conn.execute(insert(sign_in).values(**values, **times))
 
 
 def exists(conn: Connection, sign_in_id: str) -> bool:
@@ -55,10 +55,10 @@ def complete_by_provider(
 
 def touch(conn: Connection, sign_in_id: str, now: datetime) -> None:
     """Restarts a sign-in's idle timeout, up to its maximum lifetime."""
-    own = select(*sign_in.c["account_id", "created_at", "factor_at", "expires_at"]).filter_by(
+    query = select(*sign_in.c["account_id", "created_at", "factor_at", "expires_at"]).filter_by(
         id=sign_in_id
     )
-    row = conn.execute(own).first()
+    row = conn.execute(query).first()
     if row is None:
         return
     limit = max(row.created_at + USUAL, (row.factor_at or row.created_at) + IDLE)
@@ -96,9 +96,9 @@ def record_step_up(conn: Connection, sign_in_id: str, now: datetime) -> None:
 
 def record_activity(conn: Connection, sign_in_id: str, at: datetime) -> None:
     """Moves an unlocked sign-in's last activity forward."""
-    earlier = sign_in.c.active_at.is_(None) | (sign_in.c.active_at < at)
-    unlocked = update(sign_in).filter_by(id=sign_in_id, locked=False)
-    conn.execute(unlocked.where(earlier).values(active_at=at))
+    is_older = sign_in.c.active_at.is_(None) | (sign_in.c.active_at < at)
+    statement = update(sign_in).filter_by(id=sign_in_id, locked=False)
+    conn.execute(statement.where(is_older).values(active_at=at))
 
 
 def lock(conn: Connection, sign_in_id: str, active_at: datetime | None) -> bool:
@@ -123,14 +123,14 @@ def set_challenge(conn: Connection, sign_in_id: str, challenge: str, until: date
 
 def consume_challenge(conn: Connection, sign_in_id: str, now: datetime) -> str | None:
     """Returns the pending challenge and consumes it: it is single-use, even in a race."""
-    waits = (sign_in.c.id == sign_in_id) & (sign_in.c.challenge_until > now)
-    challenge = conn.execute(select(sign_in.c.challenge).where(waits)).scalar()
-    taken = conn.execute(
+    is_pending = (sign_in.c.id == sign_in_id) & (sign_in.c.challenge_until > now)
+    challenge = conn.execute(select(sign_in.c.challenge).where(is_pending)).scalar()
+    result = conn.execute(
         update(sign_in)
         .where(sign_in.c.id == sign_in_id, sign_in.c.challenge == challenge)
         .values(challenge=None)
     )
-    return challenge if taken.rowcount == 1 else None
+    return challenge if result.rowcount == 1 else None
 
 
 def list_active(conn: Connection, account_id: str, now: datetime) -> Sequence[SignInRow]:
@@ -151,7 +151,7 @@ def list_active(conn: Connection, account_id: str, now: datetime) -> Sequence[Si
 
 def revoke(conn: Connection, account_id: str, sign_in_id: str, now: datetime) -> bool:
     """Revokes one of the account's sign-ins. Returns False if there is no such sign-in."""
-    done = conn.execute(
+    result = conn.execute(
         update(sign_in)
         .where(
             sign_in.c.id == sign_in_id,
@@ -161,7 +161,7 @@ def revoke(conn: Connection, account_id: str, sign_in_id: str, now: datetime) ->
         .values(revoked_at=now)
     )
     forget_revoked(conn)
-    return done.rowcount == 1
+    return result.rowcount == 1
 
 
 def end(conn: Connection, sign_in_id: str, now: datetime) -> None:
@@ -184,9 +184,9 @@ def supersede(conn: Connection, sign_in_id: str, account_id: str, now: datetime)
 
 def expire_passkey_alone(conn: Connection, account_id: str, now: datetime) -> None:
     """Ends the account's sign-ins without a password, as `supersede` ends a browser's own."""
-    alone = update(sign_in).filter_by(account_id=account_id, passkey_alone=True)
-    running = alone.where(sign_in.c.expires_at > now)
-    conn.execute(running.values(expires_at=now, token_hash=sign_in.c.id))
+    passkey_update = update(sign_in).filter_by(account_id=account_id, passkey_alone=True)
+    unexpired_update = passkey_update.where(sign_in.c.expires_at > now)
+    conn.execute(unexpired_update.values(expires_at=now, token_hash=sign_in.c.id))
 
 
 def revoke_all(conn: Connection, account_id: str, now: datetime, but: str | None = None) -> int:

@@ -76,10 +76,12 @@ def to_destroy(conn: Connection) -> Sequence[KeptRecordingRow]:
 
 def pending(conn: Connection) -> Sequence[str]:
     """Returns the sessions whose recording has a destruction request, then those on hold."""
-    either = or_(kept.c.asked.is_not(None), kept.c.hold.is_not(None))
+    has_request_or_hold = or_(kept.c.asked.is_not(None), kept.c.hold.is_not(None))
     # After a restore, a hold can be back before its session.
-    known = kept.c.session_id.in_(select(session.c.id).union(select(inbox.c.session_id)))
-    query = select(kept.c.session_id).where(either, known, kept.c.wiped_at.is_(None))
+    is_known_session = kept.c.session_id.in_(select(session.c.id).union(select(inbox.c.session_id)))
+    query = select(kept.c.session_id).where(
+        has_request_or_hold, is_known_session, kept.c.wiped_at.is_(None)
+    )
     return conn.execute(query.order_by(kept.c.asked.is_(None), kept.c.session_id)).scalars().all()
 
 
@@ -111,13 +113,15 @@ class RetainedSession(RetentionSubject):
 
 def subject(conn: Connection, session_id: str) -> RetainedSession | None:
     """Returns a local or reported session with its recording's retention state, if any."""
-    known = _subjects()
-    decided = kept.c[
+    subjects = _subjects()
+    decision_columns = kept.c[
         "hold", "asked", "approved", "waits", "certificate", "wiped_at", "cells_certificate"
     ]
-    query = select(known, *decided).outerjoin_from(known, kept, kept.c.session_id == known.c.id)
+    query = select(subjects, *decision_columns).outerjoin_from(
+        subjects, kept, kept.c.session_id == subjects.c.id
+    )
     return fetch_first(
-        conn, RetainedSession, query.where(known.c.id == session_id).order_by(known.c.since)
+        conn, RetainedSession, query.where(subjects.c.id == session_id).order_by(subjects.c.since)
     )
 
 
@@ -137,7 +141,7 @@ def _subjects() -> Subquery:
 
     `since` is the recording's end or, at a committee, the report's arrival; null if none has ended.
     """
-    local = (
+    local_sessions = (
         select(
             session.c.id,
             session.c.title,
@@ -151,18 +155,22 @@ def _subjects() -> Subquery:
         .outerjoin(recording, recording.c.session_id == session.c.id)
         .where(session.c.stage != REHEARSAL)
     )
-    same = and_(followed.c.peer_id == inbox.c.peer_id, followed.c.session_id == inbox.c.session_id)
+    is_same_session = and_(
+        followed.c.peer_id == inbox.c.peer_id, followed.c.session_id == inbox.c.session_id
+    )
     columns = (func.coalesce(followed.c[name], "") for name in ("title", "cell_id", "cell_name"))
-    recorded = or_(
+    has_recording = or_(
         followed.c.status[("recorded", "head")].as_string().is_not(None),
         exists().where(
             received_file.c.peer_id == inbox.c.peer_id,
             received_file.c.session_id == inbox.c.session_id,
         ),
     )
-    since = case((recorded, inbox.c.received_at))
-    reported = select(inbox.c.session_id, *columns, since, inbox.c.peer_id, inbox.c.state)
-    return local.union_all(reported.outerjoin_from(inbox, followed, same)).subquery()
+    since = case((has_recording, inbox.c.received_at))
+    reported_sessions = select(inbox.c.session_id, *columns, since, inbox.c.peer_id, inbox.c.state)
+    return local_sessions.union_all(
+        reported_sessions.outerjoin_from(inbox, followed, is_same_session)
+    ).subquery()
 
 
 def all_sessions(conn: Connection) -> Sequence[str]:
@@ -220,8 +228,8 @@ def upcoming_sessions(conn: Connection, since: datetime, also: str) -> Sequence[
     minutes = select(func.sum(agenda_item.c.minutes)).where(
         agenda_item.c.session_id == session.c.id
     )
-    recorded = session.c.mode != "in_room"
-    convened = and_(session.c.stage.in_(("convened", "waiting")), session.c.starts_at >= since)
+    is_recorded = session.c.mode != "in_room"
+    is_upcoming = and_(session.c.stage.in_(("convened", "waiting")), session.c.starts_at >= since)
     query = select(
         session.c.id,
         session.c.starts_at,
@@ -229,5 +237,5 @@ def upcoming_sessions(conn: Connection, since: datetime, also: str) -> Sequence[
         minutes.scalar_subquery().label("minutes"),
     )
     return fetch_all(
-        conn, PlannedSession, query.where(recorded, or_(convened, session.c.id == also))
+        conn, PlannedSession, query.where(is_recorded, or_(is_upcoming, session.c.id == also))
     )

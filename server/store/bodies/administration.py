@@ -42,13 +42,17 @@ class Managed:
 def managed_by(conn: Connection, account_id: str | None, day: date) -> Managed:
     """Returns the Party bodies that an account administers; all for None (the command line)."""
     tree = tree_on(conn, day)
-    existing = tree.subtree([tree.root])
+    existing_ids = tree.subtree([tree.root])
     if account_id is None or bodies_of_role(conn, account_id, "administrator"):
-        return Managed(tree, True, existing, frozenset(tree.bodies) - existing)
-    bodies = tree.subtree(bodies_of_role(conn, account_id, BODY_ADMINISTRATOR) & existing)
-    last = last_parents(conn) if bodies else {}
-    ended = {id_ for id_, parent in last.items() if {tree.heir(id_), tree.heir(parent)} & bodies}
-    return Managed(tree, False, bodies, frozenset(ended - existing))
+        return Managed(tree, True, existing_ids, frozenset(tree.bodies) - existing_ids)
+    bodies = tree.subtree(bodies_of_role(conn, account_id, BODY_ADMINISTRATOR) & existing_ids)
+    last_parent_by_body = last_parents(conn) if bodies else {}
+    related_ids = {
+        id_
+        for id_, parent in last_parent_by_body.items()
+        if {tree.heir(id_), tree.heir(parent)} & bodies
+    }
+    return Managed(tree, False, bodies, frozenset(related_ids - existing_ids))
 
 
 def last_parents(conn: Connection) -> dict[str, str]:
@@ -143,11 +147,11 @@ def staff_in(conn: Connection, bodies: Collection[str]) -> list[StaffRoleHeld]:
 
 def accounts_within(bodies: Collection[str], day: date) -> CompoundSelect[Any]:
     """Returns a subquery for the members of these bodies' cells, and for their staff."""
-    placed = select(cell_body.c.body_id).filter_by(peer_id="", cell_id=member.c.cell_id)
-    body_id = func.coalesce(placed.where(on_day(cell_body, day)).scalar_subquery(), OWN_BODY)
+    placement = select(cell_body.c.body_id).filter_by(peer_id="", cell_id=member.c.cell_id)
+    body_id = func.coalesce(placement.where(on_day(cell_body, day)).scalar_subquery(), OWN_BODY)
     staff = select(role.c.account_id).where(role.c.role.in_(STAFF), ROLE_BODY.in_(bodies))
-    named = func.coalesce(member.c.account_id, member.c.waiting_account_id)
-    return select(named).where(body_id.in_(bodies)).union(staff)
+    account_id = func.coalesce(member.c.account_id, member.c.waiting_account_id)
+    return select(account_id).where(body_id.in_(bodies)).union(staff)
 
 
 def pass_peers_on(conn: Connection, body_id: str, successor_id: str) -> None:
@@ -161,18 +165,20 @@ def is_committee_above(conn: Connection, peer_id: str) -> bool:
 
 def body_has_history(conn: Connection, body_id: str) -> bool:
     """Returns whether a body is referenced anywhere beyond its creation and pairing codes."""
-    own = {body_parent.c.body_id, tree_change.c.body_id, enrolment_code.c.body_id}
+    ignored_columns = {body_parent.c.body_id, tree_change.c.body_id, enrolment_code.c.body_id}
     names = ("body_id", "parent_id", "successor_id", "other_id")
     columns = [
         column
         for table in whole_schema().tables.values()
         for column in table.c
-        if column.name in names and column not in own and table is not role
+        if column.name in names and column not in ignored_columns and table is not role
     ]
     holders = role.join(account, account.c.id == role.c.account_id)
-    used = role.c.ended_at.is_(None) | account.c.password_hash.is_not(None)
-    staffed = select(role.c.id).select_from(holders).where(role.c.body_id == body_id, used)
-    if conn.scalar(select(staffed.exists())):
+    is_used_role = role.c.ended_at.is_(None) | account.c.password_hash.is_not(None)
+    staff_roles = (
+        select(role.c.id).select_from(holders).where(role.c.body_id == body_id, is_used_role)
+    )
+    if conn.scalar(select(staff_roles.exists())):
         return True
     return any(conn.scalar(select(exists().where(column == body_id))) for column in columns)
 

@@ -58,9 +58,11 @@ def tree_on(conn: Connection, day: date) -> Tree:
 
 def placements_on(conn: Connection, day: date) -> Placements:
     query = select(*cell_body.c["peer_id", "cell_id", "body_id"]).where(on_day(cell_body, day))
-    placed = {(peer_id, cell_id): body_id for peer_id, cell_id, body_id in conn.execute(query)}
-    paired = conn.execute(select(*peer.c["id", "body_id"]).where(peer.c.body_id != ""))
-    return Placements(own_body(conn), placed, {row.id: row.body_id for row in paired})
+    body_by_cell = {
+        (peer_id, cell_id): body_id for peer_id, cell_id, body_id in conn.execute(query)
+    }
+    peer_rows = conn.execute(select(*peer.c["id", "body_id"]).where(peer.c.body_id != ""))
+    return Placements(own_body(conn), body_by_cell, {row.id: row.body_id for row in peer_rows})
 
 
 _PLACED = select(cell_body.c.body_id).where(
@@ -107,9 +109,9 @@ def create_root(conn: Connection, installation_id: str, name: str) -> None:
 
 def name_unnamed_root(conn: Connection, name: str) -> None:
     """Names a root body that was created before its installation had a name."""
-    unnamed = (body.c.id == OWN_BODY) & (body.c.name == DEFAULT_INSTALLATION_NAME)
+    is_unnamed_root = (body.c.id == OWN_BODY) & (body.c.name == DEFAULT_INSTALLATION_NAME)
     if name != DEFAULT_INSTALLATION_NAME:
-        conn.execute(update(body).where(unnamed).values(name=name))
+        conn.execute(update(body).where(is_unnamed_root).values(name=name))
 
 
 def create_body(conn: Connection, new: Body, parent_id: str) -> None:

@@ -33,24 +33,26 @@ def put_sent(
         cell: _row(cell[0], envelope, now) | {"body_id": body_id}
         for cell, (body_id, envelope) in sent.items()
     }
-    same = one_of(dispatch.c.id, [row["id"] for row in rows.values()])
-    before = set(conn.scalars(select(dispatch.c.id).where(same)))
-    new = [cell for cell, row in rows.items() if row["id"] not in before]
-    for peer_id, cells in groupby(sorted(new), key=lambda cell: cell[0]):
+    has_same_id = one_of(dispatch.c.id, [row["id"] for row in rows.values()])
+    existing_ids = set(conn.scalars(select(dispatch.c.id).where(has_same_id)))
+    new_cells = [cell for cell, row in rows.items() if row["id"] not in existing_ids]
+    for peer_id, cells in groupby(sorted(new_cells), key=lambda cell: cell[0]):
         comparisons.mark_changed(conn, peer_id, *(rows[cell]["id"] for cell in cells))
-    return new if insert_if_absent(conn, dispatch, *(rows[cell] for cell in new)) else []
+    return (
+        new_cells if insert_if_absent(conn, dispatch, *(rows[cell] for cell in new_cells)) else []
+    )
 
 
 def _row(peer_id: str, envelope: Envelope, now: datetime) -> dict[str, Any]:
-    parsed = parse_dispatch(envelope)
-    values = parsed.model_dump(include={"id", "cell_id", "session_id", "kind", "about"})
-    values["body_id"] = parsed.receiver if parsed.kind in REPLIES else parsed.sender
+    message = parse_dispatch(envelope)
+    values = message.model_dump(include={"id", "cell_id", "session_id", "kind", "about"})
+    values["body_id"] = message.receiver if message.kind in REPLIES else message.sender
     return {**values, **envelope.model_dump(), "peer_id": peer_id, "kept_at": now}
 
 
-def find(conn: Connection, /, **having: str) -> list[Envelope]:
+def find(conn: Connection, /, **column_values: str) -> list[Envelope]:
     """Returns the signed messages that match these column values, oldest first."""
-    query = select(*dispatch.c["body", "spki", "signature"]).filter_by(**having)
+    query = select(*dispatch.c["body", "spki", "signature"]).filter_by(**column_values)
     return [Envelope(**row) for row in conn.execute(query.order_by(dispatch.c.kept_at)).mappings()]
 
 
@@ -100,26 +102,30 @@ class Unanswered:
 
 def awaiting_answer(conn: Connection, scope: AccessScope) -> Sequence[Unanswered]:
     """Counts, per session, the cells' replies and petitions that still await an officer."""
-    other = dispatch.alias()
-    to_finding = exists().where(other.c.id == dispatch.c.about, other.c.kind == "finding")
-    from_cell = ((dispatch.c.kind == "answer") & to_finding) | (dispatch.c.kind == "explanation")
-    concluded = exists().where(
-        other.c.session_id == dispatch.c.session_id,
-        other.c.kind == "conclusion",
-        other.c.body.contains(dispatch.c.id),
+    related_dispatch = dispatch.alias()
+    answers_finding = exists().where(
+        related_dispatch.c.id == dispatch.c.about, related_dispatch.c.kind == "finding"
     )
-    answered = exists().where(
-        other.c.session_id == petition.c.session_id,
-        other.c.kind == "petition_answer",
-        other.c.about == petition.c.id,
+    is_cell_reply = ((dispatch.c.kind == "answer") & answers_finding) | (
+        dispatch.c.kind == "explanation"
     )
-    passed = exists().where(
+    is_concluded = exists().where(
+        related_dispatch.c.session_id == dispatch.c.session_id,
+        related_dispatch.c.kind == "conclusion",
+        related_dispatch.c.body.contains(dispatch.c.id),
+    )
+    is_answered = exists().where(
+        related_dispatch.c.session_id == petition.c.session_id,
+        related_dispatch.c.kind == "petition_answer",
+        related_dispatch.c.about == petition.c.id,
+    )
+    is_referred = exists().where(
         referral.c.session_id == petition.c.session_id, referral.c.about == petition.c.id
     )
 
-    def counted(kind: str, table: Any, *open_: Any) -> Sequence[Unanswered]:
-        met = func.coalesce(followed.c.opened_at, summary.c.starts_at).label("meets_at")
-        keys = *summary.c["session_id", "cell_name", "starts_at"], met
+    def count_by_session(kind: str, table: Any, *conditions: Any) -> Sequence[Unanswered]:
+        meets_at = func.coalesce(followed.c.opened_at, summary.c.starts_at).label("meets_at")
+        keys = *summary.c["session_id", "cell_name", "starts_at"], meets_at
         query = (
             select(*keys, literal(kind).label("kind"), func.count().label("count"))
             .join_from(table, summary, summary.c.session_id == table.c.session_id)
@@ -128,11 +134,11 @@ def awaiting_answer(conn: Connection, scope: AccessScope) -> Sequence[Unanswered
                 (followed.c.peer_id == summary.c.peer_id)
                 & (followed.c.session_id == summary.c.session_id),
             )
-            .where(*open_, summary.c.peer_id != "", work_filter(scope, summary))
+            .where(*conditions, summary.c.peer_id != "", work_filter(scope, summary))
         )
         return fetch_all(conn, Unanswered, query.group_by(*keys).order_by(summary.c.starts_at))
 
     return [
-        *counted("answered", dispatch, from_cell, ~concluded),
-        *counted("petition", petition, ~answered, ~passed),
+        *count_by_session("answered", dispatch, is_cell_reply, ~is_concluded),
+        *count_by_session("petition", petition, ~is_answered, ~is_referred),
     ]

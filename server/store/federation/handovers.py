@@ -27,9 +27,9 @@ def mark_requested(
     conn: Connection, peer_id: str, session_ids: Collection[str], now: datetime
 ) -> None:
     """Queues the requested recordings that are finished and were reported to this committee."""
-    reported = is_reported(peer_id, recording.c.session_id)
-    finished = recording.c.finished_at.is_not(None) & reported
-    query = select(recording.c.session_id).where(recording.c.session_id.in_(session_ids), finished)
+    was_reported = is_reported(peer_id, recording.c.session_id)
+    is_ready = recording.c.finished_at.is_not(None) & was_reported
+    query = select(recording.c.session_id).where(recording.c.session_id.in_(session_ids), is_ready)
     for session_id in conn.execute(query).scalars().all():
         begin(conn, session_id, now)
 
@@ -46,8 +46,8 @@ def to_send(conn: Connection, peer_id: str) -> Sequence[str]:
 
 def record_offer(conn: Connection, session_id: str, files: int, size: int, now: datetime) -> None:
     """Records how many files and bytes of a recording remain to upload; none marks it done."""
-    left = {"files_left": files, "bytes_left": size, "changed_at": now}
-    _change(conn, session_id, **left, **({} if files else {"state": "done"}))
+    remainder = {"files_left": files, "bytes_left": size, "changed_at": now}
+    _change(conn, session_id, **remainder, **({} if files else {"state": "done"}))
 
 
 def get_handover(conn: Connection, session_id: str) -> HandoverRow | None:

@@ -34,9 +34,9 @@ def queue(
 ) -> None:
     """Adds a waiting message that is due at once."""
     content = {"sha256": sha256, "blob": blob, "body": body}
-    about = {"id": message_id, "peer_id": peer_id, "kind": kind, "session_id": session_id}
+    identity = {"id": message_id, "peer_id": peer_id, "kind": kind, "session_id": session_id}
     times = {"created_at": now, "next_try_at": now}
-    conn.execute(insert(outbox).values(**about, **content, **times, state="waiting"))
+    conn.execute(insert(outbox).values(**identity, **content, **times, state="waiting"))
 
 
 def queue_differences(
@@ -48,17 +48,17 @@ def queue_differences(
     now: datetime,
 ) -> None:
     """Replaces the queued sync messages for the `compared` records, keeping existing backoffs."""
-    stale = (
+    stale_conditions = (
         one_of(outbox.c.subject, compared),
         ~one_of(outbox.c.id, [str(row["id"]) for row in rows]),
     )
-    conn.execute(delete(outbox).filter_by(peer_id=peer_id, kind=kind).where(*stale))
-    same = {"peer_id": peer_id, "kind": kind, "state": "waiting", "next_try_at": now}
-    in_order = (
-        {**same, **row, "created_at": now + timedelta(microseconds=index)}
+    conn.execute(delete(outbox).filter_by(peer_id=peer_id, kind=kind).where(*stale_conditions))
+    common_values = {"peer_id": peer_id, "kind": kind, "state": "waiting", "next_try_at": now}
+    ordered_rows = (
+        {**common_values, **row, "created_at": now + timedelta(microseconds=index)}
         for index, row in enumerate(rows)
     )
-    insert_if_absent(conn, outbox, *in_order)
+    insert_if_absent(conn, outbox, *ordered_rows)
 
 
 def get(conn: Connection, message_id: str) -> OutboxRow | None:
@@ -122,8 +122,8 @@ def record_failure(
     conn: Connection, message_id: str, next_try_at: datetime, error: str, fault: bool
 ) -> None:
     values = {"next_try_at": next_try_at, "error": error, "fault": fault}
-    changed = update(outbox).filter_by(id=message_id)
-    conn.execute(changed.values(**values, attempts=outbox.c.attempts + 1))
+    statement = update(outbox).filter_by(id=message_id)
+    conn.execute(statement.values(**values, attempts=outbox.c.attempts + 1))
 
 
 def explain(conn: Connection, message_id: str, reason: str) -> None:
@@ -133,8 +133,8 @@ def explain(conn: Connection, message_id: str, reason: str) -> None:
 
 def forget_failures(conn: Connection, message_ids: Collection[str]) -> None:
     """Deletes these messages' retry rows from the outbox, except for reports and schedules."""
-    unqueued = outbox.c.kind.not_in(QUEUED_KINDS)
-    conn.execute(delete(outbox).where(outbox.c.id.in_(message_ids), unqueued))
+    is_retry_row = outbox.c.kind.not_in(QUEUED_KINDS)
+    conn.execute(delete(outbox).where(outbox.c.id.in_(message_ids), is_retry_row))
 
 
 def acknowledge(conn: Connection, message_id: str, receipt: str | None = None) -> None:
@@ -176,5 +176,5 @@ def set_backoff(conn: Connection, state: PeerBackoffRow) -> None:
 def end_backoff(conn: Connection, peer_id: str, now: datetime) -> None:
     """Clears a peer's backoff and makes all its waiting messages due now."""
     conn.execute(delete(peer_backoff).filter_by(peer_id=peer_id))
-    postponed = update(outbox).where(_WAITING, outbox.c.next_try_at > now)
-    conn.execute(postponed.filter_by(peer_id=peer_id).values(next_try_at=now))
+    statement = update(outbox).where(_WAITING, outbox.c.next_try_at > now)
+    conn.execute(statement.filter_by(peer_id=peer_id).values(next_try_at=now))

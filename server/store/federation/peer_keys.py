@@ -37,7 +37,7 @@ def replace_key(
 
     The proof, as JSON, is either a `rotation` signed by the old key or our signed `acceptance`.
     """
-    done = conn.execute(
+    result = conn.execute(
         update(peer)
         .where(
             peer.c.id == old.id,
@@ -46,30 +46,32 @@ def replace_key(
         )
         .values(key_id=key_id, spki=spki)
     )
-    if done.rowcount == 0:
+    if result.rowcount == 0:
         return False
-    gone = {"peer_id": old.id, "key_id": old.key_id, "spki": old.spki}
+    old_key = {"peer_id": old.id, "key_id": old.key_id, "spki": old.spki}
     proofs = {"rotation": rotation, "acceptance": acceptance}
-    conn.execute(insert(former_key).values(**gone, **proofs, ended_at=now, how=how))
+    conn.execute(insert(former_key).values(**old_key, **proofs, ended_at=now, how=how))
     drop_proposal(conn, old.id)
     successor = {"next_key_id": key_id, "next_spki": spki}
-    revocations.record(conn, "peer_key", old.id, now, how=how, **gone, **proofs, **successor)
+    revocations.record(conn, "peer_key", old.id, now, how=how, **old_key, **proofs, **successor)
     return True
 
 
 def replace_again(conn: Connection, peer_id: str) -> bool:
     """Follows the logged replacements from a peer's present key. Returns whether there was one."""
-    logged = {row.detail["key_id"]: row for row in revocations.history(conn, "peer_key", peer_id)}
-    present = select(peer.c.key_id).filter_by(id=peer_id)
-    replaced = False
-    while row := logged.pop(conn.scalar(present) or "", None):
-        gone = dict(row.detail)
-        successor = {"key_id": gone.pop("next_key_id"), "spki": gone.pop("next_spki")}
+    replacements = {
+        row.detail["key_id"]: row for row in revocations.history(conn, "peer_key", peer_id)
+    }
+    current_key_query = select(peer.c.key_id).filter_by(id=peer_id)
+    was_replaced = False
+    while row := replacements.pop(conn.scalar(current_key_query) or "", None):
+        old_key = dict(row.detail)
+        successor = {"key_id": old_key.pop("next_key_id"), "spki": old_key.pop("next_spki")}
         conn.execute(update(peer).filter_by(id=peer_id).values(**successor))
-        insert_if_absent(conn, former_key, {**gone, "ended_at": row.at})
+        insert_if_absent(conn, former_key, {**old_key, "ended_at": row.at})
         drop_proposal(conn, peer_id)
-        replaced = True
-    return replaced
+        was_replaced = True
+    return was_replaced
 
 
 def is_key_known(conn: Connection, key_id: str) -> bool:
@@ -81,10 +83,10 @@ def is_key_known(conn: Connection, key_id: str) -> bool:
 
 def keys_of(conn: Connection, peer_id: str) -> list[str]:
     """Returns a peer's current and former public keys as SPKI, newest first."""
-    now = select(peer.c.spki).where(peer.c.id == peer_id)
-    before = select(former_key.c.spki).where(former_key.c.peer_id == peer_id)
-    ended = before.order_by(former_key.c.ended_at.desc())
-    return [*conn.execute(now).scalars(), *conn.execute(ended).scalars()]
+    current_key = select(peer.c.spki).where(peer.c.id == peer_id)
+    former_keys = select(former_key.c.spki).where(former_key.c.peer_id == peer_id)
+    ordered_former_keys = former_keys.order_by(former_key.c.ended_at.desc())
+    return [*conn.execute(current_key).scalars(), *conn.execute(ordered_former_keys).scalars()]
 
 
 def rotations(conn: Connection, peer_id: str) -> Sequence[str]:
@@ -127,11 +129,17 @@ def of_sessions_committee(conn: Connection, session_id: str, day: date) -> Seque
 
 def ids_of_other_committees(conn: Connection, peer_id: str) -> list[str]:
     """Returns the ids of the current and former keys of all other upper committees."""
-    others = (
+    is_other_committee = (
         (peer.c.kind == "committee") & peer.c.confirmed_at.is_not(None) & (peer.c.id != peer_id)
     )
-    before = select(former_key.c.key_id).join(peer, peer.c.id == former_key.c.peer_id)
-    return sorted(conn.scalars(select(peer.c.key_id).where(others).union(before.where(others))))
+    former_key_ids = select(former_key.c.key_id).join(peer, peer.c.id == former_key.c.peer_id)
+    return sorted(
+        conn.scalars(
+            select(peer.c.key_id)
+            .where(is_other_committee)
+            .union(former_key_ids.where(is_other_committee))
+        )
+    )
 
 
 def propose(conn: Connection, peer_id: str, key_id: str, spki: str, now: datetime) -> None:

@@ -103,12 +103,14 @@ def higher_committees(conn: Connection) -> Sequence[PeerRow]:
 
 def put_peer(conn: Connection, values: Mapping[str, Any]) -> bool:
     """Adds a peer or replaces an unconfirmed one. False if a confirmed or removed one differs."""
-    old = peer_by_id(conn, values["id"])
-    if old is None:
+    existing_peer = peer_by_id(conn, values["id"])
+    if existing_peer is None:
         conn.execute(insert(peer).values(**values))
         return True
-    if old.confirmed_at or old.removed_at:  # its reports are checked with the key it has
-        return bool(old.key_id == values["key_id"] and old.url == values["url"])
+    if (
+        existing_peer.confirmed_at or existing_peer.removed_at
+    ):  # its reports are checked with the key it has
+        return bool(existing_peer.key_id == values["key_id"] and existing_peer.url == values["url"])
     conn.execute(update(peer).where(peer.c.id == values["id"]).values(**values))
     return True
 
@@ -154,7 +156,7 @@ def body_of_code(conn: Connection, code_hash: str) -> str:
 
 def use_code(conn: Connection, code_hash: str, now: datetime) -> bool:
     """Consumes a pairing code. Returns False if it is unknown, expired or used."""
-    done = conn.execute(
+    result = conn.execute(
         update(enrolment_code)
         .where(
             enrolment_code.c.code_hash == code_hash,
@@ -163,7 +165,7 @@ def use_code(conn: Connection, code_hash: str, now: datetime) -> bool:
         )
         .values(used_at=now)
     )
-    return done.rowcount == 1
+    return result.rowcount == 1
 
 
 # What we send.
@@ -188,11 +190,11 @@ def followed_row(conn: Connection, peer_id: str, session_id: str) -> FollowedRow
 
 def claimed_by_other_peer(conn: Connection, peer_id: str, session_id: str) -> bool:
     """Returns whether another installation has sent a status or a report of that session."""
-    announced, reported = (
+    has_status, has_report = (
         exists().where(table.c.session_id == session_id, table.c.peer_id != peer_id)
         for table in (followed, inbox)
     )
-    return bool(conn.execute(select(or_(announced, reported))).scalar())
+    return bool(conn.execute(select(or_(has_status, has_report))).scalar())
 
 
 def put_followed(conn: Connection, values: Values) -> None:
@@ -392,11 +394,13 @@ class RecentReport(ReceivedReport):
 
 def received_since(conn: Connection, since: datetime) -> Sequence[RecentReport]:
     """Returns the reports received since then, with their sender and the session's status."""
-    on = and_(followed.c.peer_id == inbox.c.peer_id, followed.c.session_id == inbox.c.session_id)
+    is_same_session = and_(
+        followed.c.peer_id == inbox.c.peer_id, followed.c.session_id == inbox.c.session_id
+    )
     query = (
         select(inbox, *_SENDER, followed.c.status)
         .join(peer, peer.c.id == inbox.c.peer_id)
-        .join(followed, on)
+        .join(followed, is_same_session)
         .where(inbox.c.received_at >= since)
     )
     return fetch_all(conn, RecentReport, query.order_by(inbox.c.received_at))

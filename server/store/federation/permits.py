@@ -33,10 +33,10 @@ class Permit:
 
 def same_number(first: str, other: str) -> bool:
     """Compares two document numbers, ignoring case, diacritics, punctuation and leading zeros."""
-    return _plain(first) == _plain(other)
+    return _normalise_number(first) == _normalise_number(other)
 
 
-def _plain(number: str) -> str:
+def _normalise_number(number: str) -> str:
     return fold_for_matching(number).replace(" ", "").lstrip("0")
 
 
@@ -59,12 +59,15 @@ def permit_on(
     A permit that a former committee sent does not count after the cell's move.
     """
     committee = routing.committee_of_cell(conn, cell_id, day)
-    sent = _find(conn, cell_id=cell_id, kind="permit") if committee else []
-    former = {permit.id for permit in sent if committee and permit.sender != committee.id}
-    rows = [row for row in people.authorisations(conn, cell_id) if row.id not in former]
-    covering = (row for row in rows if row.date <= day <= row.valid_until)
+    sent_permits = _find(conn, cell_id=cell_id, kind="permit") if committee else []
+    former_permit_ids = {
+        permit.id for permit in sent_permits if committee and permit.sender != committee.id
+    }
+    rows = [row for row in people.authorisations(conn, cell_id) if row.id not in former_permit_ids]
+    covering_rows = (row for row in rows if row.date <= day <= row.valid_until)
     return next(
-        (row for row in covering if bool(revocation_of(conn, cell_id, row.number)) == revoked), None
+        (row for row in covering_rows if bool(revocation_of(conn, cell_id, row.number)) == revoked),
+        None,
     )
 
 
@@ -74,24 +77,32 @@ def permits_of(conn: Connection, peer_id: str, cell_id: str) -> list[Permit]:
 
 
 def permits_by_cell(conn: Connection, cells: Collection[Cell]) -> dict[Cell, list[Permit]]:
-    sent = select(dispatch).where(among_cells(dispatch, cells)).order_by(dispatch.c.kept_at)
+    query = select(dispatch).where(among_cells(dispatch, cells)).order_by(dispatch.c.kept_at)
 
-    def read(*which: ColumnElement[bool]) -> Iterator[tuple[Cell, str, Dispatch]]:
-        for row in conn.execute(sent.where(*which)).all():
+    def read(*conditions: ColumnElement[bool]) -> Iterator[tuple[Cell, str, Dispatch]]:
+        for row in conn.execute(query.where(*conditions)).all():
             envelope = Envelope(body=row.body, spki=row.spki, signature=row.signature)
             yield (row.peer_id, row.cell_id), row.body_id, parse_dispatch(envelope)
 
-    revoked: dict[tuple[Cell, str], tuple[Dispatch, str]] = {}
+    revocations: dict[tuple[Cell, str], tuple[Dispatch, str]] = {}
     for cell, body_id, entry in read(dispatch.c.kind == "revocation"):
-        revoked.setdefault((cell, _plain(entry.number)), (entry, body_id))
-    received: dict[str, datetime] = {}
-    about = one_of(dispatch.c.about, [entry.id for entry, _ in revoked.values()])
-    for _, _, entry in read(dispatch.c.kind == "receipt", about):
-        received[entry.about] = min(entry.at, received.get(entry.about, entry.at))
+        revocations.setdefault((cell, _normalise_number(entry.number)), (entry, body_id))
+    receipt_times: dict[str, datetime] = {}
+    is_about_revocation = one_of(dispatch.c.about, [entry.id for entry, _ in revocations.values()])
+    for _, _, entry in read(dispatch.c.kind == "receipt", is_about_revocation):
+        receipt_times[entry.about] = min(entry.at, receipt_times.get(entry.about, entry.at))
     permits: dict[Cell, list[Permit]] = {}
-    for cell, body_id, issued in read(dispatch.c.kind == "permit"):
-        end, by = revoked.get((cell, _plain(issued.number)), (None, ""))
-        permit = Permit(issued, end, received.get(end.id) if end else None, body_id, by)
+    for cell, body_id, permit_dispatch in read(dispatch.c.kind == "permit"):
+        revocation, revoking_body_id = revocations.get(
+            (cell, _normalise_number(permit_dispatch.number)), (None, "")
+        )
+        permit = Permit(
+            permit_dispatch,
+            revocation,
+            receipt_times.get(revocation.id) if revocation else None,
+            body_id,
+            revoking_body_id,
+        )
         permits.setdefault(cell, []).append(permit)
     return permits
 

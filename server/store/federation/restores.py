@@ -1,4 +1,9 @@
-"""Queries for restores from a backup: this installation's own, and those that cells declared."""
+"""Queries for restores from a backup: this installation's own, and those that cells declared.
+
+A restore loses what was written after the backup. A cell therefore asks its upper committees
+for the sessions that they hold. The restore is "unsettled" until every committee has given a
+complete answer, and document numbering is blocked until the committees have answered.
+"""
 
 from collections.abc import Sequence
 from dataclasses import asdict, dataclass
@@ -16,15 +21,22 @@ from server.store.tables.meeting import session
 from server.store.tables.oversight import InboxRow, followed, inbox
 from server.store.tables.recordings import kept_recording, recording
 
-# Keys of `key_values`, which a backup of every release has.
-RESTORES = "restores"  # each as [the backup's time, the restore's time]
-TAKEOVERS = "takeovers"  # each as [the backup's time, the time of `chibo take-over`]
-UNSETTLED = "restore_unsettled"  # a cell has not yet fetched what the committee holds
-NUMBERS_WAIT = "numbers_wait"  # document numbering is blocked meanwhile
-ANSWER = "restore_answer/"  # key prefix; a committee's id follows
-UNRECORDED_DEPARTURES = "restore_unrecorded_departures"  # the backup's release recorded none
+# The state of a restore is stored under these keys of `key_values`, because that table exists in
+# the backups of every release.
+# The first three keys each hold a list of pairs [time of the backup, time of the restore].
+RESTORES = "restores"
+TAKEOVERS = "takeovers"  # the second time is that of the command `chibo take-over`
+UNSETTLED = "restore_unsettled"  # restores after which a cell still has sessions to fetch
+# This flag is set while document numbering is blocked.
+NUMBERS_WAIT = "numbers_wait"
+# This prefix, followed by a committee's id, is the key of that committee's `RestoreAnswer`.
+ANSWER = "restore_answer/"
+# This flag is set if the release that made the backup did not record departures.
+UNRECORDED_DEPARTURES = "restore_unrecorded_departures"
+
 FIRST_SCHEMA_WITH_REVOCATIONS = "0062"
-SETTLING = timedelta(minutes=10)  # after its close, a session's log and recording still grow
+# A session's log and recording can still grow for this long after the session has closed.
+GROWTH_AFTER_CLOSE = timedelta(minutes=10)
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,23 +52,34 @@ class Restore:
 
 @dataclass(frozen=True, slots=True)
 class RestoreAnswer:
-    """The outcome of recovering sessions from a committee after a restore; lists hold titles."""
+    """The outcome of recovering sessions from a committee after a restore."""
 
-    complete: bool  # False: an older committee, which only showed that it has nothing newer
-    recovered: int = 0
-    failed: Sequence[str] = ()
-    unreported: Sequence[str] = ()
+    # False if the committee runs an older release and only showed that it has nothing newer.
+    complete: bool
+    recovered: int = 0  # the number of sessions
+    failed: Sequence[str] = ()  # titles of the sessions that could not be recovered
+    unreported: Sequence[str] = ()  # titles of the sessions of which the committee has no report
 
 
 def append(conn: Connection, name: str, restore: Restore) -> None:
+    """Adds the restore to the list under the key `name`."""
     times = [to_text(restore.backup_at), to_text(restore.restored_at)]
-    before = key_values.get(conn, name)
-    key_values.put(conn, name, [*(before[0] if before else ()), times], restore.restored_at)
+    key_values.put(conn, name, [*_stored_time_pairs(conn, name), times], restore.restored_at)
+
+
+def _stored_time_pairs(conn: Connection, name: str) -> list[list[str]]:
+    entry = key_values.get(conn, name)
+    if entry is None:
+        return []
+    time_pairs, _stored_at = entry
+    return list(time_pairs)
 
 
 def record_own(conn: Connection, restore: Restore, is_cell: bool) -> None:
-    for name in (RESTORES, UNSETTLED) if is_cell else (RESTORES,):
-        append(conn, name, restore)
+    """Records a restore of this installation, and discards the answers to any earlier one."""
+    append(conn, RESTORES, restore)
+    if is_cell:
+        append(conn, UNSETTLED, restore)
     for peer_id in answers(conn):
         key_values.forget(conn, ANSWER + peer_id)
     comparisons.forget_progress(conn)
@@ -74,15 +97,17 @@ def backup_records_departures(conn: Connection) -> bool:
 
 
 def own(conn: Connection, name: str = RESTORES) -> list[Restore]:
-    """Returns our restores from backup, oldest first; `UNSETTLED` selects unreconciled ones."""
-    stored = key_values.get(conn, name)
-    return [Restore(*map(from_text, times)) for times in stored[0]] if stored else []
+    """Returns this installation's restores from the list under the key `name`, oldest first."""
+    return [
+        Restore(from_text(backup_at), from_text(restored_at))
+        for backup_at, restored_at in _stored_time_pairs(conn, name)
+    ]
 
 
 def answers(conn: Connection) -> dict[str, RestoreAnswer]:
     """Returns the outcome of recovering sessions from each committee after a restore, by id."""
-    stored = key_values.with_prefix(conn, ANSWER)
-    return {peer_id: RestoreAnswer(**value) for peer_id, value in stored.items()}
+    stored_answers = key_values.with_prefix(conn, ANSWER)
+    return {peer_id: RestoreAnswer(**value) for peer_id, value in stored_answers.items()}
 
 
 def numbers_wait(conn: Connection, cell_id: str | None = None) -> bool:
@@ -92,10 +117,16 @@ def numbers_wait(conn: Connection, cell_id: str | None = None) -> bool:
     """
     if key_values.get(conn, NUMBERS_WAIT) is None:
         return False
-    silent = {peer.id for peer in peers.committees(conn)} - answers(conn).keys()
-    bound = select(session.c.committee_id).filter_by(cell_id=cell_id).distinct()
-    own_committees = set(conn.scalars(bound)) - {""}
-    return bool(silent & own_committees if own_committees else silent)
+    awaited_ids = _committee_ids(conn) - answers(conn).keys()
+    query = select(session.c.committee_id).filter_by(cell_id=cell_id).distinct()
+    cell_committee_ids = set(conn.scalars(query)) - {""}  # empty in a session without a committee
+    if cell_committee_ids:
+        awaited_ids &= cell_committee_ids
+    return bool(awaited_ids)
+
+
+def _committee_ids(conn: Connection) -> set[str]:
+    return {peer.id for peer in peers.committees(conn)}
 
 
 def session_numbers_wait(conn: Connection, session_id: str) -> bool:
@@ -108,18 +139,21 @@ def record_answer(conn: Connection, peer_id: str, answer: RestoreAnswer, now: da
     changes.note(conn, session.name)  # wakes the job that prepares reports
     if not numbers_wait(conn):
         release_numbers(conn)
-    if {peer.id for peer in peers.committees(conn)} <= _settled(conn):
+    if _committee_ids(conn) <= _settled_committee_ids(conn):
         key_values.forget(conn, UNSETTLED)
 
 
-def _settled(conn: Connection) -> set[str]:
+def _settled_committee_ids(conn: Connection) -> set[str]:
+    """Returns the committees that have given a complete answer since the last restore."""
     return {peer_id for peer_id, answer in answers(conn).items() if answer.complete}
 
 
 def unsettled_with(conn: Connection, peer_id: str) -> list[Restore]:
     """Returns our restores from backup that are not yet reconciled with this committee."""
-    unsettled = own(conn, UNSETTLED)
-    return [] if unsettled and peer_id in _settled(conn) else unsettled
+    unsettled_restores = own(conn, UNSETTLED)
+    if unsettled_restores and peer_id in _settled_committee_ids(conn):
+        return []
+    return unsettled_restores
 
 
 def release_numbers(conn: Connection) -> None:
@@ -128,11 +162,16 @@ def release_numbers(conn: Connection) -> None:
 
 
 def mark_recovered(conn: Connection, session_id: str, now: datetime) -> None:
+    """Records that a session was recovered from a committee.
+
+    Its recording counts as lost unless it had finished before the oldest unsettled backup.
+    """
     if is_recovered(conn, session_id):
         return
-    ended = conn.execute(select(recording.c.finished_at).filter_by(session_id=session_id)).scalar()
-    lost = ended is None or ended > own(conn, UNSETTLED)[0].backup_at
-    values = {"session_id": session_id, "recording_lost": lost, "recovered_at": now}
+    query = select(recording.c.finished_at).filter_by(session_id=session_id)
+    finished_at = conn.execute(query).scalar()
+    is_lost = finished_at is None or finished_at > own(conn, UNSETTLED)[0].backup_at
+    values = {"session_id": session_id, "recording_lost": is_lost, "recovered_at": now}
     conn.execute(insert(recovered_session).values(**values))
 
 
@@ -148,8 +187,8 @@ def is_recording_lost(conn: Connection, session_id: str) -> bool:
 
 
 def mark_recording_lost(conn: Connection, session_id: str) -> None:
-    recovered = recovered_session.update().filter_by(session_id=session_id)
-    conn.execute(recovered.values(recording_lost=True))
+    statement = recovered_session.update().filter_by(session_id=session_id)
+    conn.execute(statement.values(recording_lost=True))
 
 
 def mark_recording_returned(
@@ -167,28 +206,41 @@ def missing_files(conn: Connection, session_id: str) -> set[str]:
 
 
 def in_doubt(conn: Connection, session_ids: Sequence[str]) -> set[str]:
-    """Returns sessions whose log a restore may have cut short, until the committee is heard."""
-    if not (unsettled := own(conn, UNSETTLED)):
+    """Returns those of the sessions whose log an unsettled restore may have cut short.
+
+    Such a session may have been running between the backup and the restore, and its committee
+    has not yet given a complete answer.
+    """
+    unsettled_restores = own(conn, UNSETTLED)
+    if not unsettled_restores:
         return set()
-    first = unsettled[0].backup_at - SETTLING
-    last = unsettled[-1].restored_at
-    of = session.c
-    due = (of.opened_at < last) | ((of.starts_at < last) & (of.convened_at < last))
-    query = select(of.id).where(of.id.in_(session_ids), due, of.committee_id.not_in(_settled(conn)))
-    return set(conn.execute(query.where(of.closed_at.is_(None) | (of.closed_at > first))).scalars())
+    gap_start = unsettled_restores[0].backup_at - GROWTH_AFTER_CLOSE
+    gap_end = unsettled_restores[-1].restored_at
+    was_opened = session.c.opened_at < gap_end
+    # The opening itself may be among the lost entries, so a session that was due counts too.
+    was_due = (session.c.starts_at < gap_end) & (session.c.convened_at < gap_end)
+    was_not_closed = session.c.closed_at.is_(None) | (session.c.closed_at > gap_start)
+    query = select(session.c.id).where(
+        session.c.id.in_(session_ids),
+        was_opened | was_due,
+        session.c.committee_id.not_in(_settled_committee_ids(conn)),
+        was_not_closed,
+    )
+    return set(conn.scalars(query))
 
 
 def not_to_countersign(conn: Connection, session_ids: Sequence[str]) -> set[str]:
     """Returns the sessions not to send for countersigning, as a restore may have lost entries."""
     query = select(recovered_session.c.session_id)
-    recovered = conn.execute(query.where(recovered_session.c.session_id.in_(session_ids)))
-    return {*recovered.scalars(), *in_doubt(conn, session_ids)}
+    recovered_rows = conn.execute(query.where(recovered_session.c.session_id.in_(session_ids)))
+    return {*recovered_rows.scalars(), *in_doubt(conn, session_ids)}
 
 
-# At the upper committee.
+# The queries below run at the upper committee, when a cell has declared a restore.
 
 
 def declared(conn: Connection, peer_id: str) -> list[DeclaredRestore]:
+    """Returns the restores that a peer has declared, oldest first."""
     query = select(restore_statement).filter_by(peer_id=peer_id)
     return fetch_all(conn, DeclaredRestore, query.order_by(restore_statement.c.restored))
 
@@ -199,24 +251,30 @@ def add_declared(conn: Connection, restore: DeclaredRestore) -> None:
 
 def reports_changed_since(conn: Connection, peer_id: str, since: datetime) -> list[InboxRow]:
     """Returns a peer's reports that arrived, or got a document, since then; oldest first."""
-    documents = select(issued_document.c.session_id).where(
+    sessions_with_new_documents = select(issued_document.c.session_id).where(
         issued_document.c.peer_id == peer_id, issued_document.c.received_at >= since
     )
-    changed = (inbox.c.received_at >= since) | inbox.c.session_id.in_(documents)
-    query = select(inbox).filter_by(peer_id=peer_id).where(changed)
+    has_changed = (inbox.c.received_at >= since) | inbox.c.session_id.in_(
+        sessions_with_new_documents
+    )
+    query = select(inbox).filter_by(peer_id=peer_id).where(has_changed)
     return fetch_all(conn, InboxRow, query.order_by(inbox.c.number))
 
 
 def cells_certificates(conn: Connection, peer_id: str) -> list[str]:
     """Returns the certificates under which that installation destroyed recordings, as JSON."""
-    sent = kept_recording.c.session_id.in_(select(inbox.c.session_id).filter_by(peer_id=peer_id))
-    rows = conn.execute(select(kept_recording.c.cells_certificate).where(sent)).scalars()
-    return [certificate for certificate in rows if certificate]
+    is_from_peer = kept_recording.c.session_id.in_(
+        select(inbox.c.session_id).filter_by(peer_id=peer_id)
+    )
+    certificates = conn.execute(
+        select(kept_recording.c.cells_certificate).where(is_from_peer)
+    ).scalars()
+    return [certificate for certificate in certificates if certificate]
 
 
 def unreported_since(conn: Connection, peer_id: str, since: datetime) -> list[str]:
     """Returns the titles of a peer's sessions that ran since then and have no report."""
-    reported = select(inbox.c.session_id).filter_by(peer_id=peer_id)
+    reported_ids = select(inbox.c.session_id).filter_by(peer_id=peer_id)
     query = select(followed).filter_by(peer_id=peer_id)
-    query = query.where(followed.c.heard_at >= since, followed.c.session_id.not_in(reported))
+    query = query.where(followed.c.heard_at >= since, followed.c.session_id.not_in(reported_ids))
     return [row.title for row in conn.execute(query) if row.status.get("opened")]

@@ -30,8 +30,8 @@ def committee_ids(conn: Connection) -> list[str]:
 
 def committee_of_cell(conn: Connection, cell_id: str, day: date) -> PeerRow | None:
     """Returns the committee that a cell reports to, or None if unpaired or ambiguous."""
-    chosen = routing_on(conn, day).committee_of(body_of_cell(conn, ("", cell_id), day))
-    return peers.peer_by_id(conn, chosen) if chosen else None
+    committee_id = routing_on(conn, day).committee_of(body_of_cell(conn, ("", cell_id), day))
+    return peers.peer_by_id(conn, committee_id) if committee_id else None
 
 
 def is_cell_of(conn: Connection, peer_id: str, cell_id: str, day: date) -> bool:
@@ -39,7 +39,9 @@ def is_cell_of(conn: Connection, peer_id: str, cell_id: str, day: date) -> bool:
 
 
 def bodies_of_cells(conn: Connection, day: date, root: str) -> dict[str, str]:
-    query = select(cell.c.id, cell_body.c.body_id).outerjoin(cell_body, _placed(cell.c.id, day))
+    query = select(cell.c.id, cell_body.c.body_id).outerjoin(
+        cell_body, _is_placement_of(cell.c.id, day)
+    )
     return {cell_id: body_id or root for cell_id, body_id in conn.execute(query)}
 
 
@@ -61,10 +63,12 @@ def reports_to(conn: Connection, peer_id: str, day: date) -> ColumnElement[bool]
     """Returns an SQL condition on `cell` for the cells that report to this committee."""
     routing = routing_on(conn, day)
     bodies = [id_ for id_ in routing.tree.bodies if routing.committee_of(id_) == peer_id]
-    placed = select(cell_body.c.cell_id).where(cell_body.c.peer_id == "", on_day(cell_body, day))
+    placed_cells = select(cell_body.c.cell_id).where(
+        cell_body.c.peer_id == "", on_day(cell_body, day)
+    )
     if routing.committee_of(routing.tree.root) == peer_id:
-        return cell.c.id.not_in(placed.where(cell_body.c.body_id.not_in(bodies)))
-    return cell.c.id.in_(placed.where(cell_body.c.body_id.in_(bodies)))
+        return cell.c.id.not_in(placed_cells.where(cell_body.c.body_id.not_in(bodies)))
+    return cell.c.id.in_(placed_cells.where(cell_body.c.body_id.in_(bodies)))
 
 
 def cell_names(conn: Connection, peer_id: str, day: date) -> dict[str, str]:
@@ -79,8 +83,8 @@ def cells_of_committee(conn: Connection, peer_id: str, day: date) -> frozenset[s
 def bound_committee(conn: Connection, session_id: str) -> PeerRow | None:
     """Returns the committee that a session permanently reports to; None before first contact."""
     query = select(peer).join(session, session.c.committee_id == peer.c.id)
-    bound = query.where(session.c.id == session_id, peer.c.confirmed_at.is_not(None))
-    return fetch_first(conn, PeerRow, bound)
+    session_query = query.where(session.c.id == session_id, peer.c.confirmed_at.is_not(None))
+    return fetch_first(conn, PeerRow, session_query)
 
 
 def may_be_bound_to(peer_id: str | None) -> ColumnElement[bool]:
@@ -111,22 +115,22 @@ def committees_of_sessions(
     conn: Connection, session_ids: Collection[str], day: date
 ) -> dict[str, PeerRow]:
     """Maps each session to the committee it reports to, omitting those without one."""
-    paired = {row.id: row for row in peers.committees(conn)} if session_ids else {}
-    if not paired:
+    committees_by_id = {row.id: row for row in peers.committees(conn)} if session_ids else {}
+    if not committees_by_id:
         return {}
     query = (
         select(session.c.id, session.c.committee_id, cell_body.c.body_id)
-        .outerjoin(cell_body, _placed(session.c.cell_id, day))
+        .outerjoin(cell_body, _is_placement_of(session.c.cell_id, day))
         .where(one_of(session.c.id, session_ids))
     )
     routing = None
     committees = {}
-    for session_id, chosen, body_id in conn.execute(query).all():
-        if chosen not in paired:
-            routing = routing or Routing(tree_on(conn, day), list(paired))
-            chosen = routing.committee_of(body_id or routing.tree.root)
-        if chosen:
-            committees[session_id] = paired[chosen]
+    for session_id, committee_id, body_id in conn.execute(query).all():
+        if committee_id not in committees_by_id:
+            routing = routing or Routing(tree_on(conn, day), list(committees_by_id))
+            committee_id = routing.committee_of(body_id or routing.tree.root)
+        if committee_id:
+            committees[session_id] = committees_by_id[committee_id]
     return committees
 
 
@@ -140,5 +144,5 @@ def bind_session(conn: Connection, session_id: str, day: date) -> PeerRow | None
     return committee
 
 
-def _placed(cell_id: ColumnElement[str], day: date) -> ColumnElement[bool]:
+def _is_placement_of(cell_id: ColumnElement[str], day: date) -> ColumnElement[bool]:
     return and_(cell_body.c.peer_id == "", cell_body.c.cell_id == cell_id, on_day(cell_body, day))

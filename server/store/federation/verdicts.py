@@ -12,12 +12,18 @@ from server.base.access_scope import AccessScope, Cell
 from server.store import changes
 from server.store.accounts.scopes import among_cells, cell_filter
 from server.store.rows import fetch_all, fetch_first, insert_if_absent
-from server.store.tables.oversight import InboxRow, VerdictSummaryRow, followed, inbox
-from server.store.tables.oversight import verdict_summary as stored
+from server.store.tables.oversight import (
+    InboxRow,
+    VerdictSummaryRow,
+    followed,
+    inbox,
+    verdict_summary,
+)
 from server.verify.answers import Answer, Answers
 from voting.translatable import translate
 
 STALE = "verdict_stale"  # the topic that wakes the job
+# Two times in the past serve as priorities in the column `due_at`. See `next_to_check`.
 AT_ONCE = datetime(2000, 1, 1, tzinfo=UTC)
 WHEN_IDLE = AT_ONCE + timedelta(days=1)  # due, but after every other report
 FILES_DELAY = timedelta(seconds=45)  # a recording arrives as thousands of files
@@ -25,13 +31,13 @@ SAME_DAY = timedelta(hours=12)  # a verdict names the cell's other sessions with
 IDS_PER_QUERY = 5000
 # The summaries stay until the check that follows. A missing `for_cell` would tell the cell when a
 # member answers, and missing marks would change a monthly summary while it is being signed.
-_DISCARDED = {"revision": stored.c.revision + 1, "verdict": "", "mac": ""}
+_DISCARDED = {"revision": verdict_summary.c.revision + 1, "verdict": "", "mac": ""}
 _ANSWER = TypeAdapter(Answer)
 # A corrected report has a new receipt, and the summary of the one before it no longer counts.
 _OF_REPORT = and_(
-    stored.c.peer_id == inbox.c.peer_id,
-    stored.c.session_id == inbox.c.session_id,
-    stored.c.version == inbox.c.number,
+    verdict_summary.c.peer_id == inbox.c.peer_id,
+    verdict_summary.c.session_id == inbox.c.session_id,
+    verdict_summary.c.version == inbox.c.number,
 )
 
 
@@ -44,20 +50,22 @@ class CellAnswers:
     checked_at: datetime
 
 
-def _row(peer_id: str, session_id: str) -> ColumnElement[bool]:
-    return and_(stored.c.peer_id == peer_id, stored.c.session_id == session_id)
+def _is_row_of(peer_id: str, session_id: str) -> ColumnElement[bool]:
+    return and_(verdict_summary.c.peer_id == peer_id, verdict_summary.c.session_id == session_id)
 
 
 def mark_stale(conn: Connection, peer_id: str, session_id: str, /, **kept: object) -> None:
     """Invalidates a report's verdict. Call it in the transaction that changes its evidence."""
     invalid = {"due_at": AT_ONCE, **_DISCARDED, **kept}
-    if conn.execute(update(stored).where(_row(peer_id, session_id)).values(invalid)).rowcount:
+    if conn.execute(
+        update(verdict_summary).where(_is_row_of(peer_id, session_id)).values(invalid)
+    ).rowcount:
         changes.note(conn, STALE)
 
 
 def mark_answers_changed(conn: Connection, peer_id: str, session_id: str) -> None:
     """Like `mark_stale`, for a member's answer. The text stays, without its MAC, to say so."""
-    mark_stale(conn, peer_id, session_id, verdict=stored.c.verdict)
+    mark_stale(conn, peer_id, session_id, verdict=verdict_summary.c.verdict)
 
 
 def only_answers_changed(row: VerdictSummaryRow | None) -> bool:
@@ -80,9 +88,11 @@ def mark_related_stale(conn: Connection, peer_id: str, cell_id: str, starts_at: 
 
 def recheck_by(conn: Connection, peer_id: str, session_id: str, by: datetime) -> None:
     """Schedules a check for `by` at the latest. The stored verdict is served until then."""
-    later = or_(stored.c.due_at.is_(None), stored.c.due_at > by)
+    is_due_later = or_(verdict_summary.c.due_at.is_(None), verdict_summary.c.due_at > by)
     if conn.execute(
-        update(stored).where(_row(peer_id, session_id), later).values(due_at=by)
+        update(verdict_summary)
+        .where(_is_row_of(peer_id, session_id), is_due_later)
+        .values(due_at=by)
     ).rowcount:
         changes.note(conn, STALE)
 
@@ -98,28 +108,43 @@ def mark_undecided_stale_in(conn: Connection, cells: Collection[Cell]) -> None:
 
 def mark_permit_doubts_stale(conn: Connection, cells: Collection[Cell]) -> None:
     """Schedules re-verification of reports, even accepted, that a new online permit may affect."""
-    doubted = cast(stored.c.for_cell, Text).contains('"permit_unchecked"')
-    for row in conn.execute(_marks().where(among_cells(followed, cells), doubted)).all():
+    has_permit_doubt = cast(verdict_summary.c.for_cell, Text).contains('"permit_unchecked"')
+    for row in conn.execute(
+        _select_marks().where(among_cells(followed, cells), has_permit_doubt)
+    ).all():
         mark_stale(conn, row.peer_id, row.session_id)
     mark_undecided_stale_in(conn, cells)
 
 
-def _mark_undecided(conn: Connection, *chosen: ColumnElement[bool]) -> None:
-    """Decided reports are many, so their verdicts are discarded and recomputed last."""
-    same = and_(followed.c.peer_id == inbox.c.peer_id, followed.c.session_id == inbox.c.session_id)
-    query = select(inbox.c.peer_id, inbox.c.session_id).join(followed, same).where(*chosen)
+def _mark_undecided(conn: Connection, *conditions: ColumnElement[bool]) -> None:
+    """Invalidates the verdicts of the matching sessions.
+
+    Undecided reports are verified again at once. Decided reports are many, so they come last.
+    """
+    is_same_session = and_(
+        followed.c.peer_id == inbox.c.peer_id, followed.c.session_id == inbox.c.session_id
+    )
+    query = (
+        select(inbox.c.peer_id, inbox.c.session_id)
+        .join(followed, is_same_session)
+        .where(*conditions)
+    )
     for peer_id, session_id in conn.execute(query.where(inbox.c.state == "received")).all():
         mark_stale(conn, peer_id, session_id)
-    affected = tuple_(stored.c.peer_id, stored.c.session_id).in_(query)
-    others = update(stored).where(affected, stored.c.due_at.is_distinct_from(AT_ONCE))
-    if conn.execute(others.values(due_at=WHEN_IDLE, marks=None, **_DISCARDED)).rowcount:
+    is_affected = tuple_(verdict_summary.c.peer_id, verdict_summary.c.session_id).in_(query)
+    decided_update = update(verdict_summary).where(
+        is_affected, verdict_summary.c.due_at.is_distinct_from(AT_ONCE)
+    )
+    if conn.execute(decided_update.values(due_at=WHEN_IDLE, marks=None, **_DISCARDED)).rowcount:
         changes.note(conn, STALE)
 
 
 def cell_answers(conn: Connection, peer_id: str, session_id: str) -> CellAnswers | None:
     """Returns the lawfulness and integrity results of a cell's latest report; None if unchecked."""
-    query = select(stored.c.for_cell, stored.c.checked_at).join_from(stored, inbox, _OF_REPORT)
-    row = conn.execute(query.where(_row(peer_id, session_id))).first()
+    query = select(verdict_summary.c.for_cell, verdict_summary.c.checked_at).join_from(
+        verdict_summary, inbox, _OF_REPORT
+    )
+    row = conn.execute(query.where(_is_row_of(peer_id, session_id))).first()
     if row is None or row.for_cell is None:
         return None
     lawful, intact = map(_ANSWER.validate_python, row.for_cell)
@@ -128,15 +153,26 @@ def cell_answers(conn: Connection, peer_id: str, session_id: str) -> CellAnswers
 
 def next_to_check(conn: Connection, now: datetime) -> InboxRow | None:
     """Returns the next report to verify: changed, new, due, then discarded decided ones."""
-    due = select(inbox).join(stored, _OF_REPORT).order_by(stored.c.due_at)
-    new = select(inbox).outerjoin(stored, _OF_REPORT).where(stored.c.version.is_(None))
+    scheduled_reports = (
+        select(inbox).join(verdict_summary, _OF_REPORT).order_by(verdict_summary.c.due_at)
+    )
+    new_reports = (
+        select(inbox)
+        .outerjoin(verdict_summary, _OF_REPORT)
+        .where(verdict_summary.c.version.is_(None))
+    )
     for query in (
-        due.where(stored.c.due_at <= AT_ONCE),
-        # In the order of the other jobs on a new report, whose results would invalidate ours.
-        new.where(inbox.c.received_at > now - timedelta(days=1)).order_by(inbox.c.number),
-        new.order_by(inbox.c.number.desc()),
-        due.where(stored.c.due_at > WHEN_IDLE, stored.c.due_at <= now),
-        due.where(stored.c.due_at <= WHEN_IDLE).order_by(inbox.c.number.desc()),
+        scheduled_reports.where(verdict_summary.c.due_at <= AT_ONCE),
+        # Recent reports go oldest first, as in the other jobs that process a new report.
+        # A result of those jobs would invalidate a verdict that was made before it.
+        new_reports.where(inbox.c.received_at > now - timedelta(days=1)).order_by(inbox.c.number),
+        new_reports.order_by(inbox.c.number.desc()),
+        scheduled_reports.where(
+            verdict_summary.c.due_at > WHEN_IDLE, verdict_summary.c.due_at <= now
+        ),
+        scheduled_reports.where(verdict_summary.c.due_at <= WHEN_IDLE).order_by(
+            inbox.c.number.desc()
+        ),
     ):
         if rows := fetch_all(conn, InboxRow, query.limit(1)):
             return rows[0]
@@ -144,32 +180,44 @@ def next_to_check(conn: Connection, now: datetime) -> InboxRow | None:
 
 
 def next_due(conn: Connection) -> datetime | None:
-    query = select(stored.c.due_at).join(inbox, _OF_REPORT).where(stored.c.due_at.is_not(None))
-    due: datetime | None = conn.execute(query.order_by(stored.c.due_at).limit(1)).scalar()
-    return due
+    query = (
+        select(verdict_summary.c.due_at)
+        .join(inbox, _OF_REPORT)
+        .where(verdict_summary.c.due_at.is_not(None))
+    )
+    due_at: datetime | None = conn.execute(
+        query.order_by(verdict_summary.c.due_at).limit(1)
+    ).scalar()
+    return due_at
 
 
 def get(conn: Connection, report: InboxRow) -> VerdictSummaryRow | None:
-    query = select(stored).where(_row(report.peer_id, report.session_id))
+    query = select(verdict_summary).where(_is_row_of(report.peer_id, report.session_id))
     return fetch_first(conn, VerdictSummaryRow, query.filter_by(version=report.number))
 
 
-def _prepare(conn: Connection, report: InboxRow) -> ColumnElement[bool]:
+def _ensure_row(conn: Connection, report: InboxRow) -> ColumnElement[bool]:
     """Gives a new or corrected report an empty row that is due. Returns the row's condition."""
-    row = _row(report.peer_id, report.session_id)
+    row = _is_row_of(report.peer_id, report.session_id)
     empty = {"version": report.number, "checked_at": None, "marks": None, "for_cell": None}
     values = {**empty, "verdict": "", "mac": "", "due_at": AT_ONCE}
-    conn.execute(update(stored).where(row, stored.c.version < report.number).values(values))
+    conn.execute(
+        update(verdict_summary).where(row, verdict_summary.c.version < report.number).values(values)
+    )
     insert_if_absent(
-        conn, stored, {"peer_id": report.peer_id, "session_id": report.session_id, **values}
+        conn,
+        verdict_summary,
+        {"peer_id": report.peer_id, "session_id": report.session_id, **values},
     )
     return row
 
 
 def claim(conn: Connection, report: InboxRow, now: datetime, retry: datetime) -> bool:
     """Takes a due report for one worker until `retry`. False if another worker has it."""
-    due = update(stored).where(_prepare(conn, report), stored.c.due_at <= now)
-    return conn.execute(due.values(due_at=retry)).rowcount == 1
+    statement = update(verdict_summary).where(
+        _ensure_row(conn, report), verdict_summary.c.due_at <= now
+    )
+    return conn.execute(statement.values(due_at=retry)).rowcount == 1
 
 
 def schedule(conn: Connection, report: InboxRow, due: datetime | None) -> int:
@@ -177,57 +225,61 @@ def schedule(conn: Connection, report: InboxRow, due: datetime | None) -> int:
 
     Call it before reading the evidence, so that no change is lost.
     """
-    row = _prepare(conn, report)
-    conn.execute(update(stored).where(row).values(due_at=due))
-    return int(conn.execute(select(stored.c.revision).where(row)).scalar_one())
+    row = _ensure_row(conn, report)
+    conn.execute(update(verdict_summary).where(row).values(due_at=due))
+    return int(conn.execute(select(verdict_summary.c.revision).where(row)).scalar_one())
 
 
 def reschedule(conn: Connection, report: InboxRow, was: datetime, due: datetime) -> None:
     """Moves a report's next verification from `was` to `due`, unless new evidence moved it."""
-    row = _row(report.peer_id, report.session_id)
-    conn.execute(update(stored).where(row, stored.c.due_at == was).values(due_at=due))
+    row = _is_row_of(report.peer_id, report.session_id)
+    conn.execute(
+        update(verdict_summary).where(row, verdict_summary.c.due_at == was).values(due_at=due)
+    )
     changes.note(conn, STALE)
 
 
 def put_cell_response(conn: Connection, report: InboxRow, response: str, now: datetime) -> None:
     values = {"cell_response": response, "cell_asked_at": now}
-    conn.execute(update(stored).where(_prepare(conn, report)).values(values))
+    conn.execute(update(verdict_summary).where(_ensure_row(conn, report)).values(values))
 
 
 def forget_cell_responses(conn: Connection, peer_id: str) -> None:
     """Makes the next check of each of that installation's reports ask it for the manifest."""
-    conn.execute(update(stored).filter_by(peer_id=peer_id).values(cell_asked_at=None))
+    conn.execute(update(verdict_summary).filter_by(peer_id=peer_id).values(cell_asked_at=None))
 
 
 def put_verdict(conn: Connection, report: InboxRow, revision: int, verdict: str, mac: str) -> None:
     """Stores a whole verdict, unless its evidence has changed since that revision."""
-    unchanged = update(stored).filter_by(version=report.number, revision=revision)
-    row = _row(report.peer_id, report.session_id)
-    conn.execute(unchanged.where(row).values(verdict=verdict, mac=mac))
+    statement = update(verdict_summary).filter_by(version=report.number, revision=revision)
+    row = _is_row_of(report.peer_id, report.session_id)
+    conn.execute(statement.where(row).values(verdict=verdict, mac=mac))
 
 
 def summary_of(answers: Answers) -> dict[str, Any]:
     """Returns the columns `marks` and `for_cell` of a verdict."""
-    three = (answers.lawful, answers.intact, answers.witnesses)
+    all_answers = (answers.lawful, answers.intact, answers.witnesses)
     fields = {"tone", "headline", "sentence", "pending"}
     return {
         "marks": [
             _ANSWER.dump_python(answer, mode="json", include=fields)
             | {"english": translate(answer.headline, "en")}
-            for answer in three
+            for answer in all_answers
         ],
-        "for_cell": [_ANSWER.dump_python(answer, mode="json") for answer in three[:2]],
+        "for_cell": [
+            _ANSWER.dump_python(answer, mode="json") for answer in (answers.lawful, answers.intact)
+        ],
     }
 
 
 def put(conn: Connection, report: InboxRow, answers: Answers, checked_at: datetime) -> None:
     """Stores a report's verification summary, unless a more recent one is already stored."""
     conn.execute(
-        update(stored)
+        update(verdict_summary)
         .where(
-            _row(report.peer_id, report.session_id),
-            stored.c.version == report.number,
-            or_(stored.c.checked_at.is_(None), stored.c.checked_at <= checked_at),
+            _is_row_of(report.peer_id, report.session_id),
+            verdict_summary.c.version == report.number,
+            or_(verdict_summary.c.checked_at.is_(None), verdict_summary.c.checked_at <= checked_at),
         )
         .values(checked_at=checked_at, **summary_of(answers))
     )
@@ -245,28 +297,33 @@ class StoredMarks:
 
 def marks_on_board(conn: Connection, since: datetime, scope: AccessScope) -> list[StoredMarks]:
     """Returns verification results of recent or unaccepted reports for an officer's dashboard."""
-    current = or_(followed.c.starts_at >= since, inbox.c.state != "accepted")
-    own = cell_filter(scope, followed, scope.in_own_body)
-    return fetch_all(conn, StoredMarks, _marks().where(current, own))
+    is_current = or_(followed.c.starts_at >= since, inbox.c.state != "accepted")
+    is_own_cell = cell_filter(scope, followed, scope.in_own_body)
+    return fetch_all(conn, StoredMarks, _select_marks().where(is_current, is_own_cell))
 
 
 def marks_of(conn: Connection, session_ids: Sequence[str]) -> list[StoredMarks]:
     parts = (session_ids[i : i + IDS_PER_QUERY] for i in range(0, len(session_ids), IDS_PER_QUERY))
-    queries = (_marks().where(inbox.c.session_id.in_(part)) for part in parts)
+    queries = (_select_marks().where(inbox.c.session_id.in_(part)) for part in parts)
     return [row for query in queries for row in fetch_all(conn, StoredMarks, query)]
 
 
-def _marks() -> Any:
-    same = and_(followed.c.peer_id == inbox.c.peer_id, followed.c.session_id == inbox.c.session_id)
+def _select_marks() -> Any:
+    is_same_session = and_(
+        followed.c.peer_id == inbox.c.peer_id, followed.c.session_id == inbox.c.session_id
+    )
     return (
-        select(*stored.c["peer_id", "session_id", "checked_at", "marks"])
-        .join_from(stored, inbox, _OF_REPORT)
-        .join(followed, same)
-        .where(stored.c.marks.is_not(None))
+        select(*verdict_summary.c["peer_id", "session_id", "checked_at", "marks"])
+        .join_from(verdict_summary, inbox, _OF_REPORT)
+        .join(followed, is_same_session)
+        .where(verdict_summary.c.marks.is_not(None))
     )
 
 
 def was_unreachable(conn: Connection, peer_id: str, since: datetime) -> bool:
     """Whether a request for a manifest has failed to reach that installation since then."""
-    query = select(stored.c.session_id).filter_by(peer_id=peer_id, cell_response="away")
-    return conn.execute(query.where(stored.c.cell_asked_at > since).limit(1)).first() is not None
+    query = select(verdict_summary.c.session_id).filter_by(peer_id=peer_id, cell_response="away")
+    return (
+        conn.execute(query.where(verdict_summary.c.cell_asked_at > since).limit(1)).first()
+        is not None
+    )

@@ -50,12 +50,12 @@ def sessions_near(
     conn: Connection, at: datetime, reach: timedelta, but: str
 ) -> list[tuple[datetime, int]]:
     """Returns (start, planned minutes) of other unfinished online sessions near that time."""
-    planned = (
+    planned_minutes = (
         select(func.coalesce(func.sum(agenda_item.c.minutes), 0))
         .where(agenda_item.c.session_id == session.c.id)
         .scalar_subquery()
     )
-    query = select(session.c.starts_at, planned).where(
+    query = select(session.c.starts_at, planned_minutes).where(
         session.c.stage.in_(NOT_ENDED),
         session.c.starts_at.between(at - reach, at + reach),
         session.c.id != but,
@@ -82,8 +82,10 @@ def other_sessions(
 
 def upcoming_sessions(conn: Connection, cell_id: str) -> Sequence[CellSession]:
     """Returns a cell's sessions that are summoned and not opened yet, the next one first."""
-    ahead = (session.c.cell_id == cell_id, session.c.stage.in_(("convened", "waiting")))
-    return fetch_all(conn, CellSession, _sessions().where(*ahead).order_by(session.c.starts_at))
+    conditions = (session.c.cell_id == cell_id, session.c.stage.in_(("convened", "waiting")))
+    return fetch_all(
+        conn, CellSession, _sessions().where(*conditions).order_by(session.c.starts_at)
+    )
 
 
 def running_session_of(conn: Connection, member_id: str) -> str | None:
@@ -108,8 +110,8 @@ def change_session(conn: Connection, session_id: str, values: Values) -> None:
 
 def delete_draft(conn: Connection, session_id: str) -> None:
     """Deletes a draft session and its rows, including summonses of an interrupted convening."""
-    attached = select(document.c.id).where(document.c.session_id == session_id)
-    for document_id in conn.scalars(attached).all():
+    attachment_ids = select(document.c.id).where(document.c.session_id == session_id)
+    for document_id in conn.scalars(attachment_ids).all():
         delete_document(conn, document_id)
     for table in (draft_comment, resolution_draft, prepared_score, agenda_item, summons):
         conn.execute(delete(table).where(table.c.session_id == session_id))
@@ -121,8 +123,8 @@ def remove_from_drafts(conn: Connection, cell_id: str, member_id: str) -> None:
     drafts = select(session.c.id, session.c.participants).filter_by(cell_id=cell_id, stage="draft")
     for session_id, participants in conn.execute(drafts.with_for_update()).all():
         if member_id in participants:
-            others = [other for other in participants if other != member_id]
-            change_session(conn, session_id, {"participants": others})
+            remaining_ids = [other for other in participants if other != member_id]
+            change_session(conn, session_id, {"participants": remaining_ids})
 
 
 @dataclass(frozen=True, slots=True)
@@ -141,12 +143,12 @@ def sessions_for(
 
     With `documents` and `documents_read` (to the last page, by this account), newest first.
     """
-    mine = (
+    summoned_session_ids = (
         select(summons.c.session_id)
         .join(member, member.c.id == summons.c.member_id)
         .where(member.c.account_id == account_id, member.c.left_at.is_(None))
     )
-    read = (
+    read_count = (
         select(func.count())
         .select_from(read_mark.join(member, member.c.id == read_mark.c.member_id))
         .where(
@@ -161,7 +163,7 @@ def sessions_for(
         select(
             document.c.session_id,
             func.count().label("documents"),
-            func.sum(read).label("documents_read"),
+            func.sum(read_count).label("documents_read"),
         )
         .group_by(document.c.session_id)
         .subquery()
@@ -177,7 +179,7 @@ def sessions_for(
         .outerjoin(counts, counts.c.session_id == session.c.id)
         .where(
             or_(
-                and_(session.c.id.in_(mine), session.c.stage != "draft"),
+                and_(session.c.id.in_(summoned_session_ids), session.c.stage != "draft"),
                 session.c.cell_id.in_(list(led_cells)),
             ),
             session.c.stage != REHEARSAL,
@@ -276,8 +278,8 @@ def withdraw_document(conn: Connection, row: DocumentRow, now: datetime) -> None
 
 def withdrawn_documents(conn: Connection, session_id: str, ids: Iterable[str]) -> list[str]:
     """Returns those of a session's attachments that were withdrawn and are gone."""
-    gone = (id_ for id_ in ids if not document_by_id(conn, session_id, id_))
-    return [id_ for id_ in gone if revocations.history(conn, "paper", id_)]
+    missing_ids = (id_ for id_ in ids if not document_by_id(conn, session_id, id_))
+    return [id_ for id_ in missing_ids if revocations.history(conn, "paper", id_)]
 
 
 def mark_read(

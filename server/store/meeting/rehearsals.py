@@ -54,9 +54,9 @@ def listed(conn: Connection) -> Sequence[ListedRehearsal]:
 
 def real_sessions(conn: Connection, first: datetime, last: datetime) -> Sequence[RealSession]:
     """Returns the real sessions that are running or convened for between `first` and `last`."""
-    summoned = and_(session.c.stage == Stage.CONVENED, session.c.starts_at.between(first, last))
+    is_convened = and_(session.c.stage == Stage.CONVENED, session.c.starts_at.between(first, last))
     query = select(session.c.cell_id, session.c.mode)
-    return fetch_all(conn, RealSession, query.where(session.c.stage.in_(GOING_ON) | summoned))
+    return fetch_all(conn, RealSession, query.where(session.c.stage.in_(GOING_ON) | is_convened))
 
 
 def existing(conn: Connection, session_ids: Collection[str]) -> set[str]:
@@ -76,8 +76,8 @@ def note_device_test(
 ) -> None:
     """Records the outcome of a person's device test in place of an earlier one."""
     if existing(conn, [session_id]):
-        own = delete(rehearsal_device).filter_by(session_id=session_id, person=person)
-        conn.execute(own.where(rehearsal_device.c.source.in_(replaces)))
+        statement = delete(rehearsal_device).filter_by(session_id=session_id, person=person)
+        conn.execute(statement.where(rehearsal_device.c.source.in_(replaces)))
         note_sending(conn, [(session_id, person, outcome)])
 
 

@@ -79,8 +79,8 @@ def titles(conn: Connection, stages: Sequence[str]) -> list[str]:
 
 def due(conn: Connection, now: datetime) -> list[str]:
     """Returns the titles of the sessions that are active or due to start, by start time."""
-    summoned = and_(session.c.stage == Stage.CONVENED, session.c.starts_at <= now)
-    query = select(session.c.title).where(session.c.stage.in_(GOING_ON) | summoned)
+    is_due = and_(session.c.stage == Stage.CONVENED, session.c.starts_at <= now)
+    query = select(session.c.title).where(session.c.stage.in_(GOING_ON) | is_due)
     return list(conn.execute(query.order_by(session.c.starts_at)).scalars())
 
 
@@ -146,13 +146,13 @@ def report_kinds(conn: Connection, session_id: str) -> list[str]:
 
 def add_device_key(conn: Connection, values: dict[str, Any]) -> None:
     """Records which sign-in holds a certified key. Certifying it again changes nothing."""
-    known = conn.execute(
+    existing_row = conn.execute(
         select(device_key.c.key_id).where(
             device_key.c.key_id == values["key_id"],
             device_key.c.session_id == values["session_id"],
         )
     ).first()
-    if known is None:
+    if existing_row is None:
         conn.execute(insert(device_key).values(**values))
 
 
@@ -224,9 +224,11 @@ def checkpoints(conn: Connection, session_id: str) -> list[CheckpointRow]:
 
 def add_pairing(conn: Connection, values: dict[str, Any], now: datetime) -> None:
     """Stores a pairing code for a room device, invalidating the session's unused codes."""
-    same = room_device.c.session_id == values["session_id"]
-    unused = room_device.c.paired_at.is_(None)
-    conn.execute(update(room_device).where(same, unused, _active()).values(ended_at=now))
+    is_same_session = room_device.c.session_id == values["session_id"]
+    is_unused = room_device.c.paired_at.is_(None)
+    conn.execute(
+        update(room_device).where(is_same_session, is_unused, _active()).values(ended_at=now)
+    )
     conn.execute(insert(room_device).values(**values))
 
 
@@ -290,12 +292,12 @@ def paired_room(conn: Connection, device: str) -> RoomDeviceRow | None:
 
 def end_pairing(conn: Connection, session_id: str, device: str, now: datetime) -> bool:
     """Unpairs a meeting room's device. Returns False if there is no such pairing."""
-    done = conn.execute(
+    result = conn.execute(
         update(room_device)
         .where(room_device.c.id == device, room_device.c.session_id == session_id, _active())
         .values(ended_at=now)
     )
-    return done.rowcount == 1
+    return result.rowcount == 1
 
 
 def _active() -> Any:
