@@ -39,8 +39,8 @@ from server.store.meeting import convening
 from server.store.tables.meeting import SessionRow
 from voting.translatable import join, transform
 
-SESSIONS_BACK = 12  # the latest sessions, whose documents and reports are checked
-MAX_UNSIGNED = 3  # unsigned sessions whose logs are read, which is slow
+SESSIONS_BACK = 12  # documents and reports are checked for this many of the latest sessions
+MAX_UNSIGNED = 3  # only this many unsigned sessions are examined, as reading a log is slow
 NEWS_LASTS = timedelta(days=31)  # committee news is shown until about the next session
 MAX_DETAIL = 90  # characters
 SOURCES: list[Source] = [
@@ -53,37 +53,49 @@ SOURCES: list[Source] = [
 
 
 async def show_month(call: Call) -> MonthView:
+    """Returns the checklist of the cell's current session, with alerts about other matters."""
     cell_id = call.path["cell_id"]
     now = call.now
     read = call.services.database.read
     sessions = await read(cell_sessions, cell_id)
-    held = [row for row in reversed(sessions) if schedule.was_held(row)][:SESSIONS_BACK]
-    unsigned = [row for row in held if not await read(is_fully_signed, row)][:MAX_UNSIGNED]
-    owed = {row.id: await load_signatures(call, row.id) for row in unsigned}
-    returned = await read(returned_reports, [row.id for row in held])
-    in_time = (key for key, due in owed.items() if due.titles and due.due_at and due.due_at >= now)
-    current = schedule.session_at_hand(sessions, next(in_time, None), now)
-    upcoming = await _upcoming(call, sessions)
-    month = month_number((current or upcoming).month)
+    past_sessions = [row for row in reversed(sessions) if schedule.was_held(row)][:SESSIONS_BACK]
+    unsigned_sessions = [row for row in past_sessions if not await read(is_fully_signed, row)][
+        :MAX_UNSIGNED
+    ]
+    signatures_by_session = {
+        row.id: await load_signatures(call, row.id) for row in unsigned_sessions
+    }
+    return_notes = await read(returned_reports, [row.id for row in past_sessions])
+    current_session = schedule.session_at_hand(
+        sessions, _session_to_sign(signatures_by_session, now), now
+    )
+    upcoming = await _propose_next_session(call, sessions)
+    month = month_number((current_session or upcoming).month)
 
     progress = None
-    if current:
-        previous = schedule.last_regular([row for row in held if row is not current])
+    if current_session:
+        previous_session = schedule.last_regular(
+            [row for row in past_sessions if row is not current_session]
+        )
         progress = replace(
-            await load_progress(call, current, previous),
-            signatures=owed.get(current.id, Signatures()),
-            returned=current.id in returned,
+            await load_progress(call, current_session, previous_session),
+            signatures=signatures_by_session.get(current_session.id, Signatures()),
+            returned=current_session.id in return_notes,
         )
     dues = await read(paid_count, cell_id, month_of(call.actor.today))
     tasks = month_tasks(progress, upcoming, dues, now)
 
-    others = [row for row in schedule.ahead(sessions, now) if row is not current]
+    other_sessions = [row for row in schedule.ahead(sessions, now) if row is not current_session]
     attention = [
-        *round_progress(sessions, current),
-        *held_sessions([row for row in held if row is not current], owed, returned),
+        *round_progress(sessions, current_session),
+        *held_sessions(
+            [row for row in past_sessions if row is not current_session],
+            signatures_by_session,
+            return_notes,
+        ),
         *skipped_month(sessions, month, now),
         *unfinished_groups(sessions, now),
-        *[other_session(await load_progress(call, row, None), now) for row in others],
+        *[other_session(await load_progress(call, row, None), now) for row in other_sessions],
         *await read(from_committee, cell_id, call.actor.today),
         *await read(needs_attention, cell_id, call.actor.today),
     ]
@@ -91,7 +103,7 @@ async def show_month(call: Call) -> MonthView:
     return MonthView(
         month=month_of(month),
         is_new=all(row.stage == "draft" for row in sessions),
-        session=await _session_card(call, current) if current else None,
+        session=await _session_card(call, current_session) if current_session else None,
         tasks=tasks,
         step=next_step(tasks, progress),
         next_starts_at=upcoming.starts_at,
@@ -100,19 +112,30 @@ async def show_month(call: Call) -> MonthView:
     )
 
 
-async def _upcoming(call: Call, sessions: Sequence[SessionRow]) -> Upcoming:
+def _session_to_sign(signatures_by_session: Mapping[str, Signatures], now: datetime) -> str | None:
+    """Returns the id of the first session that has unsigned documents and is not yet overdue."""
+    for session_id, signatures in signatures_by_session.items():
+        if signatures.titles and signatures.due_at and signatures.due_at >= now:
+            return session_id
+    return None
+
+
+async def _propose_next_session(call: Call, sessions: Sequence[SessionRow]) -> Upcoming:
     """Proposes the next monthly session; after an adjournment, at the time the chair set."""
     rules = await call.services.database.read(rules_of_cell, call.path["cell_id"], call.actor.today)
     starts_at = schedule.next_start(sessions, rules, call.now)
-    this = month_number(call.now)
-    for month in (this, this - 1):
-        until = await adjourned_until(call, schedule.broken_off(sessions, month))
-        if until and until > call.now:
-            wanted = await month_to_prepare(call, sessions, until)
-            starts_at = starts_at if schedule.monthly_session(sessions, wanted) else until
-    replaced = schedule.broken_off(sessions, await month_to_prepare(call, sessions, starts_at))
+    this_month = month_number(call.now)
+    for month in (this_month, this_month - 1):
+        resumes_at = await adjourned_until(call, schedule.broken_off(sessions, month))
+        if resumes_at and resumes_at > call.now:
+            target_month = await month_to_prepare(call, sessions, resumes_at)
+            if not schedule.monthly_session(sessions, target_month):
+                starts_at = resumes_at
+    replaced_session = schedule.broken_off(
+        sessions, await month_to_prepare(call, sessions, starts_at)
+    )
     has_model = schedule.last_regular(sessions) is not None
-    return Upcoming(starts_at, has_model, replaced, any(row.round for row in sessions))
+    return Upcoming(starts_at, has_model, replaced_session, any(row.round for row in sessions))
 
 
 async def _session_card(call: Call, session: SessionRow) -> MonthSession:
@@ -135,24 +158,30 @@ def _with_group(text: str, session: SessionRow) -> str:
     return say("round.title", title=text, group=group) if group else text
 
 
-def round_progress(sessions: Sequence[SessionRow], shown: SessionRow | None) -> list[Attention]:
+def round_progress(
+    sessions: Sequence[SessionRow], shown_session: SessionRow | None
+) -> list[Attention]:
     """Says how far the round of the checklist's session has got, and links to its summary."""
-    if shown is None or (line := stored_line(shown.round)) is None:
+    if shown_session is None or (line := stored_line(shown_session.round)) is None:
         return []
-    closed = (row.round for row in sessions if row.round and row.stage == "closed")
-    met = {other["group"] for other in closed if other["id"] == line.id}
-    names = ", ".join(group.name for group in line.groups if group.id not in met)
-    code = "groups_awaited" if names else "groups_met"
-    link = f"/phien/{shown.id}/cac-to"
-    return [_note(code, link, n=len(met), groups=len(line.groups), names=names)]
+    closed_rounds = (row.round for row in sessions if row.round and row.stage == "closed")
+    finished_group_ids = {other["group"] for other in closed_rounds if other["id"] == line.id}
+    awaited_names = ", ".join(
+        group.name for group in line.groups if group.id not in finished_group_ids
+    )
+    code = "groups_awaited" if awaited_names else "groups_met"
+    link = f"/phien/{shown_session.id}/cac-to"
+    return [
+        _note(code, link, n=len(finished_group_ids), groups=len(line.groups), names=awaited_names)
+    ]
 
 
 def other_session(progress: Progress, now: datetime) -> Attention:
     """Returns an alert about an unopened session that the secretary's checklist does not show."""
     session = progress.session
     page = f"/phien/{session.id}"
-    when = _with_group(hour_vi(session.starts_at), session)
-    words: dict[str, Any] = {"session": session.title, "when": when}
+    start_time = _with_group(hour_vi(session.starts_at), session)
+    words: dict[str, Any] = {"session": session.title, "when": start_time}
     if progress.to_amend:
         return _note("amend", page, urgent=True, **words)
     if session.stage != "draft" and session.starts_at < now:
@@ -163,34 +192,40 @@ def other_session(progress: Progress, now: datetime) -> Attention:
 
 
 def held_sessions(
-    held: Sequence[SessionRow], owed: Mapping[str, Signatures], returned: Mapping[str, str]
+    sessions: Sequence[SessionRow],
+    signatures_by_session: Mapping[str, Signatures],
+    return_notes: Mapping[str, str],
 ) -> Iterator[Attention]:
-    for session in held:
+    """Yields alerts about past sessions with a returned report or unsigned documents."""
+    for session in sessions:
         page = f"/phien/{session.id}"
         day = f"{session.meets_at.astimezone(VIETNAM):%d/%m}"
         day = _with_group(day, session)
-        if session.id in returned:
-            yield _note("returned", page, urgent=True, day=day, note=returned[session.id])
-        if (signatures := owed.get(session.id)) and signatures.impeded:
+        if session.id in return_notes:
+            yield _note("returned", page, urgent=True, day=day, note=return_notes[session.id])
+        if (signatures := signatures_by_session.get(session.id)) and signatures.impeded:
             yield _note("impeded", f"{page}/van-ban", urgent=True, day=day, name=signatures.impeded)
         elif signatures and signatures.titles:
             titles = transform(join(signatures.titles, ", "), str.capitalize)
             yield _note("unsigned", f"{page}/ky", urgent=True, day=day, titles=titles)
 
 
-def skipped_month(sessions: Sequence[SessionRow], shown: int, now: datetime) -> list[Attention]:
+def skipped_month(
+    sessions: Sequence[SessionRow], shown_month: int, now: datetime
+) -> list[Attention]:
     """Warns if the checklist shows a later month although this month has no session.
 
     Applies only to a cell that has closed a session on this installation.
     """
     month = month_number(now)
-    met_here = any(session.stage == "closed" for session in sessions)
-    if not met_here or shown <= month or schedule.monthly_session(sessions, month):
+    has_met_here = any(session.stage == "closed" for session in sessions)
+    if not has_met_here or shown_month <= month or schedule.monthly_session(sessions, month):
         return []
     return [_note("skipped", "/buoi-hop/moi", urgent=True, month=f"{schedule.day_of(month):%m/%Y}")]
 
 
 def unfinished_groups(sessions: Sequence[SessionRow], now: datetime) -> Iterator[Attention]:
+    """Yields an alert for each party group to reconvene in the last, this or the next month."""
     for month in range(month_number(now) - 1, month_number(now) + 2):
         for row in schedule.groups_to_reconvene(sessions, month):
             if line := stored_line(row.round):

@@ -1,7 +1,7 @@
 """HTTP handler that creates a month's draft session by copying the last session."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 
@@ -39,62 +39,92 @@ async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
         raise BadInput("bad_start")
     sessions = await services.database.read(cell_sessions, cell_id)
     month = await month_to_prepare(call, sessions, starts_at)
-    unfinished = schedule.broken_off(sessions, month)
-    model = unfinished or schedule.last_regular(sessions)
+    unfinished_session = schedule.broken_off(sessions, month)
+    model = unfinished_session or schedule.last_regular(sessions)
     if model is None:
         raise Conflict("month_no_model")
     texts = await last_texts(call, model)
     state = await services.session.state(model.id)
-    written_for = month_number(model.month)
+    model_month = month_number(model.month)
 
     def create(conn: Connection) -> str:
+        # The lock keeps two simultaneous requests from each creating a draft.
         lock_cell(conn, cell_id)
-        if existing := schedule.monthly_session(cell_sessions(conn, cell_id), month):
-            if existing.stage != "draft":
+        if existing_session := schedule.monthly_session(cell_sessions(conn, cell_id), month):
+            if existing_session.stage != "draft":
                 raise Conflict("month_convened", month=f"{schedule.day_of(month):%m/%Y}")
-            return existing.id
+            return existing_session.id
         rules = rules_of_cell(conn, cell_id, vietnamese_day(starts_at))
-        local = starts_at.astimezone(VIETNAM)
         agenda = store.agenda(conn, model.id)
-        due = remaining_agenda(state, agenda) if unfinished else recurring_items(agenda, model.kind)
-        kept = [
+        if unfinished_session:
+            candidate_items = remaining_agenda(state, agenda)
+        else:
+            candidate_items = recurring_items(agenda, model.kind)
+        copied_items = [
             item
-            for item in due
+            for item in candidate_items
             if not item_bars(item.decision, item.contents, model.mode, rules)
             and not is_formality(item)
         ]
-        body = SessionBody(
-            title=model.title
-            if unfinished
-            else say("month.title", month=local.month, year=local.year),
-            starts_at=starts_at,
-            month=month_of(month),
-            place=model.place,
-            mode=model.mode,
-            kind=model.kind if unfinished else "monthly",
-            chair_id=model.chair_id if unfinished else None,
-            minute_taker_id=model.minute_taker_id,
-            items=[_next_item(item, written_for, month) for item in kept],
+        item_bodies = [_next_item(item, model_month, month) for item in copied_items]
+        body = _draft_body(
+            model, starts_at, month, item_bodies, is_resumed=bool(unfinished_session)
         )
         session_id = services.new_id()
         items = validate_items(body, (), rules, services.new_id)
         values = validate_session(body) | {"id": session_id, "cell_id": cell_id, "stage": "draft"}
         store.create_session(conn, values | {"participants": [], "created_at": call.now})
         store.put_agenda(conn, session_id, items)
-        new_ids = {old.id: new["id"] for old, new in zip(kept, items, strict=True)}
-        carried = {
-            item: replace(text, title=shift_months(text.title, written_for, month))
-            for item, text in texts.items()
-            if item in resolution_items(kept)
-        }
-        if unfinished:
-            copy_drafts(conn, model.id, session_id, carried, new_ids)
+        new_ids = {old.id: new["id"] for old, new in zip(copied_items, items, strict=True)}
+        carried_texts = _texts_to_carry(texts, copied_items, model_month, month)
+        if unfinished_session:
+            copy_drafts(conn, model.id, session_id, carried_texts, new_ids)
         else:
-            drafts.put_texts(conn, session_id, {new_ids[key]: carried[key] for key in carried})
+            drafts.put_texts(
+                conn, session_id, {new_ids[key]: carried_texts[key] for key in carried_texts}
+            )
         call.actor.audit(conn, "session.create", values["title"])
         return session_id
 
     return await session_detail(call, await services.database.write(create), None)
+
+
+def _draft_body(
+    model: SessionRow,
+    starts_at: datetime,
+    month: int,
+    items: list[AgendaItemBody],
+    *,
+    is_resumed: bool,
+) -> SessionBody:
+    """Describes the new session. One that resumes `model` keeps its title, kind and chair."""
+    local_start = starts_at.astimezone(VIETNAM)
+    monthly_title = say("month.title", month=local_start.month, year=local_start.year)
+    return SessionBody(
+        title=model.title if is_resumed else monthly_title,
+        starts_at=starts_at,
+        month=month_of(month),
+        place=model.place,
+        mode=model.mode,
+        kind=model.kind if is_resumed else "monthly",
+        chair_id=model.chair_id if is_resumed else None,
+        minute_taker_id=model.minute_taker_id,
+        items=items,
+    )
+
+
+def _texts_to_carry(
+    texts: Mapping[str, ResolutionText],
+    items: Sequence[AgendaItemRow],
+    model_month: int,
+    month: int,
+) -> dict[str, ResolutionText]:
+    """Returns the resolution texts of these items, with the months in their titles moved on."""
+    return {
+        item_id: replace(text, title=shift_months(text.title, model_month, month))
+        for item_id, text in texts.items()
+        if item_id in resolution_items(items)
+    }
 
 
 async def adjourned_until(call: Call, session: SessionRow | None) -> datetime | None:
@@ -106,11 +136,15 @@ async def adjourned_until(call: Call, session: SessionRow | None) -> datetime | 
 async def month_to_prepare(call: Call, sessions: Sequence[SessionRow], starts_at: datetime) -> int:
     """Returns the month of that time, or the one before if its session was put off into it."""
     month = month_number(starts_at)
-    if unfinished := schedule.broken_off(sessions, month - 1):
-        until = await adjourned_until(call, unfinished) or unfinished.starts_at
-        return month - 1 if month_number(until) == month else month
-    prepared = schedule.monthly_session(sessions, month - 1)
-    is_repeat = prepared and (prepared.stage, prepared.starts_at) == ("draft", starts_at)
+    if unfinished_session := schedule.broken_off(sessions, month - 1):
+        resumes_at = await adjourned_until(call, unfinished_session) or unfinished_session.starts_at
+        return month - 1 if month_number(resumes_at) == month else month
+    previous_session = schedule.monthly_session(sessions, month - 1)
+    # A repeated request must find the draft that the first request made for the previous month.
+    is_repeat = previous_session and (previous_session.stage, previous_session.starts_at) == (
+        "draft",
+        starts_at,
+    )
     return month - 1 if is_repeat else month
 
 
@@ -139,12 +173,12 @@ def recurring_items(agenda: Sequence[AgendaItemRow], kind: str) -> list[AgendaIt
 
 def is_formality(item: AgendaItemRow) -> bool:
     """Whether the item names nothing but steps of the opening or the closing."""
-    rest, steps = re.subn(say("month.formalities"), "", item.title.lower())
-    rest = re.sub(say("month.formality_fillers"), "", rest)
-    return item.kind != "vote" and steps > 0 and not any(map(str.isalnum, rest))
+    remaining_title, step_count = re.subn(say("month.formalities"), "", item.title.lower())
+    remaining_title = re.sub(say("month.formality_fillers"), "", remaining_title)
+    return item.kind != "vote" and step_count > 0 and not any(map(str.isalnum, remaining_title))
 
 
-def _next_item(item: AgendaItemRow, written_for: int, month: int) -> AgendaItemBody:
-    motion = item.motion and shift_months(item.motion, written_for, month)
-    title = shift_months(item.title, written_for, month)
+def _next_item(item: AgendaItemRow, model_month: int, month: int) -> AgendaItemBody:
+    motion = item.motion and shift_months(item.motion, model_month, month)
+    title = shift_months(item.title, model_month, month)
     return AgendaItemBody.from_row(item, id=None, title=title, motion=motion)

@@ -40,18 +40,24 @@ async def load_progress(call: Call, session: SessionRow, previous: SessionRow | 
     """
     read = call.services.database.read
     if session.stage == "draft":
-        progress = await read(_of_draft, call, session)
+        progress = await read(_draft_progress, call, session)
         texts = await read(drafts.texts, session.id)
     else:
         state = await call.services.session.state(session.id)
-        progress = await read(_of_convened, session, state)
+        progress = await read(_convened_progress, session, state)
         texts = logged_texts(state)
         chair = state.members[state.chair].line.member_id
         progress = replace(progress, chairs=chair == call.principal.member_id)
     resolution: Literal["none", "carried", "written"] = "written" if texts else "none"
     if texts and previous and not was_held(session):
-        earlier = [_words(text) for text in (await last_texts(call, previous)).values()]
-        resolution = "carried" if any(_words(t) in earlier for t in texts.values()) else "written"
+        previous_wordings = [_words(text) for text in (await last_texts(call, previous)).values()]
+        resolution = (
+            "carried"
+            if any(
+                _words(resolution_text) in previous_wordings for resolution_text in texts.values()
+            )
+            else "written"
+        )
     return replace(
         progress,
         resolution=resolution,
@@ -64,15 +70,17 @@ def _words(text: ResolutionText) -> list[str]:
     return [part.text for part in text.parts]
 
 
-def _of_draft(conn: Connection, call: Call, session: SessionRow) -> Progress:
+def _draft_progress(conn: Connection, call: Call, session: SessionRow) -> Progress:
     if (draft := store.session_by_id(conn, session.id)) is None:  # deleted meanwhile
         return Progress(session)
-    prepared = with_open_work(conn, load_preparation(conn, draft))
-    obstacles = convening_obstacles(conn, prepared, call.now, call.services.config.sessions_at_once)
-    return Progress(session, len(prepared.items), len(prepared.tasks), obstacles=obstacles)
+    preparation = with_open_work(conn, load_preparation(conn, draft))
+    obstacles = convening_obstacles(
+        conn, preparation, call.now, call.services.config.sessions_at_once
+    )
+    return Progress(session, len(preparation.items), len(preparation.tasks), obstacles=obstacles)
 
 
-def _of_convened(conn: Connection, session: SessionRow, state: State) -> Progress:
+def _convened_progress(conn: Connection, session: SessionRow, state: State) -> Progress:
     rows = store.summonses(conn, session.id)
     waiting = [row.name for row in rows if replies.is_waiting(row)]
     is_ahead = state.stage in GATHERING
@@ -92,11 +100,11 @@ def returned_reports(conn: Connection, session_ids: list[str]) -> dict[str, str]
     """Maps session ids to the committee's note on reports sent back and not yet corrected."""
     answers = ((id_, answer) for id_, (_, answer) in store.receipts(conn, session_ids).items())
     reviews = {session_id: json.loads(answer) for session_id, answer in answers if answer}
-    corrected = set(reports.unreported(conn)) if reviews else set()
+    corrected_ids = set(reports.unreported(conn)) if reviews else set()
     return {
         session_id: review["note"]
         for session_id, review in reviews.items()
-        if review["state"] == "returned" and session_id not in corrected
+        if review["state"] == "returned" and session_id not in corrected_ids
     }
 
 
@@ -113,18 +121,22 @@ def is_fully_signed(conn: Connection, session: SessionRow) -> bool:
 
 async def load_signatures(call: Call, session_id: str) -> Signatures:
     folder = await load_session_documents(call.services, session_id)
-    pending = pending_titles(folder)
+    titles_by_signer = pending_titles(folder)
     state = folder.history.state
-    newest = {name: versions[-1].record for name, versions in folder.versions.items() if versions}
-    unwritten = [n for n in folder.versions if n in REQUIRED_DOCUMENTS and n not in newest]
-    unsigned = [name for name, record in newest.items() if record.next_signer]
-    impeded = (folder.impeded_signer(record) for record in newest.values())
+    newest_records = {
+        name: versions[-1].record for name, versions in folder.versions.items() if versions
+    }
+    unwritten_names = [
+        n for n in folder.versions if n in REQUIRED_DOCUMENTS and n not in newest_records
+    ]
+    unsigned_names = [name for name, record in newest_records.items() if record.next_signer]
+    impeded_signers = (folder.impeded_signer(record) for record in newest_records.values())
     reader = folder.person(call.principal.account_id)
     return Signatures(
-        titles=list(dict.fromkeys(map(title_of, [*unsigned, *unwritten]))),
-        mine=reader in pending or any(map(folder.may_be_written, unwritten)),
-        waits_for=[state.name(person) for person in pending],
-        impeded=next((signer[0].name for signer in impeded if signer), ""),
+        titles=list(dict.fromkeys(map(title_of, [*unsigned_names, *unwritten_names]))),
+        mine=reader in titles_by_signer or any(map(folder.may_be_written, unwritten_names)),
+        waits_for=[state.name(person) for person in titles_by_signer],
+        impeded=next((signer[0].name for signer in impeded_signers if signer), ""),
         sealing=folder.awaits_sealed_report,
         due_at=due_at(folder.history),
     )

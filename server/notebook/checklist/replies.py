@@ -47,28 +47,28 @@ def reply_counts(summonses: Sequence[SummonsRow], reader: str | None, now: datet
     )
 
 
-def _expected(state: State, summonses: Sequence[SummonsRow]) -> tuple[list[str], Base]:
+def _expected_attendance(state: State, summonses: Sequence[SummonsRow]) -> tuple[list[str], Base]:
     """Returns who is expected at a session and who counts towards its quorum, from the replies.
 
     Members exempt from attending count only if they have said that they will come.
     """
-    known = [summons for summons in summonses if summons.person in state.members]
-    away = [summons.person for summons in known if stays_away(summons)]
-    here = [
+    member_summonses = [summons for summons in summonses if summons.person in state.members]
+    absentees = [summons.person for summons in member_summonses if stays_away(summons)]
+    attendees = [
         summons.person
-        for summons in known
+        for summons in member_summonses
         if summons.reply == "coming"
         or not (stays_away(summons) or not_expected(state.members[summons.person].standing))
     ]
     standings = [member.standing for member in state.members.values()]
-    return here, voting_base(standings, here, state.rules, excused_throughout=away)
+    return attendees, voting_base(standings, attendees, state.rules, excused_throughout=absentees)
 
 
 def forecast(state: State, summonses: Sequence[SummonsRow]) -> Forecast:
-    here, base = _expected(state, summonses)
-    count = quorum(base, here, state.rules)
-    needed = max(needed_for_roll(state, count.base), count.floor_needed or 0)
-    return Forecast(expected=count.present, base=count.base, needed=needed)
+    attendees, base = _expected_attendance(state, summonses)
+    count = quorum(base, attendees, state.rules)
+    needed_count = max(needed_for_roll(state, count.base), count.floor_needed or 0)
+    return Forecast(expected=count.present, base=count.base, needed=needed_count)
 
 
 def effect_sentence(attendance: Forecast, waiting: int) -> str:

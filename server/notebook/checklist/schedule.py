@@ -11,7 +11,7 @@ from server.store.tables.meeting import SessionRow
 from voting.kinds import REGULAR
 from voting.ruleset import RuleSet
 
-USUAL_HOUR = time(19, 30)  # until the cell has met once
+USUAL_HOUR = time(19, 30)  # proposed if the cell has no earlier session
 IMMINENT = timedelta(days=1)
 
 
@@ -26,18 +26,24 @@ def was_held(session: SessionRow) -> bool:
 
 def ahead(sessions: Sequence[SessionRow], now: datetime) -> list[SessionRow]:
     """Returns the unopened sessions, earliest first, without drafts of past months."""
-    this = month_number(now)
-    drafts = [s for s in sessions if s.stage == "draft" and month_number(s.starts_at) >= this]
-    convened = [s for s in sessions if s.stage in GATHERING]
-    return sorted([*convened, *drafts], key=lambda s: s.starts_at)
+    this_month = month_number(now)
+    drafts = [
+        row
+        for row in sessions
+        if row.stage == "draft" and month_number(row.starts_at) >= this_month
+    ]
+    convened_sessions = [row for row in sessions if row.stage in GATHERING]
+    return sorted([*convened_sessions, *drafts], key=lambda row: row.starts_at)
 
 
 def monthly_session(sessions: Sequence[SessionRow], month: int) -> SessionRow | None:
     """Returns the month's regular session that was not called off, preferring a convened one."""
-    for_cell = (s for s in sessions if s.kind in REGULAR or s.round or s.is_round_draft)
-    own = (s for s in for_cell if month_number(s.month) == month)
-    standing = (s for s in own if s.stage not in BROKEN_OFF)
-    return min(standing, key=lambda s: (s.stage == "draft", s.starts_at), default=None)
+    cell_sessions = (
+        row for row in sessions if row.kind in REGULAR or row.round or row.is_round_draft
+    )
+    month_sessions = (row for row in cell_sessions if month_number(row.month) == month)
+    candidates = (row for row in month_sessions if row.stage not in BROKEN_OFF)
+    return min(candidates, key=lambda row: (row.stage == "draft", row.starts_at), default=None)
 
 
 def session_at_hand(
@@ -45,62 +51,69 @@ def session_at_hand(
 ) -> SessionRow | None:
     """Chooses the session that the checklist shows.
 
+    The order of preference is a running session, a convened one that starts within a day of
+    now, the one being signed, the earliest unopened one, and this month's session.
     `being_signed` is the id of a session whose documents are unsigned and not yet overdue.
     """
-    if running := [s for s in sessions if s.stage in RUNNING]:
-        return running[-1]
-    this = month_number(now)
-    coming = ahead(sessions, now)
-    for session in coming:
+    if running_sessions := [row for row in sessions if row.stage in RUNNING]:
+        return running_sessions[-1]
+    this_month = month_number(now)
+    unopened_sessions = ahead(sessions, now)
+    for session in unopened_sessions:
         if session.stage != "draft" and abs(session.starts_at - now) <= IMMINENT:
             return session
-    if signing := next((s for s in sessions if s.id == being_signed), None):
-        return signing
-    own = monthly_session(sessions, this)
-    following = monthly_session(sessions, this + 1)
-    last_month = this + 1 if following else this
-    for session in coming:
+    if session_to_sign := next((row for row in sessions if row.id == being_signed), None):
+        return session_to_sign
+    this_month_session = monthly_session(sessions, this_month)
+    next_month_session = monthly_session(sessions, this_month + 1)
+    latest_month = this_month + 1 if next_month_session else this_month
+    for session in unopened_sessions:
         month = month_number(session.month)
-        spare = session.stage == "draft" and session.kind in REGULAR
-        if month <= last_month and not (spare and monthly_session(sessions, month) is not session):
+        is_regular_draft = session.stage == "draft" and session.kind in REGULAR
+        is_superseded = is_regular_draft and monthly_session(sessions, month) is not session
+        if month <= latest_month and not is_superseded:
             return session
-    return own
+    return this_month_session
 
 
 def broken_off(sessions: Sequence[SessionRow], month: int) -> SessionRow | None:
     """Returns the month's last regular session if it was cancelled, adjourned or abandoned."""
-    own = [s for s in sessions if s.kind in REGULAR and month_number(s.month) == month]
-    return own[-1] if own and not monthly_session(sessions, month) else None
+    month_sessions = [
+        row for row in sessions if row.kind in REGULAR and month_number(row.month) == month
+    ]
+    return month_sessions[-1] if month_sessions and not monthly_session(sessions, month) else None
 
 
 def groups_to_reconvene(sessions: Sequence[SessionRow], month: int) -> list[SessionRow]:
     """Returns the last session of each group that the month's round still needs, if broken off."""
-    own = [s for s in sessions if month_number(s.month) == month]
-    standing = [s for s in own if s.stage not in BROKEN_OFF]
-    if any(s.kind in REGULAR and s.stage != "draft" for s in standing):
+    month_sessions = [row for row in sessions if month_number(row.month) == month]
+    standing_sessions = [row for row in month_sessions if row.stage not in BROKEN_OFF]
+    if any(row.kind in REGULAR and row.stage != "draft" for row in standing_sessions):
         return []
-    lines = [s.round for s in standing if s.round]
-    rounds = {line["id"] for line in lines}
-    last = {
-        s.round["group"]: s
-        for s in own
-        if s.round and s.round["id"] in rounds and s.round not in lines
+    lines = [row.round for row in standing_sessions if row.round]
+    round_ids = {line["id"] for line in lines}
+    last_session_by_group = {
+        row.round["group"]: row
+        for row in month_sessions
+        if row.round and row.round["id"] in round_ids and row.round not in lines
     }
-    return list(last.values())
+    return list(last_session_by_group.values())
 
 
 def last_regular(sessions: Sequence[SessionRow]) -> SessionRow | None:
     """Returns the latest regular session that was convened and not called off."""
-    models = (s for s in sessions if s.kind in REGULAR and s.stage not in (*BROKEN_OFF, "draft"))
-    return max(models, key=lambda s: s.starts_at, default=None)
+    models = (
+        row for row in sessions if row.kind in REGULAR and row.stage not in (*BROKEN_OFF, "draft")
+    )
+    return max(models, key=lambda row: row.starts_at, default=None)
 
 
 def due_day(month: int, rules: RuleSet) -> date:
     """Returns the month's usual meeting day or, on a day off, the next allowed working day."""
-    usual = rules.number("session.regular_day")
-    last = rules.number("session.last_regular_day")
-    days = (day_of(month, day) for day in range(usual, last + 1))
-    return next((day for day in days if not day_off(day, rules)), day_of(month, usual))
+    usual_day = rules.number("session.regular_day")
+    last_day = rules.number("session.last_regular_day")
+    days = (day_of(month, day) for day in range(usual_day, last_day + 1))
+    return next((day for day in days if not day_off(day, rules)), day_of(month, usual_day))
 
 
 def next_start(sessions: Sequence[SessionRow], rules: RuleSet, now: datetime) -> datetime:
@@ -110,12 +123,12 @@ def next_start(sessions: Sequence[SessionRow], rules: RuleSet, now: datetime) ->
     """
     model = last_regular(sessions)
     today = now.astimezone(VIETNAM).date()
-    earliest = today + timedelta(days=rules.number("materials.lead_days") + 1)
-    month = month_number(earliest)
+    earliest_day = today + timedelta(days=rules.number("materials.lead_days") + 1)
+    month = month_number(earliest_day)
     while monthly_session(sessions, month):
         month += 1
     model = broken_off(sessions, month) or model
     hour = model.starts_at.astimezone(VIETNAM).time() if model else USUAL_HOUR
     return datetime.combine(
-        max(due_day(month, rules), earliest), time(hour.hour, hour.minute), VIETNAM
+        max(due_day(month, rules), earliest_day), time(hour.hour, hour.minute), VIETNAM
     )

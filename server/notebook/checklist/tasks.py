@@ -19,17 +19,20 @@ from server.store.tables.meeting import SessionRow
 from voting.kinds import MONTHLY, ONE_ROOM
 from voting.translatable import join, transform
 
-JOINING = timedelta(minutes=30)  # before the start, as on a member's page
-MISSED_AFTER = timedelta(hours=12)  # then the session is moved or cancelled, rather than joined
+# The checklist asks the reader to join this long before the start, as a member's page does.
+JOIN_AHEAD = timedelta(minutes=30)
+# A session that is this long overdue should be moved or cancelled, rather than joined.
+MISSED_AFTER = timedelta(hours=12)
+MAX_LISTED_PAPERS = 3  # a longer list is shortened to two names and a count
 
 
 @dataclass(frozen=True, slots=True)
 class Signatures:
     """The signatures that a finished session's documents still need."""
 
-    titles: Sequence[str] = ()  # of the documents that are not fully signed
+    titles: Sequence[str] = ()  # titles of the documents that are not fully signed
     mine: bool = False  # the reader can write or sign one of them now
-    waits_for: Sequence[str] = ()
+    waits_for: Sequence[str] = ()  # names of those who have yet to sign
     impeded: str = ""  # the name of a signer who has left or may no longer sign
     sealing: bool = False  # the report is still being made
     due_at: datetime | None = None
@@ -44,13 +47,13 @@ class Progress:
     carried_tasks: int = 0
     papers: Sequence[str] = ()
     resolution: Literal["none", "carried", "written"] = "none"  # carried: last month's words
-    obstacles: Sequence[str] = ()  # to convening
-    to_amend: Sequence[str] = ()  # members whose change keeps it from opening
+    obstacles: Sequence[str] = ()  # reasons why the session cannot be convened yet
+    to_amend: Sequence[str] = ()  # names of members whose change keeps the session from opening
     chairs: bool = False  # the reader chairs the session
     summoned: int = 0
     absent: int = 0
     waiting: Sequence[str] = ()  # names of those whose absence request has no answer
-    effect: str = ""  # of the absences on the quorum
+    effect: str = ""  # a sentence on how the absences affect the quorum
     score_prepared: bool = False
     signatures: Signatures = Signatures()
     returned: bool = False  # the committee has sent the report back
@@ -61,8 +64,8 @@ class Upcoming:
     """A proposal for the next monthly session that has not been created yet."""
 
     starts_at: datetime
-    has_model: bool
-    broken_off: SessionRow | None = None  # the one that it replaces
+    has_model: bool  # the cell has an earlier session to copy
+    broken_off: SessionRow | None = None  # the unfinished session that the new one replaces
     follows_round: bool = False  # the cell has convened its party groups before
 
     @property
@@ -73,31 +76,49 @@ class Upcoming:
 def month_tasks(
     progress: Progress | None, upcoming: Upcoming, dues: DuesCount, now: datetime
 ) -> list[MonthTask]:
+    """Returns the checklist in display order. `progress` is None if there is no session to show."""
     if progress is None:
-        later: tuple[TaskKey, ...] = ("papers", "summons", "absences")
+        locked_keys: tuple[TaskKey, ...] = ("papers", "summons", "absences")
         return [
-            _prepare(upcoming, "prepare"),
-            *(_task(key, "locked", "unprepared") for key in later),
-            _dues(dues, now),
+            _prepare_task(upcoming, "prepare"),
+            *(_task(key, "locked", "unprepared") for key in locked_keys),
+            _dues_task(dues, now),
             _task("meet", "locked", "unprepared"),
             _task("sign", "locked", "unheld"),
         ]
     session = progress.session
-    tasks = [_agenda(progress), _papers(progress), _summons(progress), _absences(progress)]
-    tasks.append(_dues(dues, now))
+    tasks = [
+        _agenda_task(progress),
+        _papers_task(progress),
+        _summons_task(progress),
+        _absences_task(progress),
+    ]
+    tasks.append(_dues_task(dues, now))
     if session.kind in MONTHLY and (session.stage == "draft" or session.stage in GATHERING):
-        case = "prepared" if progress.score_prepared else "empty"
-        state: TaskState = "done" if progress.score_prepared else "optional"
-        tasks.append(_task("score", state, case, f"/phien/{session.id}/cham-diem"))
-    tasks += [_meet(progress, now), _sign(progress, now)]
-    months_on = month_number(upcoming.month) - month_number(session.month)
-    if months_on <= 0 or (months_on == 1 and (was_held(session) or session.kind not in MONTHLY)):
-        tasks.append(_prepare(upcoming, "next"))
+        tasks.append(_score_task(progress))
+    tasks += [_meet_task(progress, now), _sign_task(progress, now)]
+    if _may_prepare_next(session, upcoming):
+        tasks.append(_prepare_task(upcoming, "next"))
     group = group_name(session)
-    return [_of_group(task, group) for task in tasks] if group else tasks
+    return [_with_group_name(task, group) for task in tasks] if group else tasks
 
 
-def _of_group(task: MonthTask, group: str) -> MonthTask:
+def _may_prepare_next(session: SessionRow, upcoming: Upcoming) -> bool:
+    """Returns whether to offer the upcoming session while the checklist shows `session`."""
+    months_ahead = month_number(upcoming.month) - month_number(session.month)
+    if months_ahead == 1:
+        return was_held(session) or session.kind not in MONTHLY
+    return months_ahead <= 0
+
+
+def _score_task(progress: Progress) -> MonthTask:
+    link = f"{_page(progress)}/cham-diem"
+    if progress.score_prepared:
+        return _task("score", "done", "prepared", link)
+    return _task("score", "optional", "empty", link)
+
+
+def _with_group_name(task: MonthTask, group: str) -> MonthTask:
     """Names the group in a task that concerns only its session of a round."""
     if task.key not in ("summons", "absences", "score", "meet", "sign"):
         return task
@@ -107,14 +128,15 @@ def _of_group(task: MonthTask, group: str) -> MonthTask:
 
 def next_step(tasks: Sequence[MonthTask], progress: Progress | None) -> MonthStep | None:
     """Picks the task to offer next: a running session, else the first open or optional task."""
-    offered = [task for state in ("open", "optional") for task in tasks if task.state == state]
+    candidates = [task for task in tasks if task.state == "open"]
+    candidates += [task for task in tasks if task.state == "optional"]
     if progress and progress.session.stage in RUNNING:
-        offered = [task for task in tasks if task.key == "meet"]
-    elif any(task.key == "meet" and task.state == "open" for task in offered):
-        offered = [task for task in offered if task.key != "absences"]
-    if not offered:
+        candidates = [task for task in tasks if task.key == "meet"]
+    elif any(task.key == "meet" and task.state == "open" for task in candidates):
+        candidates = [task for task in candidates if task.key != "absences"]
+    if not candidates:
         return None
-    task = offered[0]
+    task = candidates[0]
     if task.key == "absences" and progress:
         title = say("month.absences.step", n=len(progress.waiting))
         return MonthStep(task=task.key, title=title, detail=progress.effect)
@@ -139,26 +161,28 @@ def _page(progress: Progress) -> str:
     return f"/phien/{progress.session.id}"
 
 
-def _prepare(upcoming: Upcoming, key: TaskKey) -> MonthTask:
-    when = hour_vi(upcoming.starts_at)
-    old = upcoming.broken_off
+def _prepare_task(upcoming: Upcoming, key: TaskKey) -> MonthTask:
+    """Returns the task that creates the upcoming session.
+
+    The session replaces one that was broken off, copies an earlier one, or is the cell's first.
+    """
+    start_time = hour_vi(upcoming.starts_at)
+    replaced_session = upcoming.broken_off
     update: dict[str, Any] = {"key": key, "act": "prepare"}
-    if old is not None:
-        case = "broken_off" if old.opened_at else "called_off"
-        task = _task(
-            "prepare", "open", case, day=f"{old.meets_at.astimezone(VIETNAM):%d/%m}", when=when
-        )
-        update |= {
-            "title": say("month.prepare.again"),
-            "act": "prepare" if old.opened_at and old.stage != "adjourned" else "copy",
-        }
+    if replaced_session is not None:
+        case = "broken_off" if replaced_session.opened_at else "called_off"
+        day = f"{replaced_session.meets_at.astimezone(VIETNAM):%d/%m}"
+        task = _task("prepare", "open", case, day=day, when=start_time)
+        was_interrupted = replaced_session.opened_at and replaced_session.stage != "adjourned"
+        update["title"] = say("month.prepare.again")
+        update["act"] = "prepare" if was_interrupted else "copy"
     elif upcoming.has_model:
-        task = _task("prepare", "open", "due", when=when)
+        task = _task("prepare", "open", "due", when=start_time)
         if key == "next":
             month = f"{upcoming.starts_at.astimezone(VIETNAM):%m/%Y}"
             update |= {"title": say("month.prepare.next", month=month), "state": "optional"}
     else:
-        task = _task("prepare", "open", "first", "/buoi-hop/moi", when=when)
+        task = _task("prepare", "open", "first", "/buoi-hop/moi", when=start_time)
         update |= {"title": say("month.prepare.new"), "act": None}
         if upcoming.follows_round:
             update["title"] = say("month.prepare.next", month=month_vi(upcoming.month))
@@ -166,34 +190,36 @@ def _prepare(upcoming: Upcoming, key: TaskKey) -> MonthTask:
     return task.model_copy(update=update)
 
 
-def _agenda(progress: Progress) -> MonthTask:
+def _agenda_task(progress: Progress) -> MonthTask:
     case = "with_tasks" if progress.carried_tasks else "ready"
     words = {"items": progress.items, "tasks": progress.carried_tasks}
     task = _task("prepare", "done", case, _page(progress), **words)
     return task.model_copy(update={"title": say("month.prepare.agenda")})
 
 
-def _papers(progress: Progress) -> MonthTask:
+def _papers_task(progress: Progress) -> MonthTask:
     page = _page(progress)
     stage = progress.session.stage
-    changeable = stage == "draft" or stage in GATHERING
-    if changeable and progress.resolution == "carried":
+    is_changeable = stage == "draft" or stage in GATHERING
+    if is_changeable and progress.resolution == "carried":
         state: TaskState = "open" if stage == "draft" else "optional"
         return _task("papers", state, "carried", f"{page}/chuan-bi/nghi-quyet")
-    names = [*progress.papers, *([say("month.papers.draft")] * (progress.resolution != "none"))]
+    names = list(progress.papers)
+    if progress.resolution != "none":
+        names.append(say("month.papers.draft"))
     section = f"{page}#tai-lieu"
     if names:
         return _task("papers", "done", "sent", section, names=_abbreviate(names))
-    return _task("papers", "optional" if changeable else "done", "none", section)
+    return _task("papers", "optional" if is_changeable else "done", "none", section)
 
 
 def _abbreviate(names: Sequence[str]) -> str:
-    if len(names) <= 3:
+    if len(names) <= MAX_LISTED_PAPERS:
         return join(names, ", ")
     return say("month.papers.more", names=", ".join(names[:2]), n=len(names) - 2)
 
 
-def _summons(progress: Progress) -> MonthTask:
+def _summons_task(progress: Progress) -> MonthTask:
     page = _page(progress)
     session = progress.session
     if session.stage == "draft" and progress.obstacles:
@@ -205,7 +231,7 @@ def _summons(progress: Progress) -> MonthTask:
     return _task("summons", "done", "sent", page, n=progress.summoned)
 
 
-def _absences(progress: Progress) -> MonthTask:
+def _absences_task(progress: Progress) -> MonthTask:
     session = progress.session
     page = f"/phien/{session.id}/xin-vang"
     if session.stage == "draft":
@@ -220,8 +246,13 @@ def _absences(progress: Progress) -> MonthTask:
     return _task("absences", "waiting" if session.stage in GATHERING else "done", "none", page)
 
 
-def _dues(dues: DuesCount, now: datetime) -> MonthTask:
-    case = "complete" if not dues.unpaid else "collecting" if dues.paid else "empty"
+def _dues_task(dues: DuesCount, now: datetime) -> MonthTask:
+    if not dues.unpaid:
+        case = "complete"
+    elif dues.paid:
+        case = "collecting"
+    else:
+        case = "empty"
     state: TaskState = "optional" if dues.unpaid else "done"
     return _task(
         "dues",
@@ -234,51 +265,60 @@ def _dues(dues: DuesCount, now: datetime) -> MonthTask:
     )
 
 
-def _meet(progress: Progress, now: datetime) -> MonthTask:
+def _meet_task(progress: Progress, now: datetime) -> MonthTask:
     session = progress.session
-    page = f"/phien/{session.id}"
-    when = hour_vi(session.starts_at)
+    page = _page(progress)
+    start_time = hour_vi(session.starts_at)
     join_link = f"{page}/vao" + ("?tap-trung" if session.mode == ONE_ROOM else "")
     chair_link = {"button": say("month.meet.chair"), "link": f"{page}/chu-tri"}
     overrides = chair_link if progress.chairs else {}
     if session.stage == "draft":
-        return _task("meet", "locked", "unconvened", when=when)
+        return _task("meet", "locked", "unconvened", when=start_time)
     if session.stage in RUNNING:
         return _task("meet", "open", "running", join_link).model_copy(update=overrides)
     if was_held(session):
-        case = "closed" if session.stage == "closed" else "broken_off"
-        task = _task("meet", "done", case, page, when=hour_vi(session.closed_at or now))
-        return (
-            task if case == "closed" else task.model_copy(update={"status": say("month.stopped")})
-        )
+        return _finished_meet_task(progress, now)
     if progress.to_amend:
         return _task("meet", "locked", "unamended")
-    days = (session.starts_at.astimezone(VIETNAM).date() - now.astimezone(VIETNAM).date()).days
     if now - session.starts_at > MISSED_AFTER or day_has_passed(session.starts_at, now):
-        return _task("meet", "open", "missed", _page(progress), when=when)
-    if session.starts_at - now <= JOINING:
-        return _task("meet", "open", "due", join_link, when=when).model_copy(update=overrides)
-    case = "days" if days > 1 else "tomorrow" if days else "today"
-    return _task("meet", "waiting", case, join_link, when=when, days=days)
+        return _task("meet", "open", "missed", _page(progress), when=start_time)
+    if session.starts_at - now <= JOIN_AHEAD:
+        return _task("meet", "open", "due", join_link, when=start_time).model_copy(update=overrides)
+    days = (session.starts_at.astimezone(VIETNAM).date() - now.astimezone(VIETNAM).date()).days
+    return _task("meet", "waiting", _countdown_case(days), join_link, when=start_time, days=days)
 
 
-def _sign(progress: Progress, now: datetime) -> MonthTask:
+def _finished_meet_task(progress: Progress, now: datetime) -> MonthTask:
+    end_time = hour_vi(progress.session.closed_at or now)
+    if progress.session.stage == "closed":
+        return _task("meet", "done", "closed", _page(progress), when=end_time)
+    task = _task("meet", "done", "broken_off", _page(progress), when=end_time)
+    return task.model_copy(update={"status": say("month.stopped")})
+
+
+def _countdown_case(days: int) -> str:
+    if days > 1:
+        return "days"
+    return "tomorrow" if days else "today"
+
+
+def _sign_task(progress: Progress, now: datetime) -> MonthTask:
     if not was_held(progress.session):
         return _task("sign", "locked", "unheld")
     page = f"/phien/{progress.session.id}"
-    owed = progress.signatures
-    titles = transform(join(owed.titles, ", "), str.capitalize)
+    signatures = progress.signatures
+    titles = transform(join(signatures.titles, ", "), str.capitalize)
     if progress.returned:
         return _task("sign", "open", "returned", page)
-    if owed.sealing:
+    if signatures.sealing:
         return _task("sign", "waiting", "sealing", f"{page}/ky")
-    if owed.impeded:
-        return _task("sign", "open", "impeded", f"{page}/van-ban", name=owed.impeded)
-    if owed.mine:
-        case = "overdue" if owed.due_at and owed.due_at < now else "due"
-        due = hour_vi(owed.due_at or now)
-        return _task("sign", "open", case, f"{page}/ky", titles=titles, due=due)
-    if owed.titles:
-        names = ", ".join(owed.waits_for)
+    if signatures.impeded:
+        return _task("sign", "open", "impeded", f"{page}/van-ban", name=signatures.impeded)
+    if signatures.mine:
+        case = "overdue" if signatures.due_at and signatures.due_at < now else "due"
+        deadline = hour_vi(signatures.due_at or now)
+        return _task("sign", "open", case, f"{page}/ky", titles=titles, due=deadline)
+    if signatures.titles:
+        names = ", ".join(signatures.waits_for)
         return _task("sign", "waiting", "others", f"{page}/ky", titles=titles, names=names)
     return _task("sign", "done", "signed", f"{page}/van-ban")

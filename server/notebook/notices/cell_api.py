@@ -1,6 +1,7 @@
 """HTTP handlers for notices in a cell: reading and sending them, and read receipts."""
 
 from collections import defaultdict
+from collections.abc import Sequence
 from datetime import timedelta
 
 from server.accounts.access import queries as access_log
@@ -21,34 +22,34 @@ from server.store.tables.messages import CellNoticeRow
 
 MAX_LISTED = 100
 MAX_PER_DAY = 20
-RETRY_PERIOD = timedelta(minutes=10)  # the same notice within it is a repeated request
+RETRY_PERIOD = timedelta(minutes=10)  # an identical notice within this time counts as a retry
 MAX_RECEIVED = 200
 
 
 async def list_sent(call: Call) -> models.SentNotices:
-    return await call.services.database.read(_sent, call.path["cell_id"])
+    return await call.services.database.read(_sent_notices, call.path["cell_id"])
 
 
-def _sent(conn: Connection, cell_id: str) -> models.SentNotices:
+def _sent_notices(conn: Connection, cell_id: str) -> models.SentNotices:
     """Lists the notices that a cell's leaders or its upper committee sent, with read receipts."""
     rows = [
         row
         for row in queries.of_cell(conn, cell_id, MAX_LISTED)
         if not (row.peer_id and row.withdrawn_at)
     ]
-    readers = defaultdict[str, list[notices.Recipient]](list)
-    everybody = notices.recipients(conn, [row.id for row in rows])
-    order = {name: name_order(name) for name in {reader.name for reader in everybody}}
-    for reader in sorted(everybody, key=lambda reader: order[reader.name]):
-        readers[reader.notice_id].append(reader)
-    enclosed = queries.files_of(conn, [row.id for row in rows])
-    marks = queries.last_pages(conn, enclosed, {reader.member_id for reader in everybody})
+    notice_ids = [row.id for row in rows]
+    all_recipients = notices.recipients(conn, notice_ids)
+    readers = _group_by_notice(all_recipients)
+    enclosures = queries.files_of(conn, notice_ids)
+    last_pages = queries.last_pages(
+        conn, enclosures, {reader.member_id for reader in all_recipients}
+    )
 
     def with_readers(file: queries.EnclosedFile) -> models.SentFile:
-        pages = [marks.get((file.id, to.member_id)) for to in readers[file.notice_id]]
-        unopened = [n for n, page in enumerate(pages) if page is None]
-        finished = sum(page == file.pages for page in pages)
-        return models.SentFile.from_row(file, unopened=unopened, finished=finished)
+        pages = [last_pages.get((file.id, reader.member_id)) for reader in readers[file.notice_id]]
+        unopened_positions = [position for position, page in enumerate(pages) if page is None]
+        finished_count = sum(page == file.pages for page in pages)
+        return models.SentFile.from_row(file, unopened=unopened_positions, finished=finished_count)
 
     return models.SentNotices(
         notices=[
@@ -56,11 +57,23 @@ def _sent(conn: Connection, cell_id: str) -> models.SentNotices:
                 row,
                 from_committee=bool(row.peer_id),
                 recipients=[NoticeReader.from_row(reader) for reader in readers[row.id]],
-                files=[with_readers(file) for file in enclosed if file.notice_id == row.id],
+                files=[with_readers(file) for file in enclosures if file.notice_id == row.id],
             )
             for row in rows
         ]
     )
+
+
+def _group_by_notice(
+    recipients: Sequence[notices.Recipient],
+) -> defaultdict[str, list[notices.Recipient]]:
+    """Returns each notice's recipients in name order, by notice id."""
+    names = {recipient.name for recipient in recipients}
+    sort_keys = {name: name_order(name) for name in names}
+    groups = defaultdict[str, list[notices.Recipient]](list)
+    for recipient in sorted(recipients, key=lambda recipient: sort_keys[recipient.name]):
+        groups[recipient.notice_id].append(recipient)
+    return groups
 
 
 async def send(call: Call[models.NoticeBody]) -> models.SentNotices:
@@ -71,74 +84,76 @@ async def send(call: Call[models.NoticeBody]) -> models.SentNotices:
 
     def write(conn: Connection) -> models.SentNotices:
         people.lock_cell(conn, cell_id)
-        chosen = _recipients(conn, call)
-        own = [row for row in queries.of_cell(conn, cell_id, MAX_LISTED) if not row.peer_id]
-        if any(_is_repeated(conn, call, row, chosen) for row in own):
-            return _sent(conn, cell_id)
-        if sum(call.now - row.sent_at < timedelta(days=1) for row in own) >= MAX_PER_DAY:
+        recipient_ids = _recipients(conn, call)
+        cell_notices = [
+            row for row in queries.of_cell(conn, cell_id, MAX_LISTED) if not row.peer_id
+        ]
+        if any(_is_repeated(conn, call, row, recipient_ids) for row in cell_notices):
+            return _sent_notices(conn, cell_id)
+        if sum(call.now - row.sent_at < timedelta(days=1) for row in cell_notices) >= MAX_PER_DAY:
             raise Conflict("notices_too_many", most=MAX_PER_DAY)
         cell = people.cell_by_id(conn, cell_id)
         assert cell is not None
         author = access_log.name_of(conn, call.account_id)
         fields = cell.name, author, body.title, body.text, call.now
         row = CellNoticeRow(call.services.new_id(), cell_id, "", *fields)
-        names = files.chosen_names(conn, call)
-        member_notices.publish(conn, row, chosen, call.now)
-        notices.enclose(conn, row.id, names)
-        return _sent(conn, cell_id)
+        file_names = files.chosen_names(conn, call)
+        member_notices.publish(conn, row, recipient_ids, call.now)
+        notices.enclose(conn, row.id, file_names)
+        return _sent_notices(conn, cell_id)
 
     return await call.services.database.write(write)
 
 
 def _recipients(conn: Connection, call: Call[models.NoticeBody]) -> set[str]:
     """Returns the member ids of a notice's recipients, never including its author."""
-    present = {member.id for member in people.current_members(conn, call.path["cell_id"])}
-    chosen = present if call.body.members is None else set(call.body.members)
-    if chosen - present:
+    member_ids = {member.id for member in people.current_members(conn, call.path["cell_id"])}
+    chosen_ids = member_ids if call.body.members is None else set(call.body.members)
+    if chosen_ids - member_ids:
         raise BadInput("notice_stranger")
-    if not (others := chosen - {call.member_id}):
+    if not (recipient_ids := chosen_ids - {call.member_id}):
         raise BadInput("notice_to_nobody")
-    return others
+    return recipient_ids
 
 
 def _is_repeated(
-    conn: Connection, call: Call[models.NoticeBody], row: CellNoticeRow, chosen: set[str]
+    conn: Connection, call: Call[models.NoticeBody], row: CellNoticeRow, recipient_ids: set[str]
 ) -> bool:
     return (
         call.now - row.sent_at < RETRY_PERIOD
         and (row.title, row.text, row.withdrawn_at) == (call.body.title, call.body.text, None)
-        and {reader.member_id for reader in notices.recipients(conn, [row.id])} == chosen
+        and {reader.member_id for reader in notices.recipients(conn, [row.id])} == recipient_ids
         and {file.id for file in queries.files_of(conn, [row.id])} == set(call.body.files)
     )
 
 
 async def remind(call: Call) -> models.SentNotices:
     def write(conn: Connection) -> models.SentNotices:
-        row = _locked(conn, call)
+        row = _lock_and_get_notice(conn, call)
         if row.withdrawn_at:
             raise Conflict("notice_withdrawn")
         if row.reminded_at and call.now - row.reminded_at < member_notices.REMINDER_INTERVAL:
             raise Conflict("notice_reminded")
         member_notices.remind(conn, row, call.now, call.now)
-        return _sent(conn, row.cell_id)
+        return _sent_notices(conn, row.cell_id)
 
     return await call.services.database.write(write)
 
 
 async def withdraw(call: Call) -> models.SentNotices:
     def write(conn: Connection) -> models.SentNotices:
-        row = _locked(conn, call)
+        row = _lock_and_get_notice(conn, call)
         if row.peer_id:
             raise Forbidden("notice_of_committee")
         if not row.withdrawn_at:
             revocations.record(conn, "notice", row.id, call.now)
         member_notices.withdraw(conn, row, call.now)
-        return _sent(conn, row.cell_id)
+        return _sent_notices(conn, row.cell_id)
 
     return await call.services.database.write(write)
 
 
-def _locked(conn: Connection, call: Call) -> CellNoticeRow:
+def _lock_and_get_notice(conn: Connection, call: Call) -> CellNoticeRow:
     people.lock_cell(conn, call.path["cell_id"])
     row = notices.get(conn, call.path["notice_id"])
     if row is None or row.cell_id != call.path["cell_id"]:
@@ -157,12 +172,13 @@ async def list_all(call: Call) -> models.Notices:
     return models.Notices(notices=notices[::-1])
 
 
-def _inbox(conn: Connection, call: Call, unread: bool) -> list[models.Notice]:
+def _inbox(conn: Connection, call: Call, only_unread: bool) -> list[models.Notice]:
     account_id = call.account_id
     rows = list(accounts.unseen_notices(conn, account_id))
-    rows += [] if unread else accounts.seen_notices(conn, account_id, MAX_RECEIVED)
+    if not only_unread:
+        rows += accounts.seen_notices(conn, account_id, MAX_RECEIVED)
     headings = group_headings(rows)
-    of_system = [
+    system_notices = [
         models.Notice(
             id=row.id,
             text=notice_text(row.code, row.params),
@@ -173,7 +189,7 @@ def _inbox(conn: Connection, call: Call, unread: bool) -> list[models.Notice]:
         )
         for row in rows
     ]
-    of_senders = [
+    personal_notices = [
         models.Notice(
             id=row.id,
             text=row.title,
@@ -182,9 +198,9 @@ def _inbox(conn: Connection, call: Call, unread: bool) -> list[models.Notice]:
             sender=row.issuer,
             read=row.read_at is not None,
         )
-        for row in queries.received(conn, account_id, MAX_RECEIVED, unread)
+        for row in queries.received(conn, account_id, MAX_RECEIVED, only_unread)
     ]
-    return sorted(of_system + of_senders, key=lambda notice: notice.at)
+    return sorted(system_notices + personal_notices, key=lambda notice: notice.at)
 
 
 async def mark_seen(call: Call[models.SeenBody]) -> Done:
@@ -211,12 +227,12 @@ async def open_notice(call: Call) -> models.OpenedNotice:
         if row.withdrawn_at:
             raise NotFound("notice_withdrawn")
         queries.mark_read(conn, row.id, member_id, call.now)
-        enclosed = queries.files_of(conn, [row.id])
-        marks = queries.last_pages(conn, enclosed, [member_id])
-        shown = [
-            models.ReceivedFile.from_row(file, my_last_page=marks.get((file.id, member_id), 0))
-            for file in enclosed
+        enclosures = queries.files_of(conn, [row.id])
+        last_pages = queries.last_pages(conn, enclosures, [member_id])
+        received_files = [
+            models.ReceivedFile.from_row(file, my_last_page=last_pages.get((file.id, member_id), 0))
+            for file in enclosures
         ]
-        return models.OpenedNotice.from_row(row, files=shown)
+        return models.OpenedNotice.from_row(row, files=received_files)
 
     return await call.services.database.write(write)

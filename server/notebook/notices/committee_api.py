@@ -30,10 +30,10 @@ MAX_PER_DAY = 20  # to the cells of one officer
 
 
 async def list_sent(call: Call) -> models.CommitteeNotices:
-    return await call.services.database.read(_sent, call)
+    return await call.services.database.read(_sent_notices, call)
 
 
-def _sent(conn: Connection, call: Call) -> models.CommitteeNotices:
+def _sent_notices(conn: Connection, call: Call) -> models.CommitteeNotices:
     """Lists notices sent to the officer's cells, or by the officer's Party body to lower cells."""
     sender = Sender(conn, call)
     notices = []
@@ -64,18 +64,22 @@ async def send(call: Call[models.CommitteeNoticeBody]) -> models.CommitteeNotice
 
     def write(conn: Connection) -> models.CommitteeNotices:
         sender = Sender(conn, call)
-        to = sender.address(body.cells, body.bodies)
-        earlier = queries.dispatched(conn, about=notice_id)
-        if any(copy.withdrawn for copy in earlier):
+        addressees = sender.address(body.cells, body.bodies)
+        earlier_copies = queries.dispatched(conn, about=notice_id)
+        if any(copy.withdrawn for copy in earlier_copies):
             raise Conflict("notice_withdrawn_today")
-        ages = [call.now - old.sent_at for old in _sent(conn, call).notices if not old.from_above]
-        if not earlier and sum(age < timedelta(days=1) for age in ages) >= MAX_PER_DAY:
+        ages = [
+            call.now - old.sent_at
+            for old in _sent_notices(conn, call).notices
+            if not old.from_above
+        ]
+        if not earlier_copies and sum(age < timedelta(days=1) for age in ages) >= MAX_PER_DAY:
             raise Conflict("notices_too_many", most=MAX_PER_DAY)
         content = Content(kind="notice", title=body.title, text=body.text, about=notice_id)
         if body.file:
             content["file"] = body.file
-        sender.send(to, content)
-        return _sent(conn, call)
+        sender.send(addressees, content)
+        return _sent_notices(conn, call)
 
     return await call.services.database.write(write)
 
@@ -92,19 +96,22 @@ async def list_readers(call: Call) -> models.NoticeAtCells:
     def read(conn: Connection) -> models.NoticeAtCells:
         sender, copies = _copies(conn, call)
         reports = queries.reports(conn, call.path["notice_id"])
-        own = {}
-        below = defaultdict[str, list[queries.NoticeDispatch]](list)
+        copies_by_cell = {}
+        copies_by_branch = defaultdict[str, list[queries.NoticeDispatch]](list)
         for copy in copies:
             if sender.scope.assigned_to(cell := (copy.peer_id, copy.cell_id)):
-                own[cell] = copy
+                copies_by_cell[cell] = copy
             else:
-                below[sender.branch_of(cell)].append(copy)
-        names = assignments.cell_names(conn, own)
+                copies_by_branch[sender.branch_of(cell)].append(copy)
+        names = assignments.cell_names(conn, copies_by_cell)
         cells = [
             _at_cell(conn, copy, names.get(cell, ""), reports.get(copy.id))
-            for cell, copy in own.items()
+            for cell, copy in copies_by_cell.items()
         ]
-        bodies = [_at_body(sender.name_of(branch), below[branch], reports) for branch in below]
+        bodies = [
+            _at_body(sender.name_of(branch), copies_by_branch[branch], reports)
+            for branch in copies_by_branch
+        ]
         return models.NoticeAtCells(
             cells=sorted(cells, key=lambda row: title_order(row.name)),
             bodies=sorted(bodies, key=lambda row: title_order(row.name)),
@@ -161,7 +168,7 @@ async def withdraw(call: Call) -> models.CommitteeNotices:
         if any(_is_from_above(sender, copy) for copy in copies):
             raise Forbidden("notice_from_above")
         _follow_up(conn, sender, copies, "notice_withdrawal")
-        return _sent(conn, call)
+        return _sent_notices(conn, call)
 
     return await call.services.database.write(write)
 
@@ -170,11 +177,11 @@ def _follow_up(
     conn: Connection, sender: Sender, copies: list[queries.NoticeDispatch], kind: OnNotice
 ) -> int:
     """Sends a notice's reminder or withdrawal to its cells; returns the number of new messages."""
-    active = {(copy.peer_id, copy.cell_id): copy for copy in copies if not copy.withdrawn}
-    to = {cell: sender.body_for(cell) for cell in active}
-    about = {cell: Reference(about=copy.id) for cell, copy in active.items()}
+    active_copies = {(copy.peer_id, copy.cell_id): copy for copy in copies if not copy.withdrawn}
+    addressees = {cell: sender.body_for(cell) for cell in active_copies}
+    references = {cell: Reference(about=copy.id) for cell, copy in active_copies.items()}
     content = Content(kind=kind, title=_dispatch(conn, copies[0]).title)
-    return len(sender.send(to, content, about))
+    return len(sender.send(addressees, content, references))
 
 
 async def receive_report(call: Call[NoticeReport]) -> Done:
@@ -184,9 +191,14 @@ async def receive_report(call: Call[NoticeReport]) -> Done:
 
     def write(conn: Connection) -> None:
         if queries.dispatched(conn, id=body.dispatch_id, peer_id=peer_id):
-            stored = queries.reports_on(conn, [body.dispatch_id])
-            before = [NoticeReader(**reader) for row in stored for reader in row.recipients]
-            readers = [r.model_dump(mode="json") for r in keep_readings(before, body.recipients)]
+            stored_reports = queries.reports_on(conn, [body.dispatch_id])
+            previous_readers = [
+                NoticeReader(**reader) for row in stored_reports for reader in row.recipients
+            ]
+            readers = [
+                reading.model_dump(mode="json")
+                for reading in keep_readings(previous_readers, body.recipients)
+            ]
             queries.put_report(conn, NoticeReportRow(body.dispatch_id, readers, call.now))
 
     await call.services.database.write(write)

@@ -105,13 +105,17 @@ def latest_dispatched(conn: Connection, scope: AccessScope, most: int) -> list[N
 
     A copy that has not been withdrawn is preferred.
     """
-    seen = _copies(scope)
-    groups = select(dispatch.c.about, func.min(dispatch.c.id)).where(seen)
-    newest = groups.group_by(dispatch.c.about).order_by(func.max(dispatch.c.kept_at).desc())
-    standing = select(dispatch.c.id).where(seen, ~_followed_by("notice_withdrawal")).limit(1)
+    is_visible = _copies(scope)
+    groups = select(dispatch.c.about, func.min(dispatch.c.id)).where(is_visible)
+    newest_groups = groups.group_by(dispatch.c.about).order_by(func.max(dispatch.c.kept_at).desc())
+    unwithdrawn_copy = (
+        select(dispatch.c.id).where(is_visible, ~_followed_by("notice_withdrawal")).limit(1)
+    )
     return [
-        dispatched(conn, id=conn.scalar(standing.where(dispatch.c.about == about)) or any_copy)[0]
-        for about, any_copy in conn.execute(newest.limit(most)).all()
+        dispatched(
+            conn, id=conn.scalar(unwithdrawn_copy.where(dispatch.c.about == about)) or any_copy
+        )[0]
+        for about, any_copy in conn.execute(newest_groups.limit(most)).all()
     ]
 
 
@@ -120,14 +124,20 @@ def _copies(scope: AccessScope | None) -> ColumnElement[bool]:
     notices = (dispatch.c.kind == "notice") & (dispatch.c.about != "")
     if scope is None:
         return notices
-    sent = one_of(dispatch.c.body_id, scope.own)
-    followed = cell_filter(scope, dispatch, scope.assigned_to)
-    return notices & (followed | (sent & cell_filter(scope, dispatch, scope.is_below)))
+    is_from_own_body = one_of(dispatch.c.body_id, scope.own)
+    is_to_assigned_cell = cell_filter(scope, dispatch, scope.assigned_to)
+    return notices & (
+        is_to_assigned_cell | (is_from_own_body & cell_filter(scope, dispatch, scope.is_below))
+    )
 
 
 def _followed_by(kind: str) -> Any:
-    other = dispatch.alias()
-    return select(other.c.id).where(other.c.about == dispatch.c.id, other.c.kind == kind).exists()
+    follow_up = dispatch.alias()
+    return (
+        select(follow_up.c.id)
+        .where(follow_up.c.about == dispatch.c.id, follow_up.c.kind == kind)
+        .exists()
+    )
 
 
 def put_report(conn: Connection, row: NoticeReportRow) -> None:
@@ -196,8 +206,8 @@ def change_file(conn: Connection, file_id: str, values: Values) -> None:
 
 def unused_files(conn: Connection, before: datetime) -> Sequence[str]:
     """Returns the files of withdrawn notices, and the unsent uploads from `before` that time."""
-    over = notice_file.c.unsent_by.is_(None) | (notice_file.c.uploaded_at < before)
-    return conn.scalars(select(notice_file.c.id).where(over, ~_is_carried())).all()
+    is_sent_or_stale = notice_file.c.unsent_by.is_(None) | (notice_file.c.uploaded_at < before)
+    return conn.scalars(select(notice_file.c.id).where(is_sent_or_stale, ~_is_carried())).all()
 
 
 def unlist_file(conn: Connection, file_id: str) -> None:

@@ -11,25 +11,27 @@ from voting.translatable import Translatable, join, transform, translate, with_e
 
 
 def notice_text(code: str, params: Mapping[str, object]) -> str:
-    generated = {
+    translatable_params = {
         name: read(text)
         for name, read in _GENERATED.items()
         if isinstance(text := params.get(name), str)
     }
     if isinstance(changes := params.get("changes"), list):
-        generated["changes"] = join(map(_rule_change, changes), "")
+        translatable_params["changes"] = join(map(_rule_change, changes), "")
     if params.get("by") in ("", say("pair.command_line")):
-        return _by_command_line(code, {**params, **generated})
-    return say(f"notice.{code}", **{**params, **generated})
+        return _command_line_notice(code, {**params, **translatable_params})
+    return say(f"notice.{code}", **{**params, **translatable_params})
 
 
-def _by_command_line(code: str, params: Mapping[str, object]) -> str:
+def _command_line_notice(code: str, params: Mapping[str, object]) -> str:
     """Words a notice of what was done without an account, so that it addresses no comrade."""
     author = say("pair.command_line")
     text = say(f"notice.{code}", **{**params, "by": author})
-    plain = text.replace(say("pair.comrade", name=author), author)
-    plain = plain.replace(say("pair.comrade_within", name=author), author.lower())
-    return with_english(plain, text)
+    impersonal_text = text.replace(say("pair.comrade", name=author), author)
+    impersonal_text = impersonal_text.replace(
+        say("pair.comrade_within", name=author), author.lower()
+    )
+    return with_english(impersonal_text, text)
 
 
 def _rule_change(change: Mapping[str, str]) -> str:
@@ -39,7 +41,7 @@ def _rule_change(change: Mapping[str, str]) -> str:
     return say("ruling_change.one", rule=rule, value=_rule_value(change["value"]))
 
 
-def _each(text: str, separator: str, read: Callable[[str], str]) -> str:
+def _translatable_list(text: str, separator: str, read: Callable[[str], str]) -> str:
     parts = text.split(separator)
     return Translatable.of(
         text, lambda: separator.join(translate(read(part), "en") for part in parts)
@@ -50,7 +52,7 @@ def _rule_value(text: str) -> str:
     if re.search(r":\s*\d+\s*(;|$)", text):  # score criteria, which a ruling words itself
         return rule_words(text)
     codes = "rule_value.", "rule_number.", "course.step"
-    return rule_words(_each(text, "; ", lambda part: stored_text(part, *codes)))
+    return rule_words(_translatable_list(text, "; ", lambda part: stored_text(part, *codes)))
 
 
 def _document(title: str) -> str:
@@ -61,7 +63,7 @@ def _document(title: str) -> str:
 _GENERATED: dict[str, Callable[[str], str]] = {
     "before": _rule_value,
     "device": lambda text: stored_text(text, "device."),
-    "documents": lambda text: _each(text, ", ", _document),
+    "documents": lambda text: _translatable_list(text, ", ", _document),
     "role": lambda text: stored_text(text, "role."),
     "rule": rule_words,
     "subject": approval_subject,

@@ -13,10 +13,10 @@ LINK = {"link": "/y-kien"}
 
 
 async def list_own(call: Call) -> models.OwnOpinions:
-    return await call.services.database.read(_own, call)
+    return await call.services.database.read(_own_opinions, call)
 
 
-def _own(conn: Connection, call: Call) -> models.OwnOpinions:
+def _own_opinions(conn: Connection, call: Call) -> models.OwnOpinions:
     rows = queries.at_cell(conn, call.path["cell_id"], member_id=call.member_id)
     committee = routing.committee_of_cell(conn, call.path["cell_id"], call.actor.today)
     return models.OwnOpinions(
@@ -33,16 +33,16 @@ async def send(call: Call[models.OpinionBody]) -> models.OwnOpinions:
         people.lock_cell(conn, cell_id)
         row = CellOpinionRow(call.services.new_id(), member_id, call.body.text, call.now)
         exchange.submit(conn, row, queries.at_cell(conn, cell_id, member_id=member_id))
-        return _own(conn, call)
+        return _own_opinions(conn, call)
 
     return await call.services.database.write(write)
 
 
 async def list_received(call: Call) -> models.Opinions:
-    return await call.services.database.read(_received, call.path["cell_id"])
+    return await call.services.database.read(_cell_opinions, call.path["cell_id"])
 
 
-def _received(conn: Connection, cell_id: str) -> models.Opinions:
+def _cell_opinions(conn: Connection, cell_id: str) -> models.Opinions:
     return models.Opinions(
         opinions=[models.Opinion.from_row(row) for row in queries.at_cell(conn, cell_id)]
     )
@@ -62,6 +62,6 @@ async def answer(call: Call[models.OpinionAnswerBody]) -> models.Opinions:
                     conn, "opinion_answered", [member.account_id], LINK, call.now, push=False
                 )
                 enqueue_news(conn, "answer", [member.id], call.now, call.now)
-        return _received(conn, cell_id)
+        return _cell_opinions(conn, cell_id)
 
     return await call.services.database.write(write)

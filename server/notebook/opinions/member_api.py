@@ -73,17 +73,17 @@ def _visible(conn: Connection, writer: Writer) -> list[CommitteeOpinionRow]:
     ]
 
 
-def _limiting(conn: Connection, writer: Writer) -> list[CommitteeOpinionRow]:
+def _opinions_towards_limit(conn: Connection, writer: Writer) -> list[CommitteeOpinionRow]:
     """Returns the opinions that count towards the writer's limit. A finder's must not use it up."""
-    doubted = doubted_devices(conn, writer.member.peer_id, writer.member.cell_id)
-    others = doubted - {writer.device_id}
-    return [row for row in _visible(conn, writer) if row.device_id not in others]
+    doubted_ids = doubted_devices(conn, writer.member.peer_id, writer.member.cell_id)
+    other_doubted_ids = doubted_ids - {writer.device_id}
+    return [row for row in _visible(conn, writer) if row.device_id not in other_doubted_ids]
 
 
-def _own(conn: Connection, writer: Writer) -> models.CommitteeOpinions:
-    doubted = doubted_devices(conn, writer.member.peer_id, writer.member.cell_id)
+def _own_opinions(conn: Connection, writer: Writer) -> models.CommitteeOpinions:
+    doubted_ids = doubted_devices(conn, writer.member.peer_id, writer.member.cell_id)
     opinions = [
-        models.Opinion.from_row(row, device_doubted=row.device_id in doubted)
+        models.Opinion.from_row(row, device_doubted=row.device_id in doubted_ids)
         for row in _visible(conn, writer)
     ]
     return models.CommitteeOpinions(member_name=writer.member.name, opinions=opinions)
@@ -93,7 +93,7 @@ async def list_own(call: Call[models.OpinionCaller]) -> models.CommitteeOpinions
     writer = await _writer(call, "opinions")
     action = "sign_in.device" if writer.device_id else "sign_in.link"
     await log_visit(call, action, writer.device_id or writer.member.id)
-    return await call.services.database.read(_own, writer)
+    return await call.services.database.read(_own_opinions, writer)
 
 
 async def send(call: Call[models.CommitteeOpinionBody]) -> models.CommitteeOpinions:
@@ -110,8 +110,8 @@ async def send(call: Call[models.CommitteeOpinionBody]) -> models.CommitteeOpini
 
     def write(conn: Connection) -> models.CommitteeOpinions:
         queries.lock_registered_member(conn, row.member_id)
-        exchange.submit(conn, row, _limiting(conn, writer))
-        return _own(conn, writer)
+        exchange.submit(conn, row, _opinions_towards_limit(conn, writer))
+        return _own_opinions(conn, writer)
 
     return await call.services.database.write(write)
 
@@ -121,9 +121,9 @@ async def ask_for_link(call: Call[models.OpinionLinkBody]) -> Done:
 
     The response never reveals whether a link was sent.
     """
-    typed = call.body.contact.strip()
-    email = mail_address(pasted_mail_address(typed)) or ""
-    phone = normalise_phone(typed) or ""
+    contact = call.body.contact.strip()
+    email = mail_address(pasted_mail_address(contact)) or ""
+    phone = normalise_phone(contact) or ""
     if not email and not phone:
         raise BadInput("opinion_contact")
     if ("email" if email else "sms") not in direct.channels(call.services.config):

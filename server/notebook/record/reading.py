@@ -1,6 +1,8 @@
 """Builds a member's record for one reader: status, attendance, dues, tasks and decisions."""
 
+from collections.abc import Iterator
 from datetime import UTC, date, datetime
+from typing import NamedTuple
 
 from server.accounts.people.effective_days import standing_changes
 from server.accounts.people.party_dates import probation_ends
@@ -37,23 +39,25 @@ def read_record(conn: Connection, member_id: str, reader: Actor) -> models.Membe
     that the reader is the member or leads their cell.
     """
     member = require_member(conn, member_id)
-    own = member.account_id == reader.account_id
-    former = own and member.left_at is not None
+    is_own_record = member.account_id == reader.account_id
+    is_former_member = is_own_record and member.left_at is not None
     attendance = attendance_history(conn, member)
-    tasks = [] if former else cell_tasks(conn, member.cell_id, reader.today)
-    decisions = [*session_decisions(conn, member), *_entered(conn, member_id)]
+    tasks = [] if is_former_member else cell_tasks(conn, member.cell_id, reader.today)
+    decisions = [*session_decisions(conn, member), *_entered_decisions(conn, member_id)]
     dues = sorted(paid_months(conn, member_id).items(), reverse=True)
     return models.MemberRecord(
         standing=_standing(conn, member),
         history=standing_changes(history_of(conn, member_id)),
-        attendance=[row.model_copy(update={"title": ""}) if former else row for row in attendance],
+        attendance=[
+            row.model_copy(update={"title": ""}) if is_former_member else row for row in attendance
+        ],
         dues=[models.RecordDues(month=month, mark=mark) for month, mark in dues],
         tasks=[task for task in reversed(tasks) if task.member_id == member_id],
         decisions=sorted(decisions, key=lambda decision: decision.date, reverse=True),
         requests=_requests(conn, member.cell_id, member_id, reader.today),
         readers=[
             models.RecordReader.from_row(row, own=row.account_id == member.account_id)
-            for row in (queries.readers(conn, member_id) if own else ())
+            for row in (queries.readers(conn, member_id) if is_own_record else ())
         ],
         may_change=may_change(conn, member, reader.account_id),
     )
@@ -87,12 +91,16 @@ def waiting_requests(conn: Connection, cell_id: str, today: date) -> list[Attent
     """
     alerts = []
     for member_id, name in queries.waiting_members(conn, cell_id).items():
-        waiting = (row for row in _requests(conn, cell_id, member_id, today) if not row.answered_at)
-        if first := min(waiting, key=lambda row: row.due_on, default=None):
-            code = "record.overdue" if first.overdue else "record.due"
+        open_requests = (
+            row for row in _requests(conn, cell_id, member_id, today) if not row.answered_at
+        )
+        if earliest_request := min(open_requests, key=lambda row: row.due_on, default=None):
+            code = "record.overdue" if earliest_request.overdue else "record.due"
             title = say("record.asks", name=name)
-            detail = say(code, day=f"{first.due_on:%d/%m/%Y}")
-            alerts.append(Attention(title, detail, f"/dang-vien/{member_id}", first.overdue))
+            detail = say(code, day=f"{earliest_request.due_on:%d/%m/%Y}")
+            alerts.append(
+                Attention(title, detail, f"/dang-vien/{member_id}", earliest_request.overdue)
+            )
     return alerts
 
 
@@ -127,7 +135,7 @@ def _standing(conn: Connection, member: MemberRow) -> models.RecordStanding:
     )
 
 
-def _entered(conn: Connection, member_id: str) -> list[models.RecordDecision]:
+def _entered_decisions(conn: Connection, member_id: str) -> list[models.RecordDecision]:
     return [
         models.RecordDecision.from_row(
             row,
@@ -142,44 +150,59 @@ def attendance_history(conn: Connection, member: MemberRow) -> list[RecordAttend
     """Lists the member's attendance at the closed sessions they had to attend, newest first."""
     marks = []
     for row in followup_queries.own_sessions(conn, member.cell_id, _EVER):
-        stored = (row.figures or {}).get("roll")
-        if row.stage != "closed" or not stored:
+        stored_roll = (row.figures or {}).get("roll")
+        if row.stage != "closed" or not stored_roll:
             continue
-        roll = Roll.model_validate(stored)
+        roll = Roll.model_validate(stored_roll)
         if member.id in roll.came:
             marks.append(RecordAttendance.from_row(row, mark="present"))
-        elif absent := roll.absent.get(member.id):
-            mark = "excused" if absent.excused else "absent"
+        elif absence := roll.absent.get(member.id):
+            mark = "excused" if absence.excused else "absent"
             marks.append(RecordAttendance.from_row(row, mark=mark))
     return sorted(marks, key=lambda entry: entry.meets_at, reverse=True)
 
 
-def session_decisions(conn: Connection, member: MemberRow) -> list[RecordDecision]:
-    """Lists sanctions and ratings of this member from ended sessions, naming nobody else."""
-    people = followup_queries.summoned_members(conn, member.cell_id)
-    matters: dict[tuple[str, str], Matter] = {}
-    decisions = []
-    for row in followup_queries.log_entries(
-        conn, member.cell_id, ("motion-proposed", "count-announced")
-    ):
-        event = event_of(row)
+class _PersonalVerdict(NamedTuple):
+    """What an announced count decided about one person."""
+
+    entry: followup_queries.EndedSessionEntry
+    matter: Matter
+    pseudonym: str
+    verdict: Verdict
+
+
+def _personal_verdicts(conn: Connection, cell_id: str) -> Iterator[_PersonalVerdict]:
+    matters: dict[tuple[str, str], Matter] = {}  # by session id and motion id
+    types = ("motion-proposed", "count-announced")
+    for entry in followup_queries.log_entries(conn, cell_id, types):
+        event = event_of(entry)
         if isinstance(event, MotionProposed) and event.matter:
-            matters[row.session_id, event.motion] = event.matter
+            matters[entry.session_id, event.motion] = event.matter
         elif isinstance(event, CountAnnounced):
-            matter = matters.get((row.session_id, event.motion))
+            matter = matters.get((entry.session_id, event.motion))
             if matter is None:
                 continue
-            for person, verdict in zip(matter.names, event.verdicts, strict=False):
-                id_, _ = people.get((row.session_id, person), ("", ""))
-                if id_ == member.id and (title := decision_title(matter, verdict, member.name)):
-                    classed = matter.purpose is Purpose.CLASSIFY
-                    decision = RecordDecision(
-                        kind="classification" if classed else "discipline",
-                        title=title,
-                        date=row.opened_at.astimezone(VIETNAM).date(),
-                        source=say("record.proposed" if matter.proposes else "record.voted"),
-                    )
-                    decisions.append(decision)
+            for pseudonym, verdict in zip(matter.names, event.verdicts, strict=False):
+                yield _PersonalVerdict(entry, matter, pseudonym, verdict)
+
+
+def session_decisions(conn: Connection, member: MemberRow) -> list[RecordDecision]:
+    """Lists sanctions and ratings of this member from ended sessions, naming nobody else."""
+    summoned_members = followup_queries.summoned_members(conn, member.cell_id)
+    # The member's pseudonyms, each as a pair of session id and pseudonym.
+    member_keys = {key for key, (id_, _) in summoned_members.items() if id_ == member.id}
+    decisions = []
+    for entry, matter, pseudonym, verdict in _personal_verdicts(conn, member.cell_id):
+        if (entry.session_id, pseudonym) not in member_keys:
+            continue
+        if title := decision_title(matter, verdict, member.name):
+            decision = RecordDecision(
+                kind="classification" if matter.purpose is Purpose.CLASSIFY else "discipline",
+                title=title,
+                date=entry.opened_at.astimezone(VIETNAM).date(),
+                source=say("record.proposed" if matter.proposes else "record.voted"),
+            )
+            decisions.append(decision)
     return decisions
 
 
@@ -189,5 +212,5 @@ def decision_title(matter: Matter, verdict: Verdict, name: str) -> str:
         return say(f"ballots.verdict.{verdict}") if verdict in CLASSES else ""
     if matter.purpose not in SANCTIONS or verdict != Verdict.PASSED:
         return ""
-    above = matter.from_above and matter.purpose in (Purpose.REPRIMAND, Purpose.WARNING)
-    return say(f"ballots.motion.{matter.purpose}{'_above' if above else ''}", names=name)
+    is_from_above = matter.from_above and matter.purpose in (Purpose.REPRIMAND, Purpose.WARNING)
+    return say(f"ballots.motion.{matter.purpose}{'_above' if is_from_above else ''}", names=name)

@@ -38,26 +38,32 @@ async def start_rehearsal(call: Call) -> LatestRehearsal:
 def _prepare(conn: Connection, call: Call) -> Preparation | None:
     """Writes the rows of a new rehearsal. None if the cell's rehearsal has begun already."""
     cell_id = call.path["cell_id"]
-    at_once = call.services.config.sessions_at_once
+    max_sessions = call.services.config.sessions_at_once
     convening.lock_schedule(conn)
-    running = lifetime.running(store.listed(conn))
-    own = next((rehearsal for rehearsal in running if rehearsal.cell_id == cell_id), None)
-    if own and own.head_seq:
+    running_rehearsals = lifetime.running(store.listed(conn))
+    cell_rehearsal = next(
+        (rehearsal for rehearsal in running_rehearsals if rehearsal.cell_id == cell_id), None
+    )
+    if cell_rehearsal and cell_rehearsal.head_seq:
         return None
-    if not own and (code := lifetime.obstacle(conn, cell_id, len(running), call.now, at_once)):
+    if not cell_rehearsal and (
+        code := lifetime.obstacle(conn, cell_id, len(running_rehearsals), call.now, max_sessions)
+    ):
         raise Conflict(code)
-    session = convening.session_by_id(conn, own.id if own else _create(conn, call))
+    session = convening.session_by_id(
+        conn, cell_rehearsal.id if cell_rehearsal else _create(conn, call)
+    )
     assert session is not None
-    prepared = replace(load_preparation(conn, session), authorisation=None)
-    if all(row.id != call.principal.member_id for row in prepared.presiding):
+    preparation = replace(load_preparation(conn, session), authorisation=None)
+    if all(row.id != call.principal.member_id for row in preparation.presiding):
         raise Conflict("rehearsal_no_chair")
-    names = prepared.pseudonyms
-    summoned = [
+    names = preparation.pseudonyms
+    summonses = [
         {"member_id": row.id, "person": names[row.id], "sent_at": call.now}
-        for row in prepared.summoned
+        for row in preparation.summoned
     ]
-    convening.put_summonses(conn, session.id, summoned)
-    return prepared
+    convening.put_summonses(conn, session.id, summonses)
+    return preparation
 
 
 def _create(conn: Connection, call: Call) -> str:
@@ -91,22 +97,22 @@ async def show_rehearsal(call: Call) -> LatestRehearsal:
         return LatestRehearsal(rehearsal=None)
     state = await call.services.session.state(session_id)
     me = state.person_of(call.member_id)
-    everybody = leads(call.principal, call.path["cell_id"])
-    shown = [
+    sees_everybody = leads(call.principal, call.path["cell_id"])
+    visible_members = [
         member
         for person, member in state.members.items()
-        if not member.is_excluded and (everybody or person == me)
+        if not member.is_excluded and (sees_everybody or person == me)
     ]
-    if not shown:
+    if not visible_members:
         return LatestRehearsal(rehearsal=None)
-    sent = await call.services.database.read(store.sources_sent, session_id)
+    sent_sources = await call.services.database.read(store.sources_sent, session_id)
     rehearsal = Rehearsal(
         id=session_id,
         ends_at=state.ended_at or state.starts_at + lifetime.LONGEST,
         over=state.ended_at is not None,
         end_reason=state.end_reason,
         i_chair=me == state.chair,
-        people=[_tried(state, member, sent) for member in shown],
+        people=[_member_results(state, member, sent_sources) for member in visible_members],
     )
     return LatestRehearsal(rehearsal=rehearsal)
 
@@ -117,14 +123,16 @@ async def _latest(call: Call) -> str | None:
     return (lifetime.running(own) or own)[-1].id if own else None
 
 
-def _tried(state: State, member: Member, sent: set[tuple[str, str]]) -> Tried:
+def _member_results(state: State, member: Member, sent_sources: set[tuple[str, str]]) -> Tried:
     person = member.line.id
     return Tried(
         name=member.line.name,
-        joined=(person, "connection") in sent,
-        camera=(person, "camera") in sent,
-        microphone=(person, "microphone") in sent,
+        joined=(person, "connection") in sent_sources,
+        camera=(person, "camera") in sent_sources,
+        microphone=(person, "microphone") in sent_sources,
         may_vote=may_vote(member.standing, state.rules),
         voted=any(person in motion.ballots for motion in state.motions.values()),
-        device_test=next((name for name in get_args(Outcome) if (person, name) in sent), None),
+        device_test=next(
+            (name for name in get_args(Outcome) if (person, name) in sent_sources), None
+        ),
     )

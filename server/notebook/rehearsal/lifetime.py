@@ -45,13 +45,13 @@ async def end(log: SessionLog, session_id: str, code: str, now: datetime) -> tup
     """Ends a rehearsal at any stage, unless already ended, and returns the new log entries."""
     reason = say(f"rehearsal.ended.{code}")
 
-    def decided(state: State, _now: datetime) -> Events:
+    def ending_events(state: State, _now: datetime) -> Events:
         if state.stage in ENDED:
             return []
         return [*void_pending_vote(state, reason), *end_turn(state), events.Abandoned(reason)]
 
-    done = await log.append(session_id, events.SYSTEM, None, now, decided)
-    return done.entries
+    result = await log.append(session_id, events.SYSTEM, None, now, ending_events)
+    return result.entries
 
 
 async def end_and_remove_rehearsals(services: CoreServices) -> datetime | None:
@@ -60,16 +60,21 @@ async def end_and_remove_rehearsals(services: CoreServices) -> datetime | None:
     now = services.clock()
     rehearsals = await database.read(store.listed)
     log = SessionLog(database, lambda _session_id: None)
-    continuing = 0
+    continuing_count = 0
     for row in rehearsals:
         if row.ended or not row.head_seq:  # without a log its start was interrupted
-            if now >= (from_text(row.ended) if row.ended else row.starts_at) + KEPT:
+            ended_at = from_text(row.ended) if row.ended else row.starts_at
+            if now >= ended_at + KEPT:
                 await database.write(store.remove, row.id)
             continue
-        args = row.cell_id, continuing, now, services.config.sessions_at_once
-        code = "time" if now >= row.starts_at + LONGEST else await database.read(obstacle, *args)
+        code: str | None
+        if now >= row.starts_at + LONGEST:
+            code = "time"
+        else:
+            max_sessions = services.config.sessions_at_once
+            code = await database.read(obstacle, row.cell_id, continuing_count, now, max_sessions)
         if code:
             await end(log, row.id, code, now)
         else:
-            continuing += 1
+            continuing_count += 1
     return now + CHECK_EVERY if rehearsals else None

@@ -67,20 +67,25 @@ class YearFigures:
 def load_figures(conn: Connection, cell_id: str, year: int, today: date) -> YearFigures:
     members = cell_histories(conn, cell_id)
     marks = dues_queries.marks_of_cell(conn, cell_id, f"{year}-01", f"{year}-12")
-    listed = (petition for _, petition in list_petitions(conn, cell_id))
-    petitions = [row for row in listed if date.fromisoformat(row.made_on).year == year]
-    ended = _ended_sessions(conn, cell_id, year)
-    closed = ((row, log) for row, log in ended if row.stage == "closed")
+    all_petitions = (petition for _, petition in list_petitions(conn, cell_id))
+    petitions = [row for row in all_petitions if date.fromisoformat(row.made_on).year == year]
+    ended_sessions = _ended_sessions(conn, cell_id, year)
+    closed_sessions = ((row, log) for row, log in ended_sessions if row.stage == "closed")
     return YearFigures(
         year=year,
         today=today,
-        sessions=[_session(row, _stored_figures(conn, row), log) for row, log in closed],
-        resolutions=sum(_resolutions(log) for _, log in ended),
+        sessions=[
+            _held_session(row, _stored_figures(conn, row), log) for row, log in closed_sessions
+        ],
+        resolutions=sum(_count_resolutions(log) for _, log in ended_sessions),
         tasks=_tasks(given_tasks(conn, cell_id, until=date(year, 12, 31)), year),
         petitions=len(petitions),
         answered=sum(bool(petition.answer) for petition in petitions),
         members=members,
-        dues={int(m[5:]): count(members, marks, m) for m in sorted({row.month for row in marks})},
+        dues={
+            int(month[5:]): count(members, marks, month)
+            for month in sorted({row.month for row in marks})
+        },
     )
 
 
@@ -108,7 +113,7 @@ def _stored_figures(conn: Connection, row: CalendarEntry) -> StoredFigures:
     return compute_figures(state)
 
 
-def _session(
+def _held_session(
     row: CalendarEntry, stored: StoredFigures, log: Sequence[EndedSessionEntry]
 ) -> HeldSession:
     claim = score = None
@@ -118,23 +123,24 @@ def _session(
             score = None
         elif isinstance(event, log_events.ScoreAgreed):
             score = claim
-    when = vietnam_day(row.meets_at), row.month % 12 + 1
+    day = vietnam_day(row.meets_at)
+    month_of_year = row.month % 12 + 1
     attendance = stored.figures.expected, stored.figures.attended, stored.excused or 0
-    return HeldSession(*when, row.kind, *attendance, score, row.part)
+    return HeldSession(day, month_of_year, row.kind, *attendance, score, row.part)
 
 
-def _resolutions(log: Sequence[EndedSessionEntry]) -> int:
+def _count_resolutions(log: Sequence[EndedSessionEntry]) -> int:
     resolutions = set[str]()
-    passed = set[str]()
+    passed_motions = set[str]()
     for event in map(event_of, log):
         match event:
             case log_events.MotionProposed(decision="resolution"):
                 resolutions.add(event.motion)
             case log_events.VoteAnnounced(passed=True) | log_events.CountAnnounced(passed=True):
-                passed.add(event.motion)
+                passed_motions.add(event.motion)
             case _:
                 pass
-    return len(resolutions & passed)
+    return len(resolutions & passed_motions)
 
 
 def _tasks(tasks: Iterable[GivenTask], year: int) -> Counter[str]:

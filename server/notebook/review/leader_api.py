@@ -52,7 +52,7 @@ def _review(conn: Connection, call: Call) -> models.YearReview:
     session = queries.review_session(conn, cell_id, year)
     rows = queries.assessments(conn, cell_id, year)
     due_on = review.due_on if review else None
-    listed = [
+    member_lines = [
         models.Assessed(
             member_id=member.id,
             name=member.name,
@@ -65,7 +65,7 @@ def _review(conn: Connection, call: Call) -> models.YearReview:
         year=year,
         due_on=due_on,
         barred=assessments.is_barred(conn, cell_id, call.actor.today),
-        people=listed,
+        people=member_lines,
         session=models.ReviewSession.from_row(session, closed=bool(session.opened_at))
         if session
         else None,
@@ -82,14 +82,16 @@ async def set_deadline(call: Call[models.ReviewDeadlineBody]) -> models.YearRevi
 
     def put(conn: Connection) -> None:
         people.lock_cell(conn, cell_id)
-        known = queries.review(conn, cell_id, year)
-        latest = queries.latest_review(conn, cell_id)
-        require_revision(call.body.revision, revision_of(known.due_on if known else None))
-        if latest and latest.year > year:
-            raise Conflict("review_later_year", year=latest.year)
+        existing_review = queries.review(conn, cell_id, year)
+        latest_review = queries.latest_review(conn, cell_id)
+        require_revision(
+            call.body.revision, revision_of(existing_review.due_on if existing_review else None)
+        )
+        if latest_review and latest_review.year > year:
+            raise Conflict("review_later_year", year=latest_review.year)
         if assessments.is_closed(conn, cell_id, year):
             raise Conflict("assessment_closed")
-        opened_at = known.opened_at if known else call.now
+        opened_at = existing_review.opened_at if existing_review else call.now
         queries.put_review(conn, YearlyReviewRow(cell_id, year, call.body.due_on, opened_at))
 
     await call.services.database.write(put)
@@ -103,8 +105,8 @@ async def note_paper(call: Call[models.PaperReceivedBody]) -> models.YearReview:
 
     def note(conn: Connection) -> None:
         people.lock_cell(conn, cell_id)
-        assessed = assessments.is_assessed(conn, cell_id, body.member_id, year, call.actor.today)
-        if not assessed or queries.review(conn, cell_id, year) is None:
+        is_assessed = assessments.is_assessed(conn, cell_id, body.member_id, year, call.actor.today)
+        if not is_assessed or queries.review(conn, cell_id, year) is None:
             raise NotFound
         row = queries.assessment(conn, body.member_id, year)
         queries.put_assessment(conn, replace(row, on_paper=body.received))
@@ -144,12 +146,12 @@ async def show_summary(call: Call) -> models.YearSummary:
 def _summary(conn: Connection, call: Call) -> tuple[models.YearSummary, YearFigures]:
     cell_id, year = _cell_and_year(call)
     figures = load_figures(conn, cell_id, year, call.actor.today)
-    changed = queries.changed_sections(conn, cell_id, year)
+    edited_sections = queries.changed_sections(conn, cell_id, year)
     sections = [
         models.SummarySection(
             key=key,
             heading=summary.text(f"heading.{key}"),
-            text=changed.get(key, drafted),
+            text=edited_sections.get(key, drafted),
             drafted=drafted,
         )
         for key, drafted in summary.drafted_sections(figures).items()
@@ -164,11 +166,16 @@ async def save_summary(call: Call[models.YearSummaryBody]) -> models.YearSummary
 
     def save(conn: Connection) -> None:
         people.lock_cell(conn, cell_id)
-        current, _ = _summary(conn, call)
-        require_revision(call.body.revision, current.revision)
-        typed = ((old, call.body.sections.get(old.key, old.text)) for old in current.sections)
-        changed: dict[str, str] = {old.key: text for old, text in typed if text != old.drafted}
-        queries.put_sections(conn, cell_id, year, changed)
+        current_summary, _ = _summary(conn, call)
+        require_revision(call.body.revision, current_summary.revision)
+        submitted_texts = (
+            (section, call.body.sections.get(section.key, section.text))
+            for section in current_summary.sections
+        )
+        edited_sections: dict[str, str] = {
+            section.key: text for section, text in submitted_texts if text != section.drafted
+        }
+        queries.put_sections(conn, cell_id, year, edited_sections)
 
     await call.services.database.write(save)
     return await show_summary(call)
@@ -192,8 +199,8 @@ async def download_summary(call: Call) -> Response:
 
 
 def _document(conn: Connection, call: Call, today: datetime) -> Document:
-    shown, figures = _summary(conn, call)
+    year_summary, figures = _summary(conn, call)
     cell = people.cell_by_id(conn, call.path["cell_id"])
     assert cell is not None
-    sections = {section.key: section.text for section in shown.sections}
+    sections = {section.key: section.text for section in year_summary.sections}
     return summary.summary_document(figures, sections, cell.name, cell.committee, today)

@@ -125,26 +125,30 @@ def _change_member(
     body: models.ConfirmChangeBody,
 ) -> str:
     """Applies an admission, full membership or expulsion, and returns the member's id."""
-    on: date = body.on or body.date
+    effective_on: date = body.on or body.date
     if proposal.kind == "admission":
-        if on < body.date:
+        if effective_on < body.date:
             raise BadInput("admitted_before_document")
-        new = MemberBody(
-            name=body.name, phone=body.phone, kind="probationary", admitted_on=on, effective_on=on
+        new_member = MemberBody(
+            name=body.name,
+            phone=body.phone,
+            kind="probationary",
+            admitted_on=effective_on,
+            effective_on=effective_on,
         )
-        return members.create_member(conn, actor, cell_id, new)
-    official = proposal.kind == "official"
-    member_id = (body.member_id if official else None) or proposal.member_id
+        return members.create_member(conn, actor, cell_id, new_member)
+    becomes_official = proposal.kind == "official"
+    member_id = (body.member_id if becomes_official else None) or proposal.member_id
     member = next(
         (row for row in people.current_members(conn, cell_id) if row.id == member_id), None
     )
-    if member is None or (official and member.kind != "probationary"):
+    if member is None or (becomes_official and member.kind != "probationary"):
         raise BadInput("probationary_needed")
-    values: dict[str, object] = (
-        {"kind": "official", "official_on": on}
-        if official
-        else {"left_at": on, "left_reason": "expelled"}
-    )
+    values: dict[str, object]
+    if becomes_official:
+        values = {"kind": "official", "official_on": effective_on}
+    else:
+        values = {"left_at": effective_on, "left_reason": "expelled"}
     members.change_member(conn, actor, member.id, MemberBody.from_row(member, **values))
     return member.id
 
@@ -178,13 +182,13 @@ async def show_handover(call: Call) -> models.SecretaryHandover:
     def view(conn: Connection) -> models.SecretaryHandover:
         if (cell := people.cell_by_id(conn, cell_id)) is None:
             raise NotFound()
-        waiting = waiting_offices(conn, cell_id, call.now)
+        pending_offices = waiting_offices(conn, cell_id, call.now)
         return models.SecretaryHandover(
             secretary=secretary.name if secretary else "",
             issuer=cell.committee,
             successors=[
                 models.Successor.from_row(member, can_sign_in=offices.can_sign_in(conn, member))
-                for member in in_roster_order(_others(conn, cell_id), ())
+                for member in in_roster_order(_members_except_secretary(conn, cell_id), ())
                 if members.may_lead(member)
             ],
             signatures=signatures,
@@ -193,7 +197,9 @@ async def show_handover(call: Call) -> models.SecretaryHandover:
                 models.SessionAhead.from_row(row)
                 for row in convening.upcoming_sessions(conn, cell_id)
             ],
-            waiting=next((shown for row, shown in waiting if row.kind == "secretary"), None),
+            waiting=next(
+                (office for row, office in pending_offices if row.kind == "secretary"), None
+            ),
         )
 
     return await read(view)
@@ -211,7 +217,7 @@ async def hand_over(call: Call[models.SuccessorBody]) -> Done:
 
     def write(conn: Connection) -> None:
         members.locked_cell(conn, cell_id)
-        if member_id not in {member.id for member in _others(conn, cell_id)}:
+        if member_id not in {member.id for member in _members_except_secretary(conn, cell_id)}:
             raise BadInput("successor_needed")
         elections = (
             proposal.id
@@ -247,7 +253,7 @@ def _secretary(conn: Connection, cell_id: str) -> MemberRow | None:
     return next((member for member in current if member.account_id in holders), None)
 
 
-def _others(conn: Connection, cell_id: str) -> list[MemberRow]:
+def _members_except_secretary(conn: Connection, cell_id: str) -> list[MemberRow]:
     """Returns the cell's current members except the secretary."""
     secretary = _secretary(conn, cell_id)
     return [member for member in people.current_members(conn, cell_id) if member != secretary]

@@ -4,7 +4,8 @@ They are read from the logs of ended sessions and have no table of their own.
 """
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date, timedelta
 
 from server.accounts.people import queries as roster_queries
@@ -24,12 +25,13 @@ from voting.decision import DecisionKind
 from voting.matter import Purpose
 from voting.paper import Verdict
 
-LAPSES = timedelta(days=365)  # older proposals lapse, or an upgrade would list all past votes
-_BY_DECISION: dict[str, ChangeKind] = {
+# Older proposals lapse. Otherwise an upgrade would list every past vote as a proposal.
+PROPOSAL_LIFETIME = timedelta(days=365)
+_CHANGE_BY_DECISION: dict[str, ChangeKind] = {
     DecisionKind.ADMIT_MEMBER: "admission",
     DecisionKind.RECOGNISE_OFFICIAL: "official",
 }
-_BY_PURPOSE: dict[Purpose, ChangeKind] = {
+_CHANGE_BY_PURPOSE: dict[Purpose, ChangeKind] = {
     Purpose.SECRETARY: "secretary",
     Purpose.DEPUTY: "deputy",
     Purpose.REMOVAL: "removal",
@@ -38,97 +40,133 @@ _BY_PURPOSE: dict[Purpose, ChangeKind] = {
 }
 
 
+@dataclass(frozen=True, slots=True)
+class _PassedVote:
+    """A passed vote that calls for a change of the roster."""
+
+    entry: EndedSessionEntry  # the log entry that announced the result
+    motion: MotionProposed
+    kind: ChangeKind
+    pseudonym: str | None = None  # of the affected member, if the motion's matter names one
+
+    @property
+    def proposal_id(self) -> str:
+        return f"{self.entry.session_id}.{self.motion.motion}"
+
+    @property
+    def day(self) -> date:
+        return self.entry.opened_at.astimezone(VIETNAM).date()
+
+
 def open_proposals(conn: Connection, cell_id: str, today: date) -> list[RosterProposal]:
     """Lists roster changes voted in sessions but not yet applied or dismissed, oldest first."""
-    answered = roster_queries.changes(conn, cell_id)
+    answered_ids = {change.proposal for change in roster_queries.changes(conn, cell_id)}
     votes = [
         vote
         for vote in _passed_votes(conn, cell_id)
-        if today - _day(vote[0]) <= LAPSES
-        and _id(vote[0], vote[1]) not in {change.proposal for change in answered}
+        if today - vote.day <= PROPOSAL_LIFETIME and vote.proposal_id not in answered_ids
     ]
     if not votes:
         return []
-    summoned = followup_queries.summoned_members(conn, cell_id)
+    summoned_members = followup_queries.summoned_members(conn, cell_id)
     roster = {member.id: member for member in people.current_members(conn, cell_id)}
-    accounts = {member.account_id: member for member in roster.values()}
-    holders = {
-        role: [
-            accounts[row.id] for row in people.holders(conn, role, cell_id) if row.id in accounts
-        ]
-        for role in LEADERS
-    }
+    leaders_by_role = _leaders_by_role(conn, cell_id, roster)
     proposals = []
-    for row, motion, kind, person in votes:
-        member: MemberRow | None
-        if person:
-            member = roster.get(summoned[row.session_id, person][0])
-            applies = kind in ("strike", "expulsion") or (
-                any(member in leaders for leaders in holders.values())
-                if kind == "removal"
-                else member not in holders["secretary" if kind == "secretary" else "deputy"]
-            )
-            if member is None or not applies:
+    for vote in votes:
+        member: MemberRow | None = None
+        if vote.pseudonym:
+            member_id, *_ = summoned_members[vote.entry.session_id, vote.pseudonym]
+            member = roster.get(member_id)
+            if member is None or not _still_applies(vote.kind, member, leaders_by_role):
                 continue
-        else:
-            member = _named_in(motion.text, list(roster.values())) if kind == "official" else None
-        outgoing: list[MemberRow] = []
-        if kind == "secretary" or (kind == "deputy" and row.kind == "congress"):
-            outgoing += holders[kind]
-        proposals.append(
-            RosterProposal(
-                id=_id(row, motion),
-                kind=kind,
-                session_id=row.session_id,
-                voted_on=_day(row),
-                text=motion.text,
-                member_id=member.id if member else None,
-                name=member.name if member else "",
-                replaces=[leader.name for leader in outgoing],
-            )
-        )
+        elif vote.kind == "official":
+            member = _member_named_in(vote.motion.text, list(roster.values()))
+        proposals.append(_build_proposal(vote, member, leaders_by_role))
     return proposals
 
 
-def _passed_votes(
-    conn: Connection, cell_id: str
-) -> Iterator[tuple[EndedSessionEntry, MotionProposed, ChangeKind, str]]:
-    """Yields passed votes that change the roster, with the affected member's pseudonym, if any."""
-    motions: dict[tuple[str, str], MotionProposed] = {}
+def _leaders_by_role(
+    conn: Connection, cell_id: str, roster: Mapping[str, MemberRow]
+) -> dict[str, list[MemberRow]]:
+    members_by_account = {member.account_id: member for member in roster.values()}
+    leaders: dict[str, list[MemberRow]] = {}
+    for role in LEADERS:
+        account_ids = [account.id for account in people.holders(conn, role, cell_id)]
+        leaders[role] = [
+            members_by_account[id_] for id_ in account_ids if id_ in members_by_account
+        ]
+    return leaders
+
+
+def _still_applies(
+    kind: ChangeKind, member: MemberRow, leaders_by_role: Mapping[str, Sequence[MemberRow]]
+) -> bool:
+    """Returns whether the roster does not yet show this change to a current member."""
+    if kind in ("strike", "expulsion"):
+        return True
+    if kind == "removal":
+        return any(member in leaders for leaders in leaders_by_role.values())
+    role = "secretary" if kind == "secretary" else "deputy"
+    return member not in leaders_by_role[role]
+
+
+def _build_proposal(
+    vote: _PassedVote, member: MemberRow | None, leaders_by_role: Mapping[str, Sequence[MemberRow]]
+) -> RosterProposal:
+    is_at_congress = vote.entry.kind == "congress"
+    replaces_leaders = vote.kind == "secretary" or (vote.kind == "deputy" and is_at_congress)
+    outgoing_leaders = leaders_by_role[vote.kind] if replaces_leaders else ()
+    return RosterProposal(
+        id=vote.proposal_id,
+        kind=vote.kind,
+        session_id=vote.entry.session_id,
+        voted_on=vote.day,
+        text=vote.motion.text,
+        member_id=member.id if member else None,
+        name=member.name if member else "",
+        replaces=[leader.name for leader in outgoing_leaders],
+    )
+
+
+def _passed_votes(conn: Connection, cell_id: str) -> Iterator[_PassedVote]:
+    """Yields the passed votes of the cell's ended sessions that change the roster."""
+    motions: dict[tuple[str, str], MotionProposed] = {}  # by session id and motion id
     types = ("motion-proposed", "vote-announced", "count-announced")
-    for row in followup_queries.log_entries(conn, cell_id, types):
-        event = event_of(row)
+    for entry in followup_queries.log_entries(conn, cell_id, types):
+        event = event_of(entry)
         if isinstance(event, MotionProposed):
-            motions[row.session_id, event.motion] = event
+            motions[entry.session_id, event.motion] = event
         elif isinstance(event, VoteAnnounced | CountAnnounced) and event.passed:
-            if (motion := motions.get((row.session_id, event.motion))) is None:
-                continue
-            if kind := _BY_DECISION.get(motion.decision):
-                yield row, motion, kind, ""
-            elif motion.matter and (kind := _BY_PURPOSE.get(motion.matter.purpose)):
-                names = motion.matter.names
-                if kind in LEADERS and isinstance(event, CountAnnounced):
-                    rows = zip(names, event.verdicts, strict=False)
-                    names = tuple(name for name, verdict in rows if verdict == Verdict.ELECTED)
-                if names:
-                    yield row, motion, kind, names[0]
+            motion = motions.get((entry.session_id, event.motion))
+            if motion is not None and (vote := _roster_vote(entry, motion, event)):
+                yield vote
 
 
-def _named_in(text: str, members: Sequence[MemberRow]) -> MemberRow | None:
+def _roster_vote(
+    entry: EndedSessionEntry, motion: MotionProposed, result: VoteAnnounced | CountAnnounced
+) -> _PassedVote | None:
+    """Returns the roster change that a passed motion calls for, or None if it calls for none."""
+    if kind := _CHANGE_BY_DECISION.get(motion.decision):
+        return _PassedVote(entry, motion, kind)
+    if not motion.matter:
+        return None
+    kind = _CHANGE_BY_PURPOSE.get(motion.matter.purpose)
+    if kind is None:
+        return None
+    pseudonyms = motion.matter.names
+    if kind in LEADERS and isinstance(result, CountAnnounced):
+        candidates = zip(pseudonyms, result.verdicts, strict=False)
+        pseudonyms = tuple(name for name, verdict in candidates if verdict == Verdict.ELECTED)
+    return _PassedVote(entry, motion, kind, pseudonyms[0]) if pseudonyms else None
+
+
+def _member_named_in(text: str, members: Sequence[MemberRow]) -> MemberRow | None:
     """Returns the probationary member fully named in the text, if there is exactly one."""
     words = canonical_spelling(re.sub(r"[.,;:()“”]", " ", text))
-    named = [
+    matches = [
         member
         for member in members
         if member.kind == "probationary"
         and re.search(rf"\b{re.escape(canonical_spelling(member.name))}\b", words)
     ]
-    return named[0] if len(named) == 1 else None
-
-
-def _id(row: EndedSessionEntry, motion: MotionProposed) -> str:
-    return f"{row.session_id}.{motion.motion}"
-
-
-def _day(row: EndedSessionEntry) -> date:
-    return row.opened_at.astimezone(VIETNAM).date()
+    return matches[0] if len(matches) == 1 else None

@@ -28,7 +28,9 @@ def roster_attention(conn: Connection, cell_id: str, today: date) -> list[Attent
         title = say("roster.attention.proposals", n=len(proposals))
         lines.append(Attention(title, say("roster.attention.proposals_detail"), PAGE))
     probations = [
-        _about(row, say(f"roster.attention.{_tense(ends, today)}", day=_day(ends)), ends < today)
+        _member_alert(
+            row, say(f"roster.attention.{_tense(ends, today)}", day=_day(ends)), ends < today
+        )
         for row, ends in _ending_probations(conn, cell_id, today)
     ]
     coming = [
@@ -37,7 +39,7 @@ def roster_attention(conn: Connection, cell_id: str, today: date) -> list[Attent
         if (due := next_anniversary(member, today)) and due[0] - today <= ANNIVERSARY_NOTICE
     ]
     anniversaries = [
-        _about(member, say("roster.attention.anniversary", years=years, day=f"{day:%d/%m}"))
+        _member_alert(member, say("roster.attention.anniversary", years=years, day=f"{day:%d/%m}"))
         for (day, years), member in sorted(coming, key=lambda pair: pair[0])
     ]
     return [
@@ -50,27 +52,27 @@ def roster_attention(conn: Connection, cell_id: str, today: date) -> list[Attent
 async def remind_of_probations(services: CoreServices) -> None:
     """Notifies the cell's leaders once when a member's probation is about to end."""
     now = services.clock()
-    if await services.database.read(_unreminded, now):
+    if await services.database.read(_probations_to_remind, now):
         await services.database.write(_remind, now)
 
 
 def _remind(conn: Connection, now: datetime) -> None:
-    for member, ends in _unreminded(conn, now):
+    for member, ends in _probations_to_remind(conn, now):
         words = {"name": member.name, "day": _day(ends), "link": f"{PAGE}/{member.id}"}
         leaders = accounts.leaders_of(conn, member.cell_id)
         notify_accounts(conn, "probation_ends", leaders, words, now)
         key_values.put(conn, REMINDED + member.id, ends.isoformat(), now)
 
 
-def _unreminded(conn: Connection, now: datetime) -> list[tuple[MemberRow, date]]:
-    sent = key_values.with_prefix(conn, REMINDED)
+def _probations_to_remind(conn: Connection, now: datetime) -> list[tuple[MemberRow, date]]:
+    reminded_dates = key_values.with_prefix(conn, REMINDED)
     today = now.astimezone(VIETNAM).date()
     return [
-        (member, ends)
+        (member, end_date)
         for cell in people.cells(conn)
         if cell.probationary and accounts.leaders_of(conn, cell.id)
-        for member, ends in _ending_probations(conn, cell.id, today)
-        if sent.get(member.id) != ends.isoformat()
+        for member, end_date in _ending_probations(conn, cell.id, today)
+        if reminded_dates.get(member.id) != end_date.isoformat()
     ]
 
 
@@ -86,7 +88,7 @@ def _ending_probations(conn: Connection, cell_id: str, today: date) -> list[tupl
     return sorted(ending, key=lambda pair: pair[1])
 
 
-def _about(member: MemberRow, detail: str, urgent: bool = False) -> Attention:
+def _member_alert(member: MemberRow, detail: str, urgent: bool = False) -> Attention:
     title = say("roster.attention.member", name=member.name)
     return Attention(title, detail, f"{PAGE}/{member.id}", urgent)
 

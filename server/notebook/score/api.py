@@ -77,44 +77,53 @@ def _sheet(conn: Connection, session_id: str) -> PreparedScore:
     session = convening.session_by_id(conn, session_id)
     if session is None:
         raise NotFound
-    prepared = queries.prepared_points(conn, session_id)
-    points = _last_agreed(conn, session) if prepared is None else prepared
+    prepared_points = queries.prepared_points(conn, session_id)
+    points = _last_agreed_points(conn, session) if prepared_points is None else prepared_points
+    source: Literal["prepared", "last_session", "none"]
+    if prepared_points is not None:
+        source = "prepared"
+    elif points:
+        source = "last_session"
+    else:
+        source = "none"
     return PreparedScore(
         title=session.title,
-        source="prepared" if prepared is not None else "last_session" if points else "none",
+        source=source,
         ended=session.stage in ENDED,
         lines=_lines(conn, session, points) if session.kind in MONTHLY else [],
-        revision=revision_of(prepared),
+        revision=revision_of(prepared_points),
     )
 
 
 def _lines(conn: Connection, session: CellSession, points: Mapping[str, int]) -> list[PreparedLine]:
     """Builds the score sheet. Drops points above a criterion's maximum, which may have changed."""
     rules = rules_of_cell(conn, session.cell_id, session.starts_at.astimezone(VIETNAM).date())
-    how = dict.fromkeys(_ALWAYS_MEASURED, "measured")
-    how |= dict.fromkeys(_MEASURED_IF_ANY, "measured_if_any")
+    method_by_key = dict.fromkeys(_ALWAYS_MEASURED, "measured")
+    method_by_key |= dict.fromkeys(_MEASURED_IF_ANY, "measured_if_any")
     return [
         PreparedLine.from_row(
             line,
-            how=how.get(line.key, "judged"),
+            how=method_by_key.get(line.key, "judged"),
             points=points.get(line.key) if line.points <= line.most else None,
         )
         for line in score_lines(rules, defaultdict(lambda: Measure(0, 0)), points)
     ]
 
 
-def _last_agreed(conn: Connection, session: CellSession) -> dict[str, int]:
+def _last_agreed_points(conn: Connection, session: CellSession) -> dict[str, int]:
     """Returns the manually given points of the cell's last agreed score for a regular session."""
-    claimed: dict[str, int] = {}
-    agreed: dict[str, int] = {}
+    claimed_points: dict[str, int] = {}
+    agreed_points: dict[str, int] = {}
     for row in followup_queries.log_entries(
         conn, session.cell_id, ("score-claimed", "score-agreed")
     ):
         if row.kind not in REGULAR:
             continue
         if isinstance(event := event_of(row), ScoreClaimed):
-            judged = (line for line in event.lines if not line.whole)
-            claimed = {row.key: row.points for row in judged if row.key not in _ALWAYS_MEASURED}
+            judged_lines = (line for line in event.lines if not line.whole)
+            claimed_points = {
+                row.key: row.points for row in judged_lines if row.key not in _ALWAYS_MEASURED
+            }
         else:
-            agreed = claimed
-    return agreed
+            agreed_points = claimed_points
+    return agreed_points
