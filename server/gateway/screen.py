@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from functools import cache
 from itertools import islice
 from pathlib import Path
+from typing import NamedTuple
 
 import segno
 from PIL import Image, ImageDraw, ImageFont, ImageOps
@@ -19,6 +20,13 @@ BANNER_HEIGHT = 64
 MARGIN = 48  # a television may crop the edges
 QR_SIZE = 400
 HEADING_SIZE = 52
+HEADING_TOP = 32
+HEADING_ROWS = 2
+GAP_BELOW_HEADING = 20
+GAP_BELOW_TEXT = 12
+NAME_TOP = 10
+NAME_WIDTH = 540  # if the name shares the banner with a footer
+GAP_AFTER_NAME = 32
 TEXT_SIZES = (72, 60, 50, 42, 36)  # the largest at which the text fits is used
 FOOTER_SIZES = (38, 32, 26)
 LINE_SPACING = 1.22  # leaves room for two accents above a letter
@@ -27,6 +35,11 @@ BAR = "#2b3340"
 TEXT = "#ffffff"
 ACCENT = "#ffd75e"
 Font = ImageFont.FreeTypeFont
+
+
+class _FittedText(NamedTuple):
+    rows: list[str]
+    is_complete: bool
 
 
 def card(screen: Screen) -> Image.Image:
@@ -39,15 +52,17 @@ def card(screen: Screen) -> Image.Image:
         return image
     width = WIDTH - 2 * MARGIN
     font = _font(HEADING_SIZE, "Bold")
-    top = _write(image, _fit([screen.heading], font, width, 2)[0], font, (MARGIN, 32), ACCENT) + 20
+    heading_rows = _fit([screen.heading], font, width, HEADING_ROWS).rows
+    top = _write(image, heading_rows, font, (MARGIN, HEADING_TOP), ACCENT) + GAP_BELOW_HEADING
     if screen.qr:
         code = _qr_code(screen.qr)
         image.paste(code, (WIDTH - MARGIN - code.width, top))
         width -= code.width + MARGIN
     for size in TEXT_SIZES:
         font = _font(size)
-        rows, whole = _fit(screen.lines, font, width, (bottom - top - 12) // _row_height(font))
-        if whole:
+        max_rows = (bottom - top - GAP_BELOW_TEXT) // _row_height(font)
+        rows, is_complete = _fit(screen.lines, font, width, max_rows)
+        if is_complete:
             break
     _write(image, rows, font, (MARGIN, top), TEXT)
     return image
@@ -58,14 +73,15 @@ def banner(screen: Screen, name: str) -> Image.Image:
     image = Image.new("RGB", (WIDTH, BANNER_HEIGHT), BAR)
     left = MARGIN
     font = _font(FOOTER_SIZES[0], "Bold")
-    if rows := _fit([name], font, 540 if screen.footer else WIDTH - 2 * MARGIN, 1)[0]:
-        _write(image, rows, font, (left, 10), TEXT)
-        left += int(font.getlength(rows[0])) + 32
+    name_width = NAME_WIDTH if screen.footer else WIDTH - 2 * MARGIN
+    if rows := _fit([name], font, name_width, max_rows=1).rows:
+        _write(image, rows, font, (left, NAME_TOP), TEXT)
+        left += int(font.getlength(rows[0])) + GAP_AFTER_NAME
     for size in FOOTER_SIZES:
         font = _font(size)
-        most = BANNER_HEIGHT // _row_height(font)
-        rows, whole = _fit([screen.footer], font, WIDTH - MARGIN - left, most)
-        if whole:
+        max_rows = BANNER_HEIGHT // _row_height(font)
+        rows, is_complete = _fit([screen.footer], font, WIDTH - MARGIN - left, max_rows)
+        if is_complete:
             break
     top = (BANNER_HEIGHT - len(rows) * _row_height(font)) // 2 + 1
     _write(image, rows, font, (left, top), ACCENT)
@@ -91,28 +107,41 @@ def _write(image: Image.Image, rows: list[str], font: Font, at: tuple[int, int],
     return top
 
 
-def _fit(lines: list[str], font: Font, width: int, most: int) -> tuple[list[str], bool]:
-    """Wraps text into at most `most` rows and marks a cut. Also returns whether all of it fits."""
-    rows = list(islice(_wrap(lines, font, width - font.getlength("…")), most + 1))
-    if len(rows) <= most:
-        return rows, True
-    return [*rows[: most - 1], rows[most - 1] + "…"], False
+def _fit(lines: list[str], font: Font, width: int, max_rows: int) -> _FittedText:
+    """Wraps text into at most `max_rows` rows. Text that is cut off ends in an ellipsis."""
+    rows = list(islice(_wrap(lines, font, width - font.getlength("…")), max_rows + 1))
+    if len(rows) <= max_rows:
+        return _FittedText(rows, is_complete=True)
+    last_row = rows[max_rows - 1] + "…"
+    return _FittedText([*rows[: max_rows - 1], last_row], is_complete=False)
 
 
 def _wrap(lines: list[str], font: Font, width: float) -> Iterator[str]:
     for line in "\n".join(lines).splitlines():
         row = ""
-        used = 0.0
+        row_width = 0.0
         for character in " ".join(line.split()):
             row = row + character
-            used = used + _advance(font, character)
-            if used > width:
-                gap = " · " if " · " in row[len(row) // 3 :] else " "  # keeps a count's label whole
-                full, row = row.rsplit(gap, 1) if gap in row else (row[:-1], row[-1])
-                used = font.getlength(row)
-                yield full
+            row_width = row_width + _advance(font, character)
+            if row_width > width:
+                full_row, row = _break_row(row)
+                row_width = font.getlength(row)
+                yield full_row
         if row:
             yield row
+
+
+def _break_row(row: str) -> tuple[str, str]:
+    """Splits a row that is one character too long into a full row and the start of the next.
+
+    A " · " after the first third is the best place, as it keeps a count together with its label.
+    Otherwise the row breaks at its last space, or inside a word if it has no space.
+    """
+    separator = " · " if " · " in row[len(row) // 3 :] else " "
+    if separator not in row:
+        return row[:-1], row[-1]
+    full_row, _, remainder = row.rpartition(separator)
+    return full_row, remainder
 
 
 @cache

@@ -1,4 +1,4 @@
-"""The confined process that carries one call's media. Its end ends the call.
+"""The confined process that carries one call's media. The call ends when the process exits.
 
 It polls its sockets and handles sound in batches, because the first frame after waking costs far
 more than the next. The caller still gets a packet every 20 ms.
@@ -63,13 +63,16 @@ class CallMedia:
         self._unsent = deque[tuple[bytes, float]]()
         self._failure = ""
         self._saying: int | None = None
-        self._hearing = self._ending = False
+        self._hearing = False
+        self._ending = False
 
     async def run(self, orders: asyncio.StreamReader) -> None:
-        await first_result(self._obey(orders), self._clock(), *(part.run() for part in self._video))
+        await first_result(
+            self._follow_orders(orders), self._carry_media(), *(part.run() for part in self._video)
+        )
         await self._room.apply(Admission())
 
-    async def _obey(self, orders: asyncio.StreamReader) -> None:
+    async def _follow_orders(self, orders: asyncio.StreamReader) -> None:
         async for line in orders:
             match order := messages.ORDER.validate_json(line):
                 case Negotiated():
@@ -92,7 +95,7 @@ class CallMedia:
                     await self._room.apply(Admission())
                     self._ending = True
 
-    async def _clock(self) -> None:
+    async def _carry_media(self) -> None:
         """Carries the media until the call is silent, or has ended and played its prompts."""
         batch = VIDEO_BATCH if self._video else BATCH
         frame = 0
@@ -103,22 +106,25 @@ class CallMedia:
             frame = frame + batch
             if now * FRAMES_PER_SECOND - frame > MAX_CATCH_UP:
                 frame = int(now * FRAMES_PER_SECOND)
-            at = frame / FRAMES_PER_SECOND
-            await asyncio.sleep(at - now)
+            frame_time = frame / FRAMES_PER_SECOND
+            await asyncio.sleep(frame_time - now)
             self._room.poll()
             self._from_caller(frame, batch)
             self._to_caller(frame, batch)
             for part in self._video:
-                part.poll(at)
+                part.poll(frame_time)
             if now - reported_at >= REPORT_INTERVAL:
                 reported_at = now
-                for session in self._sessions.values():
-                    session.report()
-                _report(Hearing(hearing=self._hearing))  # as a heartbeat
+                self._send_reports()
             if now - checked_at >= CHECK_INTERVAL:
                 checked_at = now
-                if not self._check(at):
+                if not self._check(frame_time):
                     return
+
+    def _send_reports(self) -> None:
+        for session in self._sessions.values():
+            session.report()
+        _report(Hearing(hearing=self._hearing))  # also serves as a heartbeat
 
     def _from_caller(self, last: int, count: int) -> None:
         # A new microphone for each turn, so that nothing from before it is heard.

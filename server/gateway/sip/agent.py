@@ -1,4 +1,8 @@
-"""sippy's user agent, bound to one peer, with the requests inside a dialog passed to its owner."""
+"""Adapts the user agent of the SIP library sippy to one dialog with one peer.
+
+Methods and attributes in camelCase belong to sippy. Its prefixes `l` and `r` mean local and
+remote: `lUri` is our address in the dialog, and `rUri` is the peer's.
+"""
 
 from collections.abc import Callable
 from typing import Any
@@ -22,11 +26,16 @@ from server.gateway.sip.messages import (
 )
 from server.gateway.sip.stack import Link, Stack, log_failure
 
-DEFAULT_PORT = 5060  # of a Via that names none (RFC 3261, 18.2.2)
+DEFAULT_PORT = 5060  # applies if a Via header names no port (RFC 3261, 18.2.2)
+PEER_VIA_INDEX = 1  # in a request that the proxy forwarded, the first Via is the proxy's own
 
 
-class _Connected(UaStateConnected):
-    """sippy would ignore UPDATE, and treat a re-INVITE without an offer as hold."""
+class _ConnectedState(UaStateConnected):
+    """The state of an established dialog, which passes requests to the agent's `on_request`.
+
+    sippy's own state would ignore UPDATE, and treat a re-INVITE without an offer as hold.
+    Only BYE and OPTIONS are left to it.
+    """
 
     def recvRequest(self, request: Message) -> Any:
         if request.getMethod() in ("BYE", "OPTIONS"):
@@ -42,7 +51,12 @@ class _Connected(UaStateConnected):
 
 
 class Agent(UA):
-    UaStateConnected = _Connected
+    """A user agent that sends every request to one peer, and refuses requests from elsewhere.
+
+    `on_event` receives sippy's call events, and `on_request` the requests inside the dialog.
+    """
+
+    UaStateConnected = _ConnectedState
 
     def __init__(
         self,
@@ -61,21 +75,26 @@ class Agent(UA):
         self.on_request = on_request
         settings = stack.settings
         port = settings.tls_port if peer.transport == "tls" else settings.port
-        place = f"chibo@{settings.public_ip}:{port}"
+        address = f"chibo@{settings.public_ip}:{port}"
         if sips and peer.transport == "tls":
-            self.contact = f"Contact: <sips:{place}>"
+            self.contact = f"Contact: <sips:{address}>"
         else:
-            self.contact = f"Contact: <sip:{place};transport={peer.transport}>"
+            self.contact = f"Contact: <sip:{address};transport={peer.transport}>"
         self.lContact = header(self.contact).getBody()
-        self.last_response: Message = None
+        self.last_response: Message = None  # until the first response arrives
 
     def invite(self, target: str, to: str, offer: str) -> None:
+        """Calls the URI `target` with an SDP offer. `to` is the URI for the To header."""
+
         def set_addresses(_agent: object) -> None:
             self.rTarget = VerbatimUrl(target)
-            self.rUri = header(f"To: <{to.partition(';')[0]}>").getBody()
+            uri_without_parameters = to.partition(";")[0]
+            self.rUri = header(f"To: <{uri_without_parameters}>").getBody()
             sender = f"From: <sip:chibo@{self._stack.settings.public_ip}>;tag={self.lTag}"
             self.lUri = header(sender).getBody()
 
+        # sippy takes the tuple (call id, caller, callee, body, credentials, caller's name).
+        # `set_addresses` then replaces the addresses that sippy derives from it.
         event = CCEventTry((new_call_id(), "chibo", None, body(offer), None, None))
         event.extra_headers = list(map(header, CAPABILITIES))
         if self.peer.connection:
@@ -90,36 +109,41 @@ class Agent(UA):
         *headers: str,
         on_response: Callable[[Message], None] | None = None,
     ) -> None:
+        """Sends a request inside the dialog."""
         request = self.genRequest(method, content, extra_headers=list(map(header, headers)))
-        self.reqs.clear()  # kept by sippy for authentication, which we do not offer
+        # sippy keeps each request to repeat it with credentials, which we never send.
+        self.reqs.clear()
         self.newTransaction(request, resp_cb=on_response)
 
     def follow_contact(self, request: Message) -> None:
-        """Names the request's Contact in our later requests. They still go to the same peer."""
+        """Makes the request's Contact the Request-URI of our later requests.
+
+        They are still sent to the same peer. Nothing changes if a route lacks `lr` (loose routing).
+        """
         if request.countHFs("contact") and all(route.getUrl().lr for route in self.routes):
             self.rTarget = request.getHFBody("contact").getUrl().getCopy()
 
     def respond(self, reply: Message, on_ack: Callable[[Message], None] | None = None) -> None:
-        """`on_ack` gets the ACK, or None if none has come after 32 seconds."""
+        """Sends a response. `on_ack` gets the ACK, or None if none has come after 32 seconds."""
         transactions = self._stack.transactions
         if on_ack:
-            transactions.tserver[reply.getTId(wBRN=True)].noack_cb = lambda: on_ack(None)
+            transaction_id = reply.getTId(wBRN=True)  # includes the branch of the Via header
+            transactions.tserver[transaction_id].noack_cb = lambda: on_ack(None)
         transactions.sendResponse(reply, ack_cb=on_ack)
 
     def recvRequest(self, request: Message, transaction: Any) -> Any:
-        if transaction.userv is self._stack.proxy_link:
+        """Handles a request of this dialog, or refuses it if it does not come from the peer."""
+        arrival_link = transaction.userv
+        if arrival_link is self._stack.proxy_link:
             source = source_of(request)
-            downgraded = self.peer.transport == "tls" and source.transport != "tls"
-            if source.ip != self.peer.ip or downgraded:
-                return response(request, 403), None, None
-            if source.transport == "udp" and "rport" not in value(request, "via").split(",")[1]:
-                # Some exchanges send from another port than the one at which they listen.
-                port = request.getHFBody("via", 1).port or DEFAULT_PORT
-                source = source._replace(port=str(port))
-            self._link = transaction.userv  # the peer may have reconnected
-            self.peer = source
-        elif transaction.userv is not self._link:
-            return response(request, 403), None, None
+            is_downgraded = self.peer.transport == "tls" and source.transport != "tls"
+            if source.ip != self.peer.ip or is_downgraded:
+                return _forbid(request)
+            # The peer may have reconnected, so our later requests follow this one's path.
+            self.peer = _with_listening_port(source, request)
+            self._link = arrival_link
+        elif arrival_link is not self._link:
+            return _forbid(request)
         return super().recvRequest(request, transaction)
 
     def recvResponse(self, reply: Message, transaction: Any) -> None:
@@ -127,12 +151,34 @@ class Agent(UA):
         super().recvResponse(reply, transaction)
 
     def newTransaction(self, request: Message, **options: Any) -> Any:
+        """Sends a request. If it goes through the proxy, a header tells the proxy where to."""
         transport, ip, port, _ = self.peer
-        target = header(f"Chibo-Target: sip:{ip}:{port};transport={transport}")
-        routing = [target] if self._link is self._stack.proxy_link else []
-        request.appendHeaders(routing)
+        target_header = header(f"Chibo-Target: sip:{ip}:{port};transport={transport}")
+        routing_headers = [target_header] if self._link is self._stack.proxy_link else []
+        request.appendHeaders(routing_headers)
         transaction = super().newTransaction(request, userv=self._link, **options)
         if transaction.ack:
-            transaction.ack.appendHeaders(routing)
-            transaction.cancel.appendHeaders(routing)
+            # sippy has already built the ACK and the CANCEL of an INVITE, without our header.
+            transaction.ack.appendHeaders(routing_headers)
+            transaction.cancel.appendHeaders(routing_headers)
         return transaction
+
+
+def _forbid(request: Message) -> Any:
+    """Returns a 403 in the form that sippy expects: the response and two optional callbacks."""
+    return response(request, 403), None, None
+
+
+def _with_listening_port(source: Source, request: Message) -> Source:
+    """Returns the source of a forwarded request, with the port at which the peer listens.
+
+    Some telephone exchanges send UDP from one port and listen at another. The port in their Via
+    header applies, unless they ask for the sending port with `rport`.
+    """
+    if source.transport != "udp":
+        return source
+    peer_via = value(request, "via").split(",")[PEER_VIA_INDEX]
+    if "rport" in peer_via:
+        return source
+    port = request.getHFBody("via", PEER_VIA_INDEX).port or DEFAULT_PORT
+    return source._replace(port=str(port))

@@ -146,28 +146,38 @@ class SipDialog:
 
     def _negotiate(self, request: Message) -> tuple[str, list[str]]:
         """Returns the SDP and headers with which an INVITE or UPDATE is accepted."""
-        if unknown := set(value(request, "require").replace(",", " ").split()) - {"timer"}:
-            raise Refusal(420, f"Unsupported: {', '.join(sorted(unknown))}", cause="extension")
-        supports = "timer" in value(request, "supported", "k", "require")
-        timer = SessionTimer.parse(value(request, "session-expires", "x"), "uas", supports)
+        required_extensions = set(value(request, "require").replace(",", " ").split())
+        if unknown_extensions := required_extensions - {"timer"}:
+            raise Refusal(
+                420, f"Unsupported: {', '.join(sorted(unknown_extensions))}", cause="extension"
+            )
+        # "k" and "x" are the compact names of the headers Supported and Session-Expires.
+        supports_timer = "timer" in value(request, "supported", "k", "require")
+        timer = SessionTimer.parse(value(request, "session-expires", "x"), "uas", supports_timer)
         if timer and timer.seconds < SHORTEST:
             raise Refusal(422, "Min-SE: 90")
-        offer = text_of(request)
-        sdp = ""
-        if offer or request.getMethod() == "INVITE":
-            if self._awaits_answer:
-                raise Refusal(491)
-            try:
-                sdp = self._call.answer(offer) if offer else self._offer()
-            except Unsupported as error:
-                raise Refusal(488, cause=_cause(error)) from None
-        if allowed := value(request, "allow"):
-            self._peer_allows_update = "update" in allowed
+        sdp = self._sdp_for_response(request)
+        if allowed_methods := value(request, "allow"):
+            self._peer_allows_update = "update" in allowed_methods
         self._set_timer(timer)
         headers = list(CAPABILITIES)
         if timer:
-            headers += [timer.header("uas"), *(["Require: timer"] if supports else [])]
+            headers.append(timer.header("uas"))
+            if supports_timer:
+                headers.append("Require: timer")
         return sdp, headers
+
+    def _sdp_for_response(self, request: Message) -> str:
+        """Answers the request's offer. Without one, an INVITE gets our offer, an UPDATE no SDP."""
+        offer = text_of(request)
+        if not offer and request.getMethod() != "INVITE":
+            return ""
+        if self._awaits_answer:
+            raise Refusal(491)  # Request Pending: our own offer is still unanswered
+        try:
+            return self._call.answer(offer) if offer else self._offer()
+        except Unsupported as error:
+            raise Refusal(488, cause=_cause(error)) from None
 
     def _offer(self, *, refresh: bool = False) -> str:
         self._awaits_answer = True
