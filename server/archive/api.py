@@ -39,6 +39,7 @@ from server.store.federation.peers import ReceivedReport
 from voting.ruleset import RuleSet
 
 MAX_FILINGS = 50  # of one session
+MAX_REFERENCE_LENGTH = 300  # characters
 Place = Literal["handbook", "office", "archive", "other"]
 
 
@@ -114,31 +115,36 @@ async def show_archive_status(call: Call) -> Archived:
     row = await _received_dossier(call)
     read = call.services.database.read
     await wants_recording(call)
-    stored = await read(queries.get_session, call.path["session_id"])
-    if stored is None:
+    session = await read(queries.get_session, call.path["session_id"])
+    if session is None:
         raise Conflict("archive_not_ended")
-    filings = await read(queries.filings, stored.session_id)
-    owner = "officer" if row else f"cells/{stored.cell_id}"
+    filings = await read(queries.filings, session.session_id)
+    owner = "officer" if row else f"cells/{session.cell_id}"
     return Archived(
-        retention=await read(disposal.periods_of_session, stored, call.actor.today),
-        disposals=await read(disposal.of_session, stored.session_id, call.actor),
+        retention=await read(disposal.periods_of_session, session, call.actor.today),
+        disposals=await read(disposal.of_session, session.session_id, call.actor),
         filings=[Filing.from_row(filing) for filing in filings],
-        checked_at=stored.checked_at,
-        faults=stored.faults or [],
+        checked_at=session.checked_at,
+        faults=session.faults or [],
         transfer_list=f"/api/{owner}/transfer-list",
     )
 
 
 async def record_filing(call: Call[FilingBody]) -> Archived:
     """Records where a session's documents were filed. A duplicate entry is ignored."""
-    before = await show_archive_status(call)
+    status = await show_archive_status(call)
     reference = one_line(call.body.reference)
     if not reference:
         raise BadInput("filing_without_reference")
-    if len(before.filings) >= MAX_FILINGS:
+    if len(status.filings) >= MAX_FILINGS:
         raise Conflict("filings_too_many", most=MAX_FILINGS)
-    by = await call.services.database.read(name_of, call.account_id)
-    values = {"place": call.body.place, "reference": reference[:300], "by": by, "at": call.now}
+    author_name = await call.services.database.read(name_of, call.account_id)
+    values = {
+        "place": call.body.place,
+        "reference": reference[:MAX_REFERENCE_LENGTH],
+        "by": author_name,
+        "at": call.now,
+    }
     await call.services.database.write(queries.add_filing, call.path["session_id"], values)
     return await show_archive_status(call)
 
@@ -204,18 +210,20 @@ def _transfer_list_row(
 
 async def show_fixity_status(call: Call) -> StoreChecked:
     def read(conn: Connection) -> StoreChecked:
-        request = key_values.get(conn, CHECK_REQUESTED_KEY)
-        damaged = [Damaged.from_row(row) for row in queries.damaged(conn)]
-        sums = queries.archive_totals(conn, request[1] if request else None)
+        _, requested_at = key_values.get(conn, CHECK_REQUESTED_KEY) or (None, None)
+        damaged_sessions = [Damaged.from_row(row) for row in queries.damaged(conn)]
+        totals = queries.archive_totals(conn, requested_at)
         check = queries.last_full_fixity_check(conn)
-        listed = {fault for session in damaged for fault in session.faults}
+        session_faults = {fault for session in damaged_sessions for fault in session.faults}
         return StoreChecked.from_row(
-            sums,
+            totals,
             disposals=disposal.pending(conn, call.actor),
             stored=check.files if check else 0,
-            faults=[fault for fault in check.faults if fault not in listed] if check else [],
+            faults=[fault for fault in check.faults if fault not in session_faults]
+            if check
+            else [],
             every_days=rules_on(conn, call.actor.today).number(CHECK_PERIOD_RULE),
-            damaged=damaged,
+            damaged=damaged_sessions,
         )
 
     return await call.services.database.read(read)

@@ -69,15 +69,15 @@ class DossierSource:
         self.session = self.log[0].session
 
     async def metadata(self) -> dict[str, Any]:
-        days = session_times(parts.metadata_from_log(self.log))[1], self.now
         read = self.services.database.read
+        _, session_time, *_ = session_times(parts.metadata_from_log(self.log))
         peer_id = self.row.peer_id if self.row else ""
-        then, now = [
-            await read(rules_of_session, self.session, vietnam_day(day), peer_id) for day in days
-        ]
-        return metadata_of(self.log, self.services.config.name, then, now)
+        rules_then = await read(rules_of_session, self.session, vietnam_day(session_time), peer_id)
+        rules_now = await read(rules_of_session, self.session, vietnam_day(self.now), peer_id)
+        return metadata_of(self.log, self.services.config.name, rules_then, rules_now)
 
     async def parts(self, with_recording: bool) -> AsyncIterator[Part]:
+        """Yields each file's name with its bytes, or with the reason why it is absent."""
         keys = await self.services.database.read(self._keys)
         for name, data in (self.export | {KEYS: keys}).items():
             yield parts.EVIDENCE + name, data
@@ -86,21 +86,26 @@ class DossierSource:
             yield BALLOTS, {"reason": "destroyed", "cause": cause, "at": to_text(destruction.at)}
         for part in await self._reports():
             yield part
-        issued = await issued_files(self.services, self.session)
-        for stem in (name.removesuffix("json") for name in issued if name.endswith(".json")):
-            for name in (f"{stem}json", f"{stem}pdf"):
-                yield parts.DOCUMENTS + name, issued.get(name, LOST)
-        if done := await self.services.database.read(
-            disposals.destroyed, self.session, "documents"
-        ):
-            for name in done["documents"]:
-                yield parts.DOCUMENTS + name, _destroyed(done)
+        async for part in self._documents():
+            yield part
         for name, attachment in parts.attachments_of(self.log).items():
             yield name, await self._attachment(attachment)
         if self.row:
             yield parts.RECEIPTS, canonical_bytes(await self._receipts(self.row))
         async for name, data in recording_files(self.services, self.session, with_recording):
             yield parts.EVIDENCE + name, data
+
+    async def _documents(self) -> AsyncIterator[Part]:
+        """Yields the record and the PDF of each issued document, then the destroyed documents."""
+        files = await issued_files(self.services, self.session)
+        stems = [name.removesuffix(".json") for name in files if name.endswith(".json")]
+        for stem in stems:
+            for name in (f"{stem}.json", f"{stem}.pdf"):
+                yield parts.DOCUMENTS + name, files.get(name, LOST)
+        decision = await self.services.database.read(disposals.destroyed, self.session, "documents")
+        if decision:
+            for name in decision["documents"]:
+                yield parts.DOCUMENTS + name, _destruction_reason(decision)
 
     def _keys(self, conn: Connection) -> bytes:
         """Returns the dossier's public key file, adding the paired installation's key rotations."""
@@ -109,48 +114,54 @@ class DossierSource:
             rotations = keys["installation"]["rotations"]
             peer_rotations = map(json.loads, peer_keys.rotations(conn, self.row.peer_id))
             rotations += [rotation for rotation in peer_rotations if rotation not in rotations]
-        elif upper := routing.bound_committee(conn, self.session):
-            keys["committee_rotations"] = [*map(json.loads, peer_keys.rotations(conn, upper.id))]
+        elif committee := routing.bound_committee(conn, self.session):
+            keys["committee_rotations"] = [
+                *map(json.loads, peer_keys.rotations(conn, committee.id))
+            ]
         return canonical_bytes(keys)
 
     async def _reports(self) -> list[Part]:
         """Returns the report's readable copies and earlier versions, or none if it is damaged."""
         try:
             report = parts.unzipped(self.export.get(PACKAGE, b""))
-            files: list[Part] = [(a, report.read(b)) for a, b in parts.readable_copies(report)]
+            files: list[Part] = [
+                (name, report.read(path)) for name, path in parts.readable_copies(report)
+            ]
         except DAMAGE:
             return []
-        received = {}
+        blobs_by_hash = {}
         if self.row:
             key = self.row.peer_id, self.session
             rows = await self.services.database.read(peers.returned_reports, *key)
-            received = {row.sha256: row.blob for row in rows}
+            blobs_by_hash = {row.sha256: row.blob for row in rows}
         for correction in parts.payloads_of(self.log, "report-corrected"):
             version = correction["version"] - 1
-            blob = received.get(correction["corrects"], package_blob(self.session, version))
-            files.append((parts.former_report(version), await self._stored(blob)))
+            blob = blobs_by_hash.get(correction["corrects"], package_blob(self.session, version))
+            files.append((parts.former_report(version), await self._read_blob(blob)))
         return files
 
     async def _attachment(self, paper: dict[str, Any]) -> Content:
         blob = file_blob(paper["id"])
         if self.row:
-            received = await self.services.database.read(
+            blobs_by_hash = await self.services.database.read(
                 attachments.received, self.row.peer_id, self.session
             )
-            if paper["sha256"] not in received:
+            if paper["sha256"] not in blobs_by_hash:
                 return {"reason": "at-the-cell"}
-            blob = received[paper["sha256"]]
-        if done := await self.services.database.read(disposals.destroyed, self.session, "papers"):
-            return _destroyed(done)
-        if (content := await self._stored(blob)) != LOST:
+            blob = blobs_by_hash[paper["sha256"]]
+        if decision := await self.services.database.read(
+            disposals.destroyed, self.session, "papers"
+        ):
+            return _destruction_reason(decision)
+        if (content := await self._read_blob(blob)) != LOST:
             return content
-        withdrawn = await self.services.database.read(
+        withdrawn_ids = await self.services.database.read(
             convening.withdrawn_documents, self.session, [paper["id"]]
         )
-        # Released verifiers reject a new reason.
-        return LOST | {"cause": "withdrawn"} if withdrawn else LOST
+        # Verifiers of earlier releases reject an unknown reason, so the withdrawal is a "cause".
+        return LOST | {"cause": "withdrawn"} if withdrawn_ids else LOST
 
-    async def _stored(self, blob: str) -> Content:
+    async def _read_blob(self, blob: str) -> Content:
         try:
             return await self.services.blobs.get(blob)
         except BlobMissing:
@@ -160,16 +171,18 @@ class DossierSource:
         ack = ReportReceipt.model_validate_json(row.receipt)
         key = (self.session, row.sha256)
         receipt = statements.receipt(*key, ack.number, ack.committee, ack.received_at)
-        signed: list[dict[str, Any]] = [{"record": receipt, "signature": ack.signature}]
+        signed_records: list[dict[str, Any]] = [{"record": receipt, "signature": ack.signature}]
         status = await report_status(self.services, row.peer_id, self.session)
         if status.signature and status.reviewed_at and status.sha256 == row.sha256:
             review = statements.review(*key, status.state, status.note, status.reviewed_at)
-            signed.append({"record": review, "signature": status.signature})
-        return signed
+            signed_records.append({"record": review, "signature": status.signature})
+        return signed_records
 
 
-def _destroyed(done: dict[str, Any]) -> dict[str, str]:
-    return {"reason": "destroyed"} | {key: done[key] for key in ("rule", "until") if key in done}
+def _destruction_reason(decision: dict[str, Any]) -> dict[str, str]:
+    return {"reason": "destroyed"} | {
+        key: decision[key] for key in ("rule", "until") if key in decision
+    }
 
 
 async def load_dossier_source(
@@ -180,12 +193,14 @@ async def load_dossier_source(
         export = await cell_exports.write_export(services, session_id, now, with_recording=False)
     else:
         export = await committee_exports.export(services, row, with_recording=False)
-    return await in_thread_pool(lambda: DossierSource(services, row, _taken_from(export), now))
+    return await in_thread_pool(
+        lambda: DossierSource(services, row, _read_export_files(export), now)
+    )
 
 
-def _taken_from(export: BinaryIO) -> dict[str, bytes]:
+def _read_export_files(export: BinaryIO) -> dict[str, bytes]:
     with export, zipfile.ZipFile(export) as file:
-        return {n: file.read(n) for n in file.namelist() if not n.startswith(FOLDER)}
+        return {name: file.read(name) for name in file.namelist() if not name.startswith(FOLDER)}
 
 
 async def write_dossier(source: DossierSource, with_recording: bool) -> BinaryIO:
@@ -195,21 +210,22 @@ async def write_dossier(source: DossierSource, with_recording: bool) -> BinaryIO
         scratch_file(source.services.config.data_dir) as file,
         zipfile.ZipFile(file, "w") as archive,
     ):
-        await _fill(Bag(archive, f"ho-so-{source.session}"), source, with_recording)
-        await to_thread_uninterrupted(archive.close)  # lists thousands of files
+        await _fill_bag(Bag(archive, f"ho-so-{source.session}"), source, with_recording)
+        # Closing writes the ZIP's directory, which can list thousands of files.
+        await to_thread_uninterrupted(archive.close)
     return file
 
 
-async def _fill(bag: Bag, source: DossierSource, with_recording: bool) -> None:
+async def _fill_bag(bag: Bag, source: DossierSource, with_recording: bool) -> None:
     metadata = await source.metadata()
     keys = source.services.keys
-    absent = []
+    absent_parts = []
     bag.add(parts.METADATA, canonical_bytes(metadata))
     async for name, content in source.parts(with_recording):
         if with_recording:
             cell_exports.require_room(source.services)
         if isinstance(content, dict):
-            absent.append({"part": name, **content})
+            absent_parts.append({"part": name, **content})
         else:
             await asyncio.to_thread(bag.add, name, content)
     info = {
@@ -225,6 +241,6 @@ async def _fill(bag: Bag, source: DossierSource, with_recording: bool) -> None:
         "keeper": "committee" if source.row else "cell",
         "installation": keys.installation_id,
         "made_at": to_text(source.now),
-        "absent": absent,
+        "absent": absent_parts,
     }
     await to_thread_uninterrupted(bag.sign_and_finish, info, record, keys.seal, keys.rotations)

@@ -47,33 +47,39 @@ log = structlog.get_logger()
 
 
 class SessionFixityCheck:
+    """Checks one session, at its cell or at a committee that received its report.
+
+    After `run`, `files` counts the items that were read and `faults` has a message for each
+    damaged or missing one.
+    """
+
     def __init__(self, services: CoreServices, session_id: str) -> None:
         self.services = services
         self.session = session_id
         self.read = services.database.read
         self.files = 0
         self.faults = list[str]()
-        self._received: ReceivedReport | None = None  # at a committee
-        self._log: list[VerifiedEntry] = []  # at a cell
+        self._received_report: ReceivedReport | None = None  # set only at a committee
+        self._log: list[VerifiedEntry] = []  # filled only at a cell
 
     async def run(self) -> None:
         """Checks all of the session's stored data. Raises Unavailable if a store is down."""
-        self._received = await self.read(peers.received, self.session)
-        await self._step("log", self._chain)
-        await self._step("report", self._reports)
-        await self._step("documents", self._documents)
+        self._received_report = await self.read(peers.received, self.session)
+        await self._run_step("log", self._check_log)
+        await self._run_step("report", self._check_reports)
+        await self._run_step("documents", self._check_documents)
         for table, step in TABLE_CHECKS.items():
-            await self._step(table, partial(step, self))
-        lost = await self.read(restores.is_recording_lost, self.session)
-        if not lost and not await self.read(retention.destroyed, self.session):
-            await self._step("recording", self._recording)
-            await self._step("film", self._films)
+            await self._run_step(table, partial(step, self))
+        is_recording_lost = await self.read(restores.is_recording_lost, self.session)
+        if not is_recording_lost and not await self.read(retention.destroyed, self.session):
+            await self._run_step("recording", self._check_recording)
+            await self._run_step("film", self._check_films)
 
     @property
     def _sender(self) -> str:
-        return self._received.peer_id if self._received else issuing.OURS
+        return self._received_report.peer_id if self._received_report else issuing.OURS
 
-    async def _step(self, what: str, step: Callable[[], Awaitable[None]]) -> None:
+    async def _run_step(self, part: str, step: Callable[[], Awaitable[None]]) -> None:
         """Runs one part of the check. An error counts as damage and does not stop the rest."""
         try:
             await step()
@@ -81,7 +87,7 @@ class SessionFixityCheck:
             if isinstance(error, Unavailable) and error.code != "report_damaged":
                 raise
             log.warning("unreadable", session=self.session, reason=type(error).__name__)
-            self._tally(False, say(f"archive.part.{what}"))
+            self._tally(False, say(f"archive.part.{part}"))
 
     def _tally(self, intact: bool, name: str) -> None:
         self.files += 1
@@ -96,9 +102,9 @@ class SessionFixityCheck:
         else:
             self._tally(digest == sha256, name)
 
-    async def _chain(self) -> None:
+    async def _check_log(self) -> None:
         """Checks the session log's hash chain; skipped for a report received from a cell."""
-        if self._received:
+        if self._received_report:
             return
         head = await self.read(events.head, self.session)
         entries = await self.read(events.entries_after, self.session, 0)
@@ -107,13 +113,17 @@ class SessionFixityCheck:
         has_head = head in {(entry.seq, entry.hash) for entry in self._log}
         self._tally(has_head and all(entry.body for entry in entries), say("archive.part.log"))
 
-    async def _reports(self) -> None:
+    async def _check_reports(self) -> None:
         report_hashes = sealed_reports(self._log).items()
-        wanted = {package_blob(self.session, version): sha256 for version, sha256 in report_hashes}
-        if row := self._received:
-            former = await self.read(peers.returned_reports, row.peer_id, self.session)
-            wanted = {row.blob: row.sha256} | {old.blob: old.sha256 for old in former}
-        for blob, sha256 in wanted.items():
+        hashes_by_blob = {
+            package_blob(self.session, version): sha256 for version, sha256 in report_hashes
+        }
+        if row := self._received_report:
+            returned_reports = await self.read(peers.returned_reports, row.peer_id, self.session)
+            hashes_by_blob = {row.blob: row.sha256} | {
+                old.blob: old.sha256 for old in returned_reports
+            }
+        for blob, sha256 in hashes_by_blob.items():
             try:
                 package = await in_long_task_pool(
                     unpack_report, await self.services.blobs.get(blob)
@@ -122,23 +132,29 @@ class SessionFixityCheck:
             except (BlobMissing, PackageUnusable):
                 self._tally(False, blob)
 
-    async def _documents(self) -> None:
-        wanted = await self.read(queries.report_files, self.session)
+    async def _check_documents(self) -> None:
+        hashes_by_blob = await self.read(queries.report_files, self.session)
         if not await self.read(disposals.destroyed, self.session, "papers"):
-            received = await self.read(attachments.received, self._sender, self.session)
-            wanted |= {blob: sha256 for sha256, blob in received.items()}
-            logged = {doc["id"]: doc["sha256"] for doc in attachments_of(self._log).values()}
-            for withdrawn in await self.read(convening.withdrawn_documents, self.session, logged):
-                del logged[withdrawn]
-            if await self.read(restores.is_recovered, self.session):  # it may have lost some
-                stored = await self.read(sessions.documents, [self.session])
-                logged = {doc.id: logged[doc.id] for doc in stored if doc.id in logged}
-            wanted |= {file_blob(id_): sha256 for id_, sha256 in logged.items()}
+            received_blobs = await self.read(attachments.received, self._sender, self.session)
+            hashes_by_blob |= {blob: sha256 for sha256, blob in received_blobs.items()}
+            logged_hashes = await self._logged_attachment_hashes()
+            hashes_by_blob |= {file_blob(id_): sha256 for id_, sha256 in logged_hashes.items()}
         for version in await self.read(issuing.versions, self._sender, self.session):
             record = Record.from_signed_json(version.sealed)
-            wanted[record.blob_name()] = record.sha256
-        for blob, sha256 in wanted.items():
+            hashes_by_blob[record.blob_name()] = record.sha256
+        for blob, sha256 in hashes_by_blob.items():
             await self._check_hash(self.services.blobs.read(blob), sha256, blob)
+
+    async def _logged_attachment_hashes(self) -> dict[str, str]:
+        """Returns the hashes of the log's attachments that should still be stored, by id."""
+        hashes = {doc["id"]: doc["sha256"] for doc in attachments_of(self._log).values()}
+        for withdrawn_id in await self.read(convening.withdrawn_documents, self.session, hashes):
+            del hashes[withdrawn_id]
+        if await self.read(restores.is_recovered, self.session):
+            # A session that was recovered after a restore may have lost some attachments.
+            documents = await self.read(sessions.documents, [self.session])
+            return {doc.id: hashes[doc.id] for doc in documents if doc.id in hashes}
+        return hashes
 
     async def accesses(self) -> None:
         record = await self.read(load_access_log, self.session)
@@ -146,29 +162,33 @@ class SessionFixityCheck:
 
     async def shown_values(self) -> None:
         """Checks and repairs a received report's stored review, statistics and search index."""
-        if self._received and not await check_own_records(self.services, self._received):
+        if self._received_report and not await check_own_records(
+            self.services, self._received_report
+        ):
             self._tally(False, say("archive.part.signed_decision"))
 
     async def statements(self) -> None:
         """Checks that every recorder checkpoint named in the log is stored intact."""
         if await self.read(restores.is_recording_lost, self.session):
             return
-        if logged := {event["hash"] for event in payloads_of(self._log, Checkpointed.TYPE)}:
+        if logged_hashes := {event["hash"] for event in payloads_of(self._log, Checkpointed.TYPE)}:
             rows = await self.read(sessions.checkpoints, self.session)
-            stored = {sha256_of(row.body.encode()) for row in rows}
-            self._tally(logged <= stored, say("archive.part.checkpoint"))
+            stored_hashes = {sha256_of(row.body.encode()) for row in rows}
+            self._tally(logged_hashes <= stored_hashes, say("archive.part.checkpoint"))
 
     async def headers(self) -> None:
         if rows := await self.read(queries.countersigned_headers, self._sender, self.session):
             headers = [json.loads(row.header) for row in rows]
             await in_long_task_pool(check_hash_chain, self.session, headers)
-            same = [header["hash"] for header in headers] == [row.hash for row in rows]
-            self._tally(same, say("archive.part.followed_header"))
+            hashes_match = [header["hash"] for header in headers] == [row.hash for row in rows]
+            self._tally(hashes_match, say("archive.part.followed_header"))
 
     async def records(self) -> None:
         """Verifies issued documents' signatures, skipping those whose key is no longer known."""
-        others = map(PublicKey.from_text, await self.read(peer_keys.keys_of, self._sender))
-        keys = {key.key_id: key for key in (*others, *self.services.keys.public_keys)}
+        peer_public_keys = map(
+            PublicKey.from_text, await self.read(peer_keys.keys_of, self._sender)
+        )
+        keys = {key.key_id: key for key in (*peer_public_keys, *self.services.keys.public_keys)}
         for row in await self.read(issuing.versions, self._sender, self.session):
             signed_record = Sealed.model_validate_json(row.sealed)
             if key := keys.get(signed_record.key_id):
@@ -187,43 +207,47 @@ class SessionFixityCheck:
             await storage.decrypt_transcript(self.services, row)
             self.files += 1
 
-    async def _recording(self) -> None:
+    async def _check_recording(self) -> None:
         """Checks the recording's manifest and files, decrypting each to detect a damaged key."""
-        if self._received:
-            return await self._copies(self._received)
-        if not (
-            ends := [end for end in payloads_of(self._log, "recording-finished") if end["segments"]]
-        ):
+        if self._received_report:
+            return await self._check_recording_copy(self._received_report)
+        finish_events = payloads_of(self._log, "recording-finished")
+        segment_counts = [event["segments"] for event in finish_events if event["segments"]]
+        if not segment_counts:
             return None
         reader = await open_recording(self.services, self.session)
         folder = recording_directory(self.services, self.session)
-        listed = await in_long_task_pool(load_manifest_index, folder)  # also what a restore lost
-        live = sum(not supplement.is_late(segment) for segment in listed.records.values())
-        self._tally(live == ends[-1]["segments"], f"{self.session}/manifest.jsonl")
-        if late := await read_supplement_list(self.services, self.session):
-            parsed = await in_long_task_pool(read_supplement, late)
-            self._tally(not parsed.broken_line, f"{self.session}/{supplement.NAME}")
+        # The manifest also lists the segments that a restore lost.
+        manifest = await in_long_task_pool(load_manifest_index, folder)
+        live_count = sum(not supplement.is_late(segment) for segment in manifest.records.values())
+        self._tally(live_count == segment_counts[-1], f"{self.session}/manifest.jsonl")
+        if supplement_data := await read_supplement_list(self.services, self.session):
+            supplement_list = await in_long_task_pool(read_supplement, supplement_data)
+            self._tally(not supplement_list.broken_line, f"{self.session}/{supplement.NAME}")
         async for batch in read_batches(self.services, self.session, [*reader.records.values()]):
-            checks = ((record["file"], _opens(record, data, reader)) for record, data in batch)
-            for file, intact in await in_long_task_pool(list[tuple[str, bool]], checks):
-                self._tally(intact, f"{self.session}/{file}")
+            checks = (
+                (record["file"], _is_segment_intact(record, data, reader)) for record, data in batch
+            )
+            for file, is_intact in await in_long_task_pool(list[tuple[str, bool]], checks):
+                self._tally(is_intact, f"{self.session}/{file}")
         return None
 
-    async def _copies(self, row: ReceivedReport) -> None:
+    async def _check_recording_copy(self, row: ReceivedReport) -> None:
         """Checks the committee's copy of the recording. Damaged files are requested again."""
         files = await self.read(received_files.list_files, row.peer_id, self.session)
-        if not (stored := {file.name for file in files if file.kept_at} - {"manifest.jsonl"}):
+        stored_names = {file.name for file in files if file.kept_at} - {"manifest.jsonl"}
+        if not stored_names:
             return
         reader = await open_recording(self.services, self.session)
         for record in reader.records.values():
-            if segment_basename(record) in stored:
+            if segment_basename(record) in stored_names:
                 data = await committee_copies.read_replica(
                     self.services, row, segment_basename(record), record["sha256"]
                 )
-                intact = await in_long_task_pool(_opens, record, data, reader)
-                self._tally(intact, f"recording/{self.session}/{record['sha256']}")
+                is_intact = await in_long_task_pool(_is_segment_intact, record, data, reader)
+                self._tally(is_intact, f"recording/{self.session}/{record['sha256']}")
 
-    async def _films(self) -> None:
+    async def _check_films(self) -> None:
         for kind, row in (await self.read(films.films_by_kind, self.session)).items():
             if row.state == "done":
                 reading = derived.read(self.services, self.session, film_file_name(kind))
@@ -231,8 +255,8 @@ class SessionFixityCheck:
                 await self._check_hash(reading, json.loads(row.parentage)["record"]["sha256"], name)
 
 
-# Tables beside the log whose rows are signed or chained, each with its check. A test holds
-# this against the schema.
+# Tables beside the log whose rows are signed or chained, each with its check. A test compares
+# this list with the schema.
 TABLE_CHECKS: dict[str, Callable[[SessionFixityCheck], Awaitable[None]]] = {
     "access_line": SessionFixityCheck.accesses,
     "checkpoint": SessionFixityCheck.statements,
@@ -244,7 +268,7 @@ TABLE_CHECKS: dict[str, Callable[[SessionFixityCheck], Awaitable[None]]] = {
 }
 
 
-def _opens(record: Segment, data: bytes | None, reader: RecordingReader) -> bool:
+def _is_segment_intact(record: Segment, data: bytes | None, reader: RecordingReader) -> bool:
     """Returns whether a segment matches its hashes and decrypts.
 
     Segments from before per-session keys are only hashed, as their key may legitimately be

@@ -25,10 +25,12 @@ CHECK_PERIOD_RULE = "archive.check_days"
 CHECK_REQUESTED_KEY = "archive_check_asked"
 WAKE_FIXITY_CHECKS = (CHECK_REQUESTED_KEY, stored_files.REPAIRED_KEY)
 DAY = timedelta(days=1)
-MAX_LISTED = 20
+MAX_PERIOD_DAYS = 3650
+MAX_LISTED = 20  # faults in one stored result
 BATCH_SIZE = 100  # files
-REPAIRS_SETTLE = timedelta(seconds=10)  # files that come back together share one check
-# Files of releases without a ledger. Only these are adopted, as the bucket may be shared.
+REPAIR_CHECK_DELAY = timedelta(seconds=10)  # files that come back together share one check
+# Earlier releases recorded no hashes of the files in these folders. Unknown files are registered
+# only from these folders, because the bucket may be shared.
 LEGACY_PREFIXES = (
     "document", "report", "inbox", "issued", "enclosure", "manifest", "statements", "key", "derived"
 )  # fmt: skip
@@ -43,15 +45,15 @@ async def run_due_fixity_checks(services: CoreServices) -> datetime | None:
     check is retried. Returns when a check after a repair is due, if one waits.
     """
     database = services.database
-    while due := await database.read(_due_sessions, services.clock()):
-        for session_id in due:
+    while session_ids := await database.read(_due_sessions, services.clock()):
+        for session_id in session_ids:
             await _check_session(services, session_id)
 
-    async def goes_on() -> bool:
-        return await database.read(_store_check_due, services.clock()) is not None
+    async def may_continue() -> bool:
+        return await database.read(_store_check_cutoff, services.clock()) is not None
 
-    if before := await database.read(_store_check_due, services.clock()):
-        await _check_store(services, before, goes_on)
+    if cutoff := await database.read(_store_check_cutoff, services.clock()):
+        await _check_store(services, cutoff, may_continue)
     return await _check_after_repair(services)
 
 
@@ -62,51 +64,60 @@ async def _check_after_repair(services: CoreServices) -> datetime | None:
     async def is_idle() -> bool:
         return not await database.read(reports.running)
 
-    repair = await database.read(key_values.get, stored_files.REPAIRED_KEY)
-    if repair is None or not await is_idle():
+    repaired_at = await database.read(_time_of_key, stored_files.REPAIRED_KEY)
+    if repaired_at is None or not await is_idle():
         return None
-    _, repaired_at = repair
-    if repaired_at <= services.clock() < repaired_at + REPAIRS_SETTLE:
-        return repaired_at + REPAIRS_SETTLE
+    if repaired_at <= services.clock() < repaired_at + REPAIR_CHECK_DELAY:
+        return repaired_at + REPAIR_CHECK_DELAY
     for session in await database.read(queries.damaged, None):
         await _check_session(services, session.session_id)
-    last = await database.read(queries.last_full_fixity_check)
-    if last and last.damaged:
-        period = await database.read(_period, services.clock())
+    last_check = await database.read(queries.last_full_fixity_check)
+    if last_check and last_check.damaged:
+        period = await database.read(_check_period, services.clock())
         if not await _check_store(services, services.clock() - period, is_idle):
             return None
     await database.write(_forget_repair, repaired_at)
     return None
 
 
+def _time_of_key(conn: Connection, key: str) -> datetime | None:
+    """Returns when the key was last written to the key-value store, or None if it is absent."""
+    entry = key_values.get(conn, key)
+    if entry is None:
+        return None
+    _, stored_at = entry
+    return stored_at
+
+
 def _forget_repair(conn: Connection, repaired_at: datetime) -> None:
-    """Keeps the note of a repair that came during the check."""
-    repair = key_values.get(conn, stored_files.REPAIRED_KEY)
-    if repair and repair[1] == repaired_at:
+    """Clears the note of the repair, unless a newer repair replaced it during the check."""
+    if _time_of_key(conn, stored_files.REPAIRED_KEY) == repaired_at:
         key_values.forget(conn, stored_files.REPAIRED_KEY)
 
 
 async def _check_session(services: CoreServices, session_id: str) -> None:
     from server.archive.fixity import SessionFixityCheck  # late, so that the worker starts quickly
 
-    began = services.clock()
+    started_at = services.clock()
     check = SessionFixityCheck(services, session_id)
     await check.run()
     faults = _truncate_faults(check.faults)
-    await services.database.write(_record_session_check, session_id, check.files, faults, began)
+    await services.database.write(
+        _record_session_check, session_id, check.files, faults, started_at
+    )
 
 
 async def _check_store(
-    services: CoreServices, before: datetime, goes_on: Callable[[], Awaitable[bool]]
+    services: CoreServices, cutoff: datetime, may_continue: Callable[[], Awaitable[bool]]
 ) -> bool:
     """Checks the file store and records the result. Returns False if the check paused."""
-    began = services.clock()
-    faults = await check_store_fixity(services, before, goes_on)
+    started_at = services.clock()
+    faults = await check_store_fixity(services, cutoff, may_continue)
     if faults is None:
         return False
     files = await services.database.read(stored_files.count)
     await services.database.write(
-        queries.record_fixity_check, queries.WHOLE, files, _truncate_faults(faults), began
+        queries.record_fixity_check, queries.WHOLE, files, _truncate_faults(faults), started_at
     )
     return True
 
@@ -115,8 +126,8 @@ def _record_session_check(
     conn: Connection, session_id: str, files: int, faults: list[str], at: datetime
 ) -> None:
     """Stores the result. Damage, or its repair, invalidates the session's verdict."""
-    before = queries.get_session(conn, session_id)
-    if faults or (before and before.faults):
+    previous_result = queries.get_session(conn, session_id)
+    if faults or (previous_result and previous_result.faults):
         verdicts.mark_session_stale(conn, session_id)
     queries.record_fixity_check(conn, session_id, files, faults, at)
 
@@ -131,92 +142,99 @@ def _record_file_checks(
 
 
 def _truncate_faults(faults: list[str]) -> list[str]:
-    more = len(faults) - MAX_LISTED
-    return [*faults[:MAX_LISTED], say("archive.fault.more", n=more)] if more > 0 else faults
+    excess = len(faults) - MAX_LISTED
+    return [*faults[:MAX_LISTED], say("archive.fault.more", n=excess)] if excess > 0 else faults
 
 
 def _due_sessions(conn: Connection, now: datetime) -> list[str]:
     """Returns the sessions to check: at once on request, else only while none is running."""
-    request = key_values.get(conn, CHECK_REQUESTED_KEY)
-    if (
-        request
-        and request[1] <= now
-        and (due := queries.due_for_fixity_check(conn, request[1], request[1], request[1]))
-    ):
-        return due
+    requested_at = _time_of_key(conn, CHECK_REQUESTED_KEY)
+    if requested_at and requested_at <= now:
+        session_ids = queries.due_for_fixity_check(conn, requested_at, requested_at, requested_at)
+        if session_ids:
+            return session_ids
     if reports.running(conn):
         return []
-    return queries.due_for_fixity_check(conn, now - DAY, now - _period(conn, now), now - DAY)
+    return queries.due_for_fixity_check(conn, now - DAY, now - _check_period(conn, now), now - DAY)
 
 
-def _store_check_due(conn: Connection, now: datetime) -> datetime | None:
-    """If an integrity check of the file store is due, returns a cutoff: files last checked before
-    it must be checked again.
+def _store_check_cutoff(conn: Connection, now: datetime) -> datetime | None:
+    """Returns None unless a check of the file store is due.
 
-    Otherwise returns None.
+    Files that were last checked before the returned time must be checked again.
     """
-    asked = key_values.get(conn, CHECK_REQUESTED_KEY)
-    last = queries.last_full_fixity_check(conn)
-    if asked and asked[1] <= now and (last is None or last.checked_at < asked[1]):
-        return asked[1]
-    if reports.running(conn) or (last and now - DAY <= last.checked_at):
+    requested_at = _time_of_key(conn, CHECK_REQUESTED_KEY)
+    last_check = queries.last_full_fixity_check(conn)
+    if (
+        requested_at
+        and requested_at <= now
+        and (last_check is None or last_check.checked_at < requested_at)
+    ):
+        return requested_at
+    if reports.running(conn) or (last_check and now - DAY <= last_check.checked_at):
         return None
-    return now - _period(conn, now)
+    return now - _check_period(conn, now)
 
 
-def _period(conn: Connection, now: datetime) -> timedelta:
-    return min(rules_on(conn, now.astimezone(VIETNAM).date()).number(CHECK_PERIOD_RULE), 3650) * DAY
+def _check_period(conn: Connection, now: datetime) -> timedelta:
+    rules = rules_on(conn, now.astimezone(VIETNAM).date())
+    return min(rules.number(CHECK_PERIOD_RULE), MAX_PERIOD_DAYS) * DAY
 
 
 async def check_store_fixity(
-    services: CoreServices, before: datetime, goes_on: Callable[[], Awaitable[bool]]
+    services: CoreServices, before: datetime, may_continue: Callable[[], Awaitable[bool]]
 ) -> list[str] | None:
     """Checks the file store and returns its faults; None if it paused, to resume later.
 
     Files found intact since `before` are skipped. Raises Unavailable.
     """
     database = services.database
-    after = ""
+    last_name = ""
     for kind in LEGACY_PREFIXES:
-        await _adopt(services, await services.blobs.list_folder(kind))
-    while rows := await database.read(stored_files.due_for_fixity_check, before, after, BATCH_SIZE):
-        if not await goes_on():
+        await _register_unknown_files(services, await services.blobs.list_folder(kind))
+    while rows := await database.read(
+        stored_files.due_for_fixity_check, before, last_name, BATCH_SIZE
+    ):
+        if not await may_continue():
             return None
-        checked = [(row, await _fault(services, row.name, row.sha256)) for row in rows]
-        await database.write(_record_file_checks, checked, services.clock())
-        after = rows[-1].name
+        results = [(row, await _file_fault(services, row.name, row.sha256)) for row in rows]
+        await database.write(_record_file_checks, results, services.clock())
+        last_name = rows[-1].name
     faults = await database.read(stored_files.faults)
     for peer in await database.read(peers.peers):
-        if not await _dispatches_hold(services, peer.id):
+        if not await _are_dispatches_intact(services, peer.id):
             faults[say("archive.part.dispatches", name=peer.name)] = "damaged"
     return [say(f"archive.fault.{fault}", name=name) for name, fault in faults.items()]
 
 
-async def _adopt(services: CoreServices, names: list[str]) -> None:
+async def _register_unknown_files(services: CoreServices, names: list[str]) -> None:
     """Registers files that have no recorded hash yet, with their current hash."""
     database = services.database
     blobs = services.blobs
-    for begin in range(0, len(names), BATCH_SIZE):
-        some = set(names[begin : begin + BATCH_SIZE])
-        for name in some - await database.read(stored_files.known, some):
+    for start in range(0, len(names), BATCH_SIZE):
+        batch = set(names[start : start + BATCH_SIZE])
+        for name in batch - await database.read(stored_files.known, batch):
             with suppress(BlobMissing):
                 sha256 = await stream_sha256(await blobs.read(name))
                 await database.write(stored_files.add, name, sha256)
-                if await _fault(services, name, sha256):  # deleted or replaced meanwhile
+                if await _file_fault(services, name, sha256):  # deleted or replaced meanwhile
                     await database.write(stored_files.forget, name)
 
 
-async def _fault(services: CoreServices, name: str, sha256: str) -> str:
+async def _file_fault(services: CoreServices, name: str, sha256: str) -> str:
+    """Returns the value of the file's `fault` column: "lost", "damaged", or empty if intact."""
     try:
-        actual = await stream_sha256(await services.blobs.read(name))
+        actual_sha256 = await stream_sha256(await services.blobs.read(name))
     except BlobMissing:
         return "lost"
-    return "" if actual == sha256 else "damaged"
+    return "" if actual_sha256 == sha256 else "damaged"
 
 
-async def _dispatches_hold(services: CoreServices, peer_id: str) -> bool:
+async def _are_dispatches_intact(services: CoreServices, peer_id: str) -> bool:
     try:
-        stored = await services.database.read(lambda conn: dispatches.find(conn, peer_id=peer_id))
+        envelopes = await services.database.read(
+            lambda conn: dispatches.find(conn, peer_id=peer_id)
+        )
     except ValueError:
         return False
-    return await in_long_task_pool(lambda: all(map(has_valid_signature, stored)))
+    return await in_long_task_pool(lambda: all(map(has_valid_signature, envelopes)))

@@ -42,7 +42,8 @@ from server.store.federation import routing
 from server.store.meeting import convening
 from server.store.tables.ops import DisposalKind
 
-LEFTOVER_AGE = timedelta(days=2)  # of key parts and ballots of a vote that never came to an end
+# The key parts and ballots of a vote that never ended are destroyed at this age.
+LEFTOVER_AGE = timedelta(days=2)
 RETRY_DELAY = timedelta(seconds=30)
 HOLDS_PATH = f"/api/peer/holdings?{APPROVES_BALLOTS}=1"
 # The committee's refusals that end a request, because waiting could take years.
@@ -56,16 +57,16 @@ async def destroy_old_ballots(services: CoreServices, client: PeerClient) -> Non
     """
     database = services.database
     now = services.clock()
-    # Never waits: key parts that stay would endanger the secrecy of the vote.
+    # No hold delays this step, because leftover key parts would endanger the secrecy of the vote.
     await secrets.erase_older(database, now - LEFTOVER_AGE)
     with suppress(Conflict):
         await database.write(_drop_uncounted, now)
-        expired = await database.read(sessions_with_expired_ballots, now)
-        for session_id, voted_at in expired.items():
+        vote_times = await database.read(sessions_with_expired_ballots, now)
+        for session_id, voted_at in vote_times.items():
             with suppress(Conflict, PeerUnavailable):
                 periods = await require_no_committee_hold(services, client, session_id)
                 _require_periods_over(periods, [ballots.EXPIRING_FORM], voted_at, voted_at, now)
-                await database.write(_destroy, session_id, now)
+                await database.write(_destroy_expired_ballots, session_id, now)
     await database.clear_journal()  # a long read may have blocked this after an erasure
 
 
@@ -74,7 +75,7 @@ def _drop_uncounted(conn: Connection, now: datetime) -> None:
     ballots.drop_uncounted(conn, now - LEFTOVER_AGE)
 
 
-def _destroy(conn: Connection, session_id: str, now: datetime) -> None:
+def _destroy_expired_ballots(conn: Connection, session_id: str, now: datetime) -> None:
     gate.require_open(conn)
     if not disposals.is_held(conn, session_id) and ballots.drop_expiring(conn, session_id):
         write_audit(conn, now, None, ballots.EXPIRY_ACTION, session_id)
@@ -88,18 +89,8 @@ async def dispose_due(services: CoreServices, client: PeerClient) -> datetime | 
         if not row.approved:
             continue
         key = (row.session_id, row.kind)
-        done = row.destroyed
         try:
-            await database.read(gate.require_open)
-            if not done:
-                periods = await require_no_committee_hold(services, client, row.session_id)
-                if row.kind == "ballots":
-                    await database.read(
-                        _require_ballots_due, row.session_id, periods, services.clock()
-                    )
-                done = await database.write(_mark_destroyed, *key, services.clock())
-            await _wipe(services, row.session_id, done)
-            await database.clear_journal()
+            await _carry_out_disposal(services, client, row.session_id, row.kind, row.destroyed)
         except (Refused, PeerUnavailable) as error:
             reason = error.message if isinstance(error, Refused) else say("vault.waits.away")
             await database.write(disposals.change, *key, {"waits": reason})
@@ -109,6 +100,28 @@ async def dispose_due(services: CoreServices, client: PeerClient) -> datetime | 
         else:
             await database.write(disposals.change, *key, {"wiped_at": services.clock()})
     return retry_at
+
+
+async def _carry_out_disposal(
+    services: CoreServices,
+    client: PeerClient,
+    session_id: str,
+    kind: DisposalKind,
+    decision: dict[str, Any] | None,
+) -> None:
+    """Deletes a disposal's rows, then its files. Raises Refused or PeerUnavailable.
+
+    `decision` is set if an earlier run has already deleted the rows.
+    """
+    database = services.database
+    await database.read(gate.require_open)
+    if not decision:
+        periods = await require_no_committee_hold(services, client, session_id)
+        if kind == "ballots":
+            await database.read(_require_ballots_due, session_id, periods, services.clock())
+        decision = await database.write(_mark_destroyed, session_id, kind, services.clock())
+    await _delete_disposed_files(services, session_id, decision)
+    await database.clear_journal()
 
 
 async def require_no_committee_hold(
@@ -185,9 +198,9 @@ def _mark_destroyed(
         "ruling": "" if state.kept.uncertain else state.kept.source,
         "until": str(state.kept.until),
     }
-    done = mark_disposed(conn, row.peer_id, session_id, kind, decision)
+    full_decision = mark_disposed(conn, row.peer_id, session_id, kind, decision)
     write_audit(conn, at, None, "disposal.destroy", subject_of(state, row))
-    return done
+    return full_decision
 
 
 def mark_disposed(
@@ -197,10 +210,14 @@ def mark_disposed(
 
     Returns the disposal decision, extended with the files still to delete.
     """
-    drop = {"papers": _drop_attachments, "documents": _drop_documents, "ballots": _drop_ballots}
-    done = decision | drop[kind](conn, sender, session_id)
-    disposals.change(conn, session_id, kind, {"destroyed": done, "waits": ""})
-    return done
+    drop_by_kind = {
+        "papers": _drop_attachments,
+        "documents": _drop_documents,
+        "ballots": _drop_ballots,
+    }
+    full_decision = decision | drop_by_kind[kind](conn, sender, session_id)
+    disposals.change(conn, session_id, kind, {"destroyed": full_decision, "waits": ""})
+    return full_decision
 
 
 def _drop_ballots(conn: Connection, _peer_id: str, session_id: str) -> dict[str, Any]:
@@ -211,10 +228,10 @@ def _drop_ballots(conn: Connection, _peer_id: str, session_id: str) -> dict[str,
 def _drop_attachments(conn: Connection, peer_id: str, session_id: str) -> dict[str, Any]:
     blobs = list(attachments.received(conn, peer_id, session_id).values())
     folders = []
-    for document in () if peer_id else convening.documents(conn, session_id, None):
-        folders.append(attachment_folder(document.id))
-        convening.delete_document(conn, document.id)
-    if not peer_id:
+    if not peer_id:  # the session is this installation's own
+        for document in convening.documents(conn, session_id, None):
+            folders.append(attachment_folder(document.id))
+            convening.delete_document(conn, document.id)
         drafts.delete_comments(conn, session_id)
     return {"blobs": blobs, "folders": folders, "documents": {}}
 
@@ -235,25 +252,42 @@ def _drop_documents(conn: Connection, peer_id: str, session_id: str) -> dict[str
     }
 
 
-async def _wipe(services: CoreServices, session_id: str, done: dict[str, Any]) -> None:
-    """Deletes disposed files, including each document's copies from before each signature.
-
-    Those copies are recognised by starting with the unsigned document's bytes.
-    """
+async def _delete_disposed_files(
+    services: CoreServices, session_id: str, decision: dict[str, Any]
+) -> None:
+    """Deletes disposed files, including each document's copies from before each signature."""
     blobs = services.blobs
-    to_delete = set(done["blobs"])
-    for folder in done.get("folders", ()):
+    blob_names = set(decision["blobs"])
+    for folder in decision.get("folders", ()):
         await blobs.clear(folder)
-    for name in await blobs.list_folder("issued") if done["documents"] else ():
-        if name.startswith(f"issued/{session_id}-"):
-            with suppress(BlobMissing):
-                data = await blobs.get(name)
-                if any(sha256_of(data[:size]) == sha for size, sha in done["documents"].values()):
-                    to_delete.add(name)
+    if decision["documents"]:
+        blob_names |= await _find_document_copies(
+            services, session_id, decision["documents"].values()
+        )
     rows = await services.database.read(issuing.session_versions, session_id)
     # What a sender claimed about one document's bytes must not delete another document.
-    for name in to_delete - {Record.from_signed_json(row.sealed).blob_name() for row in rows}:
+    names_in_use = {Record.from_signed_json(row.sealed).blob_name() for row in rows}
+    for name in blob_names - names_in_use:
         await blobs.delete(name)
+
+
+async def _find_document_copies(
+    services: CoreServices, session_id: str, unsigned_files: Collection[tuple[int, str]]
+) -> set[str]:
+    """Returns the names of the session's issued files that start with one of the unsigned files.
+
+    A signature is appended to a document, so every signed copy starts with the unsigned bytes.
+    Each unsigned file is given by its size and its SHA-256.
+    """
+    copy_names = set()
+    for name in await services.blobs.list_folder("issued"):
+        if not name.startswith(f"issued/{session_id}-"):
+            continue
+        with suppress(BlobMissing):
+            data = await services.blobs.get(name)
+            if any(sha256_of(data[:size]) == sha256 for size, sha256 in unsigned_files):
+                copy_names.add(name)
+    return copy_names
 
 
 def jobs(services: CoreServices, client: PeerClient) -> list[Job]:

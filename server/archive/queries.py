@@ -19,19 +19,21 @@ WHOLE = ""  # stands for the session id in a check of the whole store
 _s = session.c
 _f = followed.c
 _c = archive_check.c
-_received = select(
+_RECEIVED_SESSIONS = select(
     _f.session_id, _f.peer_id, _f.cell_id, _f.cell_name, _f.title, _f.starts_at, meets_at(followed),
     inbox.c.received_at.label("since"),
 ).join(inbox, (inbox.c.peer_id == _f.peer_id) & (inbox.c.session_id == _f.session_id))  # fmt: skip
-_own = (
+_OWN_SESSIONS = (
     select(_s.id, literal(""), _s.cell_id, cell.c.name, _s.title, _s.starts_at)
     .add_columns(meets_at(session), _s.closed_at)
     .join(cell, cell.c.id == _s.cell_id)
     .where(_s.closed_at.is_not(None))
 )
-_archived = _received.union_all(_own).subquery()
-_with_checks = _archived.outerjoin(archive_check, _c.session_id == _archived.c.session_id)
-_ALL = select(_archived, _c.checked_at, _c.faults).select_from(_with_checks)
+_ARCHIVED_SESSIONS = _RECEIVED_SESSIONS.union_all(_OWN_SESSIONS).subquery()
+_with_checks = _ARCHIVED_SESSIONS.outerjoin(
+    archive_check, _c.session_id == _ARCHIVED_SESSIONS.c.session_id
+)
+_ALL = select(_ARCHIVED_SESSIONS, _c.checked_at, _c.faults).select_from(_with_checks)
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,22 +56,30 @@ class ArchivedSession:
 
 
 def sessions_of_cell(conn: Connection, cell_id: str) -> Sequence[ArchivedSession]:
-    return _sessions(conn, _archived.c.cell_id == cell_id, _archived.c.peer_id == "")
+    return _sessions(
+        conn, _ARCHIVED_SESSIONS.c.cell_id == cell_id, _ARCHIVED_SESSIONS.c.peer_id == ""
+    )
 
 
 def received_sessions(conn: Connection, scope: AccessScope) -> Sequence[ArchivedSession]:
     """Returns the reported sessions that the officer may read."""
-    return _sessions(conn, _archived.c.peer_id != "", scope_filter(scope, _archived))
+    return _sessions(
+        conn, _ARCHIVED_SESSIONS.c.peer_id != "", scope_filter(scope, _ARCHIVED_SESSIONS)
+    )
 
 
 def _sessions(conn: Connection, *which: ColumnElement[bool]) -> Sequence[ArchivedSession]:
-    query = _ALL.where(*which).order_by(_archived.c.cell_name, _archived.c.starts_at)
+    query = _ALL.where(*which).order_by(
+        _ARCHIVED_SESSIONS.c.cell_name, _ARCHIVED_SESSIONS.c.starts_at
+    )
     return fetch_all(conn, ArchivedSession, query)
 
 
 def get_session(conn: Connection, session_id: str) -> ArchivedSession | None:
     """Returns an archived session, or None if it has not ended."""
-    return fetch_first(conn, ArchivedSession, _ALL.where(_archived.c.session_id == session_id))
+    return fetch_first(
+        conn, ArchivedSession, _ALL.where(_ARCHIVED_SESSIONS.c.session_id == session_id)
+    )
 
 
 def due_for_fixity_check(
@@ -79,9 +89,9 @@ def due_for_fixity_check(
 
     The arguments are the cutoff times for unchecked, intact and damaged sessions.
     """
-    never = _c.checked_at.is_(None) & (_archived.c.since < new)
-    due = never | (_c.checked_at < intact) | (_c.damaged & (_c.checked_at < bad))
-    return list(conn.execute(_ALL.where(due).limit(5)).scalars())
+    needs_first_check = _c.checked_at.is_(None) & (_ARCHIVED_SESSIONS.c.since < new)
+    is_due = needs_first_check | (_c.checked_at < intact) | (_c.damaged & (_c.checked_at < bad))
+    return list(conn.execute(_ALL.where(is_due).limit(5)).scalars())
 
 
 def record_fixity_check(
@@ -104,7 +114,7 @@ def countersigned_headers(
 
 
 def damaged(conn: Connection, limit: int | None = 100) -> Sequence[ArchivedSession]:
-    query = _ALL.where(_c.damaged).order_by(_archived.c.since).limit(limit)
+    query = _ALL.where(_c.damaged).order_by(_ARCHIVED_SESSIONS.c.since).limit(limit)
     return fetch_all(conn, ArchivedSession, query)
 
 
@@ -121,10 +131,10 @@ class ArchiveTotals:
 
 
 def archive_totals(conn: Connection, asked: datetime | None) -> ArchiveTotals:
-    fresh = func.count(_c.checked_at).filter(_c.checked_at >= asked if asked else true())
+    checked_count = func.count(_c.checked_at).filter(_c.checked_at >= asked if asked else true())
     query = select(
         func.count().label("sessions"),
-        (func.count() - fresh).label("waiting"),
+        (func.count() - checked_count).label("waiting"),
         func.coalesce(func.sum(_c.files), 0).label("files"),
         func.max(_c.checked_at).label("last_at"),
     )

@@ -44,19 +44,19 @@ ITEMS: dict[str, tuple[str, DisposalKind | None]] = {
 BALLOT_ITEMS = frozenset(item for item, (_, kind) in ITEMS.items() if kind == "ballots")
 
 
-def _held(items: Collection[str], conn: Connection, scope: Scope) -> Held:
+def _held_items(items: Collection[str], conn: Connection, scope: Scope) -> Held:
     for session_id, item in holdings.destroyed_by_peer(conn, scope.subjects):
         if item in items:
             yield session_id, item
     for item in items:
         side, kind = ITEMS[item]
         if side == scope.services.config.installation_kind:
-            destroyed = (
+            session_ids = (
                 holdings.disposed(conn, scope.subjects, kind)
                 if kind
                 else holdings.destroyed_recordings(conn, scope.subjects)
             )
-            yield from ((session_id, item) for session_id in destroyed)
+            yield from ((session_id, item) for session_id in session_ids)
 
 
 def _own_decision(conn: Connection, session_id: str, kind: DisposalKind | None) -> Any:
@@ -80,15 +80,15 @@ def _load(
 
     Raises NotFound.
     """
-    if sealed := disposals.peers_record(conn, session_id, item):
-        return DestructionRecord(sealed=sealed)
+    if peer_record := disposals.peers_record(conn, session_id, item):
+        return DestructionRecord(sealed=peer_record)
     side, kind = ITEMS.get(item, ("", None))
     decision = _own_decision(conn, session_id, kind)
     if side != services.config.installation_kind or not decision:
         raise NotFound
-    encrypted = services.keys.encrypt(json.dumps(decision).encode(), _context(session_id, item))
+    ciphertext = services.keys.encrypt(json.dumps(decision).encode(), _context(session_id, item))
     certificate = decision if item == "cell-recording" else None
-    return DestructionRecord(sealed=to_base64url(encrypted), certificate=certificate)
+    return DestructionRecord(sealed=to_base64url(ciphertext), certificate=certificate)
 
 
 def _store(
@@ -116,10 +116,10 @@ def _store(
         if kind is None:
             mark_destroyed(conn, decision)
         else:
-            done = decision.pop("done")
+            destruction = decision.pop("done")
             sender = "" if is_cell(services) else peer_id
             disposals.change(conn, session_id, kind, decision | {"hold": None})
-            mark_disposed(conn, sender, session_id, kind, done)
+            mark_disposed(conn, sender, session_id, kind, destruction)
     verdicts.mark_stale(conn, peer_id, session_id)
 
 
@@ -178,8 +178,10 @@ async def _fetch(link: Link, session_id: str, item: str) -> None:
 
 
 def _replica(name: str, items: Collection[str]) -> Replica:
-    held = partial(_held, sorted(items))
-    return Replica(name, "polls", held, held, send=_send, fetch=_fetch, prerequisite=True)
+    list_items = partial(_held_items, sorted(items))
+    return Replica(
+        name, "polls", list_items, list_items, send=_send, fetch=_fetch, prerequisite=True
+    )
 
 
 DESTRUCTIONS = _replica("destruction", ITEMS.keys() - BALLOT_ITEMS)
