@@ -13,7 +13,7 @@ const search = new PagefindUI({
   element: '#search',
   showSubResults: true,
   showImages: false,
-  excerptLength: 25,
+  excerptLength: 15,
   pageSize: 8,
   autofocus: true,
   processTerm: toIndexed,
