@@ -2,7 +2,7 @@
 
 import re
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date
 from typing import Literal
@@ -29,7 +29,7 @@ from server.accounts.people.lists.sheets import (
 )
 from server.accounts.people.lists.table import MAX_TEXT_LENGTH, Row, Table, find_table
 from server.accounts.people.lists.titles import field_of
-from server.accounts.people.models import MemberKind
+from server.accounts.people.models import MemberBody, MemberKind
 from server.base.names import fold_for_matching
 from server.base.texts import say
 from server.base.user_text import one_line, shorten
@@ -120,32 +120,33 @@ def read_organisation(
             say("list.sheets_passed", sheets=shorten(", ".join(unread_sheets), 300))
         )
     listing.notes = list(dict.fromkeys(listing.notes))[:20]
-    for place, member_count in Counter(
-        person.place for person in listing.people if not officers
-    ).items():
-        if member_count > MAX_CELL:
-            reading.refuse(listing.places[place], "cell_too_large", place=str(place), most=MAX_CELL)
+    if not officers:
+        reading.refuse_oversized_cells()
     return listing if listing.places or listing.people or listing.findings else _refusal("empty")
 
 
 def _tables(sheets: list[Sheet]) -> tuple[list[Table], list[str]]:
     """Returns the member tables and the names of the other sheets. Raises UnreadableSheet."""
-    sizes = [len(sheet.rows) for sheet in sheets] or [0]
+    sizes = [len(sheet.rows) for sheet in sheets]
     is_delimited = any(sheet.delimited for sheet in sheets)
     row_count = max(sizes) if is_delimited else sum(sizes)
     if len(sheets) > MAX_SHEETS or row_count > MAX_ROWS:
         raise UnreadableSheet("too_large")
-    pairs = [(sheet, find_table(sheet, organisation=True)) for sheet in sheets]
-    tables = [table for _, table in pairs if table is not None]
+    tables = []
+    unread_sheets = []
+    for sheet in sheets:
+        table = find_table(sheet, organisation=True)
+        if table is not None:
+            tables.append(table)
+        elif sheet.rows and sheet.name:
+            unread_sheets.append(sheet.name)
     if not tables:
         if is_lossy(opening_texts(sheets)):
             raise UnreadableSheet("letters_lost")
         raise UnreadableSheet("no_header" if any(sizes) else "empty")
     if is_delimited:
         return [max(tables, key=lambda table: (len(table.fields), len(table.rows)))], []
-    return tables, [
-        sheet.name for sheet, table in pairs if table is None and sheet.rows and sheet.name
-    ]
+    return tables, unread_sheets
 
 
 def _refusal(code: str) -> Organisation:
@@ -185,10 +186,11 @@ class _Reading:
         section: MemberKind | None = None
         for row in map(with_name, table.rows):
             source = Source(sheet, row.line, shorten(row.cells["name"], 80))
-            was = tracker.place
+            previous_place = tracker.place
             if _is_person(row, table):
                 place = tracker.follow_person(row)
-                section = section if was.cell is None or place == was else None
+                if previous_place.cell is not None and place != previous_place:
+                    section = None
                 if self._cell and place.cell is None:
                     place = replace(place, cell=self._cell)
                 self._add_place(place, row, source)
@@ -206,6 +208,13 @@ class _Reading:
 
     def refuse(self, source: Source, code: str, /, **words: object) -> None:
         self.listing.findings.append(Finding("error", source, say(f"list.{code}", **words)))
+
+    def refuse_oversized_cells(self) -> None:
+        member_counts = Counter(person.place for person in self.listing.people)
+        for place, member_count in member_counts.items():
+            if member_count > MAX_CELL:
+                source = self.listing.places[place]
+                self.refuse(source, "cell_too_large", place=str(place), most=MAX_CELL)
 
     def _add_place(self, place: Place, row: Row, source: Source) -> None:
         commune = Place(place.commune)
@@ -249,11 +258,7 @@ class _Reading:
         listing = self.listing
         office_text = row.cells.get("office", "")[:MAX_TEXT_LENGTH]
         offices = offices_in(office_text)
-        is_in_no_cell = place.cell is None or not row.cells.get("party_cell", "x")
-        if "officer" in offices:
-            is_only_officer = is_in_no_cell
-        else:
-            is_only_officer = bool(office_text) and not place.cell
+        is_only_officer = _is_only_officer(row, place, offices)
         has_left = not lists_cells.has_no_phone(row.cells.get("left", ""))
         if place.cell is None and not self._officers and "officer" not in offices:
             self.has_row_without_cell = True
@@ -272,23 +277,10 @@ class _Reading:
         if self._officers or has_left:  # their standing does not matter
             cells = {key: row.cells.get(key, "") for key in ("name", "phone", "email")}
             row = Row(row.line, cells | {"kind": "ct"}, (), row.beyond)
-        parsed_line = reader.line(row, kind, {})
-        errors = [say("csv.letters_lost")] if is_lossy([source.name]) else parsed_line.errors
-        listing.findings += [Finding("error", source, text) for text in errors]
-        listing.findings += [
-            Finding("note", source, note) for note in (*parsed_line.notes, *parsed_line.told)
-        ]
-        if (member := parsed_line.member) is None:
+        member = self._read_member(reader, row, source, kind)
+        if member is None:
             return
-        details = member.model_dump(
-            mode="python", exclude_unset=True, exclude={"name", "phone", "email"}
-        )
-        if "circumstance" in details:
-            details["circumstance"] = member.circumstance.value
-        relevant_offices: tuple[Office, ...] = (
-            ("officer",) if self._officers else ("secretary", "deputy")
-        )
-        office: Office = next((name for name in relevant_offices if name in offices), "")
+        office = self._highest_office(offices)
         if "unclear" in offices and office != "secretary" and not has_left:
             office = self._answer_for(one_line(office_text), source)
         person = Person(
@@ -299,9 +291,27 @@ class _Reading:
             email=member.email or "",
             office=office,
             has_left=has_left,
-            details=details,
+            details=_member_details(member),
         )
         listing.people.append(person)
+
+    def _read_member(
+        self, reader: TableReader, row: Row, source: Source, kind: MemberKind | None
+    ) -> MemberBody | None:
+        """Parses a person's row and records its errors and notes. Returns None if it is invalid."""
+        parsed_line = reader.line(row, kind, {})
+        errors = [say("csv.letters_lost")] if is_lossy([source.name]) else parsed_line.errors
+        notes = (*parsed_line.notes, *parsed_line.told)
+        self.listing.findings += [Finding("error", source, text) for text in errors]
+        self.listing.findings += [Finding("note", source, text) for text in notes]
+        return parsed_line.member
+
+    def _highest_office(self, offices: Collection[str]) -> Office:
+        """Returns the highest of the offices that this kind of import stores."""
+        stored_offices: tuple[Office, ...] = (
+            ("officer",) if self._officers else ("secretary", "deputy")
+        )
+        return next((name for name in stored_offices if name in offices), "")
 
     def _answer_for(self, title: str, source: Source) -> Office:
         """Returns the importer's answer for an unclear title; without one, records the question."""
@@ -311,6 +321,24 @@ class _Reading:
         text = say("list.office_unclear", title=shorten(title, 60))
         self.listing.findings.append(Finding("skipped", source, text))
         return "unclear"
+
+
+def _is_only_officer(row: Row, place: Place, offices: Collection[str]) -> bool:
+    """Returns whether a row lists a person for their office only, not as a member of a cell."""
+    if "officer" in offices:
+        has_blank_cell_column = row.cells.get("party_cell") == ""
+        return place.cell is None or has_blank_cell_column
+    return bool(row.cells.get("office")) and place.cell is None
+
+
+def _member_details(member: MemberBody) -> dict[str, object]:
+    """Returns the fields that the list gives for a member, other than name, phone and e-mail."""
+    details = member.model_dump(
+        mode="python", exclude_unset=True, exclude={"name", "phone", "email"}
+    )
+    if "circumstance" in details:
+        details["circumstance"] = member.circumstance.value
+    return details
 
 
 def _is_person(row: Row, table: Table) -> bool:

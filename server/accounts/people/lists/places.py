@@ -5,6 +5,7 @@ the titles above the table, or as the names of its sheets.
 """
 
 import re
+from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
 from itertools import pairwise
@@ -90,9 +91,7 @@ class PlaceTracker:
         self.place = Place()
         self._in_every_row = {level for level in _LEVELS if _is_in_every_row(table, level)}
         self._columns = {level for level in _LEVELS if level in table.fields}
-        for title in table.titles_above:
-            for line in title.splitlines():
-                self._follow_heading_text(line)
+        self._follow_heading_lines(table.titles_above)
         title_place = self.place
         name = table.sheet
         self.place = Place()
@@ -112,21 +111,23 @@ class PlaceTracker:
 
     def follow_heading(self, row: Row) -> bool:
         """Updates the current commune, committee and cell from a heading; False if it has none."""
-        if any(row.cells.get(level) for level in _LEVELS):
-            level_values = [value for level in _LEVELS if (value := row.cells.get(level))]
-            if len(level_values) == 1 and self._follow_heading_text(level_values[0]):
-                return True
-            if any(
-                _SUM_OR_SIGNATURE.match(normalized("NFC", text[:MAX_TEXT_LENGTH]))
-                for text in level_values
-            ):
-                return False
-            self._follow_columns(row, literal=False)
+        level_values = [value for level in _LEVELS if (value := row.cells.get(level))]
+        if not level_values:
+            return self._follow_heading_lines((*row.cells.values(), *row.others))
+        if len(level_values) == 1 and self._follow_heading_text(level_values[0]):
             return True
-        texts = (*row.cells.values(), *row.others)
-        return (
-            sum(self._follow_heading_text(line) for text in texts for line in text.splitlines()) > 0
-        )
+        if any(map(_is_sum_or_signature, level_values)):
+            return False
+        self._follow_columns(row, literal=False)
+        return True
+
+    def _follow_heading_lines(self, texts: Iterable[str]) -> bool:
+        """Follows every line of the texts in turn. Returns whether any of them names a place."""
+        names_place = False
+        for text in texts:
+            for line in text.splitlines():
+                names_place |= self._follow_heading_text(line)
+        return names_place
 
     def follow_person(self, row: Row) -> Place:
         self._follow_columns(row, literal=True)
@@ -138,10 +139,7 @@ class PlaceTracker:
         If `literal`, a blank in a normally filled column means "none" rather than "as above".
         """
         previous_place = self.place
-        texts = {level: row.cells.get(level, "")[:MAX_TEXT_LENGTH] for level in _LEVELS}
-        if "commune" not in self._columns and _COMMUNE.fullmatch(texts["base"]):
-            texts["commune"] = texts["base"]
-            texts["base"] = ""
+        texts = self._level_texts(row)
         ditto_levels = {level for level, text in texts.items() if text.casefold() in _DITTO}
         filled_levels = {level for level, text in texts.items() if text} - ditto_levels
         blank_levels = {level for level in self._columns if not texts[level]}
@@ -153,23 +151,33 @@ class PlaceTracker:
         if "commune" in cleared_levels and (is_new_cell or "party_cell" in cleared_levels):
             commune = None
         base = previous_place.base if commune == previous_place.commune else None
+        # A row that names its commune and a new cell would also name a base committee, if any.
+        omits_base = "base" in blank_levels and "commune" in filled_levels and is_new_cell
         if "base" in filled_levels:
             base = _body(texts["base"])
-        elif "base" in cleared_levels or (
-            "base" in blank_levels and "commune" in filled_levels and is_new_cell
-        ):
+        elif "base" in cleared_levels or omits_base:
             base = None
         if base == commune:
             base = None
-        if "party_cell" not in filled_levels | cleared_levels and (commune, base) == (
-            previous_place.commune,
-            previous_place.base,
-        ):
+
+        has_same_bodies = commune == previous_place.commune and base == previous_place.base
+        if has_same_bodies and "party_cell" not in filled_levels | cleared_levels:
             cell = previous_place.cell
         new_place = Place(commune, base, cell)
         # Rows of the same place share one object.
         if str(new_place) != str(previous_place):
             self.place = new_place
+
+    def _level_texts(self, row: Row) -> dict[str, str]:
+        """Returns a row's text for each level.
+
+        A list without a commune column may name the commune in the base committee's column.
+        """
+        texts = {level: row.cells.get(level, "")[:MAX_TEXT_LENGTH] for level in _LEVELS}
+        if "commune" not in self._columns and _COMMUNE.fullmatch(texts["base"]):
+            texts["commune"] = texts["base"]
+            texts["base"] = ""
+        return texts
 
     def _follow_heading_text(self, text: str) -> bool:
         """Moves to the commune, committee or cell that a text names; False if it names none."""
@@ -185,6 +193,10 @@ class PlaceTracker:
         else:
             return False
         return True
+
+
+def _is_sum_or_signature(text: str) -> bool:
+    return bool(_SUM_OR_SIGNATURE.match(normalized("NFC", text[:MAX_TEXT_LENGTH])))
 
 
 def _is_in_every_row(table: Table, column: str) -> bool:

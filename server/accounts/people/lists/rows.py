@@ -182,10 +182,21 @@ def _rows_by_cell(table: Table, cell_name: str, names: dict[str, str]) -> dict[s
             rows_by_cell.setdefault(name, []).extend(pending_rows)
             pending_rows = []
         else:
-            texts = (*row.cells.values(), *row.others)
-            only_text = cell_text if not any(text for text in texts if text != cell_text) else ""
-            cell_name = party_cells.last_named_in(texts) or only_text or cell_name
+            cell_name = _cell_named_by_heading(row) or cell_name
     return rows_by_cell
+
+
+def _cell_named_by_heading(row: Row) -> str:
+    """Returns the Party cell that a heading row names, or an empty string if it names none.
+
+    The text in the Party cell column is taken as a name if the row holds no other text.
+    """
+    texts = (*row.cells.values(), *row.others)
+    if cell_name := party_cells.last_named_in(texts):
+        return cell_name
+    cell_text = row.cells.get("party_cell", "")
+    has_other_text = any(text for text in texts if text != cell_text)
+    return "" if has_other_text else cell_text
 
 
 def _read_standings(row: Row, cells: dict[str, str], notes: list[str], hints: list[str]) -> None:
@@ -211,6 +222,7 @@ def _read_standings(row: Row, cells: dict[str, str], notes: list[str], hints: li
 
 
 def is_person(row: Row, table: Table) -> bool:
+    """Returns whether a row is a person rather than a total, a heading or a signature."""
     name = row.cells.get("name", "")
     phone = row.cells.get("phone", "")
     is_numbered = any(char.isdigit() for char in row.cells.get("number", ""))
@@ -316,14 +328,7 @@ class TableReader:
                 "bad_circumstance", "circumstance", lists_cells.CIRCUMSTANCES
             ),
         }
-        shares_with = None
-        if phone:
-            first_line, owner_name = first_lines.setdefault(phone, (row.line, name or ""))
-            if first_line != row.line:
-                if name is None or same_name(owner_name, name):
-                    errors.append(say("csv.phone_twice", line=first_line))
-                else:
-                    shares_with = first_line
+        shares_with = _line_sharing_phone(row.line, name, phone, first_lines, errors)
         display_values = {
             "name": name or cells.get("name", ""),
             "phone": phone or cells.get("phone", ""),
@@ -392,10 +397,11 @@ class TableReader:
             columns = ", ".join(f"“{shorten(title, 40)}”" for title in table.passed[:30])
             notes.append(say("csv.columns_passed", columns=columns))
         emails = [pasted_mail_address(row.cells.get("email", "")) for row in table.rows]
-        if wrong := [
+        invalid_emails = [
             shorten(email, 40) for email in emails if "@" in email and mail_address(email) is None
-        ]:
-            notes.append(say("csv.emails_passed", emails=", ".join(wrong[:10])))
+        ]
+        if invalid_emails:
+            notes.append(say("csv.emails_passed", emails=", ".join(invalid_emails[:10])))
         if self._month_first:
             notes.append(say("csv.month_first", example=self._month_first))
         if self._undated:
@@ -423,6 +429,29 @@ class TableReader:
         return guesses
 
 
+def _line_sharing_phone(
+    line: int,
+    name: str | None,
+    phone: str,
+    first_lines: dict[str, tuple[int, str]],
+    errors: list[str],
+) -> int | None:
+    """Returns the earlier line on which a person of another name has the same phone, if any.
+
+    `first_lines` maps each phone to the line and name with which it first occurred, and a new
+    phone is added to it. A phone that recurs with the same name or no valid name is an error.
+    """
+    if not phone:
+        return None
+    first_line, owner_name = first_lines.setdefault(phone, (line, name or ""))
+    if first_line == line:
+        return None
+    if name is None or same_name(owner_name, name):
+        errors.append(say("csv.phone_twice", line=first_line))
+        return None
+    return first_line
+
+
 def with_name(row: Row) -> Row:
     """Returns the row with a single name value, joining family and given name if separate."""
     family = row.cells.get("family", "")
@@ -445,8 +474,8 @@ def section_after(row: Row, section: MemberKind | None) -> MemberKind | None:
     text = " ".join((*parts, *row.others))
     if heading := _SECTION.fullmatch(fold_for_matching(text)):
         return lists_cells.KINDS[heading["kind"]]
-    unclear = _names_standing(text) and not _SUM.match(text) and not _is_header(row)
-    return None if unclear else section
+    is_unclear = _names_standing(text) and not _SUM.match(text) and not _is_header(row)
+    return None if is_unclear else section
 
 
 def _refusal(line: int, code: str, **params: int | str) -> ParsedList:

@@ -84,16 +84,8 @@ def sheets_of_text(text: str, guessed: bool = False, limits: Limits = OF_A_CELL)
         page = _TableParser(limits.rows)
         page.feed(text)
         return [_sheet(enumerate(rows, 1), limits, guessed) for rows in page.tables]
-    separator_declaration = re.match(r"sep=(.)\r?\n", text, re.I)
-    separators = (
-        separator_declaration[1]
-        if separator_declaration
-        else [char for char in SEPARATORS if char in text] or ";"
-    )
-    if len(text) > OF_A_CELL.text:  # too large to try every separator
-        separators = max(separators, key=text[:SAMPLE].count)
     sheets = []
-    for separator in separators:
+    for separator in _possible_separators(text):
         try:
             sheets.append(
                 replace(_sheet(_split_rows(text, separator), limits, guessed), delimited=True)
@@ -103,6 +95,16 @@ def sheets_of_text(text: str, guessed: bool = False, limits: Limits = OF_A_CELL)
     if not sheets:
         raise UnreadableSheet("unreadable")
     return sheets
+
+
+def _possible_separators(text: str) -> list[str]:
+    """Returns the separator that a first line such as "sep=;" declares, or else those to try."""
+    if declaration := re.match(r"sep=(.)\r?\n", text, re.I):
+        return [declaration[1]]
+    separators = [char for char in SEPARATORS if char in text] or [";"]
+    if len(text) > OF_A_CELL.text:  # too large to try every separator
+        return [max(separators, key=text[:SAMPLE].count)]
+    return separators
 
 
 def _workbook(data: bytes, limits: Limits) -> list[Sheet]:
@@ -125,24 +127,24 @@ def _workbook(data: bytes, limits: Limits) -> list[Sheet]:
 
 
 def _sheet(rows: Iterable[tuple[int, list[str]]], limits: Limits, guessed: bool) -> Sheet:
-    filled: list[tuple[int, list[str]]] = []
+    filled_rows: list[tuple[int, list[str]]] = []
     for line, row in rows:
-        if len(filled) == limits.rows:
+        if len(filled_rows) == limits.rows:
             break  # far more rows than can be imported
         if any(value.strip() for value in row):
             repaired_row = [fix_mojibake(value) for value in row]
             guessed = guessed or repaired_row != row
-            filled.append((line, repaired_row))
-    return Sheet(filled, guessed=guessed)
+            filled_rows.append((line, repaired_row))
+    return Sheet(filled_rows, guessed=guessed)
 
 
 def _split_rows(text: str, separator: str) -> Iterator[tuple[int, list[str]]]:
     reader = csv.reader(io.StringIO(text, newline=""), delimiter=separator, strict=True)
-    begins = 1
+    first_line = 1
     for row in reader:
-        if not (begins == 1 and len(row) <= 2 and row and row[0].lower().startswith("sep=")):
-            yield begins, row
-        begins = reader.line_num + 1
+        if not (first_line == 1 and len(row) <= 2 and row and row[0].lower().startswith("sep=")):
+            yield first_line, row
+        first_line = reader.line_num + 1
 
 
 class _TableParser(HTMLParser):

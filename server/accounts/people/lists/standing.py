@@ -11,7 +11,8 @@ from server.base.names import fold_for_matching
 from server.base.texts import say
 from server.base.user_text import shorten
 
-# Probation lasts a year, and the decision may take months: later, a day is missing in the list.
+# Probation lasts a year, and the decision may take months. If a member was admitted longer ago
+# than this, the list is taken to lack their date of official membership.
 PROBATION = timedelta(days=2 * 365)
 _DATE_COLUMNS = {
     "dates": ("admitted_on", "official_on"),
@@ -60,15 +61,14 @@ class MemberKindResolver:
         self, row: Row, section: MemberKind | None, errors: list[str]
     ) -> MemberKind | None:
         official_on, admitted_on = self._days(row)
-        if lists_cells.is_mark(row.cells.get("official", "")) or (
-            official_on and official_on <= self._today
-        ):
+        has_become_official = official_on is not None and official_on <= self._today
+        if lists_cells.is_mark(row.cells.get("official", "")) or has_become_official:
             return "official"
         if lists_cells.is_mark(row.cells.get("probationary", "")) or official_on:
             return "probationary"
-        if (self.by_date or not (section or self._has_probation_marks or self._default_kind)) and (
-            unreadable_date := _unread_date(row)
-        ):
+        has_other_source = section or self._has_probation_marks or self._default_kind
+        depends_on_dates = self.by_date or not has_other_source
+        if depends_on_dates and (unreadable_date := _unread_date(row)):
             self.asked |= not self.by_date
             errors.append(say("csv.bad_date", value=shorten(unreadable_date, 40)))
             return None
@@ -79,6 +79,12 @@ class MemberKindResolver:
             return "probationary"
         if self.by_date and not {"probationary", "dates"} & self._fields:
             return "probationary"
+        return self._kind_without_dates(row, section, errors)
+
+    def _kind_without_dates(
+        self, row: Row, section: MemberKind | None, errors: list[str]
+    ) -> MemberKind | None:
+        """Returns the kind that the section, the marks or the default give, or adds an error."""
         stated_kind = next(iter(_stated_kinds(row, section)), None)
         kind = stated_kind or ("official" if self._has_probation_marks else self._default_kind)
         if kind is None:

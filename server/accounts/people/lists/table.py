@@ -98,7 +98,7 @@ def find_table(sheet: Sheet, *, organisation: bool = False) -> Table | None:
 def _header_at(
     rows: NumberedRows, index: int, font: Font | None, organisation: bool
 ) -> _Header | None:
-    """Returns the column titles and first data row's index if row `at` is a header, else None."""
+    """Returns the header that begins in the row at `index`, or None if none begins there."""
     titles = [_decode_text(title, font) for title in rows[index][1][:MAX_COLUMNS]]
     if not any(titles):
         return None
@@ -106,10 +106,7 @@ def _header_at(
     # The second row of a header needs at least one title, and the third at least two.
     for min_titles, (_, row) in enumerate(rows[next_index : next_index + 2], 1):
         lower_titles = [_decode_text(title, font) for title in row[:MAX_COLUMNS]]
-        # Some programs write a merged title into each of its rows.
-        lower_titles = [
-            "" if [title] == titles[n : n + 1] else title for n, title in enumerate(lower_titles)
-        ]
+        lower_titles = _without_repeated_titles(titles, lower_titles)
         if sum(map(bool, lower_titles)) < min_titles or not _continues_header(titles, lower_titles):
             break
         titles = _join_header_rows(titles, lower_titles)
@@ -119,6 +116,17 @@ def _header_at(
     if not has_name or len(fields) < 2:
         return None
     return _Header(titles, next_index)
+
+
+def _without_repeated_titles(titles: list[str], lower_titles: list[str]) -> list[str]:
+    """Blanks each lower title that repeats the one above it.
+
+    Some programs write a merged title into each of the rows that it spans.
+    """
+    return [
+        "" if index < len(titles) and title == titles[index] else title
+        for index, title in enumerate(lower_titles)
+    ]
 
 
 def _field_of(title: str, organisation: bool) -> Field | None:
@@ -168,9 +176,7 @@ def _read_table(
     font: Font | None,
     organisation: bool,
 ) -> Table:
-    while rows and all(
-        _COLUMN_NUMBER.fullmatch(cell.strip()) for cell in rows[0][1] if cell.strip()
-    ):
+    while rows and _numbers_the_columns(rows[0]):
         rows = rows[1:]
     fields, repeated_title = _fields(titles, rows, font, organisation)
     merged_fields = _fill_merged(sheet, fields, rows) if organisation else frozenset()
@@ -179,8 +185,7 @@ def _read_table(
         for title, column in zip(titles, fields, strict=True)
         if title and column is None
     ]
-    name_columns = [n for n, column in enumerate(fields) if column in ("name", "family", "given")]
-    name_values = [row[n] for _, row in rows for n in name_columns if n < len(row)]
+    name_values = _name_values(fields, rows)
     font = font or detect_font(name_values)
     has_mixed_fonts = font is not None and is_mostly_unicode(name_values)
     samples: list[tuple[str, str]] = []
@@ -204,6 +209,23 @@ def _read_table(
     )
 
 
+def _numbers_the_columns(numbered_row: tuple[int, list[str]]) -> bool:
+    """Returns whether a row holds nothing but column numbers, such as “(1)”, “(2)” or “A”."""
+    _, values = numbered_row
+    return all(_COLUMN_NUMBER.fullmatch(value.strip()) for value in values if value.strip())
+
+
+def _name_values(fields: list[Field | None], rows: NumberedRows) -> list[str]:
+    """Returns the values of all columns that hold a name or a part of one."""
+    name_columns = [n for n, column in enumerate(fields) if column in ("name", "family", "given")]
+    return [row[n] for _, row in rows for n in name_columns if n < len(row)]
+
+
+def _filled_values(rows: NumberedRows, index: int) -> list[str]:
+    """Returns the values in the column at `index` that are not blank."""
+    return [row[index] for _, row in rows if index < len(row) and row[index].strip()]
+
+
 def _fill_merged(sheet: Sheet, fields: list[Field | None], rows: NumberedRows) -> frozenset[Field]:
     """Copies the values of merged spreadsheet cells into every row they span, in the columns for
     Party bodies, cells and codes.
@@ -219,14 +241,24 @@ def _fill_merged(sheet: Sheet, fields: list[Field | None], rows: NumberedRows) -
             continue
         last_lines[column] = last
         spanned_rows = rows[bisect_left(lines, first) : bisect_right(lines, last)]
-        if not spanned_rows:
-            continue
-        top_line, top_row = spanned_rows[0]
-        if top_line == first and all(column < len(row) for _, row in spanned_rows):
+        if _copy_top_value(spanned_rows, column, first):
             filled_fields.add(name)
-            for _, row in spanned_rows:
-                row[column] = top_row[column]
     return frozenset(filled_fields)
+
+
+def _copy_top_value(spanned_rows: NumberedRows, column: int, first_line: int) -> bool:
+    """Copies a merged cell's value from its top row into the others. Returns whether it did.
+
+    Nothing is copied if the top row is not among the rows, or if a row lacks the column.
+    """
+    if not spanned_rows:
+        return False
+    top_line, top_row = spanned_rows[0]
+    if top_line != first_line or any(column >= len(row) for _, row in spanned_rows):
+        return False
+    for _, row in spanned_rows:
+        row[column] = top_row[column]
+    return True
 
 
 def _fields(
@@ -261,10 +293,11 @@ def _correct_by_values(
             fields[index] = "kind"
         elif is_doubtful_name and not _column_holds(rows, index, "name", font):
             fields[index] = None
-        if "party_cell" not in fields and fields[index] in (None, "temporary") and title:
-            values = [row[index] for _, row in rows if index < len(row) and row[index].strip()]
-            if party_cells.is_column_of_cells(title, values):
-                fields[index] = "party_cell"
+        may_hold_cells = (
+            "party_cell" not in fields and fields[index] in (None, "temporary") and title
+        )
+        if may_hold_cells and party_cells.is_column_of_cells(title, _filled_values(rows, index)):
+            fields[index] = "party_cell"
 
 
 def _drop_duplicate_columns(
@@ -338,9 +371,8 @@ def _rank(title: str) -> int:
 
 def _holds_given_names(rows: NumberedRows, index: int) -> bool:
     """Returns whether at least a third of the rows have a single word in this column."""
-    values = [row[index].strip() for _, row in rows if index < len(row) and row[index].strip()]
-    words = sum(1 for value in values if value.isalpha())
-    return words > 0 and words * 3 >= len(rows)
+    word_count = sum(value.strip().isalpha() for value in _filled_values(rows, index))
+    return word_count > 0 and word_count * 3 >= len(rows)
 
 
 def _read_row(
