@@ -41,18 +41,9 @@ async def list_cells(call: Call) -> models.Cells:
 
 
 def _cells(conn: Connection, principal: Principal, today: date) -> models.Cells:
-    account_id = principal.required_account_id
     placements = placements_on(conn, today)
-    only: set[str] | None = None
-    if not is_administrator(principal):
-        only = {cell_id for _, cell_id in principal.roles if cell_id is not None}
-        only |= {principal.cell_id} if principal.cell_id is not None else set()
-        tops = {body_id for _, body_id in staff_roles(conn, account_id)}
-        if tops and not principal.locked:
-            bodies = tree_on(conn, today).subtree(tops)
-            placed = placed_cells(conn, today).items()
-            only |= {key[1] for key, cell in placed if not key[0] and cell.body_id in bodies}
-    sorted_cells = sorted(store.cells(conn, only), key=lambda row: title_order(row.name))
+    visible_ids = None if is_administrator(principal) else _visible_cell_ids(conn, principal, today)
+    sorted_cells = sorted(store.cells(conn, visible_ids), key=lambda row: title_order(row.name))
     return models.Cells(
         cells=[
             _cell(row, placements.body_of(("", row.id)), placements.root) for row in sorted_cells
@@ -60,17 +51,32 @@ def _cells(conn: Connection, principal: Principal, today: date) -> models.Cells:
     )
 
 
+def _visible_cell_ids(conn: Connection, principal: Principal, today: date) -> set[str]:
+    """Returns the caller's own cells, and the local cells below the bodies where they are staff."""
+    cell_ids = {cell_id for _, cell_id in principal.roles if cell_id is not None}
+    if principal.cell_id is not None:
+        cell_ids.add(principal.cell_id)
+    staff_body_ids = {body_id for _, body_id in staff_roles(conn, principal.required_account_id)}
+    if not staff_body_ids or principal.locked:
+        return cell_ids
+    body_ids = tree_on(conn, today).subtree(staff_body_ids)
+    for (peer_id, cell_id), cell in placed_cells(conn, today).items():
+        if not peer_id and cell.body_id in body_ids:
+            cell_ids.add(cell_id)
+    return cell_ids
+
+
 async def create_cell(call: Call[models.CellBody]) -> models.Cell:
     actor = call.actor
-    new = call.body
+    cell_body = call.body
 
     def create(conn: Connection) -> models.Cell:
         managed_tree = locked_tree(conn, actor)
-        if not new.body_id and len(managed_tree.tops) != 1:
+        if not cell_body.body_id and len(managed_tree.tops) != 1:
             raise BadInput("body_needed")
-        body_id = new.body_id or managed_tree.tops[0]
+        body_id = cell_body.body_id or managed_tree.tops[0]
         cell_id = cells.create_cell(
-            conn, actor, body_id, new.name, new.code, new.committee, managed_tree
+            conn, actor, body_id, cell_body.name, cell_body.code, cell_body.committee, managed_tree
         )
         return _cell(members.locked_cell(conn, cell_id), body_id, managed_tree.tree.root)
 
@@ -81,15 +87,15 @@ async def change_cell(call: Call[models.CellBody]) -> models.Cell:
     """Changes a cell's name, code or committee. Refuses to move it to another body."""
     actor = call.actor
     cell_id = call.path["cell_id"]
-    new = call.body
+    cell_body = call.body
 
     def change(conn: Connection) -> models.Cell:
         tree = locked_tree(conn, actor).tree
         body_id = body_of_cell(conn, ("", cell_id), actor.today)
-        require_revision(new.revision, _cell_revision(members.locked_cell(conn, cell_id)))
-        if new.body_id not in ("", body_id):
+        require_revision(cell_body.revision, _cell_revision(members.locked_cell(conn, cell_id)))
+        if cell_body.body_id not in ("", body_id):
             raise BadInput("tree_cell_not_moved")
-        typed_fields = new.name, new.code, new.committee
+        typed_fields = cell_body.name, cell_body.code, cell_body.committee
         values = cells.cell_values(conn, actor, tree, body_id, cell_id, *typed_fields)
         store.change_cell(conn, cell_id, values)
         actor.audit(conn, "cell.change", values["name"])
@@ -123,14 +129,14 @@ async def list_members(call: Call) -> models.Members:
 
 async def _affected_summonses(call: Call) -> list[models.SummonedOtherwise]:
     """Lists upcoming sessions whose summons no longer matches the roster, as an early warning."""
-    affected = []
-    read = call.services.database.read
+    summonses = []
+    database = call.services.database
     sessions = call.services.session
-    for row in await read(convening.upcoming_sessions, call.path["cell_id"]):
+    for row in await database.read(convening.upcoming_sessions, call.path["cell_id"]):
         names = await sessions.roster_changes(row.id)
         if names:
-            affected.append(models.SummonedOtherwise.from_row(row, names=list(names)))
-    return affected
+            summonses.append(models.SummonedOtherwise.from_row(row, names=list(names)))
+    return summonses
 
 
 async def create_member(call: Call[models.MemberBody]) -> models.Member:

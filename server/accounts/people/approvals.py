@@ -13,6 +13,7 @@ from server.accounts.identity.queries import approvals as queries
 from server.accounts.identity.second_person import WAITS, deciders
 from server.accounts.people import members
 from server.accounts.people.listed_changes import ListedChange, apply_listed_change
+from server.accounts.people.member_accounts import ReturnNeedsApproval
 from server.accounts.people.members import apply_role
 from server.accounts.people.models import MemberBody
 from server.accounts.people.offices import OfficeChange, apply_change
@@ -178,7 +179,7 @@ async def write_or_ask(
     database = call.services.database
     try:
         return await database.write(write, call.actor, target, call.body)
-    except members.ReturnNeedsApproval as needed:
+    except ReturnNeedsApproval as needed:
         person = call.body.model_dump(mode="json", exclude_unset=True, exclude={"revision"})
         change = {"member_id": call.path.get("member_id", ""), "person": person}
         await database.write(_ask, call.actor, needed.account_id, needed.cell_id, change)

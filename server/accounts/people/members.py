@@ -1,31 +1,29 @@
 """Changes to members and roles, each one transaction: validate, write, audit."""
 
 from collections.abc import Iterable, Mapping
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
-from hashlib import sha256
 from typing import Any, get_args
 
 from server.accounts.identity import access_grants, consent, second_leader, second_person
 from server.accounts.identity.models import Role
-from server.accounts.identity.queries import approvals, control
-from server.accounts.messages.queries import invitations
+from server.accounts.identity.queries import approvals
 from server.accounts.messages.queue import resend_to_new_address
-from server.accounts.people import effective_days
+from server.accounts.people import effective_days, member_accounts
+from server.accounts.people.member_fields import (
+    describe_changes,
+    describe_effective_day,
+    validated_values,
+)
 from server.accounts.people.models import REQUEST_FIELDS, MemberBody
 from server.accounts.people.party_dates import RECORD_FIELDS, record_values
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound
 from server.base.names import (
     is_generated_number,
-    normalise_name,
-    normalise_phone,
-    pasted_mail_address,
     same_name,
 )
 from server.base.revisions import require_revision, revision_of
-from server.base.settings.messages import mail_address
 from server.base.texts import say
-from server.base.user_text import one_line, shorten
 from server.store.accounts import accounts
 from server.store.accounts import people as store
 from server.store.accounts.people import CountedCell
@@ -36,17 +34,30 @@ from server.store.meeting import convening
 from server.store.tables.people import MemberRow, RoleRow
 
 LEADERS: tuple[Role, ...] = ("secretary", "deputy")
-_AUDITED = ("kind", "exempt", "suspended", "detained", "temporary", "circumstance", "left_at")
 _EDITABLE = sorted(MemberBody.model_fields.keys() - {*REQUEST_FIELDS, *RECORD_FIELDS})
 
 
-class ReturnNeedsApproval(Conflict):
-    """Readmitting a former member needs the cell's approval. Raised before any write."""
+@dataclass(frozen=True, slots=True)
+class _MemberChange:
+    before: MemberRow
+    cell: CountedCell
+    values: dict[str, Any]  # all submitted fields, validated
+    changed_values: dict[str, Any]  # the submitted fields that differ from `before`
+    offices: list[RoleRow]  # the member's roles in this cell
+    is_approved: bool  # the cell has agreed to the member's return
 
-    def __init__(self, account_id: str, cell_id: str, name: str) -> None:
-        super().__init__("return_needs_approval", name=name)
-        self.account_id = account_id
-        self.cell_id = cell_id
+    @property
+    def has_left(self) -> bool:
+        """Whether the person is a former member after the change, even if they were one before."""
+        return self.values["left_at"] is not None
+
+    @property
+    def is_leaving(self) -> bool:
+        return self.has_left and self.before.left_at is None
+
+    @property
+    def is_returning(self) -> bool:
+        return not self.has_left and self.before.left_at is not None
 
 
 def held_roles(member: MemberRow, roles: Iterable[RoleRow]) -> list[Role]:
@@ -82,8 +93,8 @@ def create_member(
     `approved` says that the cell has agreed.
     """
     cell = locked_cell(conn, cell_id)
-    values = _validated_values(actor, body, "")
-    values["phone"] = values["phone"] or _generate_sign_in_number(conn, actor)
+    values = validated_values(actor, body, "")
+    values["phone"] = values["phone"] or member_accounts.generate_sign_in_number(conn, actor)
     existing_member = store.member_by_phone(conn, cell_id, values["phone"])
     if existing_member is not None:
         if existing_member.left_at is None or not same_name(existing_member.name, values["name"]):
@@ -96,7 +107,7 @@ def create_member(
     values |= record_values(body, None, actor.today, may_empty=True)
     if body.effective_on:
         effective_days.require_between(body.effective_on, None, body.left_at or actor.today)
-    link = _account_for(conn, actor, cell, values, approved=approved)
+    link = member_accounts.account_for(conn, actor, cell, values, approved=approved)
     known_id = link["waiting_account_id"]
     returns = known_id is not None and approvals.was_member(conn, known_id, cell_id)
     member_id = actor.new_id()
@@ -104,43 +115,9 @@ def create_member(
     store.create_member(conn, {**values, **ids, **link, "created_at": actor.now}, body.effective_on)
     if known_id:
         consent.enter(conn, actor, member_id, approved_return=approved and returns)
-    subject = f"{values['name']} ({cell.name}){_since(body, values)}"
+    subject = f"{values['name']} ({cell.name}){describe_effective_day(body, values)}"
     actor.audit(conn, "member.create", subject, link["account_id"] or known_id)
     return member_id
-
-
-def _account_for(
-    conn: Connection, actor: Actor, cell: CountedCell, values: Mapping[str, Any], *, approved: bool
-) -> dict[str, str | None]:
-    """Returns the columns that link a roster entry to its phone's account, created if needed."""
-    account = store.account_by_phone(conn, values["phone"])
-    if account is None:
-        account_id = actor.new_id()
-        store.create_account(conn, account_id, values["phone"], values["name"], actor.now)
-        return {"account_id": account_id, "waiting_account_id": None, "control": "manages"}
-    if not same_name(account.name, values["name"]):
-        raise Conflict("phone_of_another", phone=values["phone"])
-    if not approved:
-        _require_may_return(conn, actor, account.id, cell.id)
-    _prepare_access_grant(conn, access_grants.ENTRY, actor, account.id, cell=cell.name)
-    _tell_of_own_entry(conn, actor, account.id, cell.id)
-    return _asking_for(account.id)
-
-
-def _asking_for(account_id: str) -> dict[str, str | None]:
-    return {"account_id": None, "waiting_account_id": account_id, "control": "asked"}
-
-
-def _require_phone_free(
-    conn: Connection, member: MemberRow, phone: str, *, switches_account: bool
-) -> None:
-    """Raises Conflict if another member of the cell, or another account, has this number."""
-    phone_holder = store.member_by_phone(conn, member.cell_id, phone)
-    if phone_holder is not None and phone_holder.id != member.id:
-        raise Conflict("phone_in_cell", name=phone_holder.name)
-    owner = store.account_by_phone(conn, phone)
-    if owner is not None and owner.id != member.named_account and not switches_account:
-        raise Conflict("phone_of_another", phone=phone)
 
 
 def change_member(
@@ -148,12 +125,13 @@ def change_member(
 ) -> bool:
     """Updates a member and returns whether anything changed. Leaving ends their cell roles."""
     before, cell = locked_member(conn, actor, member_id, body.revision)
-    values = _validated_values(actor, body, before.phone)
+    values = validated_values(actor, body, before.phone)
     values |= record_values(body, before, actor.today, may_empty=is_leader(conn, actor, cell.id))
-    if not values["phone"] and is_generated_number(before.phone):
-        values["phone"] = before.phone
-    elif not values["phone"]:
-        values["phone"] = _generate_sign_in_number(conn, actor)
+    if not values["phone"]:
+        has_number = is_generated_number(before.phone)
+        values["phone"] = (
+            before.phone if has_number else member_accounts.generate_sign_in_number(conn, actor)
+        )
     changed_values = {
         name: value for name, value in values.items() if getattr(before, name) != value
     }
@@ -163,67 +141,100 @@ def change_member(
         effective_days.require_after_last_change(
             conn, actor, member_id, changed_values, body.effective_on
         )
-    offices = [r for r in roles_of(conn, before) if r.cell_id == before.cell_id]
-    is_leaving = values["left_at"] is not None
-    if offices and not is_leaving and not may_lead(replace(before, **values)):
-        raise Conflict("leader_must_be_official", name=before.name)
-    # Leaving ends access at once, and the session's log would show only a lost connection.
-    if (
-        is_leaving
-        and not before.left_at
-        and (title := convening.running_session_of(conn, member_id))
-    ):
-        raise Conflict("leaves_during_session", name=before.name, title=title)
-    switches_account = "phone" in changed_values and _switches_account(conn, actor, before, values)
-    if "phone" in changed_values:
-        _require_phone_free(conn, before, values["phone"], switches_account=switches_account)
-    account_id = before.named_account
-    is_returning = before.left_at is not None and not is_leaving
-    if is_returning and account_id and not approved:
-        _require_may_return(conn, actor, account_id, cell.id)
-    link: dict[str, Any] = {}
-    if switches_account:
-        link = _account_for(conn, actor, cell, values, approved=approved)
-        account_id = ""
-        _leave_account(conn, actor, before)
-    elif account_id and ("phone" in changed_values or "name" in changed_values):
-        _rename_account(conn, actor, before, values["phone"], values["name"])
-    if account_id and "email" in changed_values:
-        _prepare_new_address(conn, actor, before, account_id)
-    if is_returning and account_id:
-        _prepare_access_grant(conn, access_grants.RETURN, actor, account_id, cell=cell.name)
-        _tell_of_own_entry(conn, actor, account_id, cell.id)
-    if is_leaving and account_id:
-        second_person.withdraw(conn, account_id, "role", actor.now, member_id=member_id)
-        second_person.withdraw(conn, account_id, "office", actor.now, member_id=member_id)
-    if is_leaving or is_returning:
-        for role in offices:
-            end_role(conn, actor, role, before.name, cell.name)
-    undoes_departure = before.control == "manages" and before.account_id is not None
-    if is_returning and account_id and not undoes_departure:
-        link = _asking_for(account_id)
-    rejoining_values = {"created_at": actor.now} if is_returning else {}
-    store.change_member(
-        conn, member_id, changed_values | link | rejoining_values, body.effective_on or actor.today
-    )
-    store.record_suspensions(conn, member_id, changed_values, actor.now)
-    if is_leaving and not before.left_at:
-        store.record_departure(conn, member_id, actor.now)
-    if link.get("waiting_account_id"):
-        consent.enter(conn, actor, member_id, approved_return=approved)
-    elif is_returning and accounts.was_reset(
-        conn, account_id
-    ):  # perhaps as staff, without the cell
-        accounts.end_links(conn, account_id, actor.now)
-    elif is_leaving and not before.left_at:
-        consent.after_departure(conn, actor, before)
+    offices = [role for role in roles_of(conn, before) if role.cell_id == before.cell_id]
+    change = _MemberChange(before, cell, values, changed_values, offices, approved)
+    _require_standing_allowed(conn, change)
+    link = _update_account(conn, actor, change)
+    _store_change(conn, actor, change, link, body.effective_on or actor.today)
     for field, way in (("email", "email"), ("phone", "sms")):
         if field in changed_values:
             resend_to_new_address(conn, actor, member_id, way)
     subject = f"{values['name']} ({cell.name}): {describe_changes(before, changed_values)}"
-    about = link.get("account_id") or link.get("waiting_account_id") or before.named_account
-    actor.audit(conn, "member.change", subject + _since(body, values), about)
+    account_id = link.get("account_id") or link.get("waiting_account_id") or before.named_account
+    actor.audit(conn, "member.change", subject + describe_effective_day(body, values), account_id)
     return True
+
+
+def _require_standing_allowed(conn: Connection, change: _MemberChange) -> None:
+    """Raises Conflict if a leader could no longer lead, or a member leaves during a session."""
+    member = change.before
+    if change.offices and not change.has_left and not may_lead(replace(member, **change.values)):
+        raise Conflict("leader_must_be_official", name=member.name)
+    # Leaving ends access at once, and the session's log would show only a lost connection.
+    if change.is_leaving and (title := convening.running_session_of(conn, member.id)):
+        raise Conflict("leaves_during_session", name=member.name, title=title)
+
+
+def _update_account(conn: Connection, actor: Actor, change: _MemberChange) -> dict[str, Any]:
+    """Applies a change to the member's account and roles.
+
+    Returns the new values of the columns that link the entry to an account, if they change.
+    """
+    member = change.before
+    values = change.values
+    switches_account = False
+    if "phone" in change.changed_values:
+        switches_account = _switches_account(conn, actor, member, values)
+        member_accounts.require_phone_free(
+            conn, member, values["phone"], switches_account=switches_account
+        )
+    if change.is_returning and member.named_account and not change.is_approved:
+        member_accounts.require_may_return(conn, actor, member.named_account, change.cell.id)
+    link: dict[str, Any] = {}
+    if switches_account:
+        link = member_accounts.account_for(
+            conn, actor, change.cell, values, approved=change.is_approved
+        )
+        member_accounts.leave_account(conn, actor, member)
+    elif member.named_account:
+        _update_same_account(conn, actor, change)
+        undoes_departure = member.control == "manages" and member.account_id is not None
+        if change.is_returning and not undoes_departure:
+            link = member_accounts.asking_for(member.named_account)
+    if change.has_left or change.is_returning:
+        for role in change.offices:
+            end_role(conn, actor, role, member.name, change.cell.name)
+    return link
+
+
+def _update_same_account(conn: Connection, actor: Actor, change: _MemberChange) -> None:
+    """Passes new contact details, a return or a departure on to the member's present account."""
+    member = change.before
+    account_id = member.named_account
+    if "phone" in change.changed_values or "name" in change.changed_values:
+        member_accounts.rename_account(
+            conn, actor, member, change.values["phone"], change.values["name"]
+        )
+    if "email" in change.changed_values:
+        member_accounts.prepare_new_address(conn, actor, member, account_id)
+    if change.is_returning:
+        member_accounts.prepare_access_grant(
+            conn, access_grants.RETURN, actor, account_id, cell=change.cell.name
+        )
+        member_accounts.tell_of_own_entry(conn, actor, account_id, change.cell.id)
+    if change.has_left:
+        second_person.withdraw(conn, account_id, "role", actor.now, member_id=member.id)
+        second_person.withdraw(conn, account_id, "office", actor.now, member_id=member.id)
+
+
+def _store_change(
+    conn: Connection, actor: Actor, change: _MemberChange, link: dict[str, Any], day: date
+) -> None:
+    """Writes the roster entry and its history, and updates the consent to its account link."""
+    member = change.before
+    rejoining_values = {"created_at": actor.now} if change.is_returning else {}
+    store.change_member(conn, member.id, change.changed_values | link | rejoining_values, day)
+    store.record_suspensions(conn, member.id, change.changed_values, actor.now)
+    if change.is_leaving:
+        store.record_departure(conn, member.id, actor.now)
+    keeps_account = not link
+    if link.get("waiting_account_id"):
+        consent.enter(conn, actor, member.id, approved_return=change.is_approved)
+    elif change.is_returning and keeps_account and accounts.was_reset(conn, member.named_account):
+        # The password may have been reset for a staff role, without the cell taking part.
+        accounts.end_links(conn, member.named_account, actor.now)
+    elif change.is_leaving:
+        consent.after_departure(conn, actor, member)
 
 
 def _switches_account(
@@ -240,46 +251,7 @@ def _switches_account(
         return False
     if member.waiting_account_id:
         return member.control == "asked" or is_generated_number(values["phone"])
-    return owner is not None and _is_unused(conn, member.named_account)
-
-
-def _is_unused(conn: Connection, account_id: str) -> bool:
-    """Returns whether the account never had a password, is on one roster and has no role."""
-    account = accounts.by_id(conn, account_id)
-    if account is None or account.password_hash or accounts.was_reset(conn, account_id):
-        return False
-    return len(control.entries_of(conn, account_id)) == 1 and not store.roles_of(conn, [account_id])
-
-
-def _leave_account(conn: Connection, actor: Actor, member: MemberRow) -> None:
-    """Detaches a roster entry from its unused account, and frees the mistyped phone number."""
-    consent.withdraw(conn, member, actor.now)
-    if account_id := member.account_id:
-        accounts.end_links(conn, account_id, actor.now)
-        for kind in ("role", "office"):
-            second_person.withdraw(conn, account_id, kind, actor.now, member_id=member.id)
-        store.change_account(conn, account_id, _generate_sign_in_number(conn, actor), member.name)
-
-
-def _rename_account(
-    conn: Connection, actor: Actor, member: MemberRow, phone: str, name: str
-) -> None:
-    """Changes the name and sign-in phone of the member's account, which apply in all cells."""
-    account_id = member.named_account
-    account = accounts.by_id(conn, account_id)
-    if account is None or (account.phone, account.name) == (phone, name):
-        return
-    control.require(conn, actor.account_id, "contact", account_id, actor.today)
-    if member.waiting_account_id and not member.left_at:  # it may be a namesake's account
-        raise Conflict("account_waits_unchanged")
-    if phone != account.phone:
-        _prepare_access_grant(conn, access_grants.NUMBER, actor, account_id, phone=phone)
-    store.change_account(conn, account_id, phone, name)
-
-
-def _require_may_return(conn: Connection, actor: Actor, account_id: str, cell_id: str) -> None:
-    if second_person.return_needs_approval(conn, actor, account_id, cell_id):
-        raise ReturnNeedsApproval(account_id, cell_id, accounts.name_of(conn, account_id))
+    return owner is not None and member_accounts.is_unused(conn, member.named_account)
 
 
 def change_roles(
@@ -308,10 +280,10 @@ def change_roles(
             approvals.settle(conn, request.id, "replaced", None, actor.now)
     # A deputy stays one until the appointment as secretary is approved, and the other way round.
     retained_roles = set(LEADERS) if set(waiting) & set(LEADERS) else set()
-    for ended in sorted(set(current) - wanted - retained_roles):
-        if ended == "administrator" and len(store.holders(conn, ended, None)) < 2:
+    for ended_role in sorted(set(current) - wanted - retained_roles):
+        if ended_role == "administrator" and len(store.holders(conn, ended_role, None)) <= 1:
             raise Conflict("last_administrator")
-        end_role(conn, actor, current[ended], member.name, cell.name)
+        end_role(conn, actor, current[ended_role], member.name, cell.name)
     return waiting
 
 
@@ -370,18 +342,6 @@ def _grant(
         second_leader.tell_of_dependent(conn, actor, cell.id)
 
 
-def _tell_of_own_entry(conn: Connection, actor: Actor, account_id: str, cell_id: str) -> None:
-    """Notifies a cell's leaders when the actor adds to its roster their own account, or one whose
-    password they may have reset.
-    """
-    if account_id == actor.account_id:
-        second_person.tell_leaders(conn, actor, cell_id, "own_entry", account_id)
-        return
-    was_reset = accounts.was_reset(conn, account_id)
-    if was_reset and actor.account_id in second_person.people_behind(conn, account_id):
-        second_person.tell_leaders(conn, actor, cell_id, "entry_after_reset", account_id)
-
-
 def delete_member(conn: Connection, actor: Actor, member_id: str) -> None:
     """Deletes a member who was entered by mistake, and their unused account.
 
@@ -429,82 +389,10 @@ def locked_cell(conn: Connection, cell_id: str) -> CountedCell:
     return cell
 
 
-def _generate_sign_in_number(conn: Connection, actor: Actor) -> str:
-    """Generates an unused six-digit sign-in number for a member without a phone."""
-    while True:
-        random_number = int.from_bytes(sha256(actor.new_id().encode()).digest())
-        number = str(100_000 + random_number % 900_000)
-        if store.account_by_phone(conn, number) is None:
-            return number
-
-
-def _validated_values(actor: Actor, body: MemberBody, present: str) -> dict[str, Any]:
-    """Validates and normalises a member's fields. The `present` phone passes even if invalid."""
-    name = normalise_name(body.name)
-    phone = normalise_phone(body.phone)
-    if (typed := "".join(body.phone.split())) in ("", present):
-        phone = typed
-    if name is None:
-        raise BadInput("bad_name", name=shorten(body.name, 80))
-    if phone is None:
-        raise BadInput("bad_phone", phone=shorten(body.phone, 30))
-    honour = one_line(body.honour)
-    if len(honour) > 80:
-        raise BadInput("honour_too_long")
-    if body.left_at is not None and body.left_at > actor.today:
-        raise BadInput("left_in_future")
-    values = body.model_dump(exclude={*REQUEST_FIELDS, *RECORD_FIELDS}) | {
-        "name": name,
-        "phone": phone,
-        "honour": honour,
-    }
-    if body.email is None:
-        del values["email"]
-    elif body.email.strip():
-        values["email"] = mail_address(pasted_mail_address(body.email))
-        if values["email"] is None:
-            raise BadInput("bad_email", email=shorten(body.email.strip(), 80))
-    if body.left_at is None:
-        values["left_reason"] = "transferred"
-    elif body.left_reason is None:
-        del values["left_reason"]
-    return values | {"circumstance": body.circumstance.value}
-
-
 def may_lead(member: MemberRow) -> bool:
     """Returns whether the member may lead: official, active and of this cell (Điều lệ 3.4)."""
     barred = member.suspended or member.detained or member.temporary != "none"
     return member.kind == "official" and not barred
-
-
-def _prepare_new_address(
-    conn: Connection, actor: Actor, member: MemberRow, account_id: str
-) -> None:
-    """Tells a member of a new e-mail address, since warnings about their account go there.
-
-    For an unused account, authorises the change and revokes the links sent to the old address.
-    """
-    account = accounts.by_id(conn, account_id)
-    if account is None:
-        return
-    if account.password_hash:
-        words = {"by": accounts.name_of(conn, actor.account_id)}
-        recipients = {account_id} - {actor.account_id}
-        access_grants.notify_accounts(conn, "changed_email", recipients, words, actor.now)
-    elif member.control == "manages":
-        control.require(conn, actor.account_id, "contact", account_id, actor.today)
-        invitations.end_links_sent_to(conn, account_id, member.email, actor.now)
-
-
-def _prepare_access_grant(
-    conn: Connection, way: access_grants.PrivilegeGrant, actor: Actor, account_id: str, **words: str
-) -> None:
-    """Runs the checks and notices for granting access, unless the account has no password."""
-    account = accounts.by_id(conn, account_id)
-    if account is not None and account.password_hash:
-        access_grants.prepare_grant(conn, way, actor, account_id, **words)
-    elif way is access_grants.NUMBER:  # the link may have gone to the wrong one
-        accounts.end_links(conn, account_id, actor.now)
 
 
 def roles_of(conn: Connection, member: MemberRow) -> list[RoleRow]:
@@ -526,38 +414,3 @@ def end_role(conn: Connection, actor: Actor, row: RoleRow, name: str, cell: str)
 
 def _role_subject(role: str, name: str, cell: str) -> str:
     return f"{name} ({cell}): {say(f'role.{role}')}"
-
-
-def _since(body: MemberBody, values: Mapping[str, Any]) -> str:
-    """Describes an explicit effective day for the audit log."""
-    if body.effective_on is None:
-        return ""
-    return "; " + say(
-        "standing_change.since", day=effective_days.audited_day(body.effective_on, values)
-    )
-
-
-def describe_changes(before: MemberRow, changed: Mapping[str, Any]) -> str:
-    """Describes changed fields, omitting personal values such as the phone."""
-    parts = []
-    for name, value in changed.items():
-        label = say(f"member_field.{name}")
-        value_texts = (
-            [_format_value(name, v) for v in (getattr(before, name), value)]
-            if name in (*_AUDITED, "left_reason")
-            else []
-        )
-        parts.append(f"{label} {' → '.join(value_texts)}".strip())
-    return "; ".join(parts)
-
-
-def _format_value(name: str, value: Any) -> str:
-    match value:
-        case None:
-            return say("value.empty")
-        case bool():
-            return say("value.yes" if value else "value.no")
-        case date():
-            return f"{value:%d/%m/%Y}"
-        case _:
-            return say(f"{name}.{value}")

@@ -4,7 +4,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Literal
 
-from server.accounts.people.members import change_member, create_member, describe_changes
+from server.accounts.people.member_fields import describe_changes
+from server.accounts.people.members import change_member, create_member
 from server.accounts.people.models import REQUEST_FIELDS, MemberBody
 from server.accounts.people.party_dates import RECORD_FIELDS
 from server.base.names import canonical_spelling, is_generated_number, same_name

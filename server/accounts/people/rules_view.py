@@ -53,19 +53,18 @@ def rules_in_force(conn: Connection, day: date, body_id: str | None = None) -> R
     rulings = _list_rulings(levels, names, resolution, day)
     may_replace = may_replace_guidance(conn, tree)
     replaced_rule_keys = replaced_keys(resolution.rules)
+    own_rulings = levels[-1].rulings.values()
+    withdrawable_keys = {ruling.key for ruling in own_rulings if ruling.changes_guidance}
 
     def describe_rule(rule: Rule) -> RuleListed:
         holding = resolution.holding.get(rule.key)
         limit = upper_resolution.limits.get(rule.key)
         open_to = _open_to(built_in_rules[rule.key])
-        if rule.key in replaced_rule_keys or (
-            rule.key in OF_INSTALLATION and own_body_id != tree.root
-        ):
+        is_set_by_root = rule.key in OF_INSTALLATION and own_body_id != tree.root
+        if rule.key in replaced_rule_keys or is_set_by_root:
             open_to["open_to"] = None
-        withdrawable_keys = (
-            ruling.key for ruling in levels[-1].rulings.values() if ruling.changes_guidance
-        )
         is_replaceable = rule.key in REPLACEABLE and (may_replace or rule.key in withdrawable_keys)
+        replacement = _replacement(built_in_rules[rule.key], rule.value) if is_replaceable else None
         return RuleListed(
             key=rule.key,
             value=serialise_value(rule.value),
@@ -79,26 +78,29 @@ def rules_in_force(conn: Connection, day: date, body_id: str | None = None) -> R
             body_name=names[holding.level] if holding else "",
             binding=bool(holding and holding.ruling.binding),
             limit=_limit(limit.ruling, names[limit.level]) if limit else None,
-            replacement=_replacement(built_in_rules[rule.key], rule.value)
-            if is_replaceable
-            else None,
+            replacement=replacement,
             technical=rule.key in TECHNICAL,
             unconfirmed=rule.to_be_confirmed and rule.key not in TECHNICAL,
             retention_warning=_retention_warning(built_in_rules[rule.key], day),
         )
 
-    lower_levels = tree.children(own_body_id) or any(
-        peer.kind != "committee"
-        and not peer.removed_at
-        and (peer.body_id or tree.root) == own_body_id
-        for peer in peers.peers(conn)
-    )
+    has_lower_levels = _has_lower_levels(conn, tree, own_body_id)
     rules = [describe_rule(rule) for rule in resolution.rules.entries]
     return RulesInForce(
         version=resolution.rules.version,
         rules=rules,
-        can_bind=bool(lower_levels) or own_body_id != tree.root,
+        can_bind=has_lower_levels or own_body_id != tree.root,
         questions=tuple(_questions(rules)),
+    )
+
+
+def _has_lower_levels(conn: Connection, tree: Tree, body_id: str) -> bool:
+    """Whether a body has bodies below it, or paired installations that report to it."""
+    if tree.children(body_id):
+        return True
+    return any(
+        peer.kind != "committee" and not peer.removed_at and (peer.body_id or tree.root) == body_id
+        for peer in peers.peers(conn)
     )
 
 
@@ -107,11 +109,9 @@ def may_replace_guidance(conn: Connection, tree: Tree) -> bool:
     and reports to nobody. Any other receives the later guidance from its committee.
     """
     paired_peers = [peer for peer in peers.peers(conn) if not peer.removed_at]
-    return (
-        any(peer.kind != "committee" for peer in paired_peers)
-        if paired_peers
-        else len(tree.bodies) > 1
-    )
+    if not paired_peers:
+        return len(tree.bodies) > 1
+    return any(peer.kind != "committee" for peer in paired_peers)
 
 
 def _retention_warning(built_in: Rule, day: date) -> RetentionWarning | None:
