@@ -49,12 +49,13 @@ def _followers(conn: Connection, actor: Actor) -> Followers:
     tree = tree_on(conn, actor.today)
     staff = store.officers_by_body(conn, tree)
 
-    def followed(cell: Cell, name: str) -> CellFollowed:
+    def describe_cell(cell: Cell, name: str) -> CellFollowed:
+        peer_id, cell_id = cell
         body_id = scope.placements.body_of(cell)
         cell_assignments = scope.assigned.get(cell, {})
         return CellFollowed(
-            peer_id=cell[0],
-            cell_id=cell[1],
+            peer_id=peer_id,
+            cell_id=cell_id,
             name=name,
             body_id=body_id,
             body_name=tree.bodies[body_id].name if body_id in tree.bodies else "",
@@ -71,7 +72,9 @@ def _followers(conn: Connection, actor: Actor) -> Followers:
     for body_id in filter(scope.oversees_body, staff):
         for officer in staff[body_id].items():
             bodies_of[officer].append(body_id)
-    cells = [followed(*entry) for entry in store.cells_where(conn, scope, scope.oversees).items()]
+    cells = [
+        describe_cell(*entry) for entry in store.cells_where(conn, scope, scope.oversees).items()
+    ]
     officers = [
         OfficerListed(account_id=officer_id, name=name, body_ids=bodies)
         for (officer_id, name), bodies in bodies_of.items()
@@ -106,15 +109,21 @@ async def assign_followers(call: Call[FollowersBody]) -> Followers:
         if set(chosen_officers) - officer_names.keys():
             raise BadInput("not_an_officer")
         change = {"cell": list(cell), "officers": chosen_officers, "revision": current}
-        gaining = set(chosen_officers or officer_names) - (cell_assignments or officer_names).keys()
-        behind_actor = second_person.people_behind(conn, actor.required_account_id)
-        own = min(gaining & behind_actor, default="")
-        if own and second_person.deciders(conn, "", actor.account_id, own, body_id=body_id):
-            names = ", ".join(officer_names[officer] for officer in chosen_officers) or say(
-                "approval.everybody"
+        # A cell without assigned officers is open to all officers of its body.
+        officers_before = set(cell_assignments or officer_names)
+        officers_after = set(chosen_officers or officer_names)
+        actor_ids = second_person.people_behind(conn, actor.required_account_id)
+        beneficiary_id = min((officers_after - officers_before) & actor_ids, default="")
+        if beneficiary_id and second_person.deciders(
+            conn, "", actor.account_id, beneficiary_id, body_id=body_id
+        ):
+            names = ", ".join(officer_names[officer] for officer in chosen_officers)
+            subject = say(
+                "approval.assignment", cell=name, names=names or say("approval.everybody")
             )
-            subject = say("approval.assignment", cell=name, names=names)
-            second_person.ask(conn, actor, "assignment", own, "", change, subject, body_id)
+            second_person.ask(
+                conn, actor, "assignment", beneficiary_id, "", change, subject, body_id
+            )
             return _followers(conn, actor).model_copy(update={"awaits_approval": True})
         apply_assignment(conn, actor, list(cell), chosen_officers, current)
         return _followers(conn, actor)
@@ -126,17 +135,20 @@ def apply_assignment(
     conn: Connection, actor: Actor, cell: list[str], officers: list[str], revision: str
 ) -> None:
     """Stores a cell's officers. Raises Conflict if they have changed since `revision`."""
-    key = cell[0], cell[1]
+    peer_id, cell_id = cell
+    key = (peer_id, cell_id)
     officer_names = store.officers_of(conn, body_of_cell(conn, key, actor.today), actor.today)
-    lock_peer(conn, key[0])
+    lock_peer(conn, peer_id)
     before = store.assigned(conn, actor.today, key).get(key, {})
     if _followers_revision(before) != revision or set(officers) - officer_names.keys():
         raise Conflict("approval_outdated")
     store.assign(conn, key, officers, actor.now)
     name = store.cell_name(conn, key) or ""
     name_list = ", ".join(officer_names[id_] for id_ in officers)
-    for about in sorted(set(before) ^ set(officers)) or [""]:
-        actor.audit(conn, "followers.assign", f"{name}: {name_list}" if name_list else name, about)
+    for account_id in sorted(set(before) ^ set(officers)) or [""]:
+        actor.audit(
+            conn, "followers.assign", f"{name}: {name_list}" if name_list else name, account_id
+        )
 
 
 async def list_grants(call: Call) -> Grants:
@@ -156,15 +168,16 @@ def _grants(conn: Connection, call: Call) -> Grants:
     grant_views = []
     for row in rows:
         cell = (row.peer_id, row.cell_id)
-        mine = row.account_id == me
-        grant = _grant(row, names.get(cell, ""), today, not mine)
-        if not mine:
+        is_own_grant = row.account_id == me
+        grant = _grant(row, names.get(cell, ""), today, not is_own_grant)
+        if not is_own_grant:
             body_id = (admin if admin.oversees(cell) else officer).placements.body_of(cell)
             bodies = [id_ for id_ in tree.chain(body_id) if row.account_id in staff.get(id_, ())]
             if bodies and bodies[0] != body_id:
                 grant = grant.model_copy(update={"from_body": tree.bodies[bodies[0]].name})
         elif grant.state == "running" and not officer.covers_session(cell, row.session_id):
-            grant = grant.model_copy(update={"state": "ended"})  # it lapsed with a move
+            # The grant lapsed with a move, although its last day has not passed.
+            grant = grant.model_copy(update={"state": "ended"})
         grant_views.append(grant)
     return Grants(grants=grant_views, most_days=_max_grant_days(conn, today))
 
@@ -174,8 +187,8 @@ def _max_grant_days(conn: Connection, today: date) -> int:
 
 
 def _grant(row: NamedGrant, cell_name: str, today: date, may_decide: bool) -> Grant:
-    decided = row.decided_at is not None
-    state = "ended" if row.ended_at else state_of_grant(decided, row.until, today)
+    is_decided = row.decided_at is not None
+    state = "ended" if row.ended_at else state_of_grant(is_decided, row.until, today)
     return Grant(
         id=row.id,
         cell_name=cell_name,
@@ -188,7 +201,7 @@ def _grant(row: NamedGrant, cell_name: str, today: date, may_decide: bool) -> Gr
         state=state,
         until=row.until,
         decided_by=row.decider or "",
-        to_decide=may_decide and not decided,
+        to_decide=may_decide and not is_decided,
         to_end=may_decide and state == "running",
         ended_at=row.ended_at,
     )
@@ -248,10 +261,10 @@ async def decide_grant(call: Call[DecisionBody]) -> Grants:
             raise BadInput("grant_until", most=max_days)
         if not store.decide_grant(conn, grant_id, actor.required_account_id, until, actor.now):
             raise Conflict("grant_decided")
-        about, requester, cell = store.grant_requester(conn, grant_id)
+        account_id, requester, cell = store.grant_requester(conn, grant_id)
         subject = f"{requester}, {store.cell_name(conn, cell) or ''}"
         subject += f", {until:%d/%m/%Y}" if until else ""
-        actor.audit(conn, "grant.give" if until else "grant.refuse", subject, about)
+        actor.audit(conn, "grant.give" if until else "grant.refuse", subject, account_id)
         return _grants(conn, call)
 
     return await call.services.database.write(write)
@@ -265,8 +278,10 @@ async def revoke_grant(call: Call) -> Grants:
     def write(conn: Connection) -> Grants:
         if not store.end_grant(conn, grant_id, actor.today, actor.now):
             raise Conflict("grant_not_running")
-        about, requester, cell = store.grant_requester(conn, grant_id)
-        actor.audit(conn, "grant.end", f"{requester}, {store.cell_name(conn, cell) or ''}", about)
+        account_id, requester, cell = store.grant_requester(conn, grant_id)
+        actor.audit(
+            conn, "grant.end", f"{requester}, {store.cell_name(conn, cell) or ''}", account_id
+        )
         return _grants(conn, call)
 
     return await call.services.database.write(write)

@@ -52,24 +52,35 @@ async def send_due(services: CoreServices, way: str) -> datetime | None:
             message = await database.write(claim, message_id, clock())
             if message is None:
                 continue
-            try:
-                if way == PUSH:
-                    await pushes.send(message, _page_of(message))
-                else:
-                    await _deliver(services, connection, message)
-            except NotSent as error:
-                if str(error) != message.error:
-                    log.warning("message_not_sent", way=way, kind=message.kind, why=error.code)
-                await database.write(record_failure, message, error, clock())
-                if not error.personal:
-                    break
-            else:
-                await database.write(record_success, message, clock())
+            is_channel_usable = await _send_claimed(services, connection, pushes, message)
+            if not is_channel_usable:
+                break
             invitation_count += isinstance(message, InvitationMessage)
             if invitation_count == invitations.AT_A_TIME:  # a summons may have come meanwhile
                 break
     await invitations.release_next(services, way)
     return await database.read(messages.next_due_at, way)
+
+
+async def _send_claimed(
+    services: CoreServices,
+    smtp: SmtpConnection | None,
+    pushes: PushConnections,
+    message: MessageRow,
+) -> bool:
+    """Sends a message and records the outcome. Returns whether the channel can still be used."""
+    try:
+        if message.way == PUSH:
+            await pushes.send(message, _page_of(message))
+        else:
+            await _deliver(services, smtp, message)
+    except NotSent as error:
+        if str(error) != message.error:
+            log.warning("message_not_sent", way=message.way, kind=message.kind, why=error.code)
+        await services.database.write(record_failure, message, error, services.clock())
+        return error.personal  # the failure concerns this recipient only
+    await services.database.write(record_success, message, services.clock())
+    return True
 
 
 async def _deliver(
@@ -163,8 +174,8 @@ def claim(conn: Connection, message_id: str, now: datetime) -> MessageRow | None
         error = say(f"outgoing.error.{message.way}_interrupted")
         messages.change(conn, message_id, {"state": "unknown", "error": error})
         return None
-    if (instead := _skip_or_postpone(conn, message, now)) is not None:
-        messages.change(conn, message_id, instead)
+    if (updates := _skip_or_postpone(conn, message, now)) is not None:
+        messages.change(conn, message_id, updates)
         return None
     messages.change(conn, message_id, {"state": "sending", "next_try_at": now + CLAIM_TIMEOUT})
     return message
@@ -201,11 +212,9 @@ def _needed_by(conn: Connection, message: AddressedMessage, now: datetime) -> da
     notified_start = (
         messages.last_notified_start(conn, message) if message.kind in messages.NEWS else None
     )
-    return (
-        notified_start
-        if notified_start is not None and now < notified_start < starts_at
-        else starts_at
-    )
+    if notified_start is not None and now < notified_start < starts_at:
+        return notified_start
+    return starts_at
 
 
 def _is_obsolete(conn: Connection, message: AddressedMessage) -> bool:
