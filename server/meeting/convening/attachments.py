@@ -3,7 +3,7 @@
 import asyncio
 import hashlib
 import re
-from collections.abc import AsyncIterator, Callable
+from collections.abc import AsyncIterator, Callable, Mapping
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, replace
 from typing import Any
@@ -49,6 +49,8 @@ from voting.decision import Content
 
 MAX_DOCUMENTS = 60  # of one session
 MAX_NAME = 120  # characters
+MIN_REASON_LENGTH = 3
+MAX_REASON_LENGTH = 500
 # Drawing takes a whole core, which the meetings need, and the file some fifty megabytes of memory.
 _one_at_a_time = asyncio.Semaphore(1)
 _one_preview_at_a_time = asyncio.Semaphore(1)  # its own, so that a PDF never waits for LibreOffice
@@ -92,25 +94,20 @@ def _validate_form(form: FormData) -> Upload:
     fields = {name: value for name, value in form.items() if name != "file" and value}
     if not files and "preview" not in fields:
         raise BadInput("file_missing")
-    try:
-        options = DocumentOptions.model_validate(fields)
-    except ValidationError:
-        raise BadInput("bad_upload") from None
+    options = _parse_options(fields)
     if files and options.preview:
         raise BadInput("bad_upload")
     if options.content == "state_secret":
         raise Conflict("secret_paper")
     late_reason = one_line(options.late_reason or "")
-    if late_reason and not 3 <= len(late_reason) <= 500:
+    if late_reason and not is_valid_reason(late_reason):
         raise BadInput("bad_late_reason")
     reason = one_line(options.reason or "")
-    if options.replaces and not 3 <= len(reason) <= 500:
+    if options.replaces and not is_valid_reason(reason):
         raise BadInput("bad_reason")
-    filename = (files[0].filename or "") if files else ""
-    name = one_line(filename.replace("\\", "/").rpartition("/")[2])
-    stem = _SUFFIX.sub("", name)
+    filename = files[0].filename if files else None
     return Upload(
-        name=stem.strip(" .") or "Tài liệu",
+        name=_document_name(filename or ""),
         files=files,
         preview=options.preview,
         item_id=options.item_id,
@@ -119,6 +116,24 @@ def _validate_form(form: FormData) -> Upload:
         reason=reason,
         contents=[options.content] if options.content else [],
     )
+
+
+def _parse_options(fields: Mapping[str, object]) -> DocumentOptions:
+    try:
+        return DocumentOptions.model_validate(fields)
+    except ValidationError:
+        raise BadInput("bad_upload") from None
+
+
+def is_valid_reason(reason: str) -> bool:
+    return MIN_REASON_LENGTH <= len(reason) <= MAX_REASON_LENGTH
+
+
+def _document_name(filename: str) -> str:
+    """Returns an uploaded file's name without its folders and its suffix."""
+    base_name = filename.replace("\\", "/").rpartition("/")[2]
+    stem = _SUFFIX.sub("", one_line(base_name))
+    return stem.strip(" .") or "Tài liệu"
 
 
 async def preview_upload(call: Call, upload: Upload) -> previews.Preview:

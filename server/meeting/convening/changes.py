@@ -62,22 +62,22 @@ async def move_session(call: Call, body: RescheduleBody) -> SessionDetail:
     session_id = call.path["session_id"]
     before = await _state(call)
     await call.services.database.write(require_session_revision, session_id, body.revision)
-    # A session convened without a month is for that of its day.
-    implied = before.convened.month or month_of(body.starts_at)
-    target_month = fitting_month(implied, body.starts_at) if body.month is None else body.month
-    month = validate_month(target_month, body.starts_at)
-    if before.convened.round and month != implied:
-        raise BadInput("round_month", month=month_vi(implied))
+    # A session that was convened without a month counts for the month in which it starts.
+    implied_month = before.convened.month or month_of(body.starts_at)
+    month = _month_after_move(before, body, implied_month)
     title = None if body.title is None else validate_title(body.title)
     roster = await call.services.database.read(_preparation_at, session_id, body.starts_at, month)
     preparation = with_noted_standings(roster, before)
-    ahead = before.stage is Stage.CONVENED  # otherwise the law says what is wrong
+    # At any other stage the session's law refuses the move with a reason of its own.
+    is_upcoming = before.stage is Stage.CONVENED
     keeps_hour = body.starts_at == before.starts_at  # its capacity is already reserved
     at_once = 0 if keeps_hour else call.services.config.sessions_at_once
     capacity_problems = await call.services.database.read(
         capacity_obstacles, preparation, call.now, at_once
     )
-    if ahead and (obstacles := [*capacity_problems, *reschedule_obstacles(preparation, before)]):
+    if is_upcoming and (
+        obstacles := [*capacity_problems, *reschedule_obstacles(preparation, before)]
+    ):
         raise Conflict("cannot_reschedule", why=join(obstacles))
 
     def event_of(state: State) -> Rescheduled:
@@ -92,26 +92,8 @@ async def move_session(call: Call, body: RescheduleBody) -> SessionDetail:
             eligibility=eligibility_sum(preparation),
             rule_version=rules.version if rules else "",
             rules=rules.to_data() if rules else None,
-            month=None if month == implied else month,
+            month=None if month == implied_month else month,
             title=None if title == state.convened.title else title,
-        )
-
-    def notice(state: State) -> SessionNotice:
-        move = state.moves[-1]
-        code = "session_moved" if move.time_changed else "session_relocated"
-        return SessionNotice(
-            f"{code}_rules" if move.rule_version else code,
-            {
-                "version": state.rules.version,
-                "title": state.convened.title,
-                "from_time": clock_vi(before.starts_at),
-                "from_day": date_vi(before.starts_at),
-                "time": clock_vi(state.starts_at),
-                "day": date_vi(state.starts_at),
-                "from_place": move.place,
-                "place": state.place,
-                "reason": reason,
-            },
         )
 
     def beside(conn: Connection, state: State) -> None:
@@ -120,7 +102,7 @@ async def move_session(call: Call, body: RescheduleBody) -> SessionDetail:
         heading = {"title": state.convened.title, "for_month": state.convened.month}
         store.change_session(conn, session_id, heading)
         summonses.renew(conn, session_id, call.now, keep_answers=not move.time_changed)
-        notify_summoned(conn, call.actor, session_id, notice(state))
+        notify_summoned(conn, call.actor, session_id, _move_notice(before, state, reason))
         enqueue_notifications(conn, call.actor, session_id, state.starts_at, _news(move))
         notify_committee(conn, call.actor, state)
         action = "session.reschedule" if move.time_changed else "session.relocate"
@@ -128,6 +110,37 @@ async def move_session(call: Call, body: RescheduleBody) -> SessionDetail:
 
     return await _change(
         call, lambda state, actor: law.reschedule(state, actor, event_of(state), call.now), beside
+    )
+
+
+def _month_after_move(state: State, body: RescheduleBody, implied_month: str) -> str:
+    """Returns the month for which the moved session counts. A round's session keeps its month."""
+    requested_month = body.month
+    if requested_month is None:
+        requested_month = fitting_month(implied_month, body.starts_at)
+    month = validate_month(requested_month, body.starts_at)
+    if state.convened.round and month != implied_month:
+        raise BadInput("round_month", month=month_vi(implied_month))
+    return month
+
+
+def _move_notice(before: State, after: State, reason: str) -> SessionNotice:
+    """Builds the notice that tells the summoned members of the new time or place."""
+    move = after.moves[-1]
+    code = "session_moved" if move.time_changed else "session_relocated"
+    return SessionNotice(
+        f"{code}_rules" if move.rule_version else code,
+        {
+            "version": after.rules.version,
+            "title": after.convened.title,
+            "from_time": clock_vi(before.starts_at),
+            "from_day": date_vi(before.starts_at),
+            "time": clock_vi(after.starts_at),
+            "day": date_vi(after.starts_at),
+            "from_place": move.place,
+            "place": after.place,
+            "reason": reason,
+        },
     )
 
 
@@ -196,7 +209,7 @@ async def withdraw_document(call: Call[ReasonBody]) -> SessionDetail:
 
 def validate_reason(text: str) -> str:
     reason = one_line(text)
-    if not 3 <= len(reason) <= 500:
+    if not attachments.is_valid_reason(reason):
         raise BadInput("bad_reason")
     return reason
 

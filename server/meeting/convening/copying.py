@@ -5,6 +5,7 @@ The draft has its undecided agenda items, attachments and draft resolutions, for
 
 from collections.abc import Sequence
 from dataclasses import asdict, replace
+from typing import NamedTuple
 
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.months import fitting_month
@@ -27,6 +28,12 @@ from server.store.tables.meeting import AgendaItemRow, DocumentRow, SessionRow
 from voting.rules import RuleSet
 
 
+class _CalledOffSession(NamedTuple):
+    session: SessionRow
+    agenda: list[AgendaItemRow]
+    documents: list[DocumentRow]
+
+
 async def copy_session(call: Call[CopyBody]) -> SessionDetail:
     """Copies a cancelled or adjourned session into a new draft, without its summonses."""
     services = call.services
@@ -35,9 +42,9 @@ async def copy_session(call: Call[CopyBody]) -> SessionDetail:
     old_session, agenda, documents = await services.database.read(_load_called_off, old_id)
     state = await services.session.state(old_id)
     agenda = remaining_agenda(state, agenda)
-    kept = {row.id for row in agenda}
-    texts = {item: text for item, text in logged_texts(state).items() if item in kept}
-    documents = [row for row in documents if row.item_id is None or row.item_id in kept]
+    remaining_ids = {row.id for row in agenda}
+    texts = {item: text for item, text in logged_texts(state).items() if item in remaining_ids}
+    documents = [row for row in documents if row.item_id is None or row.item_id in remaining_ids]
     draft = _as_body(old_session, agenda, body)
     values = validate_session(draft) | {"participants": old_session.participants}
     values["for_month"] = fitting_month(old_session.month, body.starts_at)
@@ -66,22 +73,22 @@ async def copy_session(call: Call[CopyBody]) -> SessionDetail:
         )
         for row in documents
     ]
-    for row, copied in zip(documents, copies, strict=True):
-        await attachments.copy_blobs(services, row.id, copied.id, row.pages)
+    for row, document_copy in zip(documents, copies, strict=True):
+        await attachments.copy_blobs(services, row.id, document_copy.id, row.pages)
 
     def create(conn: Connection) -> None:
         store.create_session(conn, values)
         store.put_agenda(conn, new_id, items)
         copy_drafts(conn, old_id, new_id, texts, item_ids)
-        for copied in copies:
-            store.create_document(conn, copied)
+        for document_copy in copies:
+            store.create_document(conn, document_copy)
         call.actor.audit(conn, "session.copy", values["title"])
 
     try:
         await services.database.write(create)
     except Exception:
-        for copied in copies:
-            await attachments.delete_blobs(services, copied.id)
+        for document_copy in copies:
+            await attachments.delete_blobs(services, document_copy.id)
         raise
     return await session_detail(call, new_id, None)
 
@@ -111,9 +118,7 @@ def _is_decided(state: State, item: Item) -> bool:
     return item.line.kind == "vote" and bool(motion_outcomes) and all(motion_outcomes)
 
 
-def _load_called_off(
-    conn: Connection, session_id: str
-) -> tuple[SessionRow, list[AgendaItemRow], list[DocumentRow]]:
+def _load_called_off(conn: Connection, session_id: str) -> _CalledOffSession:
     """Loads a cancelled or adjourned session, its agenda and attachments. Raises Conflict."""
     session = store.session_by_id(conn, session_id)
     if session is None:
@@ -123,7 +128,7 @@ def _load_called_off(
     if session.stage != "adjourned" and (session.stage != "abandoned" or session.opened_at):
         raise Conflict("not_called_off")
     documents = store.documents(conn, session_id, None)
-    return session, list(store.agenda(conn, session_id)), list(documents)
+    return _CalledOffSession(session, list(store.agenda(conn, session_id)), list(documents))
 
 
 def _as_body(old: SessionRow, agenda: list[AgendaItemRow], body: CopyBody) -> SessionBody:
@@ -147,7 +152,7 @@ def _late_reason(
     Raises Conflict if they are late and no reason was given.
     """
     late_reason = one_line(body.late_reason or "")
-    if late_reason and not 3 <= len(late_reason) <= 500:
+    if late_reason and not attachments.is_valid_reason(late_reason):
         raise BadInput("bad_late_reason")
     if not documents or not needs_late_reason(rules, body.starts_at, call.now):
         return None

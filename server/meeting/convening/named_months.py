@@ -67,17 +67,20 @@ def month_changes(
             if (source := _same_but_for_months(text, unpaired_texts)) is None:
                 continue
             unpaired_texts.remove(source)
-            for old_month, new_month in zip(
-                _MONTH.finditer(source), _MONTH.finditer(text), strict=True
-            ):
-                if old_month[0] != new_month[0]:
-                    yield MonthChange(
-                        item_id=item.id,
-                        field=field,
-                        start=new_month.start(),
-                        text=new_month[0],
-                        was=old_month[0],
-                    )
+            for old_month, new_month in _differing_months(source, text):
+                yield MonthChange(
+                    item_id=item.id,
+                    field=field,
+                    start=new_month.start(),
+                    text=new_month[0],
+                    was=old_month[0],
+                )
+
+
+def _differing_months(old_text: str, new_text: str) -> list[tuple[re.Match[str], re.Match[str]]]:
+    """Pairs the months that two texts name, in order, and returns the pairs that differ."""
+    month_pairs = zip(_MONTH.finditer(old_text), _MONTH.finditer(new_text), strict=True)
+    return [(old, new) for old, new in month_pairs if old[0] != new[0]]
 
 
 def _same_but_for_months(text: str, candidates: Iterable[str]) -> str | None:

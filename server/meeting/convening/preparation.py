@@ -232,12 +232,17 @@ def convening_obstacles(
     for document in prepared.documents:
         if prepared.is_late(document) and not document.late_reason:
             obstacles.append(say("convening.document_late", name=document.name))
+    return obstacles + _stray_task_obstacles(prepared)
+
+
+def _stray_task_obstacles(prepared: Preparation) -> list[str]:
+    """Lists the tasks in draft resolutions that are assigned to somebody who is not summoned."""
     summoned_ids = {row.id for row in prepared.summoned}
-    for text in prepared.drafts.values():
-        obstacles += [
-            say("convening.draft_task_person", number=n) for n in stray_tasks(text, summoned_ids)
-        ]
-    return obstacles
+    return [
+        say("convening.draft_task_person", number=number)
+        for text in prepared.drafts.values()
+        for number in stray_tasks(text, summoned_ids)
+    ]
 
 
 def group_preparations(conn: Connection, prepared: Preparation, at_once: int) -> list[Preparation]:
@@ -288,15 +293,19 @@ def _round_obstacles(
             *undivided,
         ]
     obstacle_lists = [
-        convening_obstacles(conn, own, now, at_once)
-        for own in group_preparations(conn, prepared, at_once)
+        convening_obstacles(conn, group_preparation, now, at_once)
+        for group_preparation in group_preparations(conn, prepared, at_once)
     ]
-    common = [why for why in obstacle_lists[0] if all(why in own for own in obstacle_lists)]
-    return common + [
-        say("round.of_group", group=group.name, why=why)
-        for group, own in zip(groups, obstacle_lists, strict=True)
-        for why in own
-        if why not in common
+    common_obstacles = [
+        obstacle
+        for obstacle in obstacle_lists[0]
+        if all(obstacle in group_obstacles for group_obstacles in obstacle_lists)
+    ]
+    return common_obstacles + [
+        say("round.of_group", group=group.name, why=obstacle)
+        for group, group_obstacles in zip(groups, obstacle_lists, strict=True)
+        for obstacle in group_obstacles
+        if obstacle not in common_obstacles
     ]
 
 

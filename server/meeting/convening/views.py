@@ -53,6 +53,21 @@ from voting.paper import Slip
 
 SESSIONS_BACK = 6
 
+# The fields of a session's row that its details repeat unchanged.
+_COPIED_FIELDS = (
+    "id",
+    "cell_id",
+    "cell_name",
+    "committee",
+    "title",
+    "starts_at",
+    "place",
+    "mode",
+    "stage",
+    "kind",
+    "participants",
+)
+
 
 async def session_detail(call: Call, session_id: str, state: State | None) -> models.SessionDetail:
     """Returns the session's details as the caller may see them; `state` is None for a draft."""
@@ -84,29 +99,15 @@ def _detail(
         if preparation is None and (i_lead or row.member_id == viewer.member_id)
     ]
     agenda = store.agenda(conn, session_id)
-    copied_fields = (
-        "id",
-        "cell_id",
-        "cell_name",
-        "committee",
-        "title",
-        "starts_at",
-        "place",
-        "mode",
-    )
+    is_chair = session.chair_id == viewer.member_id
     return models.SessionDetail.model_validate(
         {
-            **{
-                name: getattr(session, name)
-                for name in (*copied_fields, "stage", "kind", "participants")
-            },
+            **{name: getattr(session, name) for name in _COPIED_FIELDS},
             "month": session.month,
             "in_round": bool(session.round),
             "group_name": group_name(session),
-            "needs_new_time": session.chair_id == viewer.member_id
-            and _group_missed_day(session, now),
-            "may_choose_time": (i_lead or session.chair_id == viewer.member_id)
-            and awaits_time(conn, session),
+            "needs_new_time": is_chair and _group_missed_day(session, now),
+            "may_choose_time": (i_lead or is_chair) and awaits_time(conn, session),
             "meets_at": session.meets_at,
             **role_fields(session, agenda, preparation or state, viewer.member_id),
             "revision": session_revision(session, agenda),
@@ -126,8 +127,8 @@ def _detail(
 def _since_convening(conn: Connection, state: State | None, i_lead: bool) -> dict[str, object]:
     if state is None:
         return {"end_reason": "", "rescheduled": [], "withdrawn": [], "roster_changed": []}
-    ahead = i_lead and state.stage in GATHERING
-    preparation = preparation_of(conn, state) if ahead else None
+    shows_changes = i_lead and state.stage in GATHERING
+    preparation = preparation_of(conn, state) if shows_changes else None
     pending = pending_amendment(preparation, state) if preparation else PendingAmendment([])
     return {
         "end_reason": state.end_reason,

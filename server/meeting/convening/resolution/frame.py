@@ -57,6 +57,29 @@ class Frame:
     closing: list[TextBlock] = field(default_factory=list)
 
 
+@dataclass(slots=True)
+class _ClosingProgress:
+    """What is known about the recipients and signatures from the blocks read so far."""
+
+    is_certain: bool  # the blocks are a closing, and not a heading that looks like one
+    in_recipients: bool = False
+    after_name: bool = False  # the latest signature already has the signer's name
+
+    def advance(self, block: TextBlock) -> None:
+        lines = _lines(block)
+        opens_recipients = any(map(_RECIPIENTS.match, lines))
+        opens_signature = any(_ON_BEHALF.match(line) or _OFFICE.match(line) for line in lines)
+        if opens_recipients:
+            self.is_certain = True
+            self.in_recipients = True
+        elif opens_signature and not block.rows:
+            self.in_recipients = False
+        if any(map(_is_name, lines)):
+            self.after_name = True
+        elif opens_signature:
+            self.after_name = False
+
+
 def split_frame(blocks: Sequence[TextBlock]) -> Frame:
     frame = Frame(bodies=[[]])
     index = _take_opening(frame, blocks)
@@ -89,8 +112,7 @@ def _is_stamp(block: TextBlock) -> bool:
 def _is_letterhead(block: TextBlock) -> bool:
     if block.aside or is_ornament(block) or _is_stamp(block):
         return True
-    small = all(sum(bool(cell.text) for cell in row) <= 2 for row in block.rows)
-    return small and any(map(_is_letterhead_line, _lines(block)))
+    return not _is_wide_table(block) and any(map(_is_letterhead_line, _lines(block)))
 
 
 def _is_letterhead_line(text: str) -> bool:
@@ -199,23 +221,18 @@ def _closing_end(blocks: Sequence[TextBlock], start: int) -> int:
     names_office = _is_unlisted_office(blocks, start) or any(map(_OFFICE.match, opening_lines))
     if len(opening_lines) > 2 or not (is_certain or names_office):
         return start
-    in_recipients = False
-    after_name = False
+    closing = _ClosingProgress(is_certain)
     for index in range(start, len(blocks)):
-        block = blocks[index]
-        lines = _lines(block)
-        if index > start and not _continues_closing(block, in_recipients, after_name):
-            if is_certain or first_block.aside:
+        if index > start and not _continues_closing(blocks[index], closing):
+            if closing.is_certain or first_block.aside:
                 return index
             # An office such as "BÍ THƯ" may also be a heading. It counts as a signature only if
             # a name follows it and the numbered text has ended.
-            return index if after_name and not _has_more_numbered_text(blocks[index:]) else start
-        opens_recipients = any(map(_RECIPIENTS.match, lines))
-        opens_signature = any(_ON_BEHALF.match(line) or _OFFICE.match(line) for line in lines)
-        is_certain = is_certain or index - start > MAX_LETTERHEAD or opens_recipients
-        continues_recipients = in_recipients and (bool(block.rows) or not opens_signature)
-        in_recipients = opens_recipients or continues_recipients
-        after_name = any(map(_is_name, lines)) or (after_name and not opens_signature)
+            is_signature = closing.after_name and not _has_more_numbered_text(blocks[index:])
+            return index if is_signature else start
+        closing.advance(blocks[index])
+        if index - start > MAX_LETTERHEAD:
+            closing.is_certain = True
     return len(blocks)
 
 
@@ -243,28 +260,34 @@ def _has_more_numbered_text(blocks: Sequence[TextBlock]) -> bool:
     return any(block.label for block in blocks)
 
 
-def _continues_closing(block: TextBlock, in_recipients: bool, after_name: bool) -> bool:
+def _continues_closing(block: TextBlock, closing: _ClosingProgress) -> bool:
     """Whether a block still belongs to the list of recipients or to the signatures."""
     text = block.labelled_text
     folded_text = fold_for_matching(block.labelled_text)
     if _FORM_NUMBER.match(folded_text) and not block.aside:
         return False
-    if _is_letterhead(block) or any(
-        pattern.match(text) for pattern in (_RECIPIENTS, _ON_BEHALF, _OFFICE)
-    ):
+    opens_part = any(pattern.match(text) for pattern in (_RECIPIENTS, _ON_BEHALF, _OFFICE))
+    if _is_letterhead(block) or opens_part:
         return True
-    if any(sum(bool(cell.text) for cell in row) > 2 for row in block.rows):
+    if _is_wide_table(block):
         return False
-    if in_recipients and text[0] in "-–+•":
+    if closing.in_recipients and text[0] in "-–+•":
         return True
     if _begins_appendix(block) or _NUMBERED.match(text) or len(text) > SHORT:
         return False
-    is_recipient = in_recipients and (text[-1] in ",;" or re.match(r"luu\b(?! y)", folded_text))
+    # "Lưu" (file copy) is a recipient, whereas "Lưu ý" (note) begins a postscript.
+    looks_like_recipient = text[-1] in ",;" or re.match(r"luu\b(?! y)", folded_text)
+    if closing.in_recipients and looks_like_recipient:
+        return True
     is_picture = text[0] == "["  # of the signature or the seal
-    is_signer = ((text.isupper() or is_picture) and not after_name) or all(
-        map(_is_name, _lines(block))
-    )
-    return bool(is_recipient or is_signer or _SIGNED.match(folded_text))
+    if (text.isupper() or is_picture) and not closing.after_name:
+        return True
+    return all(map(_is_name, _lines(block))) or bool(_SIGNED.match(folded_text))
+
+
+def _is_wide_table(block: TextBlock) -> bool:
+    """Whether a row has more filled cells than the two columns of a letterhead or a closing."""
+    return any(sum(bool(cell.text) for cell in row) > 2 for row in block.rows)
 
 
 def _begins_appendix(block: TextBlock) -> bool:

@@ -53,18 +53,26 @@ def nodes_of(blocks: Sequence[TextBlock], *, appendix: bool) -> list[Node]:
         if not node.label and (is_preamble or (nodes and _is_lead_in(nodes[-1], node))):
             node.heading = 0
             node.prominent = False
-        is_title = not (node.label or node.table) and _may_be_title(node)
-        if (
-            is_title
-            and nodes
-            and _continues_heading(nodes[-1], node, blocks[index + 1 : index + 2])
-        ):
-            nodes[-1].text = f"{nodes[-1].text} {node.text}".strip()
-            node = nodes[-1]
-        elif is_title:
-            node.appendix = _opens_appendix(node, nodes, appendix)
-        nodes.append(node)
+        next_blocks = blocks[index + 1 : index + 2]
+        nodes.append(_place_title(node, nodes, next_blocks, appendix))
     return nodes
+
+
+def _place_title(
+    node: Node, earlier_nodes: Sequence[Node], next_blocks: Sequence[TextBlock], appendix: bool
+) -> Node:
+    """Returns the node that stands for a line: its own, or that of the heading that it continues.
+
+    A title that continues no heading is marked if it opens an appendix.
+    """
+    if node.label or node.table or not _may_be_title(node):
+        return node
+    if earlier_nodes and _continues_heading(earlier_nodes[-1], node, next_blocks):
+        heading = earlier_nodes[-1]
+        heading.text = f"{heading.text} {node.text}".strip()
+        return heading
+    node.appendix = _opens_appendix(node, earlier_nodes, appendix)
+    return node
 
 
 def _enacting_index(blocks: Sequence[TextBlock]) -> int | None:
@@ -154,7 +162,7 @@ def _with_loose_labels(blocks: Sequence[TextBlock]) -> list[_LabelledText]:
     loose_splits = [
         line if line.label else _split_loose_label(line.text) for line in accepted_splits
     ]
-    last_index_by_style: dict[object, int] = {}  # by style
+    last_index_by_style: dict[object, int] = {}
     for index, (label, _) in enumerate(loose_splits):
         if parsed_label := parse_label(label):
             previous_index = last_index_by_style.get(family(parsed_label.style))

@@ -54,6 +54,11 @@ class _TaskRow(NamedTuple):
     group_headings: list[str]  # outermost first
 
 
+class _Group(NamedTuple):
+    number_style: str
+    heading_index: int  # of the row that heads the group
+
+
 class _Column(NamedTuple):
     position: int
     option: ColumnOption
@@ -83,21 +88,18 @@ def read_tasks(
     cells: Sequence[Sequence[TextCell]], roster: Mapping[str, str], today: date, first: int = 1
 ) -> TaskTable | None:
     """Parses a table into tasks, numbered from `first`. Returns None if it has to stay a table."""
-    grid = [[replace(cell, text=one_line(cell.text)) for cell in row] for row in full_rows(cells)]
-    captions, head, body = _split_head([row for row in grid if _texts(row)])
+    captions, head, body = _split_head(_filled_rows(cells))
     headings = [" ".join(_texts(column)) for column in zip(*head, strict=True)]
     roles = [column_role(heading) for heading in headings]
     if "text" not in roles or "result" in roles or len(roles) > MAX_COLUMNS:
         return None
     repeated_heads = [row for row in body if _repeats_head(row, head)]
-    task_rows, remarks = _separate_tasks(
-        [row for row in body if not _repeats_head(row, head)], roles
-    )
+    content_rows = [row for row in body if not _repeats_head(row, head)]
+    task_rows, remarks = _separate_tasks(content_rows, roles)
     if not 0 < len(task_rows) <= MAX_TASKS - first + 1:
         return None
-    table = TaskTable(
-        " | ".join(_texts([cell for row in (*head, *repeated_heads) for cell in row]))
-    )
+    heading_cells = [cell for row in (*head, *repeated_heads) for cell in row]
+    table = TaskTable(" | ".join(_texts(heading_cells)))
     table.remarks = [" ".join(_texts(row)) for row in (*captions, *remarks)]
     rows = {f"t{number}": row for number, (row, _) in enumerate(task_rows, first)}
     columns = _find_columns(table, headings, roles, rows, roster, today)
@@ -106,6 +108,12 @@ def read_tasks(
     for number, task_row in enumerate(task_rows, first):
         _add_task(table, number, task_row, headings, roles, columns)
     return table if all(0 < len(task.text) <= MAX_TASK for task in table.tasks) else None
+
+
+def _filled_rows(cells: Sequence[Sequence[TextCell]]) -> list[Row]:
+    """Returns the rows that hold any text, with each cell's text on one line."""
+    grid = [[replace(cell, text=one_line(cell.text)) for cell in row] for row in full_rows(cells)]
+    return [row for row in grid if _texts(row)]
 
 
 def _find_columns(
@@ -201,27 +209,33 @@ def _ordinal(row: Row, roles: list[Role]) -> str:
 def _separate_tasks(rows: list[Row], roles: list[Role]) -> tuple[list[_TaskRow], list[Row]]:
     """Returns the rows of tasks with the headings of their groups, and all remaining rows."""
     tasks = []
-    groups: list[tuple[str, int]] = []  # number style and row index of each enclosing group
+    groups: list[_Group] = []  # those that enclose the current row, outermost first
     remarks: dict[int, Row] = {}
     for index, row in enumerate(rows):
         next_ordinal = _ordinal(rows[index + 1], roles) if index + 1 < len(rows) else ""
         if re.fullmatch(r"(tổng( cộng| số)?|cộng):?", _texts(row)[0], re.I):
             remarks[index] = row
         elif _heads_group(row, roles, next_ordinal):
-            style = _number_style(_texts(row)[0])
-            # A heading ends the group that is numbered in the same style, and those inside it.
-            open_styles = [open_style for open_style, _ in groups]
-            if style in open_styles:
-                del groups[open_styles.index(style) :]
-            groups.append((style, index))
+            _open_group(groups, _Group(_number_style(_texts(row)[0]), index))
             remarks[index] = row
         else:
-            group_headings = [" ".join(_texts(rows[place])) for _, place in groups]
+            group_headings = [" ".join(_texts(rows[group.heading_index])) for group in groups]
             tasks.append(_TaskRow(row, group_headings))
             # A group heading with a task below it is kept in that task, and so is no remark.
-            for _, place in groups:
-                remarks.pop(place, None)
+            for group in groups:
+                remarks.pop(group.heading_index, None)
     return tasks, list(remarks.values())
+
+
+def _open_group(groups: list[_Group], new_group: _Group) -> None:
+    """Adds a group, after closing the one that is numbered in the same style and those inside it.
+
+    For example, the heading "II" closes both the group "I" and its subgroup "1".
+    """
+    open_styles = [group.number_style for group in groups]
+    if new_group.number_style in open_styles:
+        del groups[open_styles.index(new_group.number_style) :]
+    groups.append(new_group)
 
 
 def _heads_group(row: Row, roles: list[Role], next_ordinal: str) -> bool:
@@ -249,8 +263,7 @@ def _options(
 ) -> Iterator[tuple[int, ColumnOption]]:
     """Yields the columns that could hold a field: by their heading, or else by their cells."""
     for index, role in enumerate(roles):
-        same_as_last = index and all(row[index] == row[index - 1] for row in rows.values())
-        if role not in (name, "unknown") or same_as_last:
+        if role not in (name, "unknown") or _is_merged_with_previous(rows, index):
             continue
         texts = {task_id: row[index].text for task_id, row in rows.items()}
         values = {task_id: read(text) if text else CellValue() for task_id, text in texts.items()}
@@ -258,6 +271,11 @@ def _options(
         if role == name or not all(map(_DECIMAL.fullmatch, recognised_texts)):
             example = shorten(next(filter(None, texts.values()), ""), MAX_EXAMPLE_LENGTH)
             yield index, ColumnOption(headings[index], example, values)
+
+
+def _is_merged_with_previous(rows: dict[str, Row], index: int) -> bool:
+    """Whether a column shares its cell with the column to its left in every row."""
+    return index > 0 and all(row[index] == row[index - 1] for row in rows.values())
 
 
 def _with_headings(row: Row, headings: list[str], excluded_cells: list[GridCell]) -> Iterator[str]:

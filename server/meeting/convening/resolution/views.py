@@ -1,5 +1,6 @@
 """Builds the API response with a session's draft resolutions and the comments on them."""
 
+from collections.abc import Mapping, Sequence
 from typing import Literal
 
 from server.base.errors import NotFound
@@ -80,23 +81,11 @@ def prepared_drafts(
     person = state.person_of(viewer.member_id) if state and viewer.member_id else None
     is_leader = leads(viewer, session.cell_id)
     sees_all = is_leader or bool(state and person and person in (state.chair, state.secretary))
-    comments = [
-        row
-        for row in drafts.comments(conn, session_id)
-        if sees_all or row.member_id == viewer.member_id
-    ]
-    draft_views = []
-    for item in items:
-        text = texts.get(item.id)
-        item_comments = [
-            _comment(row, text, viewer, state) for row in comments if row.item_id == item.id
-        ]
-        if text or item_comments:
-            draft_views.append(_draft_view(item, text, item_comments, state))
+    comments = drafts.comments(conn, session_id)
+    visible_comments = [row for row in comments if sees_all or row.member_id == viewer.member_id]
+    draft_views = _draft_views(items, texts, visible_comments, viewer, state)
     assignee_ids = {task.person for text in texts.values() for task in text.tasks}
     is_gathering = state is not None and state.stage in GATHERING
-    is_before_opening = state is None or (is_gathering and state.convened.under_law(2))
-    is_round_draft = session.is_round_draft or bool(session.round and state and state.drafts)
     return models.PreparedDrafts(
         drafts=draft_views,
         people=[
@@ -105,11 +94,34 @@ def prepared_drafts(
             if is_leader or candidate.id in assignee_ids
         ],
         free_items=[item_id for item_id in resolution_items(items) if item_id not in texts],
-        may_edit=is_leader
-        and is_before_opening
-        and (is_round_draft or session.kind not in PARTIAL),
+        may_edit=is_leader and _are_drafts_editable(session, state),
         may_comment=is_gathering and person is not None,
     )
+
+
+def _are_drafts_editable(session: CellSession, state: State | None) -> bool:
+    is_before_opening = state is None or (state.stage in GATHERING and state.convened.under_law(2))
+    is_round_draft = session.is_round_draft or bool(session.round and state and state.drafts)
+    return is_before_opening and (is_round_draft or session.kind not in PARTIAL)
+
+
+def _draft_views(
+    items: Sequence[AgendaItemRow],
+    texts: Mapping[str, ResolutionText],
+    comments: Sequence[NamedComment],
+    viewer: Principal,
+    state: State | None,
+) -> list[models.PreparedDraft]:
+    """Returns a view for each agenda item that has a draft or comments."""
+    draft_views = []
+    for item in items:
+        text = texts.get(item.id)
+        item_comments = [
+            _comment(row, text, viewer, state) for row in comments if row.item_id == item.id
+        ]
+        if text or item_comments:
+            draft_views.append(_draft_view(item, text, item_comments, state))
+    return draft_views
 
 
 def _draft_view(
