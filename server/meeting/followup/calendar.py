@@ -61,6 +61,29 @@ class _Month:
     params: dict[str, object]  # for the sentences about this month
 
 
+class _Absences:
+    """Collects each member's absences from the rolls of sessions, which are added in order."""
+
+    def __init__(self) -> None:
+        self.names: dict[str, str] = {}  # of everybody who was ever absent, by member id
+        self.streaks: dict[str, int] = {}  # consecutive absences up to the latest session
+        self._unexcused_months = defaultdict[str, set[int]](set)
+        self._attended_months = defaultdict[str, set[int]](set)
+
+    def add(self, session: CalendarSession, roll: Roll) -> None:
+        self.streaks = _next_streaks(self.streaks, roll, is_whole_cell=session.kind in REGULAR)
+        for member_id in roll.came:
+            self._attended_months[member_id].add(session.month)
+        for member_id, absence in roll.absent.items():
+            self.names[member_id] = absence.name
+            if not absence.excused:
+                self._unexcused_months[member_id].add(session.month)
+
+    def missed_months(self, member_id: str) -> set[int]:
+        """Returns the months in which the member was absent without excuse and never attended."""
+        return self._unexcused_months[member_id] - self._attended_months[member_id]
+
+
 def calendar_duties(
     sessions: Sequence[CalendarSession], rules: RuleSet, now: datetime
 ) -> list[Duty]:
@@ -284,23 +307,14 @@ def _absence_duties(
     closed_sessions: Sequence[CalendarSession], rules: RuleSet, today: date
 ) -> Iterator[Duty]:
     """Yields the members who missed too many months of a year, or too many sessions in a row."""
-    streaks: dict[str, int] = {}
-    names: dict[str, str] = {}
-    unexcused_months = defaultdict[str, set[int]](set)
-    attended_months = defaultdict[str, set[int]](set)
+    absences = _Absences()
     for session in closed_sessions:
-        if (roll := session.roll) is None or session.kind not in MONTHLY:
-            continue
-        streaks = _next_streaks(streaks, roll, is_whole_cell=session.kind in REGULAR)
-        names |= {member_id: absence.name for member_id, absence in roll.absent.items()}
-        for member_id in roll.came:
-            attended_months[member_id].add(session.month)
-        for member_id, absence in roll.absent.items():
-            if not absence.excused:
-                unexcused_months[member_id].add(session.month)
+        if session.roll is not None and session.kind in MONTHLY:
+            absences.add(session, session.roll)
+    streaks = absences.streaks
     years = _years_to_review(closed_sessions, today)
-    for member_id, name in names.items():
-        absent_months = unexcused_months[member_id] - attended_months[member_id]
+    for member_id, name in absences.names.items():
+        absent_months = absences.missed_months(member_id)
         for year in years:
             months = sorted(month % 12 + 1 for month in absent_months if month // 12 == year)
             if len(months) >= rules.number("absence.months_per_year"):

@@ -77,6 +77,13 @@ class _ObservedContext:
     roster_at: float = 0.0  # monotonic: when it was last compared with the convening
 
 
+@dataclass(frozen=True, slots=True)
+class _OpeningObstacles:
+    changed_members: tuple[str, ...]
+    is_permit_revoked: bool
+    checked_at: float  # monotonic
+
+
 class SessionHub:
     """Tracks subscriptions and presence for all sessions. One per process."""
 
@@ -96,7 +103,7 @@ class SessionHub:
         self._tasks: list[asyncio.Task[None]] = []
         self._renewed_at = 0.0  # monotonic
         self._reap_from = 0.0  # monotonic: until then, expired leases are kept
-        self._told = False  # whether other processes' appends are notified
+        self._is_listening = False  # for notifications of other processes' appends
         self._active = asyncio.Event()  # clear while idle
         self._active.set()
         self._woken = False  # during the current tick
@@ -182,10 +189,10 @@ class SessionHub:
 
         It is cached while the session has subscribers, and otherwise loaded now.
         """
-        seen = self._seen.get(session_id)
-        if seen is None or session_id not in self._watches:
-            seen = await self._gather(session_id)
-        return seen.context
+        observation = self._seen.get(session_id)
+        if observation is None or session_id not in self._watches:
+            observation = await self._gather(session_id)
+        return observation.context
 
     async def gather_now(self, session_id: str) -> None:
         """Reloads a session's connection and recorder status now, and notifies its subscribers."""
@@ -197,13 +204,13 @@ class SessionHub:
     ) -> None:
         """Records a device's heartbeat. The first one marks it as present and may log a join."""
         key = (session_id, person, device)
-        known = key in self._devices
+        is_known_device = key in self._devices
         self._devices[key] = heard
         self.wake()
         with contextlib.suppress(Unavailable):  # a later tick retries
-            if renew or not known:
+            if renew or not is_known_device:
                 await self._renew([key])
-            if not known:
+            if not is_known_device:
                 await self.reconcile_presence(session_id)
 
     def forget_device(
@@ -261,7 +268,7 @@ class SessionHub:
 
     def _may_idle(self) -> bool:
         """Whether polling may pause: nobody is connected, and a new session would wake the hub."""
-        notified = self._database.sqlite or self._told
+        notified = self._database.sqlite or self._is_listening
         return notified and not (self._woken or self._watches or self._devices)
 
     async def _listen(self) -> None:
@@ -274,18 +281,22 @@ class SessionHub:
                 async for session_id, seq in notifications.listen_for_appends(
                     self._database, self._listening
                 ):
-                    if session_id:  # else another instance tests its connection
-                        self.wake()
-                    if self.log.is_behind(session_id, seq) and session_id in self._watches:
-                        await self.log.refresh_stale([session_id])
+                    await self._on_append(session_id, seq)
             except Exception as error:
                 log.warning("not_listening", reason=type(error).__name__)
-            self._told = False
+            self._is_listening = False
             self.wake()
             await asyncio.sleep(LISTEN_RETRY_SECONDS)
 
+    async def _on_append(self, session_id: str, seq: int) -> None:
+        # A notification without a session id comes from an instance that tests its connection.
+        if session_id:
+            self.wake()
+        if self.log.is_behind(session_id, seq) and session_id in self._watches:
+            await self.log.refresh_stale([session_id])
+
     async def _listening(self) -> None:
-        self._told = True
+        self._is_listening = True
         if self._watches:
             await self.log.refresh_stale(list(self._watches))
 
@@ -295,7 +306,7 @@ class SessionHub:
         True if it found no active session.
         """
         watched_ids = list(self._watches)
-        if watched_ids and (turn % POLL_HEADS_EVERY_TICKS == 0 or not self._told):
+        if watched_ids and (turn % POLL_HEADS_EVERY_TICKS == 0 or not self._is_listening):
             await self.log.refresh_stale(watched_ids)
         if turn % CONTEXT_EVERY_TICKS == 0 and watched_ids:
             await self._gather_all(watched_ids)
@@ -310,9 +321,9 @@ class SessionHub:
     async def _reconcile_all(self, session_ids: list[str]) -> None:
         """Reads all sessions' presence at once, and reconciles those that need a log event."""
         states = await self.log.states(session_ids)
-        signs = await self._database.read(self._event_deciders, session_ids)
+        deciders = await self._database.read(self._event_deciders, session_ids)
         now = self._clock()
-        for state, decide in zip(states, signs, strict=True):
+        for state, decide in zip(states, deciders, strict=True):
             if decide(state, now) or leaderless_timeout_events(state, self.serving_since, now):
                 await self.reconcile_presence(state.session)
 
@@ -361,10 +372,10 @@ class SessionHub:
         It uses one database read, because separate reads would each queue behind ballots.
         """
         states = [self.log.cached(key) or await self.log.state(key) for key in session_ids]
-        known = dict(self._seen)
+        previous_observations = dict(self._seen)
         contexts = await self._database.read(load_view_contexts, states)
         for state, context in zip(states, contexts, strict=True):
-            before = known.get(state.session)
+            before = previous_observations.get(state.session)
             if self._seen.get(state.session) is before:  # else something newer is there by now
                 after = await self._complete_context(
                     self.log.cached(state.session) or state, context
@@ -379,38 +390,42 @@ class SessionHub:
 
     async def _complete_context(self, state: State, stored: ViewContext) -> _ObservedContext:
         now = self._clock()
-        (changed, revoked), roster_at = await self._opening_obstacles(state)
+        obstacles = await self._opening_obstacles(state)
         context = replace(
             stored,
-            changed=changed,
-            permit_revoked=revoked,
+            changed=obstacles.changed_members,
+            permit_revoked=obstacles.is_permit_revoked,
             upper_connected=recently_witnessed(state, now),
             serving_since=self.serving_since,
             room_code=self._room_code(state, now),
         )
-        seen = _ObservedContext(
-            context, _time_dependent_state(state, context.facts(), now), roster_at
+        observation = _ObservedContext(
+            context, _time_dependent_state(state, context.facts(), now), obstacles.checked_at
         )
         if state.session in self._watches:
-            self._seen[state.session] = seen
-        return seen
+            self._seen[state.session] = observation
+        return observation
 
-    async def _opening_obstacles(self, state: State) -> tuple[tuple[tuple[str, ...], bool], float]:
-        """Returns what blocks a session's opening (roster changes, a revoked permit to meet
-        online).
+    async def _opening_obstacles(self, state: State) -> _OpeningObstacles:
+        """Returns the roster changes and the revoked permit that block a session's opening.
 
-        The result is cached, and is returned with the time at which it was checked.
+        A recent result is reused. The more sessions are watched, the less often those without an
+        obstacle are checked again.
         """
         if state.stage not in GATHERING:
-            return ((), False), 0.0
-        last = self._seen.get(state.session)
+            return _OpeningObstacles((), is_permit_revoked=False, checked_at=0.0)
+        observation = self._seen.get(state.session)
         now = time.monotonic()
-        if last is not None:
-            known = last.context.changed, last.context.permit_revoked
-            spread = 0 if any(known) else len(self._watches) / ROSTERS_PER_SECOND
-            if now - last.roster_at < max(ROSTER_EVERY, spread):
-                return known, last.roster_at
-        return await self._database.read_batched(_roster_changes, state), now
+        if observation is not None:
+            context = observation.context
+            is_blocked = context.changed or context.permit_revoked
+            interval = 0 if is_blocked else len(self._watches) / ROSTERS_PER_SECOND
+            if now - observation.roster_at < max(ROSTER_EVERY, interval):
+                return _OpeningObstacles(
+                    context.changed, context.permit_revoked, observation.roster_at
+                )
+        changed_members, is_revoked = await self._database.read_batched(_roster_changes, state)
+        return _OpeningObstacles(changed_members, is_revoked, now)
 
     def _room_code(self, state: State, now: datetime) -> str | None:
         if not state.convened.has_room or state.stage in ENDED | GATHERING:
@@ -418,11 +433,11 @@ class SessionHub:
         return room_code(self._keys, state.session, now)
 
 
-def _visible_context(seen: _ObservedContext) -> tuple[object, ...]:
+def _visible_context(observation: _ObservedContext) -> tuple[object, ...]:
     """Returns the part of a session's status that users see, to detect when to update screens."""
-    recorder_status = seen.context.recorder
+    recorder_status = observation.context.recorder
     recorder_summary = (recorder_status.state, recorder_status.tracks) if recorder_status else None
-    return (replace(seen.context, recorder=None), recorder_summary, seen.clock)
+    return (replace(observation.context, recorder=None), recorder_summary, observation.clock)
 
 
 def _time_dependent_state(state: State, facts: ExternalFacts, now: datetime) -> tuple[object, ...]:

@@ -11,6 +11,7 @@ import re
 from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from typing import NamedTuple
 
 import aiohttp
 import structlog
@@ -187,6 +188,16 @@ _FOR_THE_ENGINE = (
 _ENGINE_TYPES = frozenset(event.TYPE for event in _FOR_THE_ENGINE)
 
 
+class _Listing(NamedTuple):
+    listed_at: datetime
+    active_sources: frozenset[tuple[str, str]]  # (person, source) of each unmuted track
+
+
+class _MuteOrder(NamedTuple):
+    session_id: str
+    event: events.Muted | events.AllMuted
+
+
 class MediaReconciler:
     """Reconciles the media engine's rooms with the sessions every few seconds.
 
@@ -214,11 +225,9 @@ class MediaReconciler:
         self._http: aiohttp.ClientSession | None = None
         self._task: asyncio.Task[None] | None = None
         self._reconcile_now = asyncio.Event()
-        self._published: dict[str, tuple[datetime, frozenset[tuple[str, str]]]] = {}
+        self._published: dict[str, _Listing] = {}
         self._guests: dict[str, frozenset[str]] = {}  # in each room at its last listing
-        self._orders: list[
-            tuple[str, events.Muted | events.AllMuted]
-        ] = []  # by session, not yet applied
+        self._orders: list[_MuteOrder] = []  # not yet applied
         self._refused: set[str] = set()  # rooms in which the engine does not do what we ask
         self._holding: set[str] = set()  # sessions with a telephone on hold
         self._has_rooms = True  # until the first listing
@@ -240,9 +249,10 @@ class MediaReconciler:
 
     def unmuted_sources(self, session_id: str) -> frozenset[tuple[str, str]]:
         """Returns (person, source) for each camera or microphone that is on; empty if stale."""
-        at, sources = self._published.get(session_id, (None, frozenset[tuple[str, str]]()))
-        fresh = at is not None and self._clock() - at <= LISTING_TTL
-        return sources if fresh else frozenset()
+        listing = self._published.get(session_id)
+        if listing is None or self._clock() - listing.listed_at > LISTING_TTL:
+            return frozenset()
+        return listing.active_sources
 
     def connected_guests(self, session_id: str) -> frozenset[str]:
         return frozenset() if self.down else self._guests.get(session_id, frozenset())
@@ -251,17 +261,21 @@ class MediaReconciler:
         """Updates the media room at once if these log entries, such as a mute, affect it."""
         for event in (entry.logged().event for entry in entries if entry.type in _ENGINE_TYPES):
             if isinstance(event, events.Muted | events.AllMuted):
-                self._orders.append((session_id, event))
+                self._orders.append(_MuteOrder(session_id, event))
             self._reconcile_now.set()
-        state = self._log.cached(session_id)  # a hold can follow from many types of entry
-        stays = (stay for guest in state.guests.values() for stay in guest.stays) if state else ()
-        if any(stay.end and self._clock() - stay.end <= LISTING_TTL for stay in stays):
-            self._reconcile_now.set()  # a guest's stay has just ended
+        # The state is examined rather than the entries, since many types of entry can cause a hold.
+        state = self._log.cached(session_id)
+        if state and self._has_guest_just_left(state):
+            self._reconcile_now.set()
         if state is None or all(call.stage != "held" for call in state.calls.values()):
             self._holding.discard(session_id)
         elif session_id not in self._holding:
             self._holding.add(session_id)
             self._reconcile_now.set()
+
+    def _has_guest_just_left(self, state: State) -> bool:
+        stays = (stay for guest in state.guests.values() for stay in guest.stays)
+        return any(stay.end and self._clock() - stay.end <= LISTING_TTL for stay in stays)
 
     async def _run(self) -> None:
         while True:
@@ -375,7 +389,7 @@ class MediaReconciler:
             if not track.muted and (source := _switch(track.source))
         )
         previous_listing = self._published.get(session_id)
-        self._published[session_id] = (self._clock(), active_sources)
+        self._published[session_id] = _Listing(self._clock(), active_sources)
         identities = {participant.identity for participant in participants}
         present_guests = frozenset(
             guest_id
@@ -386,7 +400,7 @@ class MediaReconciler:
         self._guests[session_id] = present_guests
         if (
             previous_listing is None
-            or previous_listing[1] != active_sources
+            or previous_listing.active_sources != active_sources
             or previous_guests != present_guests
         ):
             self._on_change(session_id)
@@ -399,11 +413,13 @@ class MediaReconciler:
     async def _mute(
         self, engine: api.LiveKitAPI, session_id: str, participants: Iterable[api.ParticipantInfo]
     ) -> None:
-        session_orders = [order for order in self._orders if order[0] == session_id]
+        session_orders = [order for order in self._orders if order.session_id == session_id]
         for participant in participants:
             person = person_of(participant.identity)
             sources = {
-                each for _, order in session_orders for each in _sources_to_mute(order, person)
+                source
+                for order in session_orders
+                for source in _sources_to_mute(order.event, person)
             }
             for track in participant.tracks:
                 if track.source in sources and not track.muted:

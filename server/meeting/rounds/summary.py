@@ -3,7 +3,7 @@
 Both the cell and its committee use the summary.
 """
 
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property
@@ -75,6 +75,12 @@ class GroupSession:
             and own_part.key == other_part.key
             and self.state.month == other.state.month
         )
+
+
+@dataclass(frozen=True, slots=True)
+class _VotedQuestion:
+    motion: Motion  # the first motion with this text
+    votes_by_session: dict[str, GroupVote]
 
 
 def summarise_round(sessions: Sequence[GroupSession]) -> RoundSummary:
@@ -191,26 +197,31 @@ def _question(state: State, motion: Motion) -> Hashable:
 
 def _votes(closed_sessions: Sequence[GroupSession], obstacle: str | None) -> Iterator[RoundVote]:
     """Yields each group's last vote on each text, with the total unless there is an obstacle."""
-    motions: dict[Hashable, Motion] = {}
-    votes_by_question = defaultdict[Hashable, dict[str, GroupVote]](dict)
+    questions = _voted_questions(closed_sessions)
+    if not all(session.state.rules.flag(VOTES_ADDED) for session in closed_sessions):
+        obstacle = "no_ruling"
+    for question in questions:
+        group_votes = list(question.votes_by_session.values())
+        if obstacle or len(group_votes) < len(closed_sessions):
+            reason = obstacle or "other_text"
+            sentence = say(f"round.not_added.{reason}")
+            yield RoundVote(text=question.motion.text, groups=group_votes, sentence=sentence)
+        else:
+            yield _add_votes(question.motion, group_votes, closed_sessions[0].state)
+
+
+def _voted_questions(closed_sessions: Sequence[GroupSession]) -> list[_VotedQuestion]:
+    """Groups the counted votes by their text. A session's later vote replaces its earlier one."""
+    questions: dict[Hashable, _VotedQuestion] = {}
     for session in closed_sessions:
         for motion in _decided_motions(session):
             facts = vote_facts(session.state, motion)
             key = _question(session.state, motion)
             if facts.approve is not None and facts.base is not None:
-                motions.setdefault(key, motion)
+                question = questions.setdefault(key, _VotedQuestion(motion, {}))
                 vote = GroupVote(group=session.name, approve=facts.approve, base=facts.base)
-                votes_by_question[key][session.state.session] = vote
-    if not all(session.state.rules.flag(VOTES_ADDED) for session in closed_sessions):
-        obstacle = "no_ruling"
-    for key, motion in motions.items():
-        group_votes = list(votes_by_question[key].values())
-        if obstacle or len(group_votes) < len(closed_sessions):
-            reason = obstacle or "other_text"
-            sentence = say(f"round.not_added.{reason}")
-            yield RoundVote(text=motion.text, groups=group_votes, sentence=sentence)
-        else:
-            yield _add_votes(motion, group_votes, closed_sessions[0].state)
+                question.votes_by_session[session.state.session] = vote
+    return list(questions.values())
 
 
 def _decided_motions(session: GroupSession) -> Iterator[Motion]:

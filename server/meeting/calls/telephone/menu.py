@@ -85,19 +85,23 @@ class Menu:
         self._pending_choice = None
         if key == CONFIRM_KEY and pending_choice:
             return pending_choice
-        if key in (HAND_KEY, *CHOICE_KEYS) and not situation.vouched:
-            return ["not_vouched"]
         if key == HAND_KEY:
-            return ToggleHand()
-        if key in CHOICE_KEYS and situation.motion:
-            self._pending_choice = Cast(situation.motion, CHOICE_KEYS[key])
-            self._read_back = False
-            return [f"chose_{self._pending_choice.choice}"]
+            return ToggleHand() if situation.vouched else ["not_vouched"]
         if key in CHOICE_KEYS:
-            return ["no_vote"]
+            return self._choose(situation, CHOICE_KEYS[key])
         if key == CONFIRM_KEY:
             return []  # a repeated press must not cut off the answer to the first
         return ["vote_open", "help"] if situation.motion else ["help"]
+
+    def _choose(self, situation: Situation, choice: Choice) -> Prompts:
+        """Notes a choice that the caller has yet to confirm, and returns its read-back."""
+        if not situation.vouched:
+            return ["not_vouched"]
+        if not situation.motion:
+            return ["no_vote"]
+        self._pending_choice = Cast(situation.motion, choice)
+        self._read_back = False
+        return [f"chose_{choice}"]
 
 
 def _outside_prompts(situation: Situation) -> Prompts:
@@ -115,6 +119,13 @@ def _announcements(previous: Situation | None, current: Situation) -> Prompts:
         # A caller who has just been admitted must hear the microphone's state, and any floor, open
         # vote or recess. Comparing with a situation that differs in these announces them below.
         previous = replace(current, muted=not current.muted, floor=False, motion="", recess=False)
+    return prompts + _change_prompts(previous, current)
+
+
+def _change_prompts(previous: Situation, current: Situation) -> Prompts:
+    """Returns the prompts for what has changed for a caller who is admitted."""
+    is_audible_in_recess = current.recess and not current.muted
+    was_audible_in_recess = previous.recess and not previous.muted
     was_given_floor = current.floor and not previous.floor
     prompt_conditions = {
         "vouched": current.vouched and not previous.vouched,
@@ -126,9 +137,7 @@ def _announcements(previous: Situation | None, current: Situation) -> Prompts:
         "vote_closed": previous.motion not in ("", current.motion),
         "vote_open": current.motion not in ("", previous.motion),
         "recess": current.recess and not previous.recess,
-        "recording": current.recess
-        and not current.muted
-        and (previous.muted or not previous.recess),
+        "recording": is_audible_in_recess and not was_audible_in_recess,
         "recess_over": previous.recess and not current.recess,
     }
-    return prompts + [prompt for prompt, is_due in prompt_conditions.items() if is_due]
+    return [prompt for prompt, is_due in prompt_conditions.items() if is_due]
