@@ -18,8 +18,8 @@ from server.federation.committee.access_heads import load_access_log
 from server.federation.committee.chain_check import check_hash_chain
 from server.federation.queries import attachments
 from server.oversight.verdict.own_records import check_own_records
-from server.recordings.committee.assessment import Record as Segment
-from server.recordings.committee.assessment import segment_basename
+from server.recordings.committee.evidence_types import Record as Segment
+from server.recordings.committee.evidence_types import segment_basename
 from server.recordings.films.sources import film_file_name
 from server.recordings.playback.reader import RecordingReader, open_recording, verify_and_decrypt
 from server.recordings.queries import films, received_files, transcripts

@@ -25,7 +25,7 @@ from server.federation.queries.holdings import EVERYTHING, Held
 from server.federation.replication import LONGEST_RETRY_DELAY, Link, Replica, Scope, query
 from server.ops.recovery import queries
 from server.recordings.cell.key_escrow import deposit
-from server.recordings.committee.assessment import segment_basename
+from server.recordings.committee.evidence_types import segment_basename
 from server.recordings.committee.handover import HeldRecording
 from server.recordings.queries import status
 from server.recordings.retention_models import RecorderStatement

@@ -17,9 +17,7 @@ from server.oversight.verdict.other_sessions import (
 from server.oversight.verdict.recording import examine_recording
 from server.oversight.verdict.reported_logs import log_of_package
 from server.oversight.verdict.restores import countersigned_hashes
-from server.recordings.committee.assessment import (
-    RecordingEvidence,
-)
+from server.recordings.committee.evidence_types import RecordingEvidence
 from server.secret_ballots.queries import ballots
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices

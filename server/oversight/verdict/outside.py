@@ -14,7 +14,7 @@ from server.oversight.verdict.own_records import own_record_grounds
 from server.oversight.verdict.record_points import record_facts, record_grounds
 from server.oversight.verdict.restores import restore_grounds
 from server.oversight.verdict.secret_ballots import count_grounds
-from server.recordings.committee.assessment import RecordingEvidence
+from server.recordings.committee.evidence_types import RecordingEvidence
 from server.recordings.presence.grounds import recorded_presence
 from server.session.record.record import SessionRecord
 from server.store.accounts.rulings import RuleBook

@@ -24,9 +24,7 @@ from server.oversight.verdict.other_sessions import (
 )
 from server.oversight.verdict.reported_logs import read_chain
 from server.oversight.verdict.returns import check_returned_reports
-from server.recordings.committee.assessment import (
-    check_recording_evidence,
-)
+from server.recordings.committee.assessment import check_recording_evidence
 from server.session.law.replay import replay_findings
 from server.store.federation.peers import ReceivedReport
 from server.verify.chain import VerifiedEntry

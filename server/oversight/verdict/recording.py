@@ -9,16 +9,13 @@ from recording.manifest import NAME as MANIFEST
 from server.base.threads import in_thread_pool
 from server.federation.protocol.client import PeerClient
 from server.recordings.committee import decryption_check, file_checks
-from server.recordings.committee.assessment import (
-    ManifestFetchResult,
-    RecordingEvidence,
-    was_recorded,
-)
+from server.recordings.committee.assessment import was_recorded
 from server.recordings.committee.evidence import (
     load_recording_evidence,
     refresh_manifest,
     reload_recording_evidence,
 )
+from server.recordings.committee.evidence_types import ManifestFetchResult, RecordingEvidence
 from server.recordings.supplement.committee import check_lost_speech, check_supplement
 from server.store.core import CoreServices
 from server.store.federation import verdicts

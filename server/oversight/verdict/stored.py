@@ -17,8 +17,8 @@ from server.oversight.verdict.own_records import check_own_records
 from server.oversight.verdict.recording import ASK_INTERVAL, Trigger, collect_recording
 from server.oversight.verdict.reported_logs import log_of_package, valid_entries_of_package
 from server.oversight.verdict.verdict import verdict_of, verify_received_report
-from server.recordings.committee.assessment import RecordingEvidence
 from server.recordings.committee.evidence import LONGEST_WAIT
+from server.recordings.committee.evidence_types import RecordingEvidence
 from server.recordings.queries import file_checks
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices

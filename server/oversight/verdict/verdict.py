@@ -30,12 +30,9 @@ from server.oversight.confirmations import queries as confirmations
 from server.oversight.verdict.evidence import gather_evidence
 from server.oversight.verdict.outside import gather_outside
 from server.oversight.verdict.package_checks import package_checks
-from server.recordings.committee.assessment import (
-    RecordingEvidence,
-    trusted_manifest,
-    trusted_segments,
-)
 from server.recordings.committee.evidence import LONGEST_WAIT, RECORDING_FINISH_DELAY
+from server.recordings.committee.evidence_types import RecordingEvidence
+from server.recordings.committee.manifest_findings import trusted_manifest, trusted_segments
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation.peers import ReceivedReport

@@ -9,14 +9,14 @@ from dataclasses import dataclass
 
 from server.base.errors import Conflict
 from server.base.threads import in_thread_pool
-from server.recordings.committee.assessment import (
+from server.recordings.committee.evidence import RECORDING_FINISH_DELAY
+from server.recordings.committee.evidence_types import (
     Record,
     RecordingEvidence,
     has_replica,
     segment_basename,
-    trusted_segments,
 )
-from server.recordings.committee.evidence import RECORDING_FINISH_DELAY
+from server.recordings.committee.manifest_findings import trusted_segments
 from server.recordings.keys import session_keys
 from server.recordings.storage import committee_copies
 from server.store.core import CoreServices

@@ -14,7 +14,7 @@ from server.base.threads import in_thread_pool
 from server.base.times import from_text
 from server.federation.committee.restores import declared_restores
 from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
-from server.recordings.committee.assessment import (
+from server.recordings.committee.evidence_types import (
     ManifestCopy,
     ManifestFetchResult,
     RecordingEvidence,

@@ -15,21 +15,21 @@ from itertools import accumulate
 from recording.manifest import NAME as MANIFEST
 from server.base.threads import in_thread_pool
 from server.federation.protocol.client import PeerAddress, PeerClient, PeerUnavailable
-from server.recordings.committee.assessment import (
+from server.recordings.committee.evidence import (
+    RECORDING_FINISH_DELAY,
+    evidence_path,
+    store_file_hashes,
+)
+from server.recordings.committee.evidence_types import (
     ABSENT_DIGEST,
     Record,
     RecordingEvidence,
     arrivals_by_digest,
     has_replica,
     segment_basename,
-    trusted_segments,
     was_received,
 )
-from server.recordings.committee.evidence import (
-    RECORDING_FINISH_DELAY,
-    evidence_path,
-    store_file_hashes,
-)
+from server.recordings.committee.manifest_findings import trusted_segments
 from server.recordings.committee.selection import required_files
 from server.recordings.queries import file_checks
 from server.recordings.storage import committee_copies

@@ -20,7 +20,6 @@ from server.federation.protocol.client import PeerClient
 from server.federation.protocol.models import RecordingCopy, RecordingsWanted, WantedFiles
 from server.http.call import Call
 from server.http.services import Services
-from server.recordings.committee.assessment import segment_basename
 from server.recordings.committee.evidence import (
     last_head,
     load_manifest_copies,
@@ -30,6 +29,7 @@ from server.recordings.committee.evidence import (
     store_file_hashes,
     store_manifest,
 )
+from server.recordings.committee.evidence_types import segment_basename
 from server.recordings.committee.file_checks import find_optional_files, queue_files
 from server.recordings.committee.key_escrow import load_recorder_statements
 from server.recordings.committee.received import RecordingIndex, load_recording_index

@@ -19,13 +19,6 @@ from server.base.threads import in_thread_pool
 from server.documents.reports.bundle import LOG
 from server.federation.committee.inbox import load_received_package
 from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
-from server.recordings.committee.assessment import (
-    ManifestCopy,
-    Record,
-    RecordingEvidence,
-    segment_basename,
-    trusted_manifest,
-)
 from server.recordings.committee.evidence import (
     evidence_path,
     last_head,
@@ -34,6 +27,13 @@ from server.recordings.committee.evidence import (
     store_file_hashes,
     supplement_digests,
 )
+from server.recordings.committee.evidence_types import (
+    ManifestCopy,
+    Record,
+    RecordingEvidence,
+    segment_basename,
+)
+from server.recordings.committee.manifest_findings import trusted_manifest
 from server.recordings.committee.selection import (
     SpeakerInterval,
     select_segments,

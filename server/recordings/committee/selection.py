@@ -9,7 +9,7 @@ from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
 from typing import NamedTuple
 
-from server.recordings.committee.assessment import SAMPLE_SIZE, Record
+from server.recordings.committee.evidence_types import SAMPLE_SIZE, Record
 from server.verify.chain import VerifiedEntry
 from server.verify.log.guests import seats_guest_in_room
 from server.verify.log.session import ENDS

@@ -19,8 +19,8 @@ from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefus
 from server.http.call import Call
 from server.http.services import Services
 from server.recordings.committee import received
-from server.recordings.committee.assessment import Record, segment_basename
 from server.recordings.committee.evidence import evidence_path, refresh_manifest, store_file_hashes
+from server.recordings.committee.evidence_types import Record, segment_basename
 from server.recordings.committee.received import RecordingIndex, load_recording_index
 from server.recordings.keys import session_keys
 from server.recordings.models import HandedRecording, Recording

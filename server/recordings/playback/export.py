@@ -13,8 +13,9 @@ from server.base.errors import Conflict, NotFound
 from server.base.threads import in_thread_pool
 from server.documents.reports.bundle import LOG
 from server.federation.committee.inbox import load_received_package
-from server.recordings.committee.assessment import Record, segment_basename, trusted_manifest
 from server.recordings.committee.evidence import load_recording_evidence, load_supplement_copy
+from server.recordings.committee.evidence_types import Record, segment_basename
+from server.recordings.committee.manifest_findings import trusted_manifest
 from server.recordings.keys import session_keys
 from server.recordings.playback.reader import verify_and_decrypt
 from server.recordings.queries import received_files

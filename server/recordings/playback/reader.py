@@ -12,7 +12,7 @@ from recording.errors import BadSegment
 from recording.playback import Timeline
 from server.base.errors import Conflict, NotFound
 from server.recordings.committee import received
-from server.recordings.committee.assessment import Record, segment_basename
+from server.recordings.committee.evidence_types import Record, segment_basename
 from server.recordings.committee.received import load_recording_index
 from server.recordings.decoding import late_piece_as_webm
 from server.recordings.keys import session_keys

@@ -4,7 +4,8 @@ from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from server.base.threads import in_thread_pool
-from server.recordings.committee.assessment import Record, RecordingEvidence, trusted_manifest
+from server.recordings.committee.evidence_types import Record, RecordingEvidence
+from server.recordings.committee.manifest_findings import trusted_manifest
 from server.recordings.committee.selection import ROOM
 from server.recordings.queries import samples
 from server.store.core import CoreServices

@@ -16,7 +16,7 @@ from server.base.errors import Conflict
 from server.base.scratch import scratch_folder
 from server.base.threads import in_thread_pool
 from server.jobs.scheduler import Job
-from server.recordings.committee.assessment import Record, segment_basename
+from server.recordings.committee.evidence_types import Record, segment_basename
 from server.recordings.committee.received import load_recording_index
 from server.recordings.committee.selection import SpeakerInterval, in_view
 from server.recordings.keys import session_keys

@@ -12,8 +12,8 @@ from itertools import filterfalse
 from server.base.errors import BadInput, Conflict
 from server.base.times import VIETNAM, to_text
 from server.http.peer_signatures import SKEW
-from server.recordings.committee.assessment import RecordingEvidence, has_replica
 from server.recordings.committee.evidence import load_recording_evidence
+from server.recordings.committee.evidence_types import RecordingEvidence, has_replica
 from server.recordings.committee.handover import files_to_transfer
 from server.recordings.committee.received import RecordingIndex, load_recording_index
 from server.recordings.committee.selection import RULE

@@ -22,7 +22,7 @@ from server.base.times import VIETNAM, to_text
 from server.federation.cell.progress import committee_for
 from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
 from server.recordings.cell.key_escrow import PATH, deposit
-from server.recordings.committee.assessment import segment_basename
+from server.recordings.committee.evidence_types import segment_basename
 from server.recordings.keys import session_keys
 from server.recordings.playback.export import manifest_of
 from server.recordings.queries import received_files

@@ -18,13 +18,9 @@ from server.documents.reports.bundle import LOG
 from server.federation.committee.inbox import load_received_package
 from server.http.call import Call
 from server.recordings.committee import evidence
-from server.recordings.committee.assessment import (
-    Record,
-    RecordingEvidence,
-    segment_basename,
-    trusted_manifest,
-)
+from server.recordings.committee.evidence_types import Record, RecordingEvidence, segment_basename
 from server.recordings.committee.handover import require_reported
+from server.recordings.committee.manifest_findings import trusted_manifest
 from server.recordings.committee.received import load_recording_index
 from server.recordings.drops import lost_marks
 from server.recordings.keys import session_keys

@@ -8,7 +8,8 @@ import pytest
 from server.base.errors import Unavailable
 from server.documents.reports.bundle import log_as_jsonl
 from server.oversight.verdict.stored import check_and_store
-from server.recordings.committee.assessment import RecordingEvidence, trusted_segments
+from server.recordings.committee.evidence_types import RecordingEvidence
+from server.recordings.committee.manifest_findings import trusted_segments
 from server.recordings.committee.received import load_recording_index, load_verified_segment
 from server.recordings.queries import file_checks
 from server.recordings.retention import consent
