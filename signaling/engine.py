@@ -118,37 +118,44 @@ class Engine:
             if not (self.rooms or self.shedder.shed_level or self.shedder.late):
                 await self._wait_for_room()
                 now = self.clock()
-            # Upkeep yields to media, so only its part after the last read has delayed them.
-            due = max(now, self._mux.caught_up) + TICK
+            # Media are read during the upkeep too, so lag is measured from the last read.
+            due_at = max(now, self._mux.caught_up) + TICK
             await asyncio.sleep(TICK)
             now = self.clock()
-            stepped = self._update_shedding(max(now - due, self._mux.behind(now)), now)
-            throttled = self.shedder.late and self.shedder.shed_level and not stepped
-            if throttled and now - upkeep_at < OVERLOADED_TICK:
+            has_level_changed = self._update_shedding(max(now - due_at, self._mux.behind(now)), now)
+            is_throttled = self.shedder.late and self.shedder.shed_level and not has_level_changed
+            if is_throttled and now - upkeep_at < OVERLOADED_TICK:
                 continue
             upkeep_at = now
-            rooms = list(self.rooms.values())
-            for number, runtime in enumerate(rooms):
-                try:
-                    await runtime.tick(now, self.shedder.for_room(number, len(rooms)))
-                except Exception:
-                    log.exception("a room's upkeep failed")
-                exists = self.rooms.get(runtime.name) is runtime
-                if (
-                    exists
-                    and not runtime.connections
-                    and now - runtime.empty_since > runtime.linger
-                ):
-                    del self.rooms[runtime.name]
-                    self._permissions.forget(runtime.name)
-            if now >= self._next_tokens:
-                self._next_tokens = now + TOKEN_INTERVAL
-                for runtime in self.rooms.values():
-                    for connection in runtime.connections.values():
-                        self.refresh_token(connection)
+            await self._tick_rooms(now)
+            self._refresh_tokens_if_due(now)
             if self._gc_at is not None and now >= self._gc_at:
                 self._gc_at = None
                 gc.collect()
+
+    async def _tick_rooms(self, now: float) -> None:
+        rooms = list(self.rooms.values())
+        for number, runtime in enumerate(rooms):
+            try:
+                await runtime.tick(now, self.shedder.for_room(number, len(rooms)))
+            except Exception:
+                log.exception("a room's upkeep failed")
+            self._remove_if_abandoned(runtime, now)
+
+    def _remove_if_abandoned(self, runtime: RoomRuntime, now: float) -> None:
+        if self.rooms.get(runtime.name) is not runtime:  # it was deleted during the upkeep
+            return
+        if not runtime.connections and now - runtime.empty_since > runtime.linger:
+            del self.rooms[runtime.name]
+            self._permissions.forget(runtime.name)
+
+    def _refresh_tokens_if_due(self, now: float) -> None:
+        if now < self._next_tokens:
+            return
+        self._next_tokens = now + TOKEN_INTERVAL
+        for runtime in self.rooms.values():
+            for connection in runtime.connections.values():
+                self.refresh_token(connection)
 
     async def _wait_for_room(self) -> None:
         self._room_opened.clear()
@@ -158,25 +165,27 @@ class Engine:
 
     def _update_shedding(self, behind: float, now: float) -> bool:
         """Adapts video load shedding to the process's lag; returns whether its level changed."""
-        before = self.shedder.shed_level
-        if (shed_level := self.shedder.update(behind, now)) > before:
-            waits = round(max(behind, self.shedder.behind) * 1000)
+        old_level = self.shedder.shed_level
+        if (shed_level := self.shedder.update(behind, now)) > old_level:
+            lag_ms = round(max(behind, self.shedder.behind) * 1000)
             log.warning(
-                "media wait %s ms for a processor: pictures give way (%s)", waits, shed_level
+                "media wait %s ms for a processor: pictures give way (%s)", lag_ms, shed_level
             )
-        elif shed_level < before:
+        elif shed_level < old_level:
             log.info("pictures grow again (%s)", shed_level)
         connections = sum(len(runtime.connections) for runtime in self.rooms.values())
         self.shedder.crowded = connections >= CROWD
         many_rooms = self.shedder.crowded and len(self.rooms) >= MANY_ROOMS
         self._mux.adapt_polling(self.shedder.behind, many_rooms, now)
         self.overload.update(connections > 0 and shed_level >= ShedLevel.NO_HIGH_LAYER, now)
-        return shed_level != before
+        return shed_level != old_level
 
-    def _departed(self) -> None:
-        """Schedules a garbage collection. A connection and its transports form a reference cycle
-        that holds some hundred kilobytes in C; Python sees a few small objects and would not
-        collect for hours."""
+    def _schedule_gc(self) -> None:
+        """Schedules a garbage collection after a participant has left.
+
+        A connection and its transports form a reference cycle that holds some hundred kilobytes
+        in C. Python sees only a few small objects, and would not collect them for hours.
+        """
         if self._gc_at is None:
             self._gc_at = self.clock() + GC_DELAY
 
@@ -213,7 +222,7 @@ class Engine:
             self.clock,
             self.work_queue,
             self.refresh_token,
-            self._departed,
+            self._schedule_gc,
             info.empty_timeout,
             info.departure_timeout,
         )
@@ -223,14 +232,14 @@ class Engine:
 
     def restore(self, lost: RoomSnapshot) -> None:
         """Restores a room's settings and permission changes after its worker was lost."""
-        created = lost.created
-        if created is not None:
+        room_settings = lost.created
+        if room_settings is not None:
             self.create_room(
-                created.name,
-                created.metadata,
-                created.empty_timeout,
-                created.departure_timeout,
-                created.max_participants,
+                room_settings.name,
+                room_settings.metadata,
+                room_settings.empty_timeout,
+                room_settings.departure_timeout,
+                room_settings.max_participants,
             )
         for identity, changed, permission in lost.permissions:
             self._permissions.set(lost.room, identity, changed, permission)
@@ -274,8 +283,8 @@ class Engine:
     ) -> Connection | None:
         runtime = self.create_room(grants.room)
         limit = runtime.state.info.max_participants
-        present = runtime.state.by_identity(grants.identity) is not None
-        if limit and not present and len(runtime.state.participants) >= limit:
+        is_rejoining = runtime.state.by_identity(grants.identity) is not None
+        if limit and not is_rejoining and len(runtime.state.participants) >= limit:
             send_queue.send(leave(DisconnectReason.JOIN_FAILURE))
             return None
         now = self.clock()

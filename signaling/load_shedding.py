@@ -55,18 +55,20 @@ class LoadShedder:
 
     def __init__(self) -> None:
         self.shed_level = ShedLevel.NONE
-        self.behind = self._last = 0.0
+        self.behind = self._last_lag = 0.0
         self.overrun = self.crowded = False
-        self._stepped = float("-inf")
+        self._level_changed_at = float("-inf")
         self._relieved_since: float | None = None
         self._backoff = dict.fromkeys(ShedLevel, FIRST_BACKOFF)  # before each level is left
-        self._grew = float("-inf")
-        self._grown = SPREAD
+        self._recovered_at = float("-inf")
+        self._recovery_samples = SPREAD
 
     def for_room(self, room: int, rooms: int) -> LoadState:
         """Returns the load state for the room at this index; rooms recover one after another."""
-        waits = room * SPREAD > self._grown * rooms
-        return LoadState(ShedLevel(self.shed_level + waits), self.late, self.overrun, self.crowded)
+        awaits_recovery = room * SPREAD > self._recovery_samples * rooms
+        return LoadState(
+            ShedLevel(self.shed_level + awaits_recovery), self.late, self.overrun, self.crowded
+        )
 
     @property
     def late(self) -> bool:
@@ -74,42 +76,55 @@ class LoadShedder:
         return self.behind > RECOVER_LAG
 
     def update(self, behind: float, now: float) -> ShedLevel:
+        """Takes a sample of the lag, in seconds, and returns the new shedding level."""
         self.behind += (min(behind, MAX_SAMPLE) - self.behind) * WEIGHT
-        # Recordings recover at a lag that is still too high for members' video to recover.
-        recorded_small = self.shed_level + (self._grown < SPREAD) >= ShedLevel.NO_HIGH_LAYER
-        relieved = self.behind <= (SHED_LAG if recorded_small else RECOVER_LAG)
-        if not relieved:
-            self._relieved_since = None
-        elif self._relieved_since is None:
-            self._relieved_since = now
-        self._grown += relieved
-        twice = min(behind, self._last) > OVERRUN_LAG
-        self._last = behind
-        self.overrun = twice or (self.overrun and behind > SHED_LAG)
+        self._track_relief(now)
+        overran_twice = min(behind, self._last_lag) > OVERRUN_LAG
+        self._last_lag = behind
+        self.overrun = overran_twice or (self.overrun and behind > SHED_LAG)
         if self.overrun:
             while self.shed_level < ShedLevel.LOW_LAYER_ONLY:
                 self._shed(now)
         elif self.behind > SHED_LAG:
-            last = ShedLevel.LOW_LAYER_ONLY if self.behind > SEVERE_LAG else ShedLevel.SPEAKERS_ONLY
-            if self.shed_level < last and now - self._stepped >= STEP_INTERVAL:
+            max_level = (
+                ShedLevel.LOW_LAYER_ONLY if self.behind > SEVERE_LAG else ShedLevel.SPEAKERS_ONLY
+            )
+            if self.shed_level < max_level and now - self._level_changed_at >= STEP_INTERVAL:
                 self._shed(now)
         elif self.shed_level and self._relieved_since is not None:
-            waited = now - max(self._relieved_since, self._stepped)
-            if waited >= self._backoff[self.shed_level] and self._grown >= SPREAD:
-                self.shed_level = ShedLevel(self.shed_level - 1)
-                self._stepped = self._grew = now
-                self._grown = 0
-        if now - self._stepped > MAX_BACKOFF:  # this step has held
+            self._recover_if_due(self._relieved_since, now)
+        if now - self._level_changed_at > MAX_BACKOFF:  # the current level is stable
             self._backoff |= {step: FIRST_BACKOFF for step in ShedLevel if step > self.shed_level}
         return self.shed_level
+
+    def _track_relief(self, now: float) -> None:
+        """Notes since when the lag has been low enough to restore video."""
+        # Recordings recover at a lag that is still too high for members' video to recover.
+        is_recording_reduced = (
+            self.shed_level + (self._recovery_samples < SPREAD) >= ShedLevel.NO_HIGH_LAYER
+        )
+        is_relieved = self.behind <= (SHED_LAG if is_recording_reduced else RECOVER_LAG)
+        if not is_relieved:
+            self._relieved_since = None
+        elif self._relieved_since is None:
+            self._relieved_since = now
+        self._recovery_samples += is_relieved
+
+    def _recover_if_due(self, relieved_since: float, now: float) -> None:
+        """Goes down one level once its backoff has passed and all rooms have made the last step."""
+        calm_seconds = now - max(relieved_since, self._level_changed_at)
+        if calm_seconds >= self._backoff[self.shed_level] and self._recovery_samples >= SPREAD:
+            self.shed_level = ShedLevel(self.shed_level - 1)
+            self._level_changed_at = self._recovered_at = now
+            self._recovery_samples = 0
 
     def _shed(self, now: float) -> None:
         """Reduces video by one more level; doubles that level's backoff if recovery failed."""
         self.shed_level = ShedLevel(self.shed_level + 1)
-        if now - self._grew < MAX_BACKOFF:
+        if now - self._recovered_at < MAX_BACKOFF:
             self._backoff[self.shed_level] = min(
                 MAX_BACKOFF, max(SECOND_BACKOFF, self._backoff[self.shed_level] * 2)
             )
-            self._grew = float("-inf")
-        self._stepped = now
-        self._grown = SPREAD
+            self._recovered_at = float("-inf")
+        self._level_changed_at = now
+        self._recovery_samples = SPREAD

@@ -45,6 +45,12 @@ GOOD_LOSS = 0.02
 POOR_LOSS = 0.08
 NO_LOAD = LoadState()
 BATCH = 10  # connections served before the event loop may forward media again
+QUALITY_SCORES = {
+    ConnectionQuality.EXCELLENT: 5.0,
+    ConnectionQuality.GOOD: 4.0,
+    ConnectionQuality.POOR: 2.0,
+    ConnectionQuality.LOST: 0.0,
+}
 
 
 class RoomRuntime:
@@ -72,7 +78,7 @@ class RoomRuntime:
         self.linger = empty_timeout
         self._departure_timeout = departure_timeout
         self._refresh_token = refresh_token
-        self._departed = departed
+        self._on_departure = departed
         self._next_quality = self._next_connection = self._next_feed = 0.0
         self._dynacast = Dynacast()
         self._qualities: dict[str, ConnectionQuality] = {}
@@ -144,7 +150,7 @@ class RoomRuntime:
         self._note_departure()
 
     def _note_departure(self) -> None:
-        self._departed()
+        self._on_departure()
         if not self.connections:
             self.empty_since = self.clock()
             self.linger = self._departure_timeout
@@ -158,55 +164,68 @@ class RoomRuntime:
             )
             self.remove(connection, reason, action)
 
-    async def _in_turn(self, connections: list[Connection]) -> AsyncIterator[Connection]:
-        """Yields the connections in batches; a hundred at once would hold media up for many ms.
-        There are no pauses while load is being shed: shedding would take effect only after as many
-        long iterations of the event loop."""
-        shed_level, late, *_ = self._load_state
+    async def _in_batches(self, connections: list[Connection]) -> AsyncIterator[Connection]:
+        """Yields the connections, and lets the event loop run after each batch.
+
+        Handling a hundred at once would hold media up for many milliseconds. There are no pauses
+        while load is being shed, because each pause would delay the shedding by a slow iteration
+        of the event loop.
+        """
+        shed_level, is_late, *_ = self._load_state
         for number, connection in enumerate(connections):
-            if number and number % BATCH == 0 and not (shed_level and late):
+            if number and number % BATCH == 0 and not (shed_level and is_late):
                 await asyncio.sleep(0)
             if self.connections.get(connection.sid) is connection:
                 yield connection
 
     async def tick(self, now: float, load_state: LoadState = NO_LOAD) -> None:
         """Runs media upkeep, timeouts and periodic announcements; call every 50 ms."""
-        previous = self._load_state
+        old_load_state = self._load_state
         self._load_state = load_state
-        load_changed = previous != self._load_state
-        due = [c for c in self.connections.values() if load_changed or not c.tick_if_steady(now)]
-        async for connection in self._in_turn(due):
+        load_changed = old_load_state != self._load_state
+        due_connections = [
+            c for c in self.connections.values() if load_changed or not c.tick_if_steady(now)
+        ]
+        async for connection in self._in_batches(due_connections):
             reason = connection.tick(now, load_state)
             if reason is not None:
                 log.info("connection ended", extra={"reason": DisconnectReason.Name(reason)})
                 self.remove(connection, reason, LeaveRequest.RECONNECT)
         if now >= self._next_feed:
-            interval = CROWDED_FEED_INTERVAL if load_state.crowded else FEED_INTERVAL
-            self._next_feed = next_aligned(now, interval)
-            for connection in self.connections.values():
-                if connection.feed is not None:
-                    connection.flush_feed()
-        changed = self.speakers.changes(now)
-        if changed:
-            await self._announce_speakers(changed)
-        if now >= self._next_quality or load_state.shed_level != previous.shed_level:
-            calm_crowd = load_state.crowded and load_state.shed_level < ShedLevel.NO_HIGH_LAYER
+            self._flush_feeds(load_state, now)
+        speaker_changes = self.speakers.changes(now)
+        if speaker_changes:
+            await self._announce_speakers(speaker_changes)
+        if now >= self._next_quality or load_state.shed_level != old_load_state.shed_level:
+            can_wait_longer = load_state.crowded and load_state.shed_level < ShedLevel.NO_HIGH_LAYER
             self._next_quality = now + (
-                CROWDED_QUALITY_INTERVAL if calm_crowd else QUALITY_INTERVAL
+                CROWDED_QUALITY_INTERVAL if can_wait_longer else QUALITY_INTERVAL
             )
-            self._announce_wanted(now)
+            self._announce_needed_layers(now)
         if now >= self._next_connection:
             self._next_connection = now + CONNECTION_INTERVAL
             self._announce_connections(now)
 
+    def _flush_feeds(self, load_state: LoadState, now: float) -> None:
+        interval = CROWDED_FEED_INTERVAL if load_state.crowded else FEED_INTERVAL
+        self._next_feed = next_aligned(now, interval)
+        for connection in self.connections.values():
+            if connection.feed is not None:
+                connection.flush_feed()
+
     async def _announce_speakers(self, speakers: list[Speaker]) -> None:
         infos = [SpeakerInfo(sid=s.sid, level=s.level, active=s.active) for s in speakers]
         message = SignalResponse(speakers_changed=SpeakersChanged(speakers=infos))
-        talking = (self.connections.get(speaker.sid) for speaker in self.speakers.current())
-        tracks = frozenset(
-            sid for connection in talking if connection for sid in connection.published.tracks
+        speaker_connections = (
+            self.connections.get(speaker.sid) for speaker in self.speakers.current()
         )
-        async for connection in self._in_turn(list(self.connections.values())):
+        tracks = frozenset(
+            sid
+            for connection in speaker_connections
+            if connection
+            for sid in connection.published.tracks
+        )
+        async for connection in self._in_batches(list(self.connections.values())):
             connection.send(message)
             connection.downlink.speaking(tracks)
 
@@ -214,21 +233,23 @@ class RoomRuntime:
         """Makes the next tick recompute which video layers publishers must send."""
         self._next_quality = 0.0
 
-    def _announce_wanted(self, now: float) -> None:
+    def _announce_needed_layers(self, now: float) -> None:
         """Tells publishers which video layers subscribers need; reductions are delayed."""
         for publisher in self.connections.values():
             for track_sid, track in publisher.published.tracks.items():
                 if track.kind != "video":
                     continue
-                requested = (
+                requested_layers = (
                     other.downlink.wanted(track_sid)
                     for other in self.connections.values()
                     if other is not publisher
                 )
-                top = self._dynacast.update(track_sid, requested, now, self._load_state.shed_level)
-                if top is not None:
+                top_layer = self._dynacast.update(
+                    track_sid, requested_layers, now, self._load_state.shed_level
+                )
+                if top_layer is not None:
                     layers = len(track.layers)
-                    publisher.send(announcement(track_sid, track.codec, top, layers))
+                    publisher.send(announcement(track_sid, track.codec, top_layer, layers))
 
     def forget_announced(self, connection: Connection) -> None:
         """Has a resumed client told again which video layers to send, in case it missed that."""
@@ -236,29 +257,33 @@ class RoomRuntime:
             self._dynacast.forget(track_sid)
 
     def _announce_connections(self, now: float) -> None:
-        changed = []
+        quality_changes = []
         for sid, connection in self.connections.items():
-            loss = connection.loss()
-            quality = ConnectionQuality.EXCELLENT
-            if connection.detached_at is not None:
-                quality = ConnectionQuality.LOST
-            elif loss > POOR_LOSS:
-                quality = ConnectionQuality.POOR
-            elif loss > GOOD_LOSS:
-                quality = ConnectionQuality.GOOD
+            quality = _connection_quality(connection)
             if self._qualities.get(sid) != quality and connection.primary.connected:
                 self._qualities[sid] = quality
-                score = {2: 5.0, 1: 4.0, 0: 2.0, 3: 0.0}[quality]
-                changed.append(
+                score = QUALITY_SCORES[quality]
+                quality_changes.append(
                     ConnectionQualityInfo(participant_sid=sid, quality=quality, score=score)
                 )
         for connection in self.connections.values():
-            visible = [
+            visible_changes = [
                 info
-                for info in changed
+                for info in quality_changes
                 if info.participant_sid == connection.sid
                 or not self.state.participants[info.participant_sid].hidden
             ]
-            if visible:
-                update = ConnectionQualityUpdate(updates=visible)
+            if visible_changes:
+                update = ConnectionQualityUpdate(updates=visible_changes)
                 connection.send(SignalResponse(connection_quality=update))
+
+
+def _connection_quality(connection: Connection) -> ConnectionQuality:
+    loss = connection.loss()
+    if connection.detached_at is not None:
+        return ConnectionQuality.LOST
+    if loss > POOR_LOSS:
+        return ConnectionQuality.POOR
+    if loss > GOOD_LOSS:
+        return ConnectionQuality.GOOD
+    return ConnectionQuality.EXCELLENT

@@ -8,6 +8,7 @@ import asyncio
 import time
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
+from typing import NamedTuple
 
 from livekit.protocol.models import VideoQuality
 from livekit.protocol.rtc import (
@@ -56,7 +57,8 @@ class StreamReceiver:
         self._jitter = 0.0
         self._timestamp = -1
         self._transit: float | None = None
-        self._reported = (0, 0)  # expected, received at the last report
+        self._expected_at_report = 0
+        self._received_at_report = 0
         self._report: tuple[int, int] | None = None  # middle of NTP, arrival
 
     def received_packet(self, sequence: int, timestamp: int, now_ns: int) -> None:
@@ -73,8 +75,8 @@ class StreamReceiver:
         if gap > MAX_MISSING:
             self.given_up += gap
         elif gap:
-            for lost in range(self._highest + 1, number):
-                self._missing[lost] = _Missing(now_ns, 0)
+            for lost_number in range(self._highest + 1, number):
+                self._missing[lost_number] = _Missing(now_ns, 0)
         self._highest = number
         if timestamp != self._timestamp:  # once for all packets of a picture, as browsers do
             self._timestamp = timestamp
@@ -89,29 +91,32 @@ class StreamReceiver:
 
     def due_nacks(self, now_ns: int) -> list[int]:
         """Returns the missing sequence numbers to NACK now, and gives up on old ones."""
-        due: list[int] = []
+        due_numbers: list[int] = []
         for number, missing in list(self._missing.items()):
             if now_ns - missing.since_ns >= NACK_GIVE_UP_NS:
                 del self._missing[number]
                 self.given_up += 1
             elif not missing.asked_ns or now_ns - missing.asked_ns >= NACK_AGAIN_NS:
                 missing.asked_ns = now_ns
-                due.append(number & 0xFFFF)
-        return due
+                due_numbers.append(number & 0xFFFF)
+        return due_numbers
 
     def report_block(self, now_ns: int) -> bytes:
         """Builds the stream's RTCP receiver report block (RFC 3550 §6.4.1, A.3)."""
-        expected = self._highest - self._first + 1 if self.received else 0
-        recent = expected - self._reported[0]
-        lost_recently = recent - (self.received - self._reported[1])
-        fraction = lost_recently / recent if recent > 0 else 0.0
-        self._reported = (expected, self.received)
-        last, at_ns = self._report or (0, now_ns)
+        expected_total = self._highest - self._first + 1 if self.received else 0
+        expected_count = expected_total - self._expected_at_report
+        lost_count = expected_count - (self.received - self._received_at_report)
+        fraction = lost_count / expected_count if expected_count > 0 else 0.0
+        self._expected_at_report = expected_total
+        self._received_at_report = self.received
+        last_report_ntp, at_ns = self._report or (0, now_ns)
         # Extended sequence numbers start one cycle up. Reports must not, or servers reject them.
         highest = max(0, self._highest - 0x10000)
-        lost = expected - self.received
+        lost_total = expected_total - self.received
         delay = (now_ns - at_ns) / 1e9
-        return rtcp.report_block(self.ssrc, fraction, lost, highest, int(self._jitter), last, delay)
+        return rtcp.report_block(
+            self.ssrc, fraction, lost_total, highest, int(self._jitter), last_report_ntp, delay
+        )
 
     def _count_jitter(self, timestamp: int, now_ns: int) -> None:
         transit = now_ns * self._rate / 1e9 - timestamp
@@ -128,6 +133,11 @@ class _Stream:
     receiver: StreamReceiver
     asked_keyframe_ns: int = 0
     given_up: int = 0
+
+
+class _OfferedTrack(NamedTuple):
+    ssrc: int
+    level_id: int  # the id of the header extension that carries the audio level
 
 
 class Subscriber:
@@ -150,11 +160,11 @@ class Subscriber:
         self._ufrag = ""
         self._version = 1
         self._quality = VideoQuality.HIGH
-        self._small = self._chosen = frozenset[str]()
-        self._offered: dict[str, tuple[int, int]] = {}  # track sid: ssrc, level extension id
+        self._small_sids = self._subscribed_sids = frozenset[str]()
+        self._offers_by_sid: dict[str, _OfferedTrack] = {}  # by track sid
         self._streams: dict[int, _Stream] = {}
         self._feed: FeedLag | None = None  # once a batch has come
-        self._early: list[Address] = []
+        self._early_candidates: list[Address] = []
         self._nack_timer: asyncio.TimerHandle | None = None
         self._connecting: asyncio.Task[None] | None = None
 
@@ -164,65 +174,65 @@ class Subscriber:
         server = description.transport()
         if self._transport is not None and server.ufrag != self._ufrag:
             raise ConnectionLost("the server restarted ICE")
-        first = self._transport is None
-        transport = self._transport or self._open(server, description.ice_lite)
+        is_first_offer = self._transport is None
+        transport = self._transport or self._open_transport(server, description.ice_lite)
         transport.add_candidates(negotiation.udp_addresses(description))
         self._version += 1
         answer = negotiation.answer(description, transport.local, self._version)
         self._send(
             SignalRequest(answer=SessionDescription(type="answer", sdp=answer, id=message.id))
         )
-        if first:
+        if is_first_offer:
             self._connecting = spawn(self._connect(transport, server))
-        self._offered = dict(_offered_tracks(description, message.mid_to_track_id))
+        self._offers_by_sid = _offered_tracks(description, message.mid_to_track_id)
         self.refresh()
 
     def trickle(self, address: Address) -> None:
         if self._transport is None:
-            self._early.append(address)
+            self._early_candidates.append(address)
         else:
             self._transport.add_candidates([address])
 
     def refresh(self) -> None:
         """Starts and ends streams to match the server's latest offer and the roster."""
         for ssrc, stream in list(self._streams.items()):
-            offered = self._offered.get(stream.track.sid)
-            if offered is None or offered[0] != ssrc:
+            offer = self._offers_by_sid.get(stream.track.sid)
+            if offer is None or offer.ssrc != ssrc:
                 del self._streams[ssrc]
                 self._handler.on_track_ended(stream.track)
-        for sid, (ssrc, level_id) in self._offered.items():
-            published = self._roster.track(sid)
-            if ssrc in self._streams or published is None:
+        for sid, (ssrc, level_id) in self._offers_by_sid.items():
+            publication = self._roster.track(sid)
+            if ssrc in self._streams or publication is None:
                 continue
-            kind = track_kind(published.info)
+            kind = track_kind(publication.info)
             track = RemoteTrack(
                 sid,
                 kind,
-                source_name(published.info.source),
-                published.participant.identity,
-                published.participant.sid,
+                source_name(publication.info.source),
+                publication.participant.identity,
+                publication.participant.sid,
                 MIMES[kind],
                 ssrc,
-                published.info.muted,
+                publication.info.muted,
                 level_id,
             )
             self._streams[ssrc] = _Stream(track, StreamReceiver(ssrc, CLOCK_RATES[kind]))
             if kind == "video":
-                self._ask_for(sid)
+                self._request_quality(sid)
             self._handler.on_track(track)
             self.request_keyframe(sid)
 
     def take_batch(self, message: bytes, sink: BatchSink) -> None:
         """Delivers a batch of packets sent over the local WebSocket, which needs no NACKs."""
         self._feed = self._feed or FeedLag()
-        sent = feed.sent_ns(message)
-        waited = self._feed.note(sent, time.monotonic_ns())
+        sent_ns = feed.sent_ns(message)
+        wait_ns = self._feed.note(sent_ns, time.monotonic_ns())
         now = now_ns()
-        batch = feed.parse(message, now - waited - sent)
+        batch = feed.parse(message, now - wait_ns - sent_ns)
         for ssrc, packets in batch.streams.items():
             if (stream := self._streams.get(ssrc)) is not None:
                 sink(stream.track, packets)
-        self._rtcp(batch.rtcp, now)
+        self._on_rtcp(batch.rtcp, now)
         if self._transport is not None:
             self._transport.note_media()
 
@@ -237,23 +247,26 @@ class Subscriber:
             self._transport.poll()
 
     def subscribe(self, tracks: frozenset[str]) -> None:
-        for changed, wanted in ((self._chosen - tracks, False), (tracks - self._chosen, True)):
-            if changed:
-                update = UpdateSubscription(track_sids=sorted(changed), subscribe=wanted)
+        for changed_sids, wanted in (
+            (self._subscribed_sids - tracks, False),
+            (tracks - self._subscribed_sids, True),
+        ):
+            if changed_sids:
+                update = UpdateSubscription(track_sids=sorted(changed_sids), subscribe=wanted)
                 self._send(SignalRequest(subscription=update))
-        self._chosen = tracks
+        self._subscribed_sids = tracks
 
     def take_layer(self, layer: int, small: frozenset[str]) -> None:
-        changed = set(small ^ self._small)
+        changed_sids = set(small ^ self._small_sids)
         if QUALITIES[layer] != self._quality:
-            changed |= {s.track.sid for s in self._streams.values() if s.track.kind == "video"}
+            changed_sids |= {s.track.sid for s in self._streams.values() if s.track.kind == "video"}
         self._quality = QUALITIES[layer]
-        self._small = small
-        for sid in changed & self._offered.keys():
-            self._ask_for(sid)
+        self._small_sids = small
+        for sid in changed_sids & self._offers_by_sid.keys():
+            self._request_quality(sid)
 
-    def _ask_for(self, sid: str) -> None:
-        quality = VideoQuality.LOW if sid in self._small else self._quality
+    def _request_quality(self, sid: str) -> None:
+        quality = VideoQuality.LOW if sid in self._small_sids else self._quality
         settings = UpdateTrackSettings(track_sids=[sid], quality=quality)
         self._send(SignalRequest(track_setting=settings))
 
@@ -261,7 +274,7 @@ class Subscriber:
         now = now_ns()
         for stream in self._streams.values():
             if stream.track.sid == track_sid and stream.track.kind == "video":
-                self._picture_loss(stream, now)
+                self._send_picture_loss(stream, now)
 
     def report(self) -> None:
         """Sends receiver reports for all streams; call once a second."""
@@ -284,16 +297,16 @@ class Subscriber:
         if self._transport is not None:
             await self._transport.close()
 
-    def _open(self, server: sdp.Section, lite: bool) -> MediaTransport:
+    def _open_transport(self, server: sdp.Section, lite: bool) -> MediaTransport:
         self._ufrag = server.ufrag
         self._transport = MediaTransport(
             self._host,
             controlling=lite,
-            on_rtp=self._rtp,
-            on_rtcp=self._rtcp,
+            on_rtp=self._on_rtp,
+            on_rtcp=self._on_rtcp,
             on_lost=self._on_lost,
         )
-        self._transport.add_candidates(self._early)
+        self._transport.add_candidates(self._early_candidates)
         self._transport.set_remote(server.ufrag, server.password, lite=lite)
         return self._transport
 
@@ -304,9 +317,9 @@ class Subscriber:
             self._on_lost(str(error))
             return
         for stream in self._streams.values():
-            self._picture_loss(stream, now_ns())
+            self._send_picture_loss(stream, now_ns())
 
-    def _rtp(self, data: bytes, arrival_ns: int) -> None:
+    def _on_rtp(self, data: bytes, arrival_ns: int) -> None:
         _, _, seq, timestamp, ssrc = rtp.HEAD(data)
         stream = self._streams.get(ssrc)
         if stream is None:
@@ -314,10 +327,10 @@ class Subscriber:
         receiver = stream.receiver
         receiver.received_packet(seq, timestamp, arrival_ns)
         if receiver.waiting and self._nack_timer is None:
-            self._nack()
+            self._send_nacks()
         self._handler.on_rtp(stream.track, data, arrival_ns)
 
-    def _rtcp(self, data: bytes, arrival_ns: int) -> None:
+    def _on_rtcp(self, data: bytes, arrival_ns: int) -> None:
         for message in rtcp.parse(data):
             if isinstance(message, rtcp.SenderReport):
                 stream = self._streams.get(message.ssrc)
@@ -327,26 +340,26 @@ class Subscriber:
                         stream.track, message.ntp, message.rtp, arrival_ns
                     )
 
-    def _nack(self) -> None:
+    def _send_nacks(self) -> None:
         self._nack_timer = None
         assert self._transport is not None
         now = now_ns()
-        waiting = False
+        has_missing_packets = False
         for stream in self._streams.values():
             receiver = stream.receiver
             # Retransmissions would queue behind the unread packets and be requested repeatedly.
-            due = [] if self._transport.behind else receiver.due_nacks(now)
-            if due:
-                self._transport.send_rtcp(rtcp.nack(OWN_SSRC, receiver.ssrc, due))
+            due_numbers = [] if self._transport.behind else receiver.due_nacks(now)
+            if due_numbers:
+                self._transport.send_rtcp(rtcp.nack(OWN_SSRC, receiver.ssrc, due_numbers))
             if receiver.given_up > stream.given_up:
                 stream.given_up = receiver.given_up
-                self._picture_loss(stream, now)
-            waiting = waiting or receiver.waiting
-        if waiting:
+                self._send_picture_loss(stream, now)
+            has_missing_packets = has_missing_packets or receiver.waiting
+        if has_missing_packets:
             delay = NACK_AGAIN_NS / 4e9  # holes seen since the last round should not wait long
-            self._nack_timer = asyncio.get_running_loop().call_later(delay, self._nack)
+            self._nack_timer = asyncio.get_running_loop().call_later(delay, self._send_nacks)
 
-    def _picture_loss(self, stream: _Stream, now: int) -> None:
+    def _send_picture_loss(self, stream: _Stream, now: int) -> None:
         if self._transport is None or not self._transport.connected:
             return
         if stream.track.kind == "video" and now - stream.asked_keyframe_ns > PLI_AT_MOST_EVERY_NS:
@@ -356,15 +369,20 @@ class Subscriber:
 
 def _offered_tracks(
     description: sdp.Description, mid_to_track_id: Mapping[str, str]
-) -> list[tuple[str, tuple[int, int]]]:
-    tracks = []
+) -> dict[str, _OfferedTrack]:
+    tracks = {}
     for section in description.sections:
         ssrc = negotiation.media_ssrc(section)
-        sends = section.direction in ("sendrecv", "sendonly") and section.port != 0
+        is_sending = section.direction in ("sendrecv", "sendonly") and section.port != 0
         # LiveKit drops a section's mid from the map when its track has gone.
         sid = mid_to_track_id.get(section.mid, "" if mid_to_track_id else section.track)
-        if sends and ssrc is not None and sid and negotiation.received_codec(section) is not None:
-            tracks.append((sid, (ssrc, negotiation.level_id(section))))
+        if (
+            is_sending
+            and ssrc is not None
+            and sid
+            and negotiation.received_codec(section) is not None
+        ):
+            tracks[sid] = _OfferedTrack(ssrc, negotiation.level_id(section))
     return tracks
 
 
@@ -377,10 +395,14 @@ class FeedLag:
 
     def note(self, sent_ns: int, now_ns: int) -> int:
         """Records that a batch was read, and returns how many nanoseconds it waited."""
-        seen = now_ns - sent_ns
+        apparent_delay_ns = now_ns - sent_ns
         drift = (now_ns - self._read_ns) // MAX_DRIFT
-        self._offset_ns = seen if self._offset_ns is None else min(seen, self._offset_ns + drift)
-        self._lag_ns = seen - self._offset_ns
+        self._offset_ns = (
+            apparent_delay_ns
+            if self._offset_ns is None
+            else min(apparent_delay_ns, self._offset_ns + drift)
+        )
+        self._lag_ns = apparent_delay_ns - self._offset_ns
         self._read_ns = now_ns
         return self._lag_ns
 

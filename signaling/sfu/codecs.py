@@ -7,7 +7,29 @@ from dataclasses import dataclass
 
 from signaling.wire.rtp import unwrap
 
-KEPT = 64  # dropped frames remembered for renumbering late packets
+MAX_REMEMBERED_DROPS = 64  # dropped frames remembered for renumbering late packets
+
+# The types of H.264 NAL units (RFC 6184 §5.2).
+NAL_TYPE_MASK = 0x1F
+NAL_SPS = 7  # a sequence parameter set
+NAL_STAP_A = 24  # several units in one packet
+NAL_FU_A = 28  # a fragment of a unit
+FU_START = 0x80  # marks the first fragment
+
+# The flags in the first byte of a VP9 payload descriptor (RFC 9628 §4.2).
+VP9_HAS_PICTURE_ID = 0x80
+VP9_INTER_PREDICTED = 0x40
+VP9_HAS_LAYER_INDICES = 0x20
+VP9_FRAME_START = 0x08
+
+# The flags in the first two bytes of a VP8 payload descriptor (RFC 7741 §4.2).
+VP8_EXTENDED = 0x80
+VP8_PARTITION_START = 0x10
+VP8_HAS_PICTURE_ID = 0x80
+VP8_HAS_TL0 = 0x40
+VP8_HAS_TID_BYTE = 0x30
+
+LONG_PICTURE_ID = 0x80  # in the first byte of a VP8 or VP9 picture id: it has 15 bits, not 7
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,40 +49,40 @@ def parse_vp8(payload: bytes) -> Vp8Descriptor | None:
     size = len(payload)
     if size < 2:
         return None
-    first = payload[0]
-    start = bool(first & 0x10) and not first & 0x0F
-    if not first & 0x80:
+    first_byte = payload[0]
+    start = bool(first_byte & VP8_PARTITION_START) and not first_byte & 0x0F
+    if not first_byte & VP8_EXTENDED:
         return Vp8Descriptor(1, start, None, False, None, None)
     flags = payload[1]
-    at = 2
+    position = 2
     picture_id = None
     long_id = False
     tl0 = None
     tid_byte = None
-    if flags & 0x80:
-        if at >= size:
+    if flags & VP8_HAS_PICTURE_ID:
+        if position >= size:
             return None
-        long_id = bool(payload[at] & 0x80)
+        long_id = bool(payload[position] & LONG_PICTURE_ID)
         if long_id:
-            if at + 1 >= size:
+            if position + 1 >= size:
                 return None
-            picture_id = (payload[at] & 0x7F) << 8 | payload[at + 1]
+            picture_id = (payload[position] & 0x7F) << 8 | payload[position + 1]
         else:
-            picture_id = payload[at]
-        at += 2 if long_id else 1
-    if flags & 0x40:
-        if at >= size:
+            picture_id = payload[position]
+        position += 2 if long_id else 1
+    if flags & VP8_HAS_TL0:
+        if position >= size:
             return None
-        tl0 = payload[at]
-        at += 1
-    if flags & 0x30:
-        if at >= size:
+        tl0 = payload[position]
+        position += 1
+    if flags & VP8_HAS_TID_BYTE:
+        if position >= size:
             return None
-        tid_byte = payload[at]
-        at += 1
-    if at >= size:
+        tid_byte = payload[position]
+        position += 1
+    if position >= size:
         return None
-    return Vp8Descriptor(at, start, picture_id, long_id, tl0, tid_byte)
+    return Vp8Descriptor(position, start, picture_id, long_id, tl0, tid_byte)
 
 
 class Vp8Numbers:
@@ -80,10 +102,10 @@ class Vp8Numbers:
 
     def enter(self, descriptor: Vp8Descriptor) -> None:
         if descriptor.picture_id is not None:
-            # Above any span, so that older pictures have numbers too.
+            # Start one 16-bit cycle up, so that older pictures unwrap to positive numbers.
             self._newest = descriptor.picture_id + (1 << 16)
-            last = self._last_picture if self._last_picture >= 0 else descriptor.picture_id - 1
-            self._picture_offsets = [(0, last + 1 - descriptor.picture_id)]
+            last_id = self._last_picture if self._last_picture >= 0 else descriptor.picture_id - 1
+            self._picture_offsets = [(0, last_id + 1 - descriptor.picture_id)]
         if descriptor.tl0 is not None and self._last_tl0 >= 0:
             self._tl0_offset = self._last_tl0 + 1 - descriptor.tl0
 
@@ -91,11 +113,11 @@ class Vp8Numbers:
         """Notes a dropped picture, so that later picture ids close the gap."""
         if descriptor.picture_id is None:
             return
-        picture = unwrap(descriptor.picture_id, self._newest, _bits(descriptor))
+        picture = unwrap(descriptor.picture_id, self._newest, _picture_id_bits(descriptor))
         if picture > self._newest:
             self._newest = picture
             self._picture_offsets.append((picture + 1, self._picture_offsets[-1][1] - 1))
-            del self._picture_offsets[:-KEPT]
+            del self._picture_offsets[:-MAX_REMEMBERED_DROPS]
 
     def _offset(self, picture: int) -> int:
         for start, offset in reversed(self._picture_offsets):
@@ -107,29 +129,29 @@ class Vp8Numbers:
         """Returns the VP8 descriptor with its picture id and TL0 index renumbered."""
         if descriptor.picture_id is None and descriptor.tl0 is None:
             return payload[: descriptor.size]
-        out = bytearray(payload[: descriptor.size])
-        at = 2
+        header = bytearray(payload[: descriptor.size])
+        position = 2
         if descriptor.picture_id is not None:
-            extended = unwrap(descriptor.picture_id, self._newest, _bits(descriptor))
-            picture = descriptor.picture_id + self._offset(extended)
+            unwrapped_id = unwrap(descriptor.picture_id, self._newest, _picture_id_bits(descriptor))
+            picture = descriptor.picture_id + self._offset(unwrapped_id)
             if descriptor.long_picture_id:
                 picture &= 0x7FFF
-                struct.pack_into("!H", out, at, 0x8000 | picture)
-                at += 2
+                struct.pack_into("!H", header, position, 0x8000 | picture)
+                position += 2
             else:
                 picture &= 0x7F
-                out[at] = picture
-                at += 1
+                header[position] = picture
+                position += 1
             # A reordered older picture must not pull the next `enter` back onto used numbers.
-            if extended >= self._newest or self._last_picture < 0:
-                self._newest = extended
+            if unwrapped_id >= self._newest or self._last_picture < 0:
+                self._newest = unwrapped_id
                 self._last_picture = picture
         if descriptor.tl0 is not None:
-            out[at] = self._last_tl0 = (descriptor.tl0 + self._tl0_offset) & 0xFF
-        return bytes(out)
+            header[position] = self._last_tl0 = (descriptor.tl0 + self._tl0_offset) & 0xFF
+        return bytes(header)
 
 
-def _bits(descriptor: Vp8Descriptor) -> int:
+def _picture_id_bits(descriptor: Vp8Descriptor) -> int:
     return 15 if descriptor.long_picture_id else 7
 
 
@@ -156,17 +178,17 @@ def _h264_keyframe(payload: bytes) -> bool:
     """
     if not payload:
         return False
-    kind = payload[0] & 31
-    if kind == 24:
-        at = 1
-        while at + 2 < len(payload):
-            if payload[at + 2] & 31 == 7:
+    nal_type = payload[0] & NAL_TYPE_MASK
+    if nal_type == NAL_STAP_A:
+        position = 1
+        while position + 2 < len(payload):
+            if payload[position + 2] & NAL_TYPE_MASK == NAL_SPS:
                 return True
-            at += 2 + int.from_bytes(payload[at : at + 2], "big")
+            position += 2 + int.from_bytes(payload[position : position + 2], "big")
         return False
-    if kind == 28 and len(payload) > 1:
-        return payload[1] & 31 == 7 and bool(payload[1] & 0x80)
-    return kind == 7
+    if nal_type == NAL_FU_A and len(payload) > 1:
+        return payload[1] & NAL_TYPE_MASK == NAL_SPS and bool(payload[1] & FU_START)
+    return nal_type == NAL_SPS
 
 
 def _vp9_keyframe(payload: bytes) -> bool:
@@ -174,11 +196,14 @@ def _vp9_keyframe(payload: bytes) -> bool:
 
     The higher layers of a key picture are not inter-predicted either, but build on the lowest.
     """
-    if not payload or payload[0] & 0x40 or not payload[0] & 0x08:
+    if not payload or payload[0] & VP9_INTER_PREDICTED or not payload[0] & VP9_FRAME_START:
         return False
-    if not payload[0] & 0x20:  # no layer indices
+    if not payload[0] & VP9_HAS_LAYER_INDICES:
         return True
-    at = 1
-    if payload[0] & 0x80:
-        at += 2 if len(payload) > 1 and payload[1] & 0x80 else 1
-    return at < len(payload) and not payload[at] >> 1 & 7
+    position = 1
+    if payload[0] & VP9_HAS_PICTURE_ID:
+        position += 2 if len(payload) > 1 and payload[1] & LONG_PICTURE_ID else 1
+    if position >= len(payload):
+        return False
+    spatial_layer = payload[position] >> 1 & 7
+    return spatial_layer == 0

@@ -27,7 +27,7 @@ REPORT_INTERVAL = 0.2  # seconds over which sender reports are batched
 REPORTS = 40  # sender reports in one packet
 OVERSHOOT = 1.3  # times the budget, above which a layer is stopped before the smaller one has come
 LONG_ROUTE = 0.1  # seconds of round trip from which a first picture must not wait for a repair
-THINNEST = 40_000  # bit/s, the budget of the thinnest link that is supported
+MIN_BUDGET = 40_000  # bit/s, the budget of the thinnest link that is supported
 SPEAKER_HOLD = 5.0  # seconds of others' speech until somebody counts as a listener again
 PAUSE_NOTICE_DELAY = 1.0  # seconds a picture must be paused before the client is told
 
@@ -55,22 +55,22 @@ class Downlink:
         self._red_policy = RedPolicy()
         self._compact = CompactAudio()
         self._speaking: Set[str] = frozenset()
-        self._heard: dict[str, float] = {}  # when those who speak were last heard
-        self._spoke: Set[str] = frozenset()  # recent speakers, whose video is shed last
-        self._yields = ShedLevel.NONE
+        self._last_heard_at: dict[str, float] = {}  # by the speaker's track
+        self._recent_speakers: Set[str] = frozenset()  # their video is shed last
+        self._shed_level = ShedLevel.NONE
         self._next_choice = self._next_report = 0.0
         self._octets = 0
         self._octets_at = 0.0
-        self._sending = 0.0
+        self._send_rate = 0.0
         self.round_trip = 0.0  # seconds, the longest that is known
         self.worst_loss = 0.0  # of any track, as last reported
-        self._counted = self._log.counter[0]
-        self._need = 0.0
+        self._last_counter = self._log.counter[0]
+        self._needed_rate = 0.0
         self._long_route = False
-        self._settled: tuple[object, ...] | None = None  # the inputs of the current layer selection
-        self._settled_at = 0.0
-        self._by_frames = False  # a preference limits the frame rate
-        self.idle_until = 0.0  # before which `tick` has nothing to do
+        self._selection_inputs: tuple[object, ...] | None = None  # None forces a new selection
+        self._selected_at = 0.0
+        self._limits_frame_rate = False
+        self.idle_until = 0.0  # `tick` has nothing to do before this time
         self.unlimited = False
         self.ready = False
         self.crowded = False  # the process has many connections
@@ -114,7 +114,7 @@ class Downlink:
         return entry.down if entry is not None else None
 
     def remove(self, track_sid: str) -> None:
-        self._heard.pop(track_sid, None)
+        self._last_heard_at.pop(track_sid, None)
         entry = self._entries.pop(track_sid, None)
         if entry is not None:
             self._by_ssrc.pop(entry.down.ssrc, None)
@@ -149,18 +149,18 @@ class Downlink:
 
     def _note_rate_limits(self) -> None:
         """Notes requested frame-rate limits; one on an audio track means low-bitrate audio."""
-        limited = {e.down.source.kind for e in self._entries.values() if e.preference.frames}
-        self._by_frames = "video" in limited
-        self._compact.requested = "audio" in limited and not self.unlimited
+        limited_kinds = {e.down.source.kind for e in self._entries.values() if e.preference.frames}
+        self._limits_frame_rate = "video" in limited_kinds
+        self._compact.requested = "audio" in limited_kinds and not self.unlimited
 
     def _invalidate(self) -> None:
         """Forces a new layer selection, because one of its inputs has changed."""
-        self._settled = None
+        self._selection_inputs = None
         self.idle_until = 0.0
 
     def speaking(self, track_sids: Set[str]) -> None:
         """Sets the active speakers' tracks, which get priority when bandwidth is short."""
-        if self._yields and track_sids != self._speaking:
+        if self._shed_level and track_sids != self._speaking:
             self.idle_until = 0.0
         self._speaking = track_sids
 
@@ -169,8 +169,8 @@ class Downlink:
         self.late = late
         if late and shed_level:
             self._estimator.note_local_delay(now)
-        if shed_level != self._yields:
-            self._yields = shed_level
+        if shed_level != self._shed_level:
+            self._shed_level = shed_level
             self._invalidate()
             self._next_choice = 0.0
 
@@ -182,8 +182,10 @@ class Downlink:
         entry = self._entries.get(track_sid)
         if entry is None:
             return OFF
-        needed = entry.down.current if self.unlimited else None
-        return max(self._yields.cap(entry.wanted), needed.index if needed else OFF)
+        recorded_layer = entry.down.current if self.unlimited else None
+        return max(
+            self._shed_level.cap(entry.wanted), recorded_layer.index if recorded_layer else OFF
+        )
 
     def on_rtcp(self, item: rtcp.Item, now: float) -> None:
         match item:
@@ -194,12 +196,12 @@ class Downlink:
                 if down is not None:
                     down.on_report(item, now)
                     if down.source.kind == "video" and not self._estimator.trusted(now):
-                        self._remb.on_loss(item.lost, self._sending, now)
+                        self._remb.on_loss(item.lost, self._send_rate, now)
             case rtcp.Nack():
                 down = self._by_ssrc.get(item.ssrc)
                 # Retransmitting video to everybody would prolong our lag; clients repeat the NACK.
-                spared = self.late and not self.unlimited
-                if down is not None and not (spared and down.source.kind == "video"):
+                skips_video = self.late and not self.unlimited
+                if down is not None and not (skips_video and down.source.kind == "video"):
                     down.playout.on_nack(item.seqs, self._estimator.round_trip, now)
                     down.update_playout(now)
                     down.on_nack(item.seqs, now)
@@ -209,7 +211,7 @@ class Downlink:
                     down.on_keyframe_request()
                     down.source.request_keyframes(now)
             case rtcp.Estimate():
-                self._remb.on_estimate(item.bitrate, self._sending, now)
+                self._remb.on_estimate(item.bitrate, self._send_rate, now)
             case rtcp.SenderReport():
                 pass
             case _:
@@ -224,8 +226,8 @@ class Downlink:
 
     def _go_idle(self, now: float) -> None:
         ceiling = None if self.worst_loss else self._estimator.stable_below(now)
-        seldom = self._yields or (self.crowded and ceiling is not None)
-        self.idle_until = now + (LONG_IDLE if seldom and not self.unlimited else IDLE)
+        can_idle_long = self._shed_level or (self.crowded and ceiling is not None)
+        self.idle_until = now + (LONG_IDLE if can_idle_long and not self.unlimited else IDLE)
         if self._reader is not None and ceiling is not None:
             self._reader.gather(ceiling, self._estimator.latest)
 
@@ -263,9 +265,9 @@ class Downlink:
             for entry in self._entries.values():
                 entry.down.double(now)
         self._pacer.run(now)
-        following = self._log.counter[0]
-        self._estimator.tick(following - self._counted, now)
-        self._counted = following
+        counter = self._log.counter[0]
+        self._estimator.tick(counter - self._last_counter, now)
+        self._last_counter = counter
         if self.ready and not self.unlimited:
             self._probe(now)
         if now >= self._next_report:
@@ -275,7 +277,7 @@ class Downlink:
             self._next_choice = now + CHOOSE_INTERVAL
             self._remb.tick(now)
             self.choose(now)
-            if self._settled is not None and self._pacer.rate is None:
+            if self._selection_inputs is not None and self._pacer.rate is None:
                 self._go_idle(now)
 
     def _update_stats(self, now: float) -> None:
@@ -292,7 +294,7 @@ class Downlink:
                 loss = down.loss
             if down.round_trip > round_trip:
                 round_trip = down.round_trip
-        self._sending = max(0, octets - self._octets) * 8 / (now - self._octets_at)
+        self._send_rate = max(0, octets - self._octets) * 8 / (now - self._octets_at)
         self._octets = octets
         self._octets_at = now
         self.worst_loss = loss
@@ -313,7 +315,7 @@ class Downlink:
         estimator = self._estimator
         log = self._log
         if estimator.probe is None:
-            target = estimator.probe_due(self._need, now)
+            target = estimator.probe_due(self._needed_rate, now)
             if target is None:
                 return
             estimator.begin_probe(target, log.counter[0], now)
@@ -339,53 +341,62 @@ class Downlink:
         budget = self.budget(now)
         self._pacer.rate = budget
         speaking = self._speaking if budget is not None else None
-        if self._yields:
+        if self._shed_level:
             self._note_speakers(now)
-        basis = (budget, self._estimator.lossy, speaking, self._yields and self._spoke)
-        measured = budget is not None or self._by_frames
-        if basis == self._settled and not (
-            measured and now - self._settled_at >= REALLOCATE_INTERVAL
+        basis = (
+            budget,
+            self._estimator.lossy,
+            speaking,
+            self._shed_level and self._recent_speakers,
+        )
+        uses_rates = budget is not None or self._limits_frame_rate
+        if basis == self._selection_inputs and not (
+            uses_rates and now - self._selected_at >= REALLOCATE_INTERVAL
         ):
             return  # most of the time nothing has changed
         entries = self._entries.values()
-        before = [entry.shown for entry in entries]
+        old_options = [entry.shown for entry in entries]
         if budget is None:
             self._choose_unlimited(now)
         else:
             self._allocate(budget, now)
         # The current layers affect the next choice, and a pause is announced after a delay.
-        settled = budget is None or all(map(_same, before, (entry.shown for entry in entries)))
-        settled = settled and all(e.paused or e.short_since is None for e in entries)
+        is_stable = budget is None or all(
+            map(_is_same_layer, old_options, (entry.shown for entry in entries))
+        )
+        is_stable = is_stable and all(e.paused or e.short_since is None for e in entries)
         # On a long route video moves up to larger layers with time.
-        growing = self._long_route and any(self._grows(entry, now) for entry in entries)
-        self._settled = basis if settled and not growing else None
-        self._settled_at = now
+        will_grow = self._long_route and any(self._will_move_up(entry, now) for entry in entries)
+        self._selection_inputs = basis if is_stable and not will_grow else None
+        self._selected_at = now
 
     def _choose_audio(self, now: float) -> None:
         """Turns low-bitrate audio and audio redundancy (RED) on or off, by bandwidth and loss."""
         estimator = self._estimator
         compact = self._compact
         red = self._red_policy
-        before = (compact.on, red.on)
-        trusted = estimator.trusted(now)
-        loss = estimator.loss if trusted else self.worst_loss
+        old_modes = (compact.on, red.on)
+        has_feedback = estimator.trusted(now)
+        loss = estimator.loss if has_feedback else self.worst_loss
         if compact.on:
             loss = max(loss, self.worst_loss)  # the estimator may see too few packets to tell
-            if trusted and loss > LOSSY and self._sending < VOICE_RATE:
-                estimator.assume(THINNEST, now)  # probes must show that there is room for RED
+            if has_feedback and loss > LOSSY and self._send_rate < VOICE_RATE:
+                estimator.assume(MIN_BUDGET, now)  # probes must show that there is room for RED
         # The limit outlasts a silence, in which there is no feedback and so no budget.
         compact.update(None if self.unlimited else estimator.limit, loss, now)
         red.update(loss, estimator.limit if compact.thin else self.budget(now), now)
-        if before != (compact.on, red.on):
-            self._settled = None
+        if old_modes != (compact.on, red.on):
+            self._selection_inputs = None
             for entry in self._entries.values():
                 entry.down.send_red = red.on
 
     def _note_speakers(self, now: float) -> None:
         """Updates the set of recent speakers, whose video stays on under server overload."""
-        self._heard |= dict.fromkeys(self._speaking, now)
-        last = max(self._heard.values(), default=now)
-        self._spoke = frozenset(sid for sid, at in self._heard.items() if last - at < SPEAKER_HOLD)
+        self._last_heard_at |= dict.fromkeys(self._speaking, now)
+        last = max(self._last_heard_at.values(), default=now)
+        self._recent_speakers = frozenset(
+            sid for sid, at in self._last_heard_at.items() if last - at < SPEAKER_HOLD
+        )
 
     def _requested_layers(self, now: float) -> list[tuple[str, Subscription, int]]:
         """Sets all audio targets, stops unwanted video, and returns the other video tracks with the
@@ -396,7 +407,7 @@ class Downlink:
             down = entry.down
             if not down.bound:
                 continue
-            heard = track_sid in self._spoke or down.source.screen
+            has_priority = track_sid in self._recent_speakers or down.source.screen
             if down.source.kind == "audio":
                 down.accept_joined(not (self.unlimited or down.send_red))
                 down.send_audio(self._compact, not entry.preference.disabled)
@@ -405,34 +416,40 @@ class Downlink:
             elif entry.wanted == OFF:
                 self._show(track_sid, entry, None, None, now)
             elif self.unlimited:
-                videos.append((track_sid, entry, self._yields.cap(entry.wanted)))
-            elif self._yields >= ShedLevel.SPEAKERS_ONLY and not heard:
+                videos.append((track_sid, entry, self._shed_level.cap(entry.wanted)))
+            elif self._shed_level >= ShedLevel.SPEAKERS_ONLY and not has_priority:
                 self._note_paused(track_sid, entry, True, now)
                 self._show(track_sid, entry, None, None, now)
             else:
-                shed_level = self._yields > (ShedLevel.SMALL_LISTENERS if heard else ShedLevel.NONE)
-                small = self._estimator.lossy or shed_level or self._opening(entry, now)
-                small = small and not down.source.muted
-                videos.append((track_sid, entry, 0 if small else entry.wanted))
+                is_shed = self._shed_level > (
+                    ShedLevel.SMALL_LISTENERS if has_priority else ShedLevel.NONE
+                )
+                needs_smallest = (
+                    self._estimator.lossy or is_shed or self._is_starting_slowly(entry, now)
+                )
+                needs_smallest = needs_smallest and not down.source.muted
+                videos.append((track_sid, entry, 0 if needs_smallest else entry.wanted))
         return videos
 
     def _choose_unlimited(self, now: float) -> None:
         """Gives every track the requested layer."""
-        self._need = float("inf")  # the required bitrate is not known yet
+        self._needed_rate = float("inf")  # the required bitrate is not known yet
         self._pacer.run(now)  # before anything newer goes out
         for track_sid, entry, wanted in self._requested_layers(now):
             if entry.short_since is not None or entry.paused:
                 self._note_paused(track_sid, entry, False, now)
             self._show(track_sid, entry, Option(*entry.best(wanted, now), 0.0), None, now)
             # A camera that is just starting sends a keyframe on every layer anyway.
-            free = wanted == entry.wanted and not (self.unlimited or self._opening(entry, now))
-            entry.down.standby(wanted, free and any(entry.down.source.alive(now)))
+            takes_any_layer = wanted == entry.wanted and not (
+                self.unlimited or self._is_starting_slowly(entry, now)
+            )
+            entry.down.standby(wanted, takes_any_layer and any(entry.down.source.alive(now)))
 
-    def _grows(self, entry: Subscription, now: float) -> bool:
+    def _will_move_up(self, entry: Subscription, now: float) -> bool:
         source = entry.down.source
-        return entry.shown is not None and not source.muted and self._opening(entry, now)
+        return entry.shown is not None and not source.muted and self._is_starting_slowly(entry, now)
 
-    def _opening(self, entry: Subscription, now: float) -> bool:
+    def _is_starting_slowly(self, entry: Subscription, now: float) -> bool:
         """Whether the video is just starting, on a route where retransmission is slow."""
         return self._long_route and entry.starting(self.round_trip, now)
 
@@ -443,19 +460,23 @@ class Downlink:
             for track_sid, entry, wanted in self._requested_layers(now)
         ]
         audio = sum(entry.audio_rate(now) for entry in self._entries.values())
-        self._need = audio + sum(demand.options[-1].cost for demand in demands)
+        self._needed_rate = audio + sum(demand.options[-1].cost for demand in demands)
         if self._compact.thin:
-            self._need = max(self._need, WIDE)  # that compact audio fits must not lift the limit
-        chosen = allocate(demands, budget, audio)
+            self._needed_rate = max(
+                self._needed_rate, WIDE
+            )  # that compact audio fits must not lift the limit
+        option_by_track = allocate(demands, budget, audio)
         for demand in demands:
             entry = self._entries[demand.track_sid]
-            index = chosen[demand.track_sid]
+            index = option_by_track[demand.track_sid]
             self._note_paused(demand.track_sid, entry, index is None, now)
             option = None if index is None else demand.options[index]
             self._show(demand.track_sid, entry, option, budget, now)
 
-    def _note_paused(self, track_sid: str, entry: Subscription, short: bool, now: float) -> None:
-        if not short:
+    def _note_paused(
+        self, track_sid: str, entry: Subscription, lacks_bandwidth: bool, now: float
+    ) -> None:
+        if not lacks_bandwidth:
             entry.short_since = None
         elif entry.short_since is None:
             entry.short_since = now
@@ -479,7 +500,7 @@ class Downlink:
         if entry.shown is None:
             entry.shown_since = now
         entry.shown = option
-        before = down.target
+        old_target = down.target
         down.pacer = self._pacer if budget is not None else None
         if budget is not None:
             down.standby(OFF)
@@ -496,7 +517,7 @@ class Downlink:
             and rate(LayerState(True, current.bitrate), current.index) > OVERSHOOT * budget
         )
         down.set_target(layer, at_once)
-        if down.target is not None and down.target is not before:
+        if down.target is not None and down.target is not old_target:
             down.source.request_keyframes(now)
 
     def close(self) -> None:
@@ -504,7 +525,7 @@ class Downlink:
             self.remove(track_sid)
 
 
-def _same(before: Option | None, after: Option | None) -> bool:
+def _is_same_layer(before: Option | None, after: Option | None) -> bool:
     if before is None or after is None:
         return before is after
     return (before.layer, before.temporal) == (after.layer, after.temporal)

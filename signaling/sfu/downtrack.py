@@ -27,13 +27,14 @@ SOUND_INTERVAL = 0.02  # seconds of audio in a packet
 # played before all that follows, which would then be late for seconds.
 MAX_AUDIO_AGE = 10
 MAX_COMPACT_AGE = 5  # the same for the longer packets of compact audio, round trip included
-# Streams begin in the lower half of the numbers. A receiver takes the first that it gets for one
-# before any wrap (RFC 3711 §3.3.1); if those before a wrap are lost, it decrypts nothing more.
+# A stream's first sequence number is in the lower half of the range. An SRTP receiver assumes that
+# the numbers have not wrapped before its first packet (RFC 3711 §3.3.1). If all the packets before
+# an early wrap were lost, it could not decrypt any of the later ones.
 MAX_FIRST = 0x7FFF
 DUPLICATE_WINDOW = 0.15  # seconds from the first packet on: the first keyframe and its successors
 RECENT = 128  # packets back from the newest that are resent without a NACK
 SKIPPED_AFTER = 0.1  # seconds past the playout delay by which a later frame has been played
-PASSED_ON = (rtp.AUDIO_LEVEL, rtp.ABS_CAPTURE_TIME, rtp.DEPENDENCY)
+FORWARDED_EXTENSIONS = (rtp.AUDIO_LEVEL, rtp.ABS_CAPTURE_TIME, rtp.DEPENDENCY)
 
 
 class DownTrack:
@@ -59,16 +60,16 @@ class DownTrack:
         self.current: Layer | None = None
         self.target: Layer | None = None
         self._standby_layers: list[Layer] = []
-        self._awaited: Layer | None = None
-        self._overdue = False  # the target layer's keyframe is a second or more late
-        self._wanted = OFF
+        self._last_awaited_layer: Layer | None = None
+        self._keyframe_overdue = False  # the target layer's keyframe is a second or more late
+        self._wanted_index = OFF
         self._any_layer = False
         self.compact: CompactStream | None = None
         self.resent = 0
         self.bound = False
         self.began: float | None = None  # when the first picture or audio went out
-        self._by_rtx = False
-        self._doubled = 0  # the number after the last one sent twice
+        self._uses_rtx = False
+        self._next_seq_to_double = 0
         self.outlet = media_path.outlet(ssrc, RING[source.kind], send, log)
         self.temporal = self.outlet.temporal
         self._state = self.outlet.state
@@ -80,8 +81,8 @@ class DownTrack:
         self._waiting: set[int] = set()  # numbers whose retransmission waits for the pacer
         self._log = log
         self._transport_cc = self._send_time = 0
-        self._passed: list[tuple[int, int]] = []
-        self._redundant = 0  # the RED payload type, if the subscriber negotiated it
+        self._extension_id_pairs: list[tuple[int, int]] = []
+        self._red_payload_type = 0  # 0 unless the subscriber negotiated RED
         self.send_red = False
         self._clock: SenderClock | None = None
         self._source_ssrc: int | None = None
@@ -132,30 +133,32 @@ class DownTrack:
             return
         red = self.source.red
         if redundant and red is not None:
-            self._redundant = payload_type
+            self._red_payload_type = payload_type
             payload_type = red.inner
         self.payload_type = payload_type
-        incoming = self.source.extension_ids
-        outgoing = {uri: number for uri, number in extensions.items() if 0 < number < 256}
-        self._passed = [
-            (outgoing[uri], incoming[uri])
-            for uri in PASSED_ON
-            if uri in outgoing and 0 < incoming.get(uri, 0) < 256
+        publisher_ids = self.source.extension_ids
+        subscriber_ids = {uri: number for uri, number in extensions.items() if 0 < number < 256}
+        self._extension_id_pairs = [
+            (subscriber_ids[uri], publisher_ids[uri])
+            for uri in FORWARDED_EXTENSIONS
+            if uri in subscriber_ids and 0 < publisher_ids.get(uri, 0) < 256
         ]
         # With transport-cc receivers make no use of the send time.
-        self._transport_cc = outgoing.get(rtp.TRANSPORT_CC, 0)
-        self._send_time = 0 if self._transport_cc else outgoing.get(rtp.ABS_SEND_TIME, 0)
+        self._transport_cc = subscriber_ids.get(rtp.TRANSPORT_CC, 0)
+        self._send_time = 0 if self._transport_cc else subscriber_ids.get(rtp.ABS_SEND_TIME, 0)
         self._configure(payload_type)
         if rtx is not None and 0 <= rtx < 128 and self.rtx_ssrc:
             self.outlet.enable_rtx(self.rtx_ssrc, rtx, self.rtx_ssrc & MAX_FIRST)
-            self._by_rtx = True
+            self._uses_rtx = True
             # Without RTX a packet must be resent byte for byte, so its header cannot change.
-            self._playout_id = outgoing.get(rtp.PLAYOUT_DELAY, 0)
+            self._playout_id = subscriber_ids.get(rtp.PLAYOUT_DELAY, 0)
         self.bound = True
 
     def _configure(self, payload_type: int) -> None:
         self.payload_type = payload_type
-        self.outlet.configure(payload_type, self._passed, self._send_time, self._transport_cc)
+        self.outlet.configure(
+            payload_type, self._extension_id_pairs, self._send_time, self._transport_cc
+        )
 
     @property
     def audio_layer(self) -> Layer:
@@ -163,20 +166,20 @@ class DownTrack:
         if self.compact is not None:
             return self.compact.layer
         red = self.source.red
-        whole = self._redundant and self.send_red and red is not None
-        return red.whole if whole and red is not None else self.source.layers[0]
+        uses_red = self._red_payload_type and self.send_red and red is not None
+        return red.whole if uses_red and red is not None else self.source.layers[0]
 
     def send_audio(self, link: CompactAudio, wanted: bool) -> None:
         """Sends an audio track in the form that suits the link, or stops it."""
-        compact = wanted and link.on and self.source.codec == "opus"
-        redundant = bool(self._redundant and self.send_red)
-        if self.compact is not None and not (compact and self.compact.redundant == redundant):
+        uses_compact = wanted and link.on and self.source.codec == "opus"
+        uses_red = bool(self._red_payload_type and self.send_red)
+        if self.compact is not None and not (uses_compact and self.compact.redundant == uses_red):
             self.compact.close()
             self.compact = None
-        if compact and self.compact is None:
-            self.compact = CompactStream(self.source, link, redundant)
+        if uses_compact and self.compact is None:
+            self.compact = CompactStream(self.source, link, uses_red)
         # The old form would deliver the frames of the first compact packet a second time.
-        self.set_target(self.audio_layer if wanted else None, at_once=compact)
+        self.set_target(self.audio_layer if wanted else None, at_once=uses_compact)
 
     def accept_joined(self, joins: bool) -> None:
         """Sets whether plain Opus comes in longer packets while the engine sheds load."""
@@ -196,7 +199,7 @@ class DownTrack:
         if self.target is not None and self.target is not self.current:
             self.target.detach(self)
         self.target = layer
-        self._overdue = False
+        self._keyframe_overdue = False
         if layer is None:
             self.standby(OFF)
             self._stop()
@@ -213,17 +216,17 @@ class DownTrack:
         publisher answers keyframe requests. With `any_layer`, video starts on whichever layer has a
         keyframe first, and takes each step towards the target.
         """
-        self._wanted = wanted
+        self._wanted_index = wanted
         self._any_layer = any_layer
         self._update_standby()
 
     def standby_on_lower(self) -> None:
         """Accepts intermediate layers once the target's keyframe is overdue; call each second."""
-        awaited = self.target if self.target is not self.current else None
-        if awaited is not None and awaited is self._awaited:
-            self._overdue = True
+        awaited_layer = self.target if self.target is not self.current else None
+        if awaited_layer is not None and awaited_layer is self._last_awaited_layer:
+            self._keyframe_overdue = True
             self._update_standby()
-        self._awaited = awaited
+        self._last_awaited_layer = awaited_layer
 
     def _update_standby(self) -> None:
         target = self.target
@@ -232,10 +235,12 @@ class DownTrack:
         if target is None or len(layers) == 1:
             self._set_standby([])
             return
-        better = current.index + 1 if current is not None else 0
-        lower = layers[better : target.index] if self._any_layer or self._overdue else []
-        top = len(layers) if self._any_layer and current is None else self._wanted
-        self._set_standby([*lower, *layers[target.index + 1 : top + 1]])
+        next_index = current.index + 1 if current is not None else 0
+        lower_layers = (
+            layers[next_index : target.index] if self._any_layer or self._keyframe_overdue else []
+        )
+        top_index = len(layers) if self._any_layer and current is None else self._wanted_index
+        self._set_standby([*lower_layers, *layers[target.index + 1 : top_index + 1]])
 
     def _set_standby(self, layers: list[Layer]) -> None:
         """Sets the layers, other than the current one, whose next keyframe causes a switch."""
@@ -253,7 +258,7 @@ class DownTrack:
         if layer in self._standby_layers:
             self._standby_layers.remove(layer)
         target = self.target
-        if target is not None and target.index < layer.index <= self._wanted:
+        if target is not None and target.index < layer.index <= self._wanted_index:
             target.detach(self)
             self.target = layer
         self._update_standby()
@@ -292,10 +297,10 @@ class DownTrack:
             first = packet.seq & MAX_FIRST
             state.last_seq = first - 1
             self.began = now
-            self._doubled = first
+            self._next_seq_to_double = first
         elif layer.ssrc != self._source_ssrc:
             offset = self._map_time(layer, clock, packet.timestamp, now)
-        if self._redundant:
+        if self._red_payload_type:
             self._switch_red(layer)
         self.current = layer
         self._switched_to(layer)
@@ -306,11 +311,11 @@ class DownTrack:
         """Switches between RED and plain audio, which have different payload types."""
         red = self.source.red
         if red is not None:
-            redundant = self.compact.redundant if self.compact else layer is red.whole
-            wanted = self._redundant if redundant else red.inner
-            if wanted != self.payload_type:
+            uses_red = self.compact.redundant if self.compact else layer is red.whole
+            payload_type = self._red_payload_type if uses_red else red.inner
+            if payload_type != self.payload_type:
                 self.outlet.forget()  # a number is never sent again under another type
-                self._configure(wanted)
+                self._configure(payload_type)
 
     def _map_time(self, layer: Layer, clock: SenderClock | None, timestamp: int, now: float) -> int:
         """Returns the offset (mod 2^32) that keeps RTP time continuous across a layer switch.
@@ -319,16 +324,18 @@ class DownTrack:
         """
         rate = self.source.clock_rate
         state = self._state
-        elapsed = max(1, int((now - state.last_sent) * rate))
-        guess: int = state.last_time + elapsed
+        elapsed_ticks = max(1, int((now - state.last_sent) * rate))
+        new_timestamp: int = state.last_time + elapsed_ticks
         if clock is not None and layer.clock is not None:
-            since = rtp.unwrap(timestamp, layer.clock.rtp, 32) - layer.clock.rtp
-            ntp = layer.clock.ntp + (since << 32) // rate
-            exact = clock.rtp + ((ntp - clock.ntp) * rate >> 32) + state.time_offset
-            ahead = rtp.unwrap(exact & 0xFFFFFFFF, state.last_time, 32) - state.last_time
-            if 0 < ahead < elapsed + rate:
-                guess = state.last_time + ahead
-        return guess - timestamp & 0xFFFFFFFF
+            ticks_since_report = rtp.unwrap(timestamp, layer.clock.rtp, 32) - layer.clock.rtp
+            ntp = layer.clock.ntp + (ticks_since_report << 32) // rate
+            exact_timestamp = clock.rtp + ((ntp - clock.ntp) * rate >> 32) + state.time_offset
+            step_ticks = (
+                rtp.unwrap(exact_timestamp & 0xFFFFFFFF, state.last_time, 32) - state.last_time
+            )
+            if 0 < step_ticks < elapsed_ticks + rate:
+                new_timestamp = state.last_time + step_ticks
+        return new_timestamp - timestamp & 0xFFFFFFFF
 
     def forward(self, packet: Packet, seq: int, vp8: Vp8Descriptor | None, now: float) -> None:
         """Forwards one packet through the pacer. Unpaced tracks are served by the fanout."""
@@ -381,28 +388,38 @@ class DownTrack:
                 reports.round_trip = max(0.0, now - sent - report.delay)
 
     def on_nack(self, seqs: tuple[int, ...], now: float) -> None:
-        sound = self.source.kind == "audio"
-        newest = self._state.last_seq
-        useful = min(STALE, MAX_AUDIO_AGE + round(self.round_trip / SOUND_INTERVAL))
-        if self.compact is not None:
-            useful = MAX_COMPACT_AGE
-        elif self._state.joins and (samples := self.source.layers[0].fanout.state.join_samples):
-            useful = round(useful * SOUND_INTERVAL * self.source.clock_rate / samples)
-        beyond_repair = len(seqs) > MAX_RESENDS
+        is_audio = self.source.kind == "audio"
+        newest_seq = self._state.last_seq
+        max_audio_age = self._max_audio_age()
+        needs_keyframe = len(seqs) > MAX_RESENDS
         for seq in seqs:
-            if sound and newest - seq & 0xFFFF > useful:
+            if is_audio and newest_seq - seq & 0xFFFF > max_audio_age:
                 continue
             size = self.outlet.kept(seq)
-            times = self._limiter.ask(seq, now, self.round_trip) if size >= 0 else 0
-            if times and seq not in self._waiting:
-                self._waiting.add(seq)
-                # A limited link has no room for two copies.
-                for _ in range(2 if times >= DUPLICATE_AFTER and self._pacer is None else 1):
-                    self._pace(size, lambda at, seq=seq: self._resend(seq, at), now)  # type: ignore[misc]
-            beyond_repair = beyond_repair or times == KEYFRAME_AFTER
-        if beyond_repair and not sound:
+            request_count = self._limiter.ask(seq, now, self.round_trip) if size >= 0 else 0
+            if request_count and seq not in self._waiting:
+                self._queue_resend(seq, size, request_count, now)
+            needs_keyframe = needs_keyframe or request_count == KEYFRAME_AFTER
+        if needs_keyframe and not is_audio:
             self.on_keyframe_request()
             self.source.request_keyframes(now)
+
+    def _max_audio_age(self) -> int:
+        """Returns the age, in packets, up to which lost audio is worth retransmitting."""
+        if self.compact is not None:
+            return MAX_COMPACT_AGE
+        max_age = min(STALE, MAX_AUDIO_AGE + round(self.round_trip / SOUND_INTERVAL))
+        if self._state.joins and (samples := self.source.layers[0].fanout.state.join_samples):
+            # Joined packets are longer, so fewer of them cover the same time.
+            return round(max_age * SOUND_INTERVAL * self.source.clock_rate / int(samples))
+        return max_age
+
+    def _queue_resend(self, seq: int, size: int, request_count: int, now: float) -> None:
+        self._waiting.add(seq)
+        # A limited link has no room for two copies.
+        copy_count = 2 if request_count >= DUPLICATE_AFTER and self._pacer is None else 1
+        for _ in range(copy_count):
+            self._pace(size, lambda send_time: self._resend(seq, send_time), now)
 
     def update_playout(self, now: float) -> None:
         """Writes the playout delay into later packets. Clients keep the last one they received."""
@@ -420,17 +437,17 @@ class DownTrack:
         if not (self._playout_id and self._transport_cc):
             return
         log = self._log
-        newest = self._state.last_seq
-        since = now - self.playout.seconds - SKIPPED_AFTER
-        for back in range(RECENT):
-            seq = newest - back & 0xFFFF
+        newest_seq = self._state.last_seq
+        oldest_playable_at = now - self.playout.seconds - SKIPPED_AFTER
+        for age in range(RECENT):
+            seq = newest_seq - age & 0xFFFF
             number = self.outlet.number(seq)
             if number is None:
                 continue
-            if log.sent_at(number) < since:
+            if log.sent_at(number) < oldest_playable_at:
                 return
-            lost = log.lost(number) and log.lost(self._copies.get(seq, number))
-            if lost and self._limiter.ask(seq, now, self.round_trip, counted=False):
+            is_lost = log.lost(number) and log.lost(self._copies.get(seq, number))
+            if is_lost and self._limiter.ask(seq, now, self.round_trip, counted=False):
                 self._resend(seq, now)
 
     def _resend(self, seq: int, now: float) -> None:
@@ -451,13 +468,13 @@ class DownTrack:
             return
         # A limited link has no room for copies. Without RTX a copy would appear in the client's
         # feedback as a reordered packet.
-        if self._pacer is not None or not self._by_rtx:
+        if self._pacer is not None or not self._uses_rtx:
             return
         following = self._state.last_seq + 1
-        for number in range(self._doubled, following):
+        for number in range(self._next_seq_to_double, following):
             self._limiter.sent_early(number & 0xFFFF, now)
             self._resend(number & 0xFFFF, now)
-        self._doubled = following
+        self._next_seq_to_double = following
 
     def on_keyframe_request(self) -> None:
         """Marks the current layer as needing a keyframe, at the subscriber's request."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Protocol
+from typing import NamedTuple, Protocol
 
 from signaling.sfu import media_path
 from signaling.sfu.codecs import Vp8Descriptor, is_keyframe, parse_vp8
@@ -20,11 +20,11 @@ SILENT = 0.8  # seconds without a packet after which a layer counts as stopped
 # Smoothing of a layer's bitrate: seconds between samples, and the weight of a rising and a falling
 # one. A camera that stalls for a moment must not make its large layer seem cheap.
 RATE_INTERVAL = 0.09
-RISE = 0.3
-FALL = 0.02
+RISE_WEIGHT = 0.3
+FALL_WEIGHT = 0.02
 KEYFRAME_INTERVAL = 0.5  # seconds between keyframe requests for one layer
 STALE = 30  # packets of audio, 0.6 s, behind the newest: repeating them would only add delay
-PATIENCE = 0.06  # seconds that held audio frames wait for the next one
+MAX_JOIN_WAIT = 0.06  # seconds that held audio frames wait for the next one
 RING = {"video": 512, "audio": 128}  # packets kept for retransmission: over a second of each
 
 
@@ -63,6 +63,11 @@ class SenderClock:
     arrival: float
 
 
+class _PacketCounts(NamedTuple):
+    expected: int = 0
+    received: int = 0
+
+
 class Layer:
     """One incoming RTP stream: a simulcast layer, or the whole track.
 
@@ -78,12 +83,12 @@ class Layer:
         self.missing = NackTracker()
         self._state = self.fanout.state
         self._sinks: list[Sink] = []
-        self._paced: list[Sink] = []
+        self._paced_sinks: list[Sink] = []
         self._taps: list[Tap] = []
-        self._waiting: list[Sink] = []
+        self._waiting_sinks: list[Sink] = []
         self._standby_sinks: list[Sink] = []
         self._needs_keyframe = False
-        self._reported = (0, 0)
+        self._counts_at_report = _PacketCounts()
         self._last_request: float | None = None
         self._steady_rate = 0.0
         self._rate_at = float("-inf")
@@ -97,8 +102,8 @@ class Layer:
 
     @property
     def last_packet(self) -> float | None:
-        at: float = self._state.last_packet
-        return at if at >= 0 else None
+        arrival_time: float = self._state.last_packet
+        return arrival_time if arrival_time >= 0 else None
 
     @property
     def bitrate(self) -> float:
@@ -113,13 +118,18 @@ class Layer:
 
     def steady_rate(self, now: float) -> float:
         """Returns the smoothed bitrate, which does not depend on how often this is called."""
-        since = now - self._rate_at
-        if since >= RATE_INTERVAL:
+        elapsed_time = now - self._rate_at
+        if elapsed_time >= RATE_INTERVAL:
             self._rate_at = now
-            old = self._steady_rate
-            new = self.bitrate
-            kept = (1 - (RISE if new > old else FALL)) ** max(1, round(min(since, 10.0) / 0.1))
-            self._steady_rate = new + kept * (old - new) if old and new else new
+            old_rate = self._steady_rate
+            new_rate = self.bitrate
+            # The new rate counts once for each tenth of a second since the last call.
+            sample_count = max(1, round(min(elapsed_time, 10.0) / 0.1))
+            sample_weight = RISE_WEIGHT if new_rate > old_rate else FALL_WEIGHT
+            old_weight = (1 - sample_weight) ** sample_count
+            self._steady_rate = (
+                new_rate + old_weight * (old_rate - new_rate) if old_rate and new_rate else new_rate
+            )
         return self._steady_rate
 
     @property
@@ -134,9 +144,13 @@ class Layer:
 
     def _update_intercept(self) -> None:
         """Tells native code which packets to pass to Python: none, keyframes or all."""
-        waited = bool(self._waiting or self._standby_sinks) or self._needs_keyframe
-        whole = bool(self._paced or self._taps) or (waited and self.track.codec != "vp8")
-        self._state.intercept = EVERYTHING if whole else KEYFRAMES if waited else 0
+        awaits_keyframe = bool(self._waiting_sinks or self._standby_sinks) or self._needs_keyframe
+        if self._paced_sinks or self._taps:
+            self._state.intercept = EVERYTHING
+        elif awaits_keyframe:
+            self._state.intercept = KEYFRAMES if self.track.codec == "vp8" else EVERYTHING
+        else:
+            self._state.intercept = 0
 
     def reroute(self, sink: Sink) -> None:
         """Switches a subscriber between direct forwarding and its rate-limiting pacer."""
@@ -144,7 +158,7 @@ class Layer:
             self._remove(sink)
             if sink.pacer is None:
                 self.fanout.add(sink.outlet)
-            self._count_paced()
+            self._update_paced_sinks()
 
     def _remove(self, sink: Sink) -> None:
         self.release()
@@ -158,24 +172,24 @@ class Layer:
         """Sets the length of joined Opus packets, 0 for none. Call often: if the stream has
         stopped, this sends its last frames."""
         state = self._state
-        if samples != state.join_samples or now - state.last_packet > PATIENCE:
+        if samples != state.join_samples or now - state.last_packet > MAX_JOIN_WAIT:
             self.fanout.release(now)
             state.join_samples = samples
 
-    def _count_paced(self) -> None:
-        self._paced = [sink for sink in self._sinks if sink.pacer is not None]
-        self._state.paced = len(self._paced)
+    def _update_paced_sinks(self) -> None:
+        self._paced_sinks = [sink for sink in self._sinks if sink.pacer is not None]
+        self._state.paced = len(self._paced_sinks)
         self._update_intercept()
 
     def alive(self, now: float) -> bool:
-        at: float = self._state.last_packet
-        return at >= 0 and now - at < SILENT
+        arrival_time: float = self._state.last_packet
+        return arrival_time >= 0 and now - arrival_time < SILENT
 
     def reset(self, ssrc: int) -> None:
         """Sets the layer's SSRC and, if the sender restarted, resets its numbers and clock."""
-        fresh = self.ssrc is None
+        is_first_ssrc = self.ssrc is None
         self.ssrc = self._state.ssrc = ssrc
-        if fresh:
+        if is_first_ssrc:
             return
         self.release()
         self._state.started = 0
@@ -183,16 +197,16 @@ class Layer:
         self.fanout.restart()
         self._state.clock_at = -1.0
         self.missing = NackTracker()
-        self._reported = (0, 0)
+        self._counts_at_report = _PacketCounts()
         self.interrupt()
 
     def interrupt(self) -> None:
         """Makes subscribers wait for the next keyframe, unless they are switching layers."""
         for sink in self._sinks:
             self._remove(sink)
-        self._waiting += [sink for sink in self._sinks if sink.leave()]
+        self._waiting_sinks += [sink for sink in self._sinks if sink.leave()]
         self._sinks = []
-        self._count_paced()
+        self._update_paced_sinks()
 
     def mute(self, muted: bool) -> None:
         self.release()
@@ -225,7 +239,7 @@ class Layer:
         if not payload:
             self.fanout.release(now)
             self.fanout.skip(seq)
-            for sink in self._paced:
+            for sink in self._paced_sinks:
                 sink.skip(seq)
             return
         vp8 = None
@@ -233,28 +247,34 @@ class Layer:
             vp8 = parse_vp8(payload)
             if vp8 is None:
                 return
-        awaited = self._waiting or self._standby_sinks or self._needs_keyframe
-        if awaited and is_keyframe(track.codec, payload):
-            self._needs_keyframe = False
-            entering = self._waiting + self._standby_sinks
-            self._waiting = []
-            self._standby_sinks = []
-            for sink in entering:
-                self._sinks.append(sink)
-                sink.enter(self, packet, seq, vp8, now)
-                self.reroute(sink)
-            self._update_intercept()
+        awaits_keyframe = self._waiting_sinks or self._standby_sinks or self._needs_keyframe
+        if awaits_keyframe and is_keyframe(track.codec, payload):
+            self._admit_waiting_sinks(packet, seq, vp8, now)
         self.fanout.forward(packet, seq, vp8, now)
-        for sink in self._paced:
+        for sink in self._paced_sinks:
             sink.forward(packet, seq, vp8, now)
         for tap in self._taps:
             tap.receive(packet, now)
 
+    def _admit_waiting_sinks(
+        self, keyframe: Packet, seq: int, vp8: Vp8Descriptor | None, now: float
+    ) -> None:
+        """Starts forwarding to the subscribers that were waiting for a keyframe."""
+        self._needs_keyframe = False
+        new_sinks = self._waiting_sinks + self._standby_sinks
+        self._waiting_sinks = []
+        self._standby_sinks = []
+        for sink in new_sinks:
+            self._sinks.append(sink)
+            sink.enter(self, keyframe, seq, vp8, now)
+            self.reroute(sink)
+        self._update_intercept()
+
     def recover(self, packet: Packet, now: float) -> None:
         """Receives a packet recovered from redundancy; receiver reports still count it as lost."""
-        before = self._state.packets
+        packet_count = self._state.packets
         self.receive(packet, now)
-        self._state.packets = before
+        self._state.packets = packet_count
 
     def _measure(self, packet: Packet, now: float) -> None:
         state = self._state
@@ -265,7 +285,7 @@ class Layer:
         if state.packets > 1:
             difference = abs(transit - state.transit)
             if difference < state.clock_rate:  # else the timestamp wrapped
-                state.jitter += (difference - state.jitter) / 16
+                state.jitter += (difference - state.jitter) / 16  # RFC 3550 §6.4.1
         state.transit = transit
         if state.window < 0:
             state.window = now
@@ -289,24 +309,24 @@ class Layer:
         state = self._state
         if self.ssrc is None or not state.started:
             return None
-        expected = state.highest - state.first + 1
-        before_expected, before_packets = self._reported
-        fresh = expected - before_expected
-        lost = max(0, fresh - (state.packets - before_packets))
-        self._reported = (expected, state.packets)
-        self.track.loss = lost / fresh if fresh > 0 else 0.0
-        last = 0
+        expected_total = state.highest - state.first + 1
+        old_expected_total, old_packet_total = self._counts_at_report
+        expected_count = expected_total - old_expected_total
+        lost_count = max(0, expected_count - (state.packets - old_packet_total))
+        self._counts_at_report = _PacketCounts(expected_total, state.packets)
+        self.track.loss = lost_count / expected_count if expected_count > 0 else 0.0
+        last_report_ntp = 0
         delay = 0.0
         if state.clock_at >= 0:
-            last = state.clock_ntp >> 16 & 0xFFFFFFFF
+            last_report_ntp = state.clock_ntp >> 16 & 0xFFFFFFFF
             delay = now - state.clock_at
         return rtcp.report_block(
             self.ssrc,
             self.track.loss,
-            expected - state.packets,
+            expected_total - state.packets,
             state.highest - (1 << 16),
             int(state.jitter),
-            last,
+            last_report_ntp,
             delay,
         )
 
@@ -317,7 +337,7 @@ class Layer:
         """
         if self.track.kind != "video" or self.track.muted:
             return False
-        if not self._waiting and not self._needs_keyframe:
+        if not self._waiting_sinks and not self._needs_keyframe:
             return False
         if self._last_request is not None and now - self._last_request < interval:
             return False
@@ -333,7 +353,7 @@ class Layer:
         self._update_intercept()
 
     def attach(self, sink: Sink) -> None:
-        self._waiting.append(sink)
+        self._waiting_sinks.append(sink)
         self._update_intercept()
 
     def standby(self, sink: Sink) -> None:
@@ -342,23 +362,23 @@ class Layer:
         self._update_intercept()
 
     def detach(self, sink: Sink) -> None:
-        for sinks in (self._waiting, self._standby_sinks):
+        for sinks in (self._waiting_sinks, self._standby_sinks):
             if sink in sinks:
                 sinks.remove(sink)
                 self._update_intercept()
         if sink in self._sinks:
             self._remove(sink)
             self._sinks = [other for other in self._sinks if other is not sink]
-            self._count_paced()
+            self._update_paced_sinks()
 
     def close(self) -> None:
         """Detaches all subscribers; native code leaves further packets to Python."""
         for sink in self._sinks:
             self._remove(sink)
         self._sinks = []
-        self._waiting = []
+        self._waiting_sinks = []
         self._standby_sinks = []
-        self._count_paced()
+        self._update_paced_sinks()
         self._state.started = 0
         self.fanout.restart()
 
@@ -383,16 +403,16 @@ class UpTrack:
         self.red: RedStream[Layer] | None = None
         self.on_level: Callable[[int, float], None] | None = None
         self._alive: tuple[bool, ...] = ()
-        self._watching: list[Callable[[], None]] = []
+        self._watchers: list[Callable[[], None]] = []
         self.cname = ""
         self.request_keyframes: Callable[[float], None] = lambda now: None
 
     def take_red(self, payload_type: int, inner: int) -> None:
         """Enables redundant audio from the publisher: see `RedStream`."""
         if self.red is None:
-            whole = Layer(self, "", 0)
-            whole.mute(self._muted)
-            self.red = RedStream(payload_type, inner, self.layers[0], whole)
+            red_layer = Layer(self, "", 0)
+            red_layer.mute(self._muted)
+            self.red = RedStream(payload_type, inner, self.layers[0], red_layer)
 
     @property
     def _streams(self) -> list[Layer]:
@@ -411,13 +431,13 @@ class UpTrack:
 
     def watch(self, changed: Callable[[], None]) -> None:
         """Registers a callback for when a layer starts or stops, or the mute state changes."""
-        self._watching.append(changed)
+        self._watchers.append(changed)
 
     def ignore(self, changed: Callable[[], None]) -> None:
-        self._watching.remove(changed)
+        self._watchers.remove(changed)
 
     def _notify(self) -> None:
-        for changed in self._watching:
+        for changed in self._watchers:
             changed()
 
     def update(self, now: float) -> None:

@@ -16,6 +16,7 @@ FEEDBACK_INTERVAL = 0.1  # seconds between reports of arrivals, as browsers send
 CROWDED_FEEDBACK_INTERVAL = 0.2  # browsers accept up to 0.25
 OVERRUN_KEYFRAME_INTERVAL = 4.0  # seconds between keyframe requests while our socket overflows
 UNUSED_INTERVAL = 10.0  # seconds without upkeep for a client that publishes nothing
+MAX_REPORT_BLOCKS = 31  # an RTCP header counts its report blocks in five bits
 MAX_SSRCS = 256  # per client; the largest page sends a dozen
 
 
@@ -48,24 +49,24 @@ class Uplink:
         self._native = native
         self._sources: dict[str, Source] = {}
         self._by_ssrc: dict[int, tuple[Layer, Source]] = {}
-        self._ids: dict[str, int] = {}
-        self._twcc = 0
-        self._level = 0
+        self._extension_ids: dict[str, int] = {}
+        self._twcc_id = 0
+        self._level_id = 0
         self._arrivals = Arrivals()
         self._last_ssrc = 0
         self._next_feedback = self._next_report = 0.0
-        self.idle_until = 0.0  # before which `tick` has nothing to do
+        self.idle_until = 0.0  # `tick` has nothing to do before this time
         self.crowded = False  # the process has many connections
-        self.join_samples = 0  # of Opus that subscribers get in one packet; 0 as it was sent
+        self.join_samples = 0  # Opus samples per packet to subscribers; 0 turns joining off
         self.overrun = False  # our socket buffer overflows: NACKs would only cause more loss
 
     def configure(self, sources: Iterable[Source], extensions: dict[str, int]) -> None:
         """Applies a negotiation's sources and extensions, keeping the SSRCs of remaining tracks."""
         self._sources = {source.mid: source for source in sources}
         self.idle_until = 0.0
-        self._ids = extensions
-        self._twcc = extensions.get(rtp.TRANSPORT_CC, 0)
-        self._level = extensions.get(rtp.AUDIO_LEVEL, 0)
+        self._extension_ids = extensions
+        self._twcc_id = extensions.get(rtp.TRANSPORT_CC, 0)
+        self._level_id = extensions.get(rtp.AUDIO_LEVEL, 0)
         tracks = {id(source.track): source for source in self._sources.values()}
         self._by_ssrc = {
             ssrc: (layer, tracks[id(layer.track)])
@@ -76,10 +77,10 @@ class Uplink:
             source.track.extension_ids = extensions
             source.track.request_keyframes = self.request_keyframes
             if len(source.track.layers) == 1:
-                self._assign(source)
-        self._expect()
+                self._assign_ssrcs(source)
+        self._register_native_streams()
 
-    def _expect(self) -> None:
+    def _register_native_streams(self) -> None:
         """Tells native code which streams it may handle."""
         if self._native is not None:
             streams = [
@@ -89,9 +90,9 @@ class Uplink:
                 for ssrc, (layer, source) in self._by_ssrc.items()
                 if layer.ssrc == ssrc
             ]
-            self._native.expect(streams, self._twcc, self._level)
+            self._native.expect(streams, self._twcc_id, self._level_id)
 
-    def _collect(self, now: float) -> list[bytes]:
+    def _collect_feedback(self, now: float) -> list[bytes]:
         """Collects native code's audio levels and arrivals; returns the TWCC feedback to send."""
         if self._native is None:
             return self._arrivals.feedback()
@@ -108,7 +109,7 @@ class Uplink:
             self._arrivals.add(number, at)
         return self._arrivals.feedback()
 
-    def _assign(self, source: Source) -> None:
+    def _assign_ssrcs(self, source: Source) -> None:
         """Maps the SDP's SSRCs to a track's only layer. Firefox's simulcast SSRCs are unused."""
         layer = source.track.layers[0]
         for ssrc in source.ssrcs:
@@ -127,16 +128,16 @@ class Uplink:
             return
         self.idle_until = 0.0  # this packet may reveal a loss
         extensions = packet.extensions
-        if self._twcc and (number := extensions.get(self._twcc)) and len(number) == 2:
-            waited = self._native.waited if self._native is not None else 0.0
-            self._arrivals.add(number[0] << 8 | number[1], now - waited)
+        if self._twcc_id and (number := extensions.get(self._twcc_id)) and len(number) == 2:
+            queue_delay = self._native.waited if self._native is not None else 0.0
+            self._arrivals.add(number[0] << 8 | number[1], now - queue_delay)
             self._last_ssrc = packet.ssrc
             if self._native is not None:
                 self._native.state.last_ssrc = packet.ssrc
-        known = self._by_ssrc.get(packet.ssrc) or self._learn(packet)
-        if known is None:
+        route = self._by_ssrc.get(packet.ssrc) or self._learn_ssrc(packet)
+        if route is None:
             return
-        layer, source = known
+        layer, source = route
         if source.track.closed:
             return
         red = source.track.red
@@ -150,13 +151,13 @@ class Uplink:
             packet = original
         elif packet.ssrc != layer.ssrc:
             layer.reset(packet.ssrc)
-            self._expect()
+            self._register_native_streams()
         track = source.track
         if (
-            self._level
+            self._level_id
             and track.on_level is not None
             and not track.muted
-            and (level := extensions.get(self._level))
+            and (level := extensions.get(self._level_id))
         ):
             track.on_level(level[0] & 0x7F, now)
         if red is not None:
@@ -164,23 +165,23 @@ class Uplink:
         else:
             layer.receive(packet, now)
 
-    def _learn(self, packet: rtp.Packet) -> tuple[Layer, Source] | None:
+    def _learn_ssrc(self, packet: rtp.Packet) -> tuple[Layer, Source] | None:
         """Finds the layer of an unknown SSRC by its header extensions, else by payload type."""
-        source = self._sources.get(self._text(packet, rtp.MID))
+        source = self._sources.get(self._extension_text(packet, rtp.MID))
         if source is None:
-            if rtp.MID in self._ids:
+            if rtp.MID in self._extension_ids:
                 return None
-            fitting = [
+            candidates = [
                 other
                 for other in self._sources.values()
                 if packet.payload_type in (other.payload_type, other.rtx_payload_type)
                 or (other.track.red and packet.payload_type == other.track.red.payload_type)
             ]
-            if len(fitting) != 1:
+            if len(candidates) != 1:
                 return None
-            source = fitting[0]
+            source = candidates[0]
         is_rtx = packet.payload_type == source.rtx_payload_type
-        rid = self._text(packet, rtp.REPAIRED_RID if is_rtx else rtp.RID)
+        rid = self._extension_text(packet, rtp.REPAIRED_RID if is_rtx else rtp.RID)
         layers = source.track.layers
         layer = layers[0] if len(layers) == 1 else source.track.layer(rid)
         if layer is None or len(self._by_ssrc) >= MAX_SSRCS:
@@ -188,15 +189,18 @@ class Uplink:
         self._by_ssrc[packet.ssrc] = (layer, source)
         return layer, source
 
-    def _text(self, packet: rtp.Packet, uri: str) -> str:
-        value = packet.extensions.get(self._ids.get(uri, 0), b"")
+    def _extension_text(self, packet: rtp.Packet, uri: str) -> str:
+        value = packet.extensions.get(self._extension_ids.get(uri, 0), b"")
         return value.decode("ascii", "replace")
 
     def on_sender_report(self, report: rtcp.SenderReport, now: float) -> None:
-        known = self._by_ssrc.get(report.ssrc)
-        if known is not None and known[0].ssrc == report.ssrc:
-            known[0].on_sender_report(report, now)
-            red = known[0].track.red
+        route = self._by_ssrc.get(report.ssrc)
+        if route is None:
+            return
+        layer, _ = route
+        if layer.ssrc == report.ssrc:
+            layer.on_sender_report(report, now)
+            red = layer.track.red
             if red is not None:
                 red.whole.on_sender_report(report, now)
 
@@ -212,8 +216,8 @@ class Uplink:
         """Sends feedback if nothing else is due, and returns whether `tick` can be skipped."""
         if now < self.idle_until:
             return True
-        only_feedback = self.idle_until and now < self._next_report
-        if not (only_feedback and self._native and self._native.is_steady(SILENT, now)):
+        is_only_feedback_due = self.idle_until and now < self._next_report
+        if not (is_only_feedback_due and self._native and self._native.is_steady(SILENT, now)):
             return False
         self._send_feedback(now)
         self.idle_until = self._next_feedback
@@ -237,33 +241,38 @@ class Uplink:
                     layer.missing.give_up()
                 elif layer.ssrc is not None and len(layer.missing):
                     self.idle_until = 0.0
-                    seqs = layer.missing.due(now, round_trip)
-                    if source.track.kind == "audio":
-                        oldest = layer.fanout.state.highest - STALE
-                        seqs = [seq for seq in seqs if seq >= oldest]
-                    if seqs:
-                        wire = [seq & 0xFFFF for seq in seqs]
-                        self._send(rtcp.nack(self._ssrc, layer.ssrc, wire))
+                    self._send_due_nacks(layer, layer.ssrc, now, round_trip)
         self.request_keyframes(now)
         if now >= self._next_report:
             self._next_report = next_aligned(now, REPORT_INTERVAL)
-            self._report(now)
+            self._send_receiver_reports(now)
+
+    def _send_due_nacks(self, layer: Layer, ssrc: int, now: float, round_trip: float) -> None:
+        """Requests a layer's missing packets, except audio that is too old to be played."""
+        seqs = layer.missing.due(now, round_trip)
+        if layer.track.kind == "audio":
+            oldest_seq = layer.fanout.state.highest - STALE
+            seqs = [seq for seq in seqs if seq >= oldest_seq]
+        if seqs:
+            wire_seqs = [seq & 0xFFFF for seq in seqs]
+            self._send(rtcp.nack(self._ssrc, ssrc, wire_seqs))
 
     def _send_feedback(self, now: float) -> None:
         interval = CROWDED_FEEDBACK_INTERVAL if self.crowded else FEEDBACK_INTERVAL
         self._next_feedback = next_aligned(now, interval)
-        for body in self._collect(now):
+        for body in self._collect_feedback(now):
             self._send(rtcp.transport_feedback(self._ssrc, self._last_ssrc, body))
         for source in self._sources.values():
             if source.track.codec == "opus":
                 source.track.layers[0].join_frames(self.join_samples, now)
 
-    def _report(self, now: float) -> None:
+    def _send_receiver_reports(self, now: float) -> None:
         blocks = []
         for source in self._sources.values():
             for layer in source.track.layers:
-                layer.steady_rate(now)  # known by the time that a link turns out narrow
+                # Keep the smoothed rate current, for when a subscriber runs short of bandwidth.
+                layer.steady_rate(now)
                 if (block := layer.report_block(now)) is not None:
                     blocks.append(block)
-        for at in range(0, len(blocks), 31):
-            self._send(rtcp.receiver_report(self._ssrc, blocks[at : at + 31]))
+        for start in range(0, len(blocks), MAX_REPORT_BLOCKS):
+            self._send(rtcp.receiver_report(self._ssrc, blocks[start : start + MAX_REPORT_BLOCKS]))

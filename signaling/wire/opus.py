@@ -8,6 +8,15 @@ MAX_FRAME = 1275
 MAX_SAMPLES = 5760  # 120 ms
 # Samples in a frame for each configuration: SILK, hybrid, CELT (§3.1).
 FRAME_SAMPLES = (480, 960, 1920, 2880) * 3 + (480, 960) * 2 + (120, 240, 480, 960) * 4
+FIRST_HYBRID_CONFIG = 12
+FIRST_CELT_CONFIG = 16
+SAMPLES_10_MS = 480
+SAMPLES_20_MS = 960
+TWO_BYTE_LENGTH = 252  # frame lengths from this one on take two bytes (§3.2.1)
+# The second byte of a "code 3" packet, which holds any number of frames (§3.2.5).
+VARIABLE_BITRATE = 0x80
+HAS_PADDING = 0x40
+FRAME_COUNT_MASK = 0x3F
 
 
 def frame_samples(packet: bytes) -> int:
@@ -24,16 +33,16 @@ def concealed(packet: bytes, room: int) -> bytes | None:
 
     Decoders play comfort noise or silence for it (RFC 6716 §2.1.9, §3.1).
     """
-    if room < 480:
+    if room < SAMPLES_10_MS:
         return None
     config = packet[0] >> 3
-    long = room >= 960
-    if config < 12:
-        config = config & ~3 | long
-    elif config < 16:
-        config = config & ~1 | long
+    is_20_ms = room >= SAMPLES_20_MS
+    if config < FIRST_HYBRID_CONFIG:
+        config = config & ~3 | is_20_ms
+    elif config < FIRST_CELT_CONFIG:
+        config = config & ~1 | is_20_ms
     else:
-        config = config & ~3 | 2 | long
+        config = config & ~3 | 2 | is_20_ms
     return bytes([config << 3 | packet[0] & 4])
 
 
@@ -56,10 +65,12 @@ def samples(packet: bytes) -> int | None:
             body = len(packet) - 1
             return 2 * per_frame if body % 2 == 0 and body // 2 <= MAX_FRAME else None
         case 2:
-            sized = _read_length(packet, 1)
-            if sized is None or sum(sized) > len(packet):
+            field = _read_length(packet, 1)
+            if field is None:
                 return None
-            return 2 * per_frame if len(packet) - sum(sized) <= MAX_FRAME else None
+            header_size, first_size = field
+            second_size = len(packet) - header_size - first_size
+            return 2 * per_frame if 0 <= second_size <= MAX_FRAME else None
         case _:
             return _code3_samples(packet, per_frame)
 
@@ -67,46 +78,60 @@ def samples(packet: bytes) -> int | None:
 def _code3_samples(packet: bytes, per_frame: int) -> int | None:
     if len(packet) < 2:
         return None
-    count = packet[1] & 0x3F
+    count = packet[1] & FRAME_COUNT_MASK
     if count == 0 or count * per_frame > MAX_SAMPLES:
         return None
-    at = 2
-    padding = 0
-    if packet[1] & 0x40:
-        while True:
-            if at >= len(packet):
-                return None
-            value = packet[at]
-            at += 1
-            padding += 254 if value == 255 else value
-            if value != 255:
-                break
-    end = len(packet) - padding
-    if packet[1] & 0x80:
-        used = 0
-        for _ in range(count - 1):
-            sized = _read_length(packet, at)
-            if sized is None:
-                return None
-            at = sized[0]
-            used = used + sized[1]
-        last = end - at - used
-        return count * per_frame if 0 <= last <= MAX_FRAME else None
-    body = end - at
-    valid = body >= 0 and body % count == 0 and body // count <= MAX_FRAME
-    return count * per_frame if valid else None
+    position = 2
+    padding_size = 0
+    if packet[1] & HAS_PADDING:
+        padding = _read_padding_length(packet, position)
+        if padding is None:
+            return None
+        position, padding_size = padding
+    end = len(packet) - padding_size
+    if packet[1] & VARIABLE_BITRATE:
+        is_valid = _variable_frames_fit(packet, position, end, count)
+    else:
+        body_size = end - position
+        is_valid = body_size >= 0 and body_size % count == 0 and body_size // count <= MAX_FRAME
+    return count * per_frame if is_valid else None
 
 
-def _read_length(packet: bytes, at: int) -> tuple[int, int] | None:
-    """Reads the frame length at offset `at` (§3.2.1); returns (next offset, length)."""
-    if at >= len(packet):
+def _variable_frames_fit(packet: bytes, position: int, end: int, count: int) -> bool:
+    """Whether the lengths listed at `position` leave a valid size for the last, unlisted frame."""
+    listed_size = 0
+    for _ in range(count - 1):
+        field = _read_length(packet, position)
+        if field is None:
+            return False
+        position, frame_size = field
+        listed_size += frame_size
+    return 0 <= end - position - listed_size <= MAX_FRAME
+
+
+def _read_padding_length(packet: bytes, start: int) -> tuple[int, int] | None:
+    """Reads the padding length at `start` (§3.2.5); returns (next offset, length).
+
+    A byte of 255 stands for 254 bytes of padding, and says that another length byte follows.
+    """
+    length = 0
+    for position in range(start, len(packet)):
+        if packet[position] != 255:
+            return position + 1, length + packet[position]
+        length += 254
+    return None
+
+
+def _read_length(packet: bytes, position: int) -> tuple[int, int] | None:
+    """Reads the frame length at `position` (§3.2.1); returns (next offset, length)."""
+    if position >= len(packet):
         return None
-    first = packet[at]
-    if first < 252:
-        return at + 1, first
-    if at + 1 >= len(packet):
+    first_byte = packet[position]
+    if first_byte < TWO_BYTE_LENGTH:
+        return position + 1, first_byte
+    if position + 1 >= len(packet):
         return None
-    return at + 2, first + 4 * packet[at + 1]
+    return position + 2, first_byte + 4 * packet[position + 1]
 
 
 def joinable(packet: bytes) -> bool:
@@ -119,9 +144,11 @@ def join(packets: Sequence[bytes]) -> bytes:
     if len(packets) == 1:
         return packets[0]
     frames = [packet[1:] for packet in packets]
-    head = bytes((packets[0][0] | 3, 0x80 | len(frames)))
+    head = bytes((packets[0][0] | 3, VARIABLE_BITRATE | len(frames)))
     return b"".join((head, *(_write_length(len(frame)) for frame in frames[:-1]), *frames))
 
 
 def _write_length(size: int) -> bytes:
-    return bytes((size,) if size < 252 else (252 + size % 4, (size - 252) // 4))
+    if size < TWO_BYTE_LENGTH:
+        return bytes((size,))
+    return bytes((TWO_BYTE_LENGTH + size % 4, (size - TWO_BYTE_LENGTH) // 4))

@@ -20,6 +20,8 @@ AFB = 15
 HEAD = struct.Struct("!BBH").unpack_from
 CLOCK = struct.Struct("!IQI").unpack_from
 BLOCK = struct.Struct("!IIIIII").unpack_from
+NACK_MASK_BITS = 16  # a NACK entry names one packet, and has a bit for each of the next 16
+BLOCK_SIZE = 24  # bytes in a report block
 NTP_EPOCH = 2_208_988_800  # seconds from 1900 to 1970
 SECOND = 1_000_000_000  # in nanoseconds
 
@@ -75,64 +77,70 @@ Item = SenderReport | Report | Nack | KeyframeRequest | Estimate | TransportFeed
 def parse(data: bytes) -> list[Item]:
     """Parses a compound RTCP packet, stopping at the first malformed part."""
     items: list[Item] = []
-    at = 0
+    offset = 0
     size = len(data)
-    while at + 4 <= size:
-        first, kind, words = HEAD(data, at)
-        end = at + 4 + 4 * words
-        if first >> 6 != 2 or end > size:
+    while offset + 4 <= size:
+        first_byte, kind, word_count = HEAD(data, offset)
+        end = offset + 4 + 4 * word_count
+        if first_byte >> 6 != 2 or end > size:
             break
-        count = first & 31
-        if kind == RR and words >= 1:
-            _reports(items, data, at + 8, end, count)
-        elif kind == RTPFB and words >= 2:
+        count = first_byte & 31  # the number of report blocks, or the type of a feedback message
+        if kind == RR and word_count >= 1:
+            _append_report_blocks(items, data, offset + 8, end, count)
+        elif kind == RTPFB and word_count >= 2:
             if count == TWCC:
-                items.append(TransportFeedback(data[at + 4 : end]))
+                items.append(TransportFeedback(data[offset + 4 : end]))
             elif count == NACK:
-                items.append(_nack(data[at + 4 : end]))
-        elif kind == SR and words >= 6:
-            items.append(SenderReport(*CLOCK(data, at + 4)))
-            _reports(items, data, at + 28, end, count)
-        elif kind == PSFB and words >= 2:
-            items.extend(_payload_feedback(count, data[at + 4 : end]))
-        at = end
+                items.append(_parse_nack(data[offset + 4 : end]))
+        elif kind == SR and word_count >= 6:
+            items.append(SenderReport(*CLOCK(data, offset + 4)))
+            _append_report_blocks(items, data, offset + 28, end, count)
+        elif kind == PSFB and word_count >= 2:
+            items.extend(_payload_feedback(count, data[offset + 4 : end]))
+        offset = end
     return items
 
 
-def _reports(items: list[Item], data: bytes, begin: int, end: int, count: int) -> None:
-    for at in range(begin, min(end - 23, begin + 24 * count), 24):
-        ssrc, loss, _highest, jitter, last, delay = BLOCK(data, at)
+def _append_report_blocks(items: list[Item], data: bytes, begin: int, end: int, count: int) -> None:
+    stop = min(end - BLOCK_SIZE + 1, begin + BLOCK_SIZE * count)
+    for offset in range(begin, stop, BLOCK_SIZE):
+        ssrc, loss, _highest, jitter, last_report, delay = BLOCK(data, offset)
         total = loss & 0xFFFFFF
-        if total & 0x800000:
+        if total & 0x800000:  # the total is a signed 24-bit number
             total -= 1 << 24
-        items.append(Report(ssrc, (loss >> 24) / 256, total, jitter, last, delay / 65536))
+        items.append(Report(ssrc, (loss >> 24) / 256, total, jitter, last_report, delay / 65536))
 
 
-def _nack(body: bytes) -> Nack:
+def _parse_nack(body: bytes) -> Nack:
     (ssrc,) = struct.unpack_from("!I", body, 4)
     seqs: list[int] = []
-    for at in range(8, len(body) - 3, 4):
-        first, mask = struct.unpack_from("!HH", body, at)
-        seqs.append(first)
-        seqs.extend((first + bit + 1) & 0xFFFF for bit in range(16) if mask >> bit & 1)
+    for offset in range(8, len(body) - 3, 4):
+        first_seq, mask = struct.unpack_from("!HH", body, offset)
+        seqs.append(first_seq)
+        seqs.extend(
+            (first_seq + bit + 1) & 0xFFFF for bit in range(NACK_MASK_BITS) if mask >> bit & 1
+        )
     return Nack(ssrc, tuple(seqs))
 
 
-def _payload_feedback(count: int, body: bytes) -> Iterator[Item]:
-    if count == PLI:
+def _payload_feedback(message_type: int, body: bytes) -> Iterator[Item]:
+    if message_type == PLI:
         yield KeyframeRequest(struct.unpack_from("!I", body, 4)[0])
-    elif count == FIR:
-        for at in range(8, len(body) - 7, 8):
-            yield KeyframeRequest(struct.unpack_from("!I", body, at)[0])
-    elif count == AFB and body[8:12] == b"REMB" and len(body) >= 16:
-        high, low = struct.unpack_from("!BH", body, 13)
-        yield Estimate((high & 3) << 16 << (high >> 2) | low << (high >> 2))
+    elif message_type == FIR:
+        for offset in range(8, len(body) - 7, 8):
+            yield KeyframeRequest(struct.unpack_from("!I", body, offset)[0])
+    elif message_type == AFB and body[8:12] == b"REMB" and len(body) >= 16:
+        # The bitrate is a 6-bit exponent followed by an 18-bit mantissa.
+        high_byte, low_bytes = struct.unpack_from("!BH", body, 13)
+        exponent = high_byte >> 2
+        mantissa = (high_byte & 3) << 16 | low_bytes
+        yield Estimate(mantissa << exponent)
 
 
 def ntp_from_ns(ns: int) -> int:
     """Converts Unix nanoseconds to 64-bit NTP time."""
-    seconds, rest = divmod(ns, SECOND)
-    return (seconds + NTP_EPOCH) << 32 | (rest << 32) // SECOND
+    seconds, nanoseconds = divmod(ns, SECOND)
+    return (seconds + NTP_EPOCH) << 32 | (nanoseconds << 32) // SECOND
 
 
 def ns_from_ntp(ntp: int) -> int:
@@ -164,19 +172,19 @@ def remb(sender: int, bitrate: int, ssrcs: Iterable[int]) -> bytes:
 def nack(sender: int, ssrc: int, seqs: Iterable[int]) -> bytes:
     """Builds a generic NACK for 16-bit sequence numbers in ascending (wrapping) order."""
     body = struct.pack("!II", sender, ssrc)
-    first = -1
+    first_seq = None
     mask = 0
     for seq in seqs:
-        distance = (seq - first) & 0xFFFF
-        if first >= 0 and 1 <= distance <= 16:
-            mask |= 1 << distance - 1
-            continue
-        if first >= 0:
-            body += struct.pack("!HH", first, mask)
-        first = seq
+        if first_seq is not None:
+            distance = (seq - first_seq) & 0xFFFF
+            if 1 <= distance <= NACK_MASK_BITS:
+                mask |= 1 << distance - 1
+                continue
+            body += struct.pack("!HH", first_seq, mask)
+        first_seq = seq
         mask = 0
-    if first >= 0:
-        body += struct.pack("!HH", first, mask)
+    if first_seq is not None:
+        body += struct.pack("!HH", first_seq, mask)
     return _packet(NACK, RTPFB, body)
 
 

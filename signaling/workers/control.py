@@ -58,20 +58,20 @@ async def _serve(
     pool = WorkerPool(config.workers, fork_server)
     tls = _tls(config)
     acceptor = Acceptor(Control(config, pool).handle, tls)
-    stopped = spawn(stop.wait())
-    started = spawn(pool.start(), handled=(Exception,))
-    await asyncio.wait((stopped, started), return_when=asyncio.FIRST_COMPLETED)
-    accepting = []
+    stop_task = spawn(stop.wait())
+    start_task = spawn(pool.start(), handled=(Exception,))
+    await asyncio.wait((stop_task, start_task), return_when=asyncio.FIRST_COMPLETED)
+    server_tasks = []
     try:
-        if started.done():
-            started.result()
-            accepting = [spawn(acceptor.accept(sock)) for sock in sockets]
+        if start_task.done():
+            start_task.result()
+            server_tasks = [spawn(acceptor.accept(sock)) for sock in sockets]
             if tls:
                 certificate = CertificateReloader(tls, config.tls_cert, config.tls_key)
-                accepting.append(spawn(certificate.watch()))
-            await stopped
+                server_tasks.append(spawn(certificate.watch()))
+            await stop_task
     finally:
-        for task in (started, stopped, *accepting):
+        for task in (start_task, stop_task, *server_tasks):
             task.cancel()
         for sock in sockets:
             sock.close()
@@ -99,17 +99,17 @@ class Control:
 
     async def handle(self, connection: socket.socket) -> None:
         """Answers a connection's requests until it ends or is handed to a worker."""
-        incoming = HttpConnection(connection)
+        http = HttpConnection(connection)
         with connection:
             try:
-                while request := await incoming.head():
-                    answer = await self._answer(request, incoming, connection)
+                while request := await http.head():
+                    answer = await self._answer(request, http, connection)
                     if answer is None:
                         return
-                    if not await incoming.answer(answer):
+                    if not await http.answer(answer):
                         break
             except BadRequest as error:
-                await incoming.answer(Response(error.status, str(error).encode()))
+                await http.answer(Response(error.status, str(error).encode()))
             await linger(connection)
 
     async def _answer(
@@ -130,7 +130,7 @@ class Control:
         if path == "/healthz":
             return self._health()
         if path == "/metrics":
-            if not may_read_metrics(self._config, request.headers, _address(connection)):
+            if not may_read_metrics(self._config, request.headers, _client_address(connection)):
                 return Response(401, b"not allowed")
             return Response(200, (await self._metrics()).encode(), PROMETHEUS)
         return Response(404, b"not found")
@@ -185,15 +185,15 @@ class Control:
             for worker, answer in zip(workers, answers, strict=True)
             if isinstance(answer, Response) and answer.status == 200
         }
-        own = [
+        pool_gauges = [
             ("chibo_media_workers", "Workers that serve", len(workers)),
             ("chibo_media_placed_rooms", "Rooms that have a worker", len(self._pool.placement)),
             ("chibo_media_lost_workers", "Workers that ended by themselves", self._pool.restarts),
         ]
-        return merge_metrics(pages) + "".join(gauge(*sample) for sample in own)
+        return merge_metrics(pages) + "".join(gauge(*sample) for sample in pool_gauges)
 
 
-def _address(connection: socket.socket) -> str:
+def _client_address(connection: socket.socket) -> str:
     """Returns the client's IP address; "" if TLS was terminated here or it has gone."""
     try:
         name = connection.getpeername()
@@ -210,16 +210,22 @@ def merge_metrics(pages: Mapping[int, str]) -> str:
         for line in page.splitlines():
             if line.startswith("#"):
                 name = line.split(" ", 3)[2]
-                known = comments.setdefault(name, [])
-                if line not in known:
-                    known.append(line)
+                metric_comments = comments.setdefault(name, [])
+                if line not in metric_comments:
+                    metric_comments.append(line)
             elif line:
-                name, _, value = line.rpartition(" ")
-                bare, _, labels = name.partition("{")
-                labelled = f'{bare}{{worker="{index}"' + (f",{labels}" if labels else "}")
-                samples.setdefault(bare, []).append(f"{labelled} {value}")
+                name, sample = _add_worker_label(line, index)
+                samples.setdefault(name, []).append(sample)
     lines = [line for name, rows in samples.items() for line in [*comments.get(name, ()), *rows]]
     return "\n".join(lines) + "\n"
+
+
+def _add_worker_label(line: str, worker_index: int) -> tuple[str, str]:
+    """Returns a sample's metric name, and its line with `worker` as the first label."""
+    series, _, value = line.rpartition(" ")
+    name, _, labels = series.partition("{")
+    remaining_labels = f",{labels}" if labels else "}"
+    return name, f'{name}{{worker="{worker_index}"{remaining_labels} {value}'
 
 
 def gauge(name: str, text: str, value: float) -> str:
