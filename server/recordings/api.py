@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import math
 import re
 from collections.abc import Collection, Mapping
 from datetime import datetime
@@ -37,7 +38,8 @@ from server.store.rows import Values
 
 LEASE_SECONDS = 10  # how long a dead recorder's sessions wait for another
 RENEW_MARGIN = 5  # seconds before the lease expires
-POLLING = "recorders-polling"  # a lease
+MAX_PROBLEM_CHARS = 200
+POLLING = "recorders-polling"  # the lease that shows that recorders reach the database
 POLLING_SECONDS = 4  # recorders poll every second
 NAME = re.compile(r"[\w./-]{0,80}/[0-9a-f]{8,32}")  # the supervisor's slot id, then the instance id
 
@@ -59,18 +61,22 @@ async def list_jobs(call: Call) -> models.RecorderJobs:
 
     def record_status() -> None:
         services.probes.record_recorder_status(
-            recorder, query.get("problem", "")[:200], services.clock()
+            recorder, query.get("problem", "")[:MAX_PROBLEM_CHARS], services.clock()
         )
 
     record_status()  # before the database query, which a full disk would also fail
     services.probes.record_overload(query.get("overloaded", ""), call.now)
     await hold_while_idle(call, record_status)
-    running = frozenset(await services.database.read(sessions.to_record))
-    assigned = await assign_sessions(services.database, running, recorder) if recorder else running
-    may_caption = assigned and services.config.words.captions
-    captioned = await services.database.read(transcripts.captioned, call.now) if may_caption else ()
-    services.recipients.evict_except(running)
-    for state in await session_service(services).log.states(sorted(assigned)):
+    running_ids = frozenset(await services.database.read(sessions.to_record))
+    assigned_ids = (
+        await assign_sessions(services.database, running_ids, recorder) if recorder else running_ids
+    )
+    may_caption = assigned_ids and services.config.words.captions
+    captioned_ids = (
+        await services.database.read(transcripts.captioned, call.now) if may_caption else ()
+    )
+    services.recipients.evict_except(running_ids)
+    for state in await session_service(services).log.states(sorted(assigned_ids)):
         session_id = state.session
         jobs.append(
             models.RecorderJob(
@@ -81,12 +87,12 @@ async def list_jobs(call: Call) -> models.RecorderJobs:
                 confirm_seconds=state.rules.number("recording.confirm_seconds"),
                 started_at=state.waiting_at or state.time,
                 checkpoint_nonce=state.recorder.nonce,
-                captions=session_id in captioned,
+                captions=session_id in captioned_ids,
                 large_cameras=large_cameras(state),
                 recipient=await services.recipients.recipient_of(services, session_id, recorder),
             )
         )
-    return models.RecorderJobs(jobs=jobs, elsewhere=sorted(running - assigned))
+    return models.RecorderJobs(jobs=jobs, elsewhere=sorted(running_ids - assigned_ids))
 
 
 async def receive_checkpoint(call: Call[Checkpoint]) -> Done:
@@ -94,16 +100,23 @@ async def receive_checkpoint(call: Call[Checkpoint]) -> Done:
 
     Refuses one no newer than the last: a replay could hide that the recorder has stopped.
     """
-    posted = await _verified_body(call)
+    signed_body = await _verified_body(call)
     services = call.services
     statement = call.body
     now = call.now
-    last = await services.database.read_batched(sessions.last_checkpoints, statement.session_id)
-    if last is not None and last.body.encode() == posted.body:
+    last_checkpoint = await services.database.read_batched(
+        sessions.last_checkpoints, statement.session_id
+    )
+    if last_checkpoint is not None and last_checkpoint.body.encode() == signed_body.body:
         return Done()
-    require_fresh(statement.time_ms, None if last is None else last.body, now)
+    require_fresh(statement.time_ms, None if last_checkpoint is None else last_checkpoint.body, now)
     await session_service(services).record_checkpoint(
-        statement.session_id, statement, posted.key_id, now, posted.body, posted.signature
+        statement.session_id,
+        statement,
+        signed_body.key_id,
+        now,
+        signed_body.body,
+        signed_body.signature,
     )
     await services.database.write_batched(status.begin, statement.session_id, now)
     await recogniser_api.start_transcription(services, statement.session_id, now)
@@ -116,7 +129,7 @@ async def finish_recording(call: Call[models.RecordingFinished]) -> Done:
     After a restore the recorder ends whatever the backup had of a recording. That end must not
     enter a log which comes back from the committee, so it waits for the committee's answer.
     """
-    posted = await _verified_body(call)
+    signed_body = await _verified_body(call)
     body = call.body
     values = body.model_dump(exclude={"session_id"})
     database = call.services.database
@@ -128,9 +141,13 @@ async def finish_recording(call: Call[models.RecordingFinished]) -> Done:
     await session_service(call.services).append_system_event(
         body.session_id, RecordingFinished.TYPE, values, call.now
     )
-    signed = {"body": posted.body.decode(), "key_id": posted.key_id, "signature": posted.signature}
-    ended = {"end_statement": json.dumps(signed), "moved_at": None}
-    await call.services.database.write(retention.change, body.session_id, ended)
+    end_statement = {
+        "body": signed_body.body.decode(),
+        "key_id": signed_body.key_id,
+        "signature": signed_body.signature,
+    }
+    changes = {"end_statement": json.dumps(end_statement), "moved_at": None}
+    await call.services.database.write(retention.change, body.session_id, changes)
     await call.services.database.write(status.finish, body.session_id, values, call.now)
     return Done()
 
@@ -161,17 +178,17 @@ async def show_verdict(call: Call) -> Verdict:
 async def _verified_body(call: Call[Checkpoint | models.RecordingFinished]) -> SignedBody:
     """Returns the recorder's raw request body after checking its signature and session."""
     assert isinstance(call.request, Request)
-    posted = SignedBody(
+    signed_body = SignedBody(
         await call.request.body(),
         call.request.headers.get("x-key-id", ""),
         call.request.headers.get("x-signature", ""),
     )
     key = await asyncio.to_thread(enrolled_key, call.services.config.recorder_spki_file)
-    require_signature(key, posted)
+    require_signature(key, signed_body)
     stage = await call.services.database.read_batched(sessions.stages, call.body.session_id)
     if stage in (None, "draft"):
         raise Conflict("not_being_recorded")
-    return posted
+    return signed_body
 
 
 async def assign_sessions(
@@ -182,29 +199,33 @@ async def assign_sessions(
     A recording never moves while its recorder is alive. When one stops polling, the others take
     over its sessions and continue in the same folder, which all of them must be able to reach.
     """
-    settled = await database.read(_current_assignment, running, recorder)
-    return await database.write(_acquire_leases, running, recorder) if settled is None else settled
+    assignment = await database.read(_current_assignment, running, recorder)
+    return (
+        await database.write(_acquire_leases, running, recorder)
+        if assignment is None
+        else assignment
+    )
 
 
 def fair_share(
     running: Collection[str], holders: Mapping[str, str], living: Collection[str], recorder: str
 ) -> list[str]:
     """Assigns a recorder its current sessions, even from before a restart, and some free ones."""
-    own = [s for s in running if _same_seat(holders.get(s, ""), recorder)]
-    free = [s for s in running if s not in holders]
+    own_sessions = [s for s in running if _same_seat(holders.get(s, ""), recorder)]
+    free_sessions = [s for s in running if s not in holders]
     recorders = {recorder, *(other for other in living if not _same_seat(other, recorder))}
-    fair = -(-len(running) // len(recorders))
-    return own + free[: max(0, fair - len(own))]
+    quota = math.ceil(len(running) / len(recorders))
+    return own_sessions + free_sessions[: max(0, quota - len(own_sessions))]
 
 
 def _current_assignment(
     conn: Connection, running: Collection[str], recorder: str
 ) -> frozenset[str] | None:
     """Returns the sessions leased to a recorder, or None if a lease must be taken or renewed."""
-    lasting = leases.holders(conn, "record/", RENEW_MARGIN)
-    known = recorder in leases.holders(conn, "recorder/", RENEW_MARGIN).values()
-    if known and all(f"record/{session}" in lasting for session in running):
-        return frozenset(s for s in running if lasting[f"record/{s}"] == recorder)
+    lasting_leases = leases.holders(conn, "record/", RENEW_MARGIN)
+    is_registered = recorder in leases.holders(conn, "recorder/", RENEW_MARGIN).values()
+    if is_registered and all(f"record/{session}" in lasting_leases for session in running):
+        return frozenset(s for s in running if lasting_leases[f"record/{s}"] == recorder)
     return None
 
 
@@ -213,14 +234,14 @@ def _acquire_leases(conn: Connection, running: Collection[str], recorder: str) -
     if running:
         _extend_after_outage(conn, running, instance)
     leases.acquire(conn, f"recorder/{instance}", recorder, LEASE_SECONDS)
-    held = {
+    holder_by_session = {
         name.removeprefix("record/"): holder
         for name, holder in leases.holders(conn, "record/").items()
     }
-    active = leases.holders(conn, "recorder/").values()
-    wanted = fair_share(sorted(running), held, list(active), recorder)
+    active_recorders = leases.holders(conn, "recorder/").values()
+    session_ids = fair_share(sorted(running), holder_by_session, list(active_recorders), recorder)
     return frozenset(
-        s for s in wanted if leases.acquire(conn, f"record/{s}", recorder, LEASE_SECONDS, seat)
+        s for s in session_ids if leases.acquire(conn, f"record/{s}", recorder, LEASE_SECONDS, seat)
     )
 
 
@@ -230,9 +251,9 @@ def _extend_after_outage(conn: Connection, running: Collection[str], instance: s
     While a lease is about to expire, every poll comes here, so a pause means an outage. A recorder
     that has just started has seen none, and continues at once after a restart of the server.
     """
-    paused = not leases.is_held(conn, POLLING)
+    was_outage = not leases.is_held(conn, POLLING)
     leases.acquire(conn, POLLING, "any", POLLING_SECONDS)
-    if paused and leases.was_taken(conn, f"recorder/{instance}"):
+    if was_outage and leases.was_taken(conn, f"recorder/{instance}"):
         leases.extend(conn, [f"record/{session}" for session in running], RENEW_MARGIN)
 
 

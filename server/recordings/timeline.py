@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 from datetime import UTC, datetime, timedelta
+from typing import NamedTuple
 
 from recording.playback import PlaybackTrack, Timeline
 from server.base.texts import say
@@ -28,23 +29,23 @@ def recording_of(state: State, timeline: Timeline, base: str) -> Recording:
     """Builds the player's view of a recording: tracks, markers and gaps, with URLs at `base`."""
     state = with_distinct_names(state)
     clock = RecordingClock(timeline.start_ms, timeline.end_ms)
-    lost = list(lost_marks(timeline, state))
+    lost_speech_marks = list(lost_marks(timeline, state))
     return Recording(
         session_id=state.session,
         title=state.convened.title,
         cell_name=state.convened.cell_name,
         started_at=clock.start,
         duration_ms=clock.length,
-        thumbnail=f"{base}/{THUMBNAIL}" if timeline.ended and _pictures(timeline) else None,
+        thumbnail=f"{base}/{THUMBNAIL}" if timeline.ended and _has_video(timeline) else None,
         tracks=[_track(track, state, clock, base) for track in timeline.tracks if track.segments],
         showings=tuple(showings(state, clock)),
-        late_speech_until=late_speech_deadline(timeline, state, lost),
+        late_speech_until=late_speech_deadline(timeline, state, lost_speech_marks),
         marks=sorted(
             (
                 *marks(state, clock),
                 *speech_marks(timeline, state, clock),
                 *late_marks(timeline, state),
-                *lost,
+                *lost_speech_marks,
             ),
             key=lambda mark: (mark.at_ms, mark.kind),
         ),
@@ -82,16 +83,20 @@ def sections(state: State) -> list[tuple[Interval, Item | None]]:
     parts: list[tuple[Interval, Item | None]] = [(pause, None) for pause in state.recesses]
     for item in state.items.values():
         for span in item.spans:
-            end = span.end or datetime.max.replace(tzinfo=UTC)
-            pauses = [pause for pause in state.recesses if span.start <= pause.start < end]
-            starts = [span.start, *(pause.end for pause in pauses)]
-            ends = [*(pause.start for pause in pauses), span.end]
-            parts += [
-                (Interval(start, until), item)
-                for start, until in zip(starts, ends, strict=True)
-                if start and (start == span.start or start != state.ended_at)
-            ]
+            parts += [(part, item) for part in _split_at_recesses(span, state)]
     return sorted(parts, key=lambda part: part[0].start)
+
+
+def _split_at_recesses(span: Interval, state: State) -> Iterable[Interval]:
+    """Yields the parts of an agenda item's period that lie before, between and after recesses."""
+    span_end = span.end or datetime.max.replace(tzinfo=UTC)
+    recesses = [recess for recess in state.recesses if span.start <= recess.start < span_end]
+    starts = [span.start, *(recess.end for recess in recesses)]
+    ends = [*(recess.start for recess in recesses), span.end]
+    for start, end in zip(starts, ends, strict=True):
+        # The item does not resume after a recess that is still on or that ended with the session.
+        if start and (start == span.start or start != state.ended_at):
+            yield Interval(start, end)
 
 
 def section_title(item: Item | None) -> str:
@@ -106,6 +111,13 @@ def marks(state: State, clock: RecordingClock) -> Iterable[TimelineMark]:
     for motion in state.motions.values():
         if motion.opened_at is not None:
             yield _vote_mark(motion, motion.opened_at, clock)
+    yield from _floor_marks(state, clock)
+    yield from _reserved_opinion_marks(state, clock)
+    yield from _incident_marks(state, clock)
+    yield from _attendance_marks(state, clock)
+
+
+def _floor_marks(state: State, clock: RecordingClock) -> Iterable[TimelineMark]:
     for turn in state.turns:
         yield TimelineMark(
             at_ms=clock.at(turn.began_at),
@@ -115,6 +127,9 @@ def marks(state: State, clock: RecordingClock) -> Iterable[TimelineMark]:
             detail=state.items[turn.item].line.title if turn.item else "",
             person=turn.person,
         )
+
+
+def _reserved_opinion_marks(state: State, clock: RecordingClock) -> Iterable[TimelineMark]:
     for note in state.notes:
         if note.kind == "reserved":  # a reserved opinion, against the majority
             yield TimelineMark(
@@ -125,6 +140,9 @@ def marks(state: State, clock: RecordingClock) -> Iterable[TimelineMark]:
                 detail=note.text,
                 person=note.person,
             )
+
+
+def _incident_marks(state: State, clock: RecordingClock) -> Iterable[TimelineMark]:
     for gap in state.recorder.gaps:
         yield TimelineMark(
             at_ms=clock.at(gap.start),
@@ -134,6 +152,9 @@ def marks(state: State, clock: RecordingClock) -> Iterable[TimelineMark]:
             detail=gap_reason(gap.reason),
             person=None,
         )
+
+
+def _attendance_marks(state: State, clock: RecordingClock) -> Iterable[TimelineMark]:
     for person, member in state.members.items():
         if state.came_late(member):
             yield TimelineMark(
@@ -148,10 +169,15 @@ def marks(state: State, clock: RecordingClock) -> Iterable[TimelineMark]:
 
 
 def showings(state: State, clock: RecordingClock) -> Iterable[PaperShowing]:
-    for shown in state.showings:
-        if paper := state.document(shown.place.document):
-            times = {"at_ms": clock.at(shown.start), "end_ms": clock.until(shown.end)}
-            yield PaperShowing.from_row(paper, place=ShownPlace.from_row(shown.place), **times)
+    for showing in state.showings:
+        if paper := state.document(showing.place.document):
+            times = {"at_ms": clock.at(showing.start), "end_ms": clock.until(showing.end)}
+            yield PaperShowing.from_row(paper, place=ShownPlace.from_row(showing.place), **times)
+
+
+class _SpeechSpan(NamedTuple):
+    from_ms: int
+    to_ms: int
 
 
 def speech_marks(timeline: Timeline, state: State, clock: RecordingClock) -> Iterable[TimelineMark]:
@@ -159,16 +185,16 @@ def speech_marks(timeline: Timeline, state: State, clock: RecordingClock) -> Ite
 
     The recorder logs speech in parts; those separated by only a short pause are merged.
     """
-    spans: dict[str, list[list[int]]] = {}
+    spans: dict[str, list[_SpeechSpan]] = {}
     for speech in timeline.speech:
         person = person_of(speech.participant)
         parts = spans.setdefault(person, [])
-        if parts and speech.from_ms - parts[-1][1] <= MAX_SPEECH_GAP_MS:
-            parts[-1][1] = max(parts[-1][1], speech.to_ms)
+        if parts and speech.from_ms - parts[-1].to_ms <= MAX_SPEECH_GAP_MS:
+            parts[-1] = _SpeechSpan(parts[-1].from_ms, max(parts[-1].to_ms, speech.to_ms))
         else:
-            parts.append([speech.from_ms, speech.to_ms])
+            parts.append(_SpeechSpan(speech.from_ms, speech.to_ms))
     for person, parts in spans.items():
-        who, name = speaker(state, person)
+        pseudonym, name = speaker(state, person)
         for from_ms, to_ms in parts:
             yield TimelineMark(
                 at_ms=clock.clamp(from_ms - timeline.start_ms),
@@ -176,15 +202,15 @@ def speech_marks(timeline: Timeline, state: State, clock: RecordingClock) -> Ite
                 kind="speech",
                 label=name,
                 detail="",
-                person=who,
+                person=pseudonym,
             )
 
 
 def speaker(state: State, participant: str) -> tuple[str | None, str]:
     """Returns the pseudonym and name behind a media identity. The meeting room has no pseudonym."""
     person = person_of(participant)
-    known = person in state.members or person in state.guests
-    return (person, state.name(person)) if known else (None, say("recordings.room"))
+    is_person = person in state.members or person in state.guests
+    return (person, state.name(person)) if is_person else (None, say("recordings.room"))
 
 
 def gap_reason(reason: str) -> str:
@@ -244,13 +270,13 @@ def _presence_marks(
 ) -> Iterable[TimelineMark]:
     """Yields a timeline marker for each period in which a member who had arrived was away."""
     ends = [interval.end for interval in member.intervals]
-    backs = [interval.start for interval in member.intervals[1:]]
-    for n, gone in enumerate(ends):
-        if gone is None or gone == ended_at:
+    return_times = [interval.start for interval in member.intervals[1:]]
+    for n, left_at in enumerate(ends):
+        if left_at is None or left_at == ended_at:
             continue
         yield TimelineMark(
-            at_ms=clock.at(gone),
-            end_ms=clock.at(backs[n]) if n < len(backs) else None,
+            at_ms=clock.at(left_at),
+            end_ms=clock.at(return_times[n]) if n < len(return_times) else None,
             kind="presence",
             label=say("recordings.away", name=member.line.name),
             detail=member.reason if n == len(ends) - 1 else "",
@@ -282,5 +308,5 @@ def segment_name(track: str, index: int) -> str:
     return f"{track}-{index}.webm"
 
 
-def _pictures(timeline: Timeline) -> bool:
+def _has_video(timeline: Timeline) -> bool:
     return any(track.kind == "video" for track in timeline.tracks)

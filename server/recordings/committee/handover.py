@@ -47,6 +47,7 @@ from server.store.federation.peers import ReceivedReport
 from server.verify.chain import valid_entries
 from server.verify.source import lines_of
 
+GZIP_WBITS = 31  # makes zlib expect the gzip format
 BATCH_SIZE = 500  # file names per response
 RETRY_DELAY = timedelta(days=1)  # a file that did not match is requested again: a disk may be back
 
@@ -65,27 +66,33 @@ async def next_files_to_transfer(
     key = (peer_id, session_id)
     if await services.database.read(retention.certificates, session_id):
         return WantedFiles(files=[], files_left=0, bytes_left=0)
-    end, _ = await last_head(services, row)
+    final_head, _ = await last_head(services, row)
     manifest = await services.database.read(received_files.get_file, *key, MANIFEST)
-    if manifest is None or manifest.sha256 != end:
+    if manifest is None or manifest.sha256 != final_head:
         index = await load_recording_index(services, row)
         if index and index.whole:
-            await _want(services, row, index, now)
+            await _request_files(services, row, index, now)
         else:
-            await services.database.write(received_files.mark_wanted, *key, [_manifest(end)])
-    return await services.database.read(_next, *key, now - RETRY_DELAY)
+            await services.database.write(
+                received_files.mark_wanted, *key, [_manifest_file(final_head)]
+            )
+    return await services.database.read(_next_batch, *key, now - RETRY_DELAY)
 
 
-def _next(conn: Connection, peer_id: str, session_id: str, before: datetime) -> WantedFiles:
+def _next_batch(conn: Connection, peer_id: str, session_id: str, before: datetime) -> WantedFiles:
     names = received_files.next_names(conn, peer_id, session_id, before, BATCH_SIZE)
-    left = received_files.count_remaining(conn, peer_id, session_id, before)
+    remainder = received_files.count_remaining(conn, peer_id, session_id, before)
     if MANIFEST in names:  # it decides which of the queued files are kept
-        return WantedFiles(files=list(names), files_left=left.files, bytes_left=left.bytes)
-    more, files, size = file_checks.next_from_cell(
+        return WantedFiles(
+            files=list(names), files_left=remainder.files, bytes_left=remainder.bytes
+        )
+    names_to_hash, files, size = file_checks.next_from_cell(
         conn, peer_id, session_id, BATCH_SIZE - len(names)
     )
     return WantedFiles(
-        files=[*names, *more], files_left=left.files + files, bytes_left=left.bytes + size
+        files=[*names, *names_to_hash],
+        files_left=remainder.files + files,
+        bytes_left=remainder.bytes + size,
     )
 
 
@@ -98,25 +105,25 @@ async def accept_recording_file(
     """
     row = await require_reported(services, peer_id, session_id)
     key = (peer_id, session_id, name)
-    known = await services.database.read(received_files.get_file, *key)
-    if known is None:
+    file_row = await services.database.read(received_files.get_file, *key)
+    if file_row is None:
         await _hash_and_discard(services, row, name, data)
         return
-    if known.kept_at is not None:
+    if file_row.kept_at is not None:
         return
     if name == MANIFEST:
         await _receive_manifest(services, row, data, now)
         return
     digest = await in_thread_pool(committee_copies.digest_of, data) if data else ""
-    if (digest, len(data)) == (known.sha256, known.bytes):
-        file = File(name, digest, len(data), known.turn)
+    if (digest, len(data)) == (file_row.sha256, file_row.bytes):
+        file = File(name, digest, len(data), file_row.turn)
         await committee_copies.store_replica(services, row, file, data)
         return
     await services.database.write(received_files.mark_rejected, *key, now)
     index = await load_recording_index(services, row)
     records = index.records.values() if index else ()
-    full = next((str(entry["file"]) for entry in records if segment_basename(entry) == name), name)
-    await store_file_hashes(services, row, [(full, digest)])
+    path = next((str(entry["file"]) for entry in records if segment_basename(entry) == name), name)
+    await store_file_hashes(services, row, [(path, digest)])
     if data:
         raise Conflict("recording_file_altered")
 
@@ -133,11 +140,11 @@ async def _hash_and_discard(
             return  # we have downloaded it since we asked
         raise Conflict("recording_file_unasked")
     digest = await in_thread_pool(committee_copies.digest_of, data) if data else ""
-    matches = digest == check.sha256
+    is_intact = digest == check.sha256
     await services.database.write(
-        received.put_file, *key, check.path, digest, services.clock(), expected=matches
+        received.put_file, *key, check.path, digest, services.clock(), expected=is_intact
     )
-    if data and not matches:
+    if data and not is_intact:
         raise Conflict("recording_file_altered")
 
 
@@ -149,7 +156,7 @@ async def _receive_manifest(
     if data and await store_manifest(services, row, await in_thread_pool(_decompress, data)):
         index = await load_recording_index(services, row)
     if index is not None:
-        await _want(services, row, index, now)
+        await _request_files(services, row, index, now)
         return
     await services.database.write(
         received_files.mark_rejected, row.peer_id, row.session_id, MANIFEST, now
@@ -160,28 +167,28 @@ async def _receive_manifest(
 
 def _decompress(data: bytes) -> bytes:
     try:
-        unpacking = zlib.decompressobj(wbits=31)
-        plain = unpacking.decompress(data, MAX_FILE_BYTES)
+        decompressor = zlib.decompressobj(wbits=GZIP_WBITS)
+        content = decompressor.decompress(data, MAX_FILE_BYTES)
     except zlib.error:
         return b""
-    return plain if unpacking.eof else b""
+    return content if decompressor.eof else b""
 
 
-async def _want(
+async def _request_files(
     services: Services, row: ReceivedReport, index: RecordingIndex, now: datetime
 ) -> None:
     """Marks which recording files the cell must upload, including the manifest if incomplete."""
     key = row.peer_id, row.session_id
-    end, _ = await last_head(services, row)
+    final_head, _ = await last_head(services, row)
 
     def write(conn: Connection) -> None:
         today = now.astimezone(VIETNAM).date()
-        everything = rules_of_session(conn, row.session_id, today, row.peer_id).flag(RULE)
+        wants_all_files = rules_of_session(conn, row.session_id, today, row.peer_id).flag(RULE)
         received_files.mark_wanted(
-            conn, *key, [_manifest(end), *files_to_transfer(index, everything)]
+            conn, *key, [_manifest_file(final_head), *files_to_transfer(index, wants_all_files)]
         )
         if index.whole:
-            received_files.mark_stored(conn, *key, _manifest(end), now)
+            received_files.mark_stored(conn, *key, _manifest_file(final_head), now)
         else:
             received_files.mark_rejected(conn, *key, MANIFEST, now)
 
@@ -202,7 +209,7 @@ def files_to_transfer(index: RecordingIndex, everything: bool) -> list[File]:
     ]
 
 
-def _manifest(end: str) -> File:
+def _manifest_file(end: str) -> File:
     return File(MANIFEST, end, 0, -1)
 
 
@@ -220,11 +227,11 @@ async def request_all_files(services: Services, row: ReceivedReport) -> None:
         raise Conflict("recording_destroyed")
     key = (row.peer_id, row.session_id)
     index = await load_recording_index(services, row)
-    if index is None:  # of a recording that was finished before cells handed them over
+    if index is None:  # the recording may date from before cells handed their files over
         async with PeerClient(services.keys, services.clock) as client:
             await refresh_manifest(services, client, row)
         index = await load_recording_index(services, row)
-    files = files_to_transfer(index, everything=True) if index else [_manifest("")]
+    files = files_to_transfer(index, everything=True) if index else [_manifest_file("")]
     await services.database.write(received_files.mark_wanted, *key, files)
 
 
@@ -234,17 +241,19 @@ async def replica_status(services: Services, row: ReceivedReport, now: datetime)
     index = await load_recording_index(services, row)
     files = files_to_transfer(index, everything=True) if index else []
     rows = await services.database.read(received_files.list_files, *key)
-    here = {file.name: file.kept_at for file in rows if file.kept_at}
-    stored = [file for file in files if file.name in here]
-    left = await services.database.read(received_files.count_remaining, *key, now - RETRY_DELAY)
+    stored_at_by_name = {file.name: file.kept_at for file in rows if file.kept_at}
+    stored_files = [file for file in files if file.name in stored_at_by_name]
+    remainder = await services.database.read(
+        received_files.count_remaining, *key, now - RETRY_DELAY
+    )
     return RecordingCopy(
         files=len(files),
-        files_here=len(stored),
+        files_here=len(stored_files),
         bytes=sum(file.bytes for file in files),
-        bytes_here=sum(file.bytes for file in stored),
-        coming=left.files,
+        bytes_here=sum(file.bytes for file in stored_files),
+        coming=remainder.files,
         destroyed=bool(await services.database.read(retention.certificates, row.session_id)),
-        last_at=max((here[file.name] for file in stored), default=None),
+        last_at=max((stored_at_by_name[file.name] for file in stored_files), default=None),
     )
 
 
@@ -257,15 +266,15 @@ class HeldRecording(Model):
 
 async def list_recording(call: Call) -> HeldRecording:
     services = call.services
-    report = await _returnable(call)
+    report = await _require_returnable(call)
     session = report.peer_id, report.session_id
     rows = await services.database.read(received.files, *session, MANIFEST)
     copies = await load_manifest_copies(services, report.session_id, list(rows))
-    longest = max((copy.lines for copy in copies), key=len, default=[])
+    longest_lines = max((copy.lines for copy in copies), key=len, default=[])
     statements, _ = await load_recorder_statements(services, report.session_id)
     files = await services.database.read(received_files.list_files, *session)
     return HeldRecording(
-        manifest=b"".join(line + b"\n" for line in longest).decode(errors="replace"),
+        manifest=b"".join(line + b"\n" for line in longest_lines).decode(errors="replace"),
         supplement=(await load_supplement_copy(services, report)).decode(errors="replace"),
         statements=list(map(RecorderStatement.model_validate_json, statements.splitlines())),
         files=[file.name for file in files if file.kept_at],
@@ -275,7 +284,7 @@ async def list_recording(call: Call) -> HeldRecording:
 async def return_recording_file(call: Call) -> Response:
     """Sends one recording segment, still encrypted, back to a restored cell."""
     services = call.services
-    report = await _returnable(call)
+    report = await _require_returnable(call)
     name = call.path["file"]
     session = report.peer_id, report.session_id
     file = await services.database.read(received_files.get_file, *session, name)
@@ -286,7 +295,7 @@ async def return_recording_file(call: Call) -> Response:
     return Response(data, media_type="application/octet-stream")
 
 
-async def _returnable(call: Call) -> ReceivedReport:
+async def _require_returnable(call: Call) -> ReceivedReport:
     """Returns the report of a session whose recording the calling cell wants back.
 
     Raises if the cell has declared no restore from backup, or the recording was destroyed.

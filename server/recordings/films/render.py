@@ -33,7 +33,7 @@ _PROGRESS = (b"frame=", b"total_size=", b"out_time_us=")  # lines of `-progress`
 _LACKS_FEATURE = (b"Unknown encoder", b"Unknown decoder", b"Unrecognized option")
 # The input format is fixed, because at the committee the files come from an untrusted server.
 _WEBM = {"f": "matroska", "protocol_whitelist": "file", "threads": 1}
-_READ_AS = {
+_INPUT_OPTIONS = {
     "v": _WEBM | {"vcodec": "vp8", "codec_whitelist": "vp8", "max_pixels": 4096 * 4096},
     "a": _WEBM | {"acodec": AUDIO_DECODER, "codec_whitelist": AUDIO_DECODER},
 }
@@ -41,7 +41,7 @@ _H264 = {"vcodec": "libx264", "preset": "veryfast", "crf": 27, "bf": 0, "g": 5 *
 log = structlog.get_logger()
 WIDTH = 640  # of a camera's picture
 HEIGHT = 360  # of a camera's picture
-BAND = 56  # the height of the words above it
+TITLE_HEIGHT = 56  # of the band of text above the picture
 
 
 async def render_part(
@@ -52,23 +52,27 @@ async def render_part(
     Without shots it is sound only. Raises Conflict or Unavailable.
     """
     try:
-        await _run(await to_thread_uninterrupted(_graph, planned, files, scale, folder), folder)
+        await _run(
+            await to_thread_uninterrupted(_part_graph, planned, files, scale, folder), folder
+        )
     except Conflict:
         voices = {clip.file for clip in planned.voices}
         files = {
             name: data
             for name, data in files.items()
-            if await _decodes(data, "a" if name in voices else "v", folder)
+            if await _is_decodable(data, "a" if name in voices else "v", folder)
         }
-        await _run(await to_thread_uninterrupted(_graph, planned, files, scale, folder), folder)
+        await _run(
+            await to_thread_uninterrupted(_part_graph, planned, files, scale, folder), folder
+        )
     return await asyncio.to_thread((folder / "part.mkv").read_bytes), set(files)
 
 
 async def join_parts(script: EditList, pictures: bool, folder: Path) -> Path:
     """Joins the folder's parts `0.mkv`, `1.mkv`, … into an MP4. Raises Conflict or Unavailable."""
-    listed = "".join(f"file {n}.mkv\nduration {PART_MS}ms\n" for n in range(script.parts))
+    concat_list = "".join(f"file {n}.mkv\nduration {PART_MS}ms\n" for n in range(script.parts))
     votes = script.subtitles() if pictures else ""
-    for name, text in (("parts", listed), ("chapters", script.chapters()), ("votes", votes)):
+    for name, text in (("parts", concat_list), ("chapters", script.chapters()), ("votes", votes)):
         await to_thread_uninterrupted((folder / name).write_text, text, "utf-8")
     parts = ffmpeg.input("parts", f="concat")
     # A file of chapters has no stream; asking for one that may be missing makes it input 0.
@@ -77,38 +81,42 @@ async def join_parts(script: EditList, pictures: bool, folder: Path) -> Path:
     streams.append(parts.audio.filter("asetpts", "N/SR/TB"))
     streams += [ffmpeg.input("votes", f="webvtt")] if votes else []
     codecs = {"vcodec": "copy", "acodec": "aac", "b:a": "48k", "aac_coder": "fast"}
-    more = {"scodec": "mov_text", "metadata:s": "language=vie", "movflags": "+faststart"}
-    await _run(ffmpeg.output(*streams, "film.mp4", **codecs, **more), folder)
+    mp4_options = {"scodec": "mov_text", "metadata:s": "language=vie", "movflags": "+faststart"}
+    await _run(ffmpeg.output(*streams, "film.mp4", **codecs, **mp4_options), folder)
     return folder / "film.mp4"
 
 
-def _graph(planned: Part, files: Mapping[str, bytes], scale: int, folder: Path) -> Any:
+def _part_graph(part: Part, files: Mapping[str, bytes], scale: int, folder: Path) -> Any:
     def read(clip: Clip, kind: str, number: int) -> Any:
         name = f"{kind}{number}.webm"
         (folder / name).write_bytes(files[clip.file])
-        return ffmpeg.input(name, **_READ_AS[kind])[f"{kind}:0"]
+        return ffmpeg.input(name, **_INPUT_OPTIONS[kind])[f"{kind}:0"]
 
-    audible = [clip for clip in planned.voices if clip.file in files]
+    audible_clips = [clip for clip in part.voices if clip.file in files]
     voices = [
-        _voice(read(clip, "a", n), clip.start - planned.start) for n, clip in enumerate(audible)
+        _voice(read(clip, "a", n), clip.start - part.start) for n, clip in enumerate(audible_clips)
     ]
-    sound = _mix_audio(voices, planned.end - planned.start)
+    sound = _mix_audio(voices, part.end - part.start)
     codec = {"acodec": "flac", "sample_fmt": "s16", "threads": 1}
-    if not planned.shots:
+    if not part.shots:
         return ffmpeg.output(sound, "part.mkv", **codec)
-    unheard = ", ".join(dict.fromkeys(clip.who for clip in planned.voices if clip not in audible))
-    warning = unheard and say("film.unheard", names=unheard)
+    unheard_names = ", ".join(
+        dict.fromkeys(clip.who for clip in part.voices if clip not in audible_clips)
+    )
+    warning = unheard_names and say("film.unheard", names=unheard_names)
     shots = []
-    for n, shot in enumerate(planned.shots):
+    for n, shot in enumerate(part.shots):
         if shot.picture and shot.picture.file not in files:
             shot = replace(shot, picture=None, instead=say("film.unseen"))
         draw_title_card(shot, warning, scale, folder / f"{n}.png")
         card = ffmpeg.input(f"{n}.png", framerate=FPS, threads=1).filter("format", "yuv420p")
-        shown = card.filter("loop", loop=-1, size=1).setpts("N")
+        shot_video = card.filter("loop", loop=-1, size=1).setpts("N")
         if shot.picture:
             picture = _picture(read(shot.picture, "v", n), shot.picture, shot, scale)
-            shown = shown.overlay(picture, x="(W-w)/2", y=f"(H+{BAND * scale}-h)/2")
-        shots.append(shown.trim(end_frame=(shot.end - shot.start) // FRAME_MS))
+            shot_video = shot_video.overlay(
+                picture, x="(W-w)/2", y=f"(H+{TITLE_HEIGHT * scale}-h)/2"
+            )
+        shots.append(shot_video.trim(end_frame=(shot.end - shot.start) // FRAME_MS))
     video = ffmpeg.concat(*shots).filter("settb", f"1/{FPS}").setpts("N")
     return ffmpeg.output(video, sound, "part.mkv", **codec, **_H264)
 
@@ -128,28 +136,32 @@ def _picture(stream: Any, clip: Clip, shot: Shot, scale: int) -> Any:
     )
 
 
-def _voice(stream: Any, after: int) -> Any:
+def _voice(stream: Any, delay_ms: int) -> Any:
     """Shifts an audio stream to its position in the part, filling missing packets with silence."""
-    filled = {"async": 1, "first_pts": 0, "min_hard_comp": 0.01}
-    stream = stream.filter("aresample", RATE, **filled).filter("aformat", channel_layouts="mono")
-    if after < 0:
-        stream = stream.filter("apad").filter("atrim", start_sample=-after * RATE // 1000)
-    elif after > 0:
-        stream = stream.filter("adelay", after)
+    gap_options = {"async": 1, "first_pts": 0, "min_hard_comp": 0.01}
+    stream = stream.filter("aresample", RATE, **gap_options).filter(
+        "aformat", channel_layouts="mono"
+    )
+    if delay_ms < 0:
+        stream = stream.filter("apad").filter("atrim", start_sample=-delay_ms * RATE // 1000)
+    elif delay_ms > 0:
+        stream = stream.filter("adelay", delay_ms)
     return stream.filter("asetpts", "N/SR/TB")
 
 
 def _mix_audio(voices: list[Any], length: int) -> Any:
     silence = ffmpeg.input(f"anullsrc=r={RATE}:cl=mono", f="lavfi")
-    whole = [silence.filter("atrim", end_sample=length * RATE // 1000), *voices]
-    return ffmpeg.filter(whole, "amix", inputs=len(whole), duration="first", normalize=0)
+    streams = [silence.filter("atrim", end_sample=length * RATE // 1000), *voices]
+    return ffmpeg.filter(streams, "amix", inputs=len(streams), duration="first", normalize=0)
 
 
-async def _decodes(data: bytes, kind: str, folder: Path) -> bool:
+async def _is_decodable(data: bytes, kind: str, folder: Path) -> bool:
     await to_thread_uninterrupted((folder / "tried.webm").write_bytes, data)
-    tried = ffmpeg.input("tried.webm", **_READ_AS[kind])[f"{kind}:0"].output("-", f="null")
+    trial_graph = ffmpeg.input("tried.webm", **_INPUT_OPTIONS[kind])[f"{kind}:0"].output(
+        "-", f="null"
+    )
     try:
-        await _run(tried.global_args("-abort_on", "empty_output"), folder)
+        await _run(trial_graph.global_args("-abort_on", "empty_output"), folder)
     except Conflict:
         return False
     return True
@@ -158,18 +170,18 @@ async def _decodes(data: bytes, kind: str, folder: Path) -> bool:
 async def _run(graph: Any, folder: Path) -> None:
     """Runs ffmpeg in the confined runner. Cancelling the task terminates it."""
     try:
-        finished = await run(await asyncio.to_thread(_job, graph, folder))
+        result = await run(await asyncio.to_thread(_job, graph, folder))
     except LimitExceeded as error:
         log.warning("ffmpeg_stopped", limit=error.limit)
         raise Conflict("film_failed") from None
     except MachineFault:
         raise Unavailable("film_failed") from None
-    stderr = finished.errors
+    stderr = result.errors
     if b"No space left" in stderr:  # some ffmpeg versions report this only on stderr
         raise Unavailable("disk_full")
     if any(complaint in stderr for complaint in _LACKS_FEATURE):
         raise Unavailable("film_no_ffmpeg")
-    if finished.status:
+    if result.status:
         log.warning("ffmpeg_failed", reason=stderr[-500:].decode(errors="replace"))
         raise Conflict("film_failed")
 
@@ -194,7 +206,7 @@ def _job(graph: Any, folder: Path) -> Job:
 class _Progress:
     def __init__(self) -> None:
         self._figures: dict[bytes, bytes] = {}
-        self._changed = time.monotonic()
+        self._progressed_at = time.monotonic()
 
     def watch(self, reports: bytearray) -> bytes:
         """Parses ffmpeg's progress output. Raises MachineFault if it has stalled."""
@@ -203,9 +215,9 @@ class _Progress:
             name, _, value = line.partition(b"=")
             if line.startswith(_PROGRESS) and self._figures.get(name) != value:
                 self._figures[name] = value
-                self._changed = time.monotonic()
+                self._progressed_at = time.monotonic()
         del reports[:end]
-        if time.monotonic() - self._changed > STALL_TIMEOUT:
+        if time.monotonic() - self._progressed_at > STALL_TIMEOUT:
             raise MachineFault("ffmpeg stalled")
         return b""
 
@@ -215,9 +227,9 @@ def draw_title_card(shot: Shot, warning: str, scale: int, target: Path) -> None:
 
     A `warning` replaces the line that names the vote or item.
     """
-    card = Image.new("RGB", (WIDTH * scale, (BAND + HEIGHT) * scale), "black")
+    card = Image.new("RGB", (WIDTH * scale, (TITLE_HEIGHT + HEIGHT) * scale), "black")
     pen = ImageDraw.Draw(card)
-    pen.rectangle((0, 0, card.width, BAND * scale - 1), "#26262b")
+    pen.rectangle((0, 0, card.width, TITLE_HEIGHT * scale - 1), "#26262b")
 
     def write(text: str, x: int, y: int, room: int, anchor: str, bold: bool = False) -> None:
         file, size = ("Tinos-Bold.ttf", 21) if bold else ("Tinos-Regular.ttf", 18)
@@ -231,5 +243,5 @@ def draw_title_card(shot: Shot, warning: str, scale: int, target: Path) -> None:
     write(shot.hour, WIDTH - 10, 23, 140, "rs")
     write(warning or shot.matter, 10, 47, WIDTH - 20, "ls")
     if shot.picture is None:
-        write(shot.instead, WIDTH // 2, BAND + HEIGHT // 2, WIDTH - 20, "mm")
+        write(shot.instead, WIDTH // 2, TITLE_HEIGHT + HEIGHT // 2, WIDTH - 20, "mm")
     card.save(target, compress_level=1)

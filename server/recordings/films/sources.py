@@ -23,6 +23,7 @@ from server.store.meeting import events
 from server.verify.recording.supplement import is_late
 
 MAX_HOURS = 24
+HOUR_MS = 3_600_000
 RECORDER_GRACE_PERIOD = timedelta(minutes=10)  # after this the recorder may never finish
 _DAMAGE_CODES = ("recording_damaged", "recording_altered", "recording_file_altered")
 
@@ -33,14 +34,14 @@ class Footage:
     state: State
     reader: RecordingReader
     within_reach: dict[str, tuple[str, int]]  # track and number, by the name in the script
-    at_the_cell: set[str]  # of those, what was not handed over to this committee
+    at_the_cell: set[str]  # the names of those that this committee has not received
 
     @property
     def manifest_line(self) -> dict[str, Any]:
         """The seq and hash of the manifest's last segment record, which covers all earlier ones."""
-        live = (record for record in self.reader.records.values() if not is_late(record))
-        last = max(live, key=lambda record: record["seq"])
-        return {"seq": last["seq"], "hash": manifest.digest(manifest.encode(last))}
+        live_records = (record for record in self.reader.records.values() if not is_late(record))
+        last_record = max(live_records, key=lambda record: record["seq"])
+        return {"seq": last_record["seq"], "hash": manifest.digest(manifest.encode(last_record))}
 
     async def files(self, names: Iterable[str]) -> dict[str, bytes]:
         """Returns the decrypted content of the requested segments that are available and intact.
@@ -54,9 +55,10 @@ class Footage:
                 if name in self.within_reach:
                     plaintexts[name] = await self.reader.read_plaintext(*self.within_reach[name])
             except (NotFound, Conflict, Unavailable) as refusal:
-                if refusal.code == "recording_file_elsewhere":  # the cell is waited for once
-                    for other in self.at_the_cell:
-                        self.within_reach.pop(other, None)
+                if refusal.code == "recording_file_elsewhere":
+                    # Do not wait for the cell again for each of its other files.
+                    for name_at_cell in self.at_the_cell:
+                        self.within_reach.pop(name_at_cell, None)
                 elif refusal.code not in _DAMAGE_CODES:
                     raise
         return plaintexts
@@ -69,26 +71,28 @@ async def load_footage(services: CoreServices, session_id: str) -> Footage:
     row = await read(peers.received, session_id)
     state: State | None
     if row and (index := await load_recording_index(services, row)):
-        handed = await read(received_files.list_files, row.peer_id, session_id)
-        handed_over = {file.name for file in handed if file.kept_at}
+        file_rows = await read(received_files.list_files, row.peer_id, session_id)
+        stored_names = {file.name for file in file_rows if file.kept_at}
         state = index.state
         if state.ended_at is None:  # only ended sessions are reported
             raise Conflict("film_without_log")
-        elsewhere = {played for name, played in index.files.items() if name not in handed_over}
+        names_at_cell = {
+            script_name for name, script_name in index.files.items() if name not in stored_names
+        }
     else:
         entries = await read(events.entries_after, session_id, 0)
         state = await in_thread_pool(fold, session_id, (entry.logged() for entry in entries))
-        elsewhere = set()
-    live = _without_late_speech(reader.timeline)
-    if state is None or state.ended_at is None or not live.tracks:
+        names_at_cell = set()
+    live_timeline = _without_late_speech(reader.timeline)
+    if state is None or state.ended_at is None or not live_timeline.tracks:
         raise Conflict("film_too_early")
     if not reader.timeline.ended and services.clock() - state.ended_at < RECORDER_GRACE_PERIOD:
         raise Conflict("film_too_early")
-    script = EditList(await in_thread_pool(recording_of, state, live, ""))
-    if script.length > MAX_HOURS * 3_600_000:
+    script = EditList(await in_thread_pool(recording_of, state, live_timeline, ""))
+    if script.length > MAX_HOURS * HOUR_MS:
         raise Conflict("film_too_long", hours=MAX_HOURS)
-    names = {segment_name(*key): key for key in reader.records}
-    return Footage(script, state, reader, names, elsewhere)
+    segment_by_name = {segment_name(*key): key for key in reader.records}
+    return Footage(script, state, reader, segment_by_name, names_at_cell)
 
 
 def _without_late_speech(timeline: Timeline) -> Timeline:

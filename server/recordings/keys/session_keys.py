@@ -10,6 +10,7 @@ from collections.abc import Collection, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import lru_cache
+from typing import NamedTuple
 
 import structlog
 from pyrage import DecryptError, x25519
@@ -86,9 +87,11 @@ async def session_key(services: CoreServices, session_id: str) -> SessionKey:
     await require_not_destroyed(services, session_id)
     data = await read_key_file(services, session_id)
     if not data:
-        new = SessionKey(session_id, (str(x25519.Identity.generate()),))
-        store, name = _place(services, session_id, OWN_KEY_FILE)
-        await store.put_if_absent(name, new.wrap_for(*await _key_recipients(services, session_id)))
+        new_key = SessionKey(session_id, (str(x25519.Identity.generate()),))
+        store, name = _key_location(services, session_id, OWN_KEY_FILE)
+        await store.put_if_absent(
+            name, new_key.wrap_for(*await _key_recipients(services, session_id))
+        )
         data = await store.get(name)  # another process may have been first
     key = unwrap_key(services, session_id, data)
     if key is None:
@@ -102,8 +105,8 @@ async def recipient_for(services: CoreServices, session_id: str) -> str:
     If the session's key is unavailable, recording goes on, encrypted to the archive key.
     """
     try:
-        configured = services.config.recording_recipient
-        return configured or (await session_key(services, session_id)).recipient
+        fixed_recipient = services.config.recording_recipient
+        return fixed_recipient or (await session_key(services, session_id)).recipient
     except (Conflict, Unavailable) as refusal:
         _warn(session_id, refusal.code)
         return age_key.recipient(services)
@@ -117,14 +120,14 @@ def _warn(session_id: str, reason: str) -> None:
 
 async def segment_key(services: CoreServices, session_id: str) -> SessionKey | None:
     """Returns the key of the session's recording, or None if it is missing or undecryptable."""
-    which = OWN_KEY_FILE if is_cell(services) else ESCROWED_KEY_FILE
-    return unwrap_key(services, session_id, await read_key_file(services, session_id, which))
+    file_name = OWN_KEY_FILE if is_cell(services) else ESCROWED_KEY_FILE
+    return unwrap_key(services, session_id, await read_key_file(services, session_id, file_name))
 
 
 async def has_key(services: CoreServices, session_id: str) -> bool:
     """Returns whether we have the session's key, or a configured key for all sessions."""
-    configured = services.config.recording_identity_file.is_file()
-    return configured or await segment_key(services, session_id) is not None
+    has_shared_key = services.config.recording_identity_file.is_file()
+    return has_shared_key or await segment_key(services, session_id) is not None
 
 
 async def decryption_identities(services: CoreServices, session_id: str) -> list[str]:
@@ -140,28 +143,29 @@ def with_shared_identities(services: CoreServices, key: SessionKey | None) -> li
 
 
 async def read_key_file(
-    services: CoreServices, session_id: str, which: str = OWN_KEY_FILE
+    services: CoreServices, session_id: str, file_name: str = OWN_KEY_FILE
 ) -> bytes:
     """Returns the wrapped key file as stored; empty if there is none."""
-    store, name = _place(services, session_id, which)
+    store, name = _key_location(services, session_id, file_name)
     with suppress(BlobMissing):
         return await store.get(name)
     return b""
 
 
-async def store_key(services: CoreServices, key: SessionKey, which: str = OWN_KEY_FILE) -> None:
+async def store_key(services: CoreServices, key: SessionKey, file_name: str = OWN_KEY_FILE) -> None:
     """Wraps the key to the current recipients and replaces the stored file."""
-    store, name = _place(services, key.session_id, which)
+    store, name = _key_location(services, key.session_id, file_name)
     await store.put(name, key.wrap_for(*await _key_recipients(services, key.session_id)))
-    if services.config.recording_url:  # its copy there is renewed too
+    if services.config.recording_url:  # the key's copy in that store must be renewed too
         await services.database.write(retention.change, key.session_id, {"moved_at": None})
-    if await services.database.read(retention.destroyed, key.session_id):  # meanwhile
+    # The recording may have been destroyed while the key was being stored.
+    if await services.database.read(retention.destroyed, key.session_id):
         await destroy_keys(services, key.session_id)
 
 
 async def destroy_keys(services: CoreServices, session_id: str) -> None:
-    for which in (OWN_KEY_FILE, ESCROWED_KEY_FILE):
-        store, name = _place(services, session_id, which)
+    for file_name in (OWN_KEY_FILE, ESCROWED_KEY_FILE):
+        store, name = _key_location(services, session_id, file_name)
         await store.delete(name)
 
 
@@ -180,38 +184,44 @@ async def _key_recipients(services: CoreServices, session_id: str) -> list[str]:
     read = services.database.read
     today = vietnam_day(services.clock())
     committee = await read(routing.committee_of_session, session_id, today)
-    audit = await read(key_values.get, AUDIT + committee.id) if committee else None
-    return [age_key.recipient(services), *([audit[0]["recipient"]] if audit else [])]
+    audit_key = await read(key_values.get, AUDIT + committee.id) if committee else None
+    return [age_key.recipient(services), *([audit_key[0]["recipient"]] if audit_key else [])]
 
 
-def _place(services: CoreServices, session_id: str, which: str) -> tuple[Blobs, str]:
+def _key_location(services: CoreServices, session_id: str, file_name: str) -> tuple[Blobs, str]:
     if not is_cell(services):
-        return services.blobs, f"key/{session_id}/{which}"
+        return services.blobs, f"key/{session_id}/{file_name}"
     with translate_os_errors():
-        return LocalBlobs(services.config.recording_dir), f"{session_id}/{which}"
+        return LocalBlobs(services.config.recording_dir), f"{session_id}/{file_name}"
 
 
 def _heading(session_id: str) -> bytes:
     return f"# session: {session_id}\n".encode()
 
 
+class _IssuedKey(NamedTuple):
+    recorder: str
+    recipient: str  # the public key that the recorder was given
+
+
 class RecipientCache:
     """Caches recording encryption keys, as a recorder polls every second but needs each once."""
 
     def __init__(self) -> None:
-        self._told: dict[str, tuple[str, str]] = {}  # session id -> (recorder, public key)
+        self._issued_keys: dict[str, _IssuedKey] = {}  # by session id
 
     async def recipient_of(self, services: CoreServices, session_id: str, recorder: str) -> str:
         """Returns the session's public encryption key. Not cached for an unnamed recorder."""
-        to, recipient = self._told.get(session_id, ("", ""))
-        if not recorder or to != recorder:
-            recipient = await recipient_for(services, session_id)
-            self._told[session_id] = recorder, recipient
+        entry = self._issued_keys.get(session_id)
+        if recorder and entry is not None and entry.recorder == recorder:
+            return entry.recipient
+        recipient = await recipient_for(services, session_id)
+        self._issued_keys[session_id] = _IssuedKey(recorder, recipient)
         return recipient
 
     def evict_except(self, running: Collection[str]) -> None:
-        self._told = {
-            session: recipients for session, recipients in self._told.items() if session in running
+        self._issued_keys = {
+            session: key for session, key in self._issued_keys.items() if session in running
         }
 
 
@@ -224,15 +234,19 @@ async def rotate(services: CoreServices) -> str:
     folder = services.config.keys_dir
     await asyncio.to_thread(age_key.rotate_archive_key, folder)
     await database.write(write_audit, services.clock(), None, "recording.rotate", "", command=True)
-    done = 0
-    failed = list[str]()
+    rewrapped_count = 0
+    failed_sessions = list[str]()
     for session_id in await database.read(retention.all_sessions):
-        for which in (OWN_KEY_FILE, ESCROWED_KEY_FILE):
-            data = await read_key_file(services, session_id, which)
+        for file_name in (OWN_KEY_FILE, ESCROWED_KEY_FILE):
+            data = await read_key_file(services, session_id, file_name)
             if key := unwrap_key(services, session_id, data):
-                await store_key(services, key, which)
-                done += 1
+                await store_key(services, key, file_name)
+                rewrapped_count += 1
             elif data:
-                failed.append(session_id)
-    left = say("vault.not_rotated", sessions=", ".join(failed)) if failed else ""
-    return join([say("vault.rotated", count=done, file=folder / age_key.FILE), left])
+                failed_sessions.append(session_id)
+    failure_text = (
+        say("vault.not_rotated", sessions=", ".join(failed_sessions)) if failed_sessions else ""
+    )
+    return join(
+        [say("vault.rotated", count=rewrapped_count, file=folder / age_key.FILE), failure_text]
+    )

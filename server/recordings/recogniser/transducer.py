@@ -48,6 +48,12 @@ class TimedSyllable(NamedTuple):
     start: float  # seconds
 
 
+class _Token(NamedTuple):
+    text: str
+    log_probability: float
+    start: float  # seconds
+
+
 class RepeatedDecoding:
     """Streams captions from an offline model by repeatedly decoding a bounded tail of audio.
 
@@ -62,56 +68,62 @@ class RepeatedDecoding:
         self._decode = decode
         self._cpu_seconds = cpu_seconds
         self._sound: Samples = np.zeros(0, np.float32)
-        self._dropped = 0  # samples before `_sound`
-        self._due = MIN_STEP
-        self._shown = TimedSyllable("", -1.0)  # the last one
+        self._dropped_samples = 0  # samples before `_sound`
+        self._next_decoding_at = MIN_STEP
+        self._last_shown = TimedSyllable("", -1.0)
         self._pending: list[TimedSyllable] = []
         self.blanks = 0  # frames of 40 ms since the last syllable
 
     @property
     def seconds(self) -> float:
-        return (self._dropped + len(self._sound)) / RATE
+        return (self._dropped_samples + len(self._sound)) / RATE
 
     def feed_audio(self, sound: Samples) -> list[str]:
         """Feeds audio and returns the syllables that have become stable."""
         self._sound = np.concatenate([self._sound, sound])
-        if self.seconds < self._due:
+        if self.seconds < self._next_decoding_at:
             return []
-        began = self._cpu_seconds()
-        decoded = self._unshown(self._sound)
-        step = (self._cpu_seconds() - began) / CPU_SHARE
-        self._due = self.seconds + min(MAX_STEP, max(MIN_STEP, step))
-        overdue = self.seconds - MAX_UNDECIDED
-        count = max(_agreed(decoded, self._pending), sum(unit.start < overdue for unit in decoded))
-        stable = decoded[:count]
-        self._pending = decoded[count:]
-        if stable:
-            self._shown = stable[-1]
-        last = decoded[-1] if decoded else self._shown
+        cpu_start = self._cpu_seconds()
+        syllables = self._decode_new_syllables(self._sound)
+        step = (self._cpu_seconds() - cpu_start) / CPU_SHARE
+        self._next_decoding_at = self.seconds + min(MAX_STEP, max(MIN_STEP, step))
+        overdue_before = self.seconds - MAX_UNDECIDED
+        overdue_count = sum(unit.start < overdue_before for unit in syllables)
+        count = max(_common_prefix_length(syllables, self._pending), overdue_count)
+        stable_syllables = syllables[:count]
+        self._pending = syllables[count:]
+        if stable_syllables:
+            self._last_shown = stable_syllables[-1]
+        last = syllables[-1] if syllables else self._last_shown
         self.blanks = int((self.seconds - max(0.0, last.start)) / BLANK_FRAME)
-        if self._shown.start < overdue:  # the cut below must not turn half a word into a new one
-            self._shown = TimedSyllable("", overdue - SHORTEST_SYLLABLE)
-        keep_from = max(self._dropped, int((self._shown.start - CONTEXT) * RATE))
-        self._sound = self._sound[keep_from - self._dropped :]
-        self._dropped = keep_from
-        return [syllable.text for syllable in stable]
+        if (
+            self._last_shown.start < overdue_before
+        ):  # the cut below must not turn half a word into a new one
+            self._last_shown = TimedSyllable("", overdue_before - SHORTEST_SYLLABLE)
+        keep_from = max(self._dropped_samples, int((self._last_shown.start - CONTEXT) * RATE))
+        self._sound = self._sound[keep_from - self._dropped_samples :]
+        self._dropped_samples = keep_from
+        return [syllable.text for syllable in stable_syllables]
 
     def flush(self) -> list[str]:
         """Returns the syllables not yet shown at the end of the utterance."""
-        return [unit.text for unit in self._unshown(np.pad(self._sound, (0, int(TAIL * RATE))))]
+        return [
+            unit.text
+            for unit in self._decode_new_syllables(np.pad(self._sound, (0, int(TAIL * RATE))))
+        ]
 
-    def _unshown(self, sound: Samples) -> list[TimedSyllable]:
-        offset = self._dropped / RATE
-        shown = self._shown
-        decoded = [TimedSyllable(unit.text, unit.start + offset) for unit in self._decode(sound)]
+    def _decode_new_syllables(self, sound: Samples) -> list[TimedSyllable]:
+        offset = self._dropped_samples / RATE
+        last_shown = self._last_shown
+        syllables = [TimedSyllable(unit.text, unit.start + offset) for unit in self._decode(sound)]
         same = [
-            (abs(unit.start - shown.start), n)
-            for n, unit in enumerate(decoded)
-            if unit.text == shown.text and abs(unit.start - shown.start) <= DRIFT
+            (abs(unit.start - last_shown.start), n)
+            for n, unit in enumerate(syllables)
+            if unit.text == last_shown.text and abs(unit.start - last_shown.start) <= DRIFT
         ]
         if same:
-            return decoded[min(same)[1] + 1 :]
-        return [unit for unit in decoded if unit.start >= shown.start + SHORTEST_SYLLABLE]
+            return syllables[min(same)[1] + 1 :]
+        return [unit for unit in syllables if unit.start >= last_shown.start + SHORTEST_SYLLABLE]
 
 
 class SherpaRecogniser:
@@ -125,10 +137,10 @@ class SherpaRecogniser:
         record = read_model_record(folder)
         self.name = f"{record.name}@{record.revision}" if record else f"sherpa-onnx {folder.name}"
         tokens = Path(files["tokens"]).read_text("utf-8")
-        self._capitals = sum(map(str.isupper, tokens)) > sum(map(str.islower, tokens))
+        self._uses_capitals = sum(map(str.isupper, tokens)) > sum(map(str.islower, tokens))
         self._pieces = {" ", *tokens.split()}
         vocabulary = read_vocabulary(folder)
-        self._favours = bool(vocabulary)
+        self._supports_hotwords = bool(vocabulary)
         # sherpa-onnx takes only a path, and the model's folder may be read-only.
         with tempfile.NamedTemporaryFile("w", encoding="utf-8") as file:
             file.write(vocabulary)
@@ -138,7 +150,7 @@ class SherpaRecogniser:
                 **({"modeling_unit": "bpe", "bpe_vocab": file.name} if vocabulary else {}),
                 num_threads=1,
                 decoding_method="modified_beam_search",
-                max_active_paths=BEAM,  # a name is favoured only once it is among them
+                max_active_paths=BEAM,  # only names on an active path are favoured
             )
 
     def recognise(self, sound: Samples, phrases: Sequence[str]) -> list[Syllable]:
@@ -149,25 +161,34 @@ class SherpaRecogniser:
         return RepeatedDecoding(partial(self._timed_syllables, phrases=phrases))
 
     def _timed_syllables(self, sound: Samples, phrases: Sequence[str]) -> list[TimedSyllable]:
-        timed: list[TimedSyllable] = []
+        syllables: list[TimedSyllable] = []
         for text, _, start in self._decode(sound, phrases):
-            if text.startswith(SYLLABLE_PREFIXES) or not timed:
-                timed.append(TimedSyllable(text.lstrip("".join(SYLLABLE_PREFIXES)).lower(), start))
+            if text.startswith(SYLLABLE_PREFIXES) or not syllables:
+                syllables.append(
+                    TimedSyllable(text.lstrip("".join(SYLLABLE_PREFIXES)).lower(), start)
+                )
             else:
-                timed[-1] = timed[-1]._replace(text=timed[-1].text + text.lower())
-        return [syllable for syllable in timed if syllable.text]
+                syllables[-1] = syllables[-1]._replace(text=syllables[-1].text + text.lower())
+        return [syllable for syllable in syllables if syllable.text]
 
-    def _decode(self, sound: Samples, phrases: Sequence[str]) -> list[tuple[str, float, float]]:
-        """Recognises audio and returns each token with its log probability and start time."""
-        plain = ("".join(c if c.isalpha() else " " for c in phrase) for phrase in phrases)
-        cased = (text.upper() if self._capitals else text.lower() for text in plain)
+    def _decode(self, sound: Samples, phrases: Sequence[str]) -> list[_Token]:
+        """Recognises audio, favouring the given phrases."""
+        letter_phrases = ("".join(c if c.isalpha() else " " for c in phrase) for phrase in phrases)
+        cased_phrases = (
+            text.upper() if self._uses_capitals else text.lower() for text in letter_phrases
+        )
         # One hotword that sherpa-onnx cannot tokenise makes it drop and log all of them.
-        favoured = "/".join(text for text in cased if text.strip() and set(text) <= self._pieces)
-        stream = self._model.create_stream(favoured if self._favours and favoured else None)
+        hotwords = "/".join(
+            text for text in cased_phrases if text.strip() and set(text) <= self._pieces
+        )
+        stream = self._model.create_stream(
+            hotwords if self._supports_hotwords and hotwords else None
+        )
         stream.accept_waveform(RATE, np.pad(sound, (0, max(0, SHORTEST - len(sound)))) / 32768)
         self._model.decode_stream(stream)
         result = stream.result
-        return list(zip(result.tokens, result.ys_log_probs, result.timestamps, strict=True))
+        rows = zip(result.tokens, result.ys_log_probs, result.timestamps, strict=True)
+        return [_Token(*row) for row in rows]
 
 
 def read_vocabulary(folder: Path) -> str:
@@ -195,21 +216,25 @@ def trial_error(folder: Path) -> str:
 
     The trial runs in a subprocess, because a model of the wrong kind makes sherpa-onnx exit.
     """
-    return _trial(folder, frozenset((file, file.stat().st_ctime_ns) for file in folder.iterdir()))
+    return _run_trial(
+        folder, frozenset((file, file.stat().st_ctime_ns) for file in folder.iterdir())
+    )
 
 
 @lru_cache(1)
-def _trial(folder: Path, _stamps: object) -> str:
+def _run_trial(folder: Path, _stamps: object) -> str:
     command = [sys.executable, "-P", "-m", __name__, str(folder)]
-    done = subprocess.run(command, capture_output=True, text=True, errors="replace", check=False)
-    stderr = done.stderr.strip().rpartition("\n")[2][-MAX_ERROR_CHARS:]
-    return (stderr or f"status {done.returncode}") if done.returncode else ""
+    process = subprocess.run(command, capture_output=True, text=True, errors="replace", check=False)
+    stderr = process.stderr.strip().rpartition("\n")[2][-MAX_ERROR_CHARS:]
+    return (stderr or f"status {process.returncode}") if process.returncode else ""
 
 
-def _agreed(new: Sequence[TimedSyllable], old: Sequence[TimedSyllable]) -> int:
+def _common_prefix_length(new: Sequence[TimedSyllable], old: Sequence[TimedSyllable]) -> int:
     """Returns the length of the common prefix of two decodings."""
-    different = (n for n, (a, b) in enumerate(zip(new, old, strict=False)) if a.text != b.text)
-    return next(different, min(len(new), len(old)))
+    mismatch_indexes = (
+        n for n, (a, b) in enumerate(zip(new, old, strict=False)) if a.text != b.text
+    )
+    return next(mismatch_indexes, min(len(new), len(old)))
 
 
 if __name__ == "__main__":

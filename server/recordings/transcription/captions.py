@@ -32,28 +32,30 @@ from server.verify.log.session_times import subtract_spans
 from signaling.shared.sockets import close
 from signaling.shared.tasks import first_result
 
-HEARTBEAT_INTERVAL = (
-    5.0  # seconds between messages at most, so that a page can tell silence from a dead connection
-)
+# The most seconds between two messages, so that a page can tell silence from a dead connection.
+HEARTBEAT_INTERVAL = 5.0
 CATCH_UP_WINDOW = timedelta(minutes=15)  # must not expose the whole transcript
 DROP_DETECTION_DELAY = timedelta(seconds=30)  # until a dead connection is logged, at most
 MAX_DROPS = 20
 UNSUPPORTED_DATA = 1003  # close code (RFC 6455 §7.4.1): this socket accepts no messages
+REFUSAL_CLOSE_BASE = 4000  # a refusal closes the socket with this code plus its HTTP status
 POLL_INTERVAL = 0.1  # seconds
 STATUS_INTERVAL = 2.0  # seconds between checks of the rules and the recogniser
 DEMAND_TTL = timedelta(seconds=60)  # captioning continues this long, in case a reader returns
-STALE = timedelta(seconds=30)
+MAX_CAPTION_AGE = timedelta(seconds=30)
 
 
 class CaptionFeed:
+    """Polls one session's stored captions on behalf of all its readers in this process."""
+
     def __init__(self, services: Services, key: SessionKey) -> None:
         self._services = services
         self._key = key
-        self._turn = asyncio.Lock()
-        self._looked = 0.0
-        self._checked = 0.0
+        self._lock = asyncio.Lock()
+        self._polled_at = 0.0
+        self._checked_at = 0.0
         self.stopped = False
-        self._sealed: bytes | None = None
+        self._last_ciphertext: bytes | None = None
         self._lines: list[CaptionLine] = []
 
     async def lines(self) -> list[CaptionLine]:
@@ -61,19 +63,18 @@ class CaptionFeed:
 
         Raises Conflict once a ruling forbids transcription.
         """
-        await asyncio.sleep(
-            self._looked + POLL_INTERVAL - time.monotonic()
-        )  # all readers wake together
-        async with self._turn:
-            if time.monotonic() - self._checked >= STATUS_INTERVAL:
-                await self._check()
-                self._checked = time.monotonic()
-            if time.monotonic() - self._looked >= POLL_INTERVAL:
+        # All readers wake at the same time, so that one poll serves them all.
+        await asyncio.sleep(self._polled_at + POLL_INTERVAL - time.monotonic())
+        async with self._lock:
+            if time.monotonic() - self._checked_at >= STATUS_INTERVAL:
+                await self._check_status()
+                self._checked_at = time.monotonic()
+            if time.monotonic() - self._polled_at >= POLL_INTERVAL:
                 await self._poll()
-                self._looked = time.monotonic()
+                self._polled_at = time.monotonic()
         return self._lines
 
-    async def _check(self) -> None:
+    async def _check_status(self) -> None:
         services = self._services
         now = self._services.clock()
         state = await services.session.state(self._key.session_id)
@@ -93,16 +94,15 @@ class CaptionFeed:
             await database.write(
                 transcripts.set_captions, session, {"wanted_until": now + DEMAND_TTL}
             )
-        if row.sealed is None or row.heard_at is None or now - row.heard_at > STALE:
+        if row.sealed is None or row.heard_at is None or now - row.heard_at > MAX_CAPTION_AGE:
             self._lines = []
-        elif row.sealed != self._sealed:
-            self._sealed = row.sealed
+        elif row.sealed != self._last_ciphertext:
+            self._last_ciphertext = row.sealed
             self._lines = CaptionLines.model_validate_json(self._key.decrypt(row.sealed)).lines
 
 
-_feeds = WeakValueDictionary[
-    tuple[str, str], CaptionFeed
-]()  # each lives as long as a socket holds it
+# The feeds by instance and session. A feed lives as long as a socket uses it.
+_feeds = WeakValueDictionary[tuple[str, str], CaptionFeed]()
 
 
 async def receive_captions(call: Call[HeardLines]) -> Done:
@@ -115,8 +115,8 @@ async def receive_captions(call: Call[HeardLines]) -> Done:
         for line in body.lines
     ]
     key = await session_key(services, state.session)
-    encrypted = key.encrypt(CaptionLines(lines=lines).model_dump_json().encode())
-    values = {"sealed": encrypted, "heard_at": call.now}
+    ciphertext = key.encrypt(CaptionLines(lines=lines).model_dump_json().encode())
+    values = {"sealed": ciphertext, "heard_at": call.now}
     await services.database.write(transcripts.set_captions, state.session, values)
     return Done()
 
@@ -127,38 +127,42 @@ async def live_captions(call: Call, socket: WebSocket) -> None:
     Messages carry `"stopped": true` while the recogniser is down or failing.
     """
     await socket.accept()
-    parts = (_send(call, socket), _listen(socket), wait_for_revocation(call, socket))
+    parts = (
+        _send_captions(call, socket),
+        _refuse_messages(socket),
+        wait_for_revocation(call, socket),
+    )
     await close(socket, await first_result(*parts))
 
 
-async def _listen(socket: WebSocket) -> int:
+async def _refuse_messages(socket: WebSocket) -> int:
     await socket.receive()
     return UNSUPPORTED_DATA
 
 
-async def _send(call: Call, socket: WebSocket) -> int:
+async def _send_captions(call: Call, socket: WebSocket) -> int:
     services = call.services
-    sent = list[CaptionLine]()
+    sent_lines = list[CaptionLine]()
     sent_at = -HEARTBEAT_INTERVAL
     try:
         state = await services.session.state(call.path["session_id"])
         _require_in_room(call, state)
         if not await consent.transcription_allowed(services, state, call.now):
             raise Conflict("no_words")
-        own = CaptionFeed(services, await session_key(services, state.session))
-        feed = _feeds.setdefault((services.config.instance, state.session), own)
+        new_feed = CaptionFeed(services, await session_key(services, state.session))
+        feed = _feeds.setdefault((services.config.instance, state.session), new_feed)
         with session_service(services).subscribe(state.session):  # keeps the session state current
             while True:
-                newest = await feed.lines()
+                latest_lines = await feed.lines()
                 _require_in_room(call, session_service(services).log.cached(state.session) or state)
-                new_captions = [line for line in newest if line not in sent]
+                new_captions = [line for line in latest_lines if line not in sent_lines]
                 if new_captions or time.monotonic() - sent_at > HEARTBEAT_INTERVAL:
                     update = CaptionLines(lines=new_captions, stopped=feed.stopped)
                     await socket.send_text(update.model_dump_json(exclude_defaults=True))
-                    sent = newest
+                    sent_lines = latest_lines
                     sent_at = time.monotonic()
     except Refused as refusal:
-        return 4000 + refusal.status
+        return REFUSAL_CLOSE_BASE + refusal.status
 
 
 async def show_missed_speech(call: Call) -> MissedWords:
@@ -169,30 +173,29 @@ async def show_missed_speech(call: Call) -> MissedWords:
     """
     state = await call.services.session.state(call.path["session_id"])
     member = state.members[_require_in_room(call, state)]
-    outages = [_span(raw) for raw in call.request.query_params.getlist("down")[-MAX_DROPS:]]
-    attended = subtract_spans(_attended_spans(member, call.now), _removals(state, member))
-    gone = [
+    outages = [_parse_span(raw) for raw in call.request.query_params.getlist("down")[-MAX_DROPS:]]
+    attended_spans = subtract_spans(_attended_spans(member, call.now), _removals(state, member))
+    missed_spans = [
         (max(since, first), min(until, last))
         for since, until in (*_drops(member), *outages)
-        for first, last in attended
+        for first, last in attended_spans
         if max(since, first) < min(until, last)
     ]
-    text = (
-        await transcription_storage.try_load_transcript(call.services, state.session)
-        if gone
-        else None
-    )
-    if text is None:
-        return MissedWords(dropped=bool(gone), lines=[])
-    missed = (
+    if not missed_spans:
+        return MissedWords(dropped=False, lines=[])
+    transcript = await transcription_storage.try_load_transcript(call.services, state.session)
+    if transcript is None:
+        return MissedWords(dropped=True, lines=[])
+    missed_lines = (
         line
-        for line in text.utterances
-        if line.said and any(line.to_ms > since and line.from_ms < until for since, until in gone)
+        for line in transcript.utterances
+        if line.said
+        and any(line.to_ms > since and line.from_ms < until for since, until in missed_spans)
     )
-    return MissedWords(dropped=True, lines=display_lines(text, missed))
+    return MissedWords(dropped=True, lines=display_lines(transcript, missed_lines))
 
 
-def _span(text: str) -> Span:
+def _parse_span(text: str) -> Span:
     match = re.fullmatch(r"([0-9]{1,13})-([0-9]{1,13})", text)
     if match is None:
         raise Refused("missed_when")
@@ -202,9 +205,9 @@ def _span(text: str) -> Span:
 def _drops(member: Member) -> list[Span]:
     returns = {absence.end for absence in member.returns}
     return [
-        (epoch_ms(left.end - DROP_DETECTION_DELAY), epoch_ms(back.start))
-        for left, back in pairwise(member.intervals)
-        if left.end and back.start not in returns
+        (epoch_ms(previous_stay.end - DROP_DETECTION_DELAY), epoch_ms(next_stay.start))
+        for previous_stay, next_stay in pairwise(member.intervals)
+        if previous_stay.end and next_stay.start not in returns
     ]
 
 
