@@ -12,8 +12,9 @@ from signaling.shared.settings import SettingsReader
 
 VIDEO_CODECS = ("vp8", "h264", "vp9", "av1")
 MAX_WORKERS = 64
-# Bytes of kernel buffer for packets that arrive while we are busy: the least that will do, and what
-# holds a dozen sessions for the seconds in which all of them vote.
+MAX_PORT = 65535
+# Sizes in bytes of the kernel buffer for packets that arrive while the process is busy. The first
+# is the minimum. The second is enough for a dozen sessions that all vote at the same time.
 SOCKET_BUFFER = 4 << 20
 RECEIVE_BUFFER = 32 << 20
 SUPPORTS_WORKERS = sys.platform == "linux"  # elsewhere the kernel does not end orphans
@@ -58,6 +59,11 @@ class MediaConfig:
     listen_fds: tuple[int, ...] = ()
 
     def __post_init__(self) -> None:
+        problems = [*self._setting_problems(), *self._port_problems()]
+        if problems:
+            raise LocalError("; ".join(problems))
+
+    def _setting_problems(self) -> list[str]:
         problems = []
         if not self.api_key:
             problems.append("LIVEKIT_API_KEY is empty")
@@ -67,54 +73,60 @@ class MediaConfig:
             problems.append("CHIBO_MEDIA_TLS_CERT and CHIBO_MEDIA_TLS_KEY go together")
         if bool(self.turn_urls) != bool(self.turn_secret):
             problems.append("CHIBO_MEDIA_TURN_URLS and CHIBO_MEDIA_TURN_SECRET go together")
-        if wrong := [url for url in self.turn_urls if not url.startswith(("turn:", "turns:"))]:
-            problems.append(f"CHIBO_MEDIA_TURN_URLS: not turn: or turns: {', '.join(wrong)}")
-        if unknown := set(self.video_codecs) - set(VIDEO_CODECS):
-            problems.append(f"CHIBO_MEDIA_CODECS: unknown {', '.join(sorted(unknown))}")
+        if invalid_urls := [
+            url for url in self.turn_urls if not url.startswith(("turn:", "turns:"))
+        ]:
+            problems.append(f"CHIBO_MEDIA_TURN_URLS: not turn: or turns: {', '.join(invalid_urls)}")
+        if unknown_codecs := set(self.video_codecs) - set(VIDEO_CODECS):
+            problems.append(f"CHIBO_MEDIA_CODECS: unknown {', '.join(sorted(unknown_codecs))}")
         if not 1 <= self.workers <= MAX_WORKERS:
             problems.append(f"CHIBO_MEDIA_WORKERS must be from 1 to {MAX_WORKERS}")
         if self.workers > 1 and not SUPPORTS_WORKERS:
             problems.append("CHIBO_MEDIA_WORKERS: more than one needs Linux")
-        for name, port, last in (
+        return problems
+
+    def _port_problems(self) -> list[str]:
+        """Checks that the ports of all workers are valid; each worker adds its index."""
+        problems = []
+        for name, port, last_port in (
             ("port", self.port, self.port),
             ("udp", self.udp_port, self.udp_port + self.workers - 1),
             ("tcp", self.tcp_port, self.tcp_port + self.workers - 1),
         ):
-            if not 0 <= port <= last < 65536:
+            if not 0 <= port <= last_port <= MAX_PORT:
                 problems.append(f"{name} port {port} is out of range")
-        if problems:
-            raise LocalError("; ".join(problems))
+        return problems
 
     @classmethod
     def from_env(cls, env: Mapping[str, str]) -> MediaConfig:
         """Reads LIVEKIT_API_* and CHIBO_MEDIA_*; raises LocalError naming every problem."""
-        read = SettingsReader(env, unreadable=_UNREADABLE)
+        reader = SettingsReader(env, unreadable=_UNREADABLE)
         try:
-            config = cls._read(read)
+            config = cls._from_reader(reader)
         except LocalError as error:
-            raise LocalError("; ".join([*read.problems, str(error)])) from None
-        if read.problems:
-            raise LocalError("; ".join(read.problems))
+            raise LocalError("; ".join([*reader.problems, str(error)])) from None
+        if reader.problems:
+            raise LocalError("; ".join(reader.problems))
         return config
 
     @classmethod
-    def _read(cls, read: SettingsReader) -> MediaConfig:
+    def _from_reader(cls, reader: SettingsReader) -> MediaConfig:
         return cls(
-            api_key=read.text("LIVEKIT_API_KEY"),
-            api_secret=read.secret("LIVEKIT_API_SECRET"),
-            host=read.text("CHIBO_MEDIA_HOST", "127.0.0.1"),
-            port=read.number("CHIBO_MEDIA_PORT", 7880, _NOT_A_PORT),
-            udp_port=read.number("CHIBO_MEDIA_UDP_PORT", 7882, _NOT_A_PORT),
-            tcp_port=read.number("CHIBO_MEDIA_TCP_PORT", 7881, _NOT_A_PORT),
-            node_ips=read.items("CHIBO_MEDIA_NODE_IP"),
-            tls_cert=read.text("CHIBO_MEDIA_TLS_CERT"),
-            tls_key=read.text("CHIBO_MEDIA_TLS_KEY"),
-            turn_urls=read.items("CHIBO_MEDIA_TURN_URLS"),
-            turn_secret=read.secret("CHIBO_MEDIA_TURN_SECRET"),
-            metrics_token=read.secret("CHIBO_METRICS_TOKEN"),
-            video_codecs=tuple(name.lower() for name in read.items("CHIBO_MEDIA_CODECS", "vp8")),
-            workers=read.number("CHIBO_MEDIA_WORKERS", default_workers(), _NOT_A_NUMBER),
-            listen_fds=read.numbers("CHIBO_MEDIA_FDS", _NOT_A_NUMBER),
+            api_key=reader.text("LIVEKIT_API_KEY"),
+            api_secret=reader.secret("LIVEKIT_API_SECRET"),
+            host=reader.text("CHIBO_MEDIA_HOST", "127.0.0.1"),
+            port=reader.number("CHIBO_MEDIA_PORT", 7880, _NOT_A_PORT),
+            udp_port=reader.number("CHIBO_MEDIA_UDP_PORT", 7882, _NOT_A_PORT),
+            tcp_port=reader.number("CHIBO_MEDIA_TCP_PORT", 7881, _NOT_A_PORT),
+            node_ips=reader.items("CHIBO_MEDIA_NODE_IP"),
+            tls_cert=reader.text("CHIBO_MEDIA_TLS_CERT"),
+            tls_key=reader.text("CHIBO_MEDIA_TLS_KEY"),
+            turn_urls=reader.items("CHIBO_MEDIA_TURN_URLS"),
+            turn_secret=reader.secret("CHIBO_MEDIA_TURN_SECRET"),
+            metrics_token=reader.secret("CHIBO_METRICS_TOKEN"),
+            video_codecs=tuple(name.lower() for name in reader.items("CHIBO_MEDIA_CODECS", "vp8")),
+            workers=reader.number("CHIBO_MEDIA_WORKERS", default_workers(), _NOT_A_NUMBER),
+            listen_fds=reader.numbers("CHIBO_MEDIA_FDS", _NOT_A_NUMBER),
         )
 
 

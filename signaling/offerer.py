@@ -76,28 +76,21 @@ class Offerer:
 
     def offer(self, local: sdp.Transport) -> Offer:
         """Builds the next SDP offer: a data section first, then one section per track."""
-        for sent in self._waiting.values():
-            slot = next(
-                (
-                    s
-                    for s in self._slots
-                    if s.kind == sent.kind and s.sent is None and not s.released
-                ),
-                None,
-            )
+        for track in self._waiting.values():
+            slot = self._free_slot(track.kind)
             if slot is None:
-                self._slots.append(_Slot(str(len(self._slots) + 1), sent.kind, sent))
+                self._slots.append(_Slot(str(len(self._slots) + 1), track.kind, track))
             else:
                 # The receiver keeps the id of the section's first track, which LiveKit's clients
                 # believe unless the stream names another.
-                publisher = sent.stream.partition("|")[0]
-                slot.sent = replace(sent, stream=f"{publisher}|{sent.track_sid}")
+                publisher = track.stream.partition("|")[0]
+                slot.sent = replace(track, stream=f"{publisher}|{track.track_sid}")
         self._waiting.clear()
         self.version += 1
         self.outstanding = True
         self.dirty = False
         sections = [local.section("application", "0", "actpass")]
-        sections += [self._media(slot, local) for slot in self._slots]
+        sections += [self._media_section(slot, local) for slot in self._slots]
         description = sdp.Description(
             sections, ice_lite=True, bundle=[section.mid for section in sections]
         )
@@ -106,20 +99,27 @@ class Offerer:
             {slot.mid: slot.sent.track_sid for slot in self._slots if slot.sent is not None},
         )
 
-    def _media(self, slot: _Slot, local: sdp.Transport) -> sdp.Section:
+    def _free_slot(self, kind: str) -> _Slot | None:
+        for slot in self._slots:
+            if slot.kind == kind and slot.sent is None and not slot.released:
+                return slot
+        return None
+
+    def _media_section(self, slot: _Slot, local: sdp.Transport) -> sdp.Section:
         section = local.section(slot.kind, slot.mid, "actpass")
         section.direction = "inactive"
-        sent = slot.sent
-        name = sent.codec if sent is not None else ("opus" if slot.kind == "audio" else "vp8")
+        track = slot.sent
+        default_codec = "opus" if slot.kind == "audio" else "vp8"
+        name = track.codec if track is not None else default_codec
         codec = OFFERED[name]
-        if sent is not None:
+        if track is not None:
             section.direction = "sendonly"
-            codec = replace(codec, fmtp=codec.fmtp or sent.fmtp)
-            name_section(section, sent, bool(sent.rtx_ssrc))
-        if sent is not None and sent.red == codec.payload_type:
+            codec = replace(codec, fmtp=codec.fmtp or track.fmtp)
+            name_section(section, track, bool(track.rtx_ssrc))
+        if track is not None and track.red == codec.payload_type:
             section.codecs[RED.payload_type] = RED
         section.codecs[codec.payload_type] = codec
-        if sent is not None and sent.rtx_ssrc:
+        if track is not None and track.rtx_ssrc:
             rtx_type = codec.payload_type + 1
             section.codecs[rtx_type] = sdp.Codec(
                 rtx_type, "rtx", codec.clock, 1, f"apt={codec.payload_type}"
@@ -133,30 +133,34 @@ class Offerer:
         """Applies the client's answer; returns the accepted and the unsupported tracks."""
         self.outstanding = False
         by_mid = {section.mid: section for section in answer.sections}
-        bound: list[Bound] = []
-        unsupported: list[str] = []
+        bindings: list[Bound] = []
+        unsupported_sids: list[str] = []
         for slot in self._slots:
             section = by_mid.get(slot.mid)
             if slot.sent is None:
                 slot.released = False
                 continue
-            codec = None
-            if section is not None and section.port and section.direction != "inactive":
-                codec = next(
-                    (c for c in section.codecs.values() if c.name == slot.sent.codec), None
-                )
-            if section is None or codec is None:
-                unsupported.append(slot.sent.track_sid)
-                continue
-            red = red_of(section, codec.payload_type) if slot.sent.red else None
-            rtx = rtx_of(section, codec.payload_type) if slot.sent.rtx_ssrc else None
-            bound.append(
-                Bound(
-                    slot.sent.track_sid,
-                    red.payload_type if red is not None else codec.payload_type,
-                    {uri: number for number, uri in section.extensions.items()},
-                    red is not None,
-                    rtx.payload_type if rtx is not None else None,
-                )
-            )
-        return bound, unsupported
+            binding = _binding_of(slot.sent, section)
+            if binding is None:
+                unsupported_sids.append(slot.sent.track_sid)
+            else:
+                bindings.append(binding)
+        return bindings, unsupported_sids
+
+
+def _binding_of(track: Sent, section: sdp.Section | None) -> Bound | None:
+    """Returns what a section of the answer negotiates for a track; None if it rejects the track."""
+    if section is None or not section.port or section.direction == "inactive":
+        return None
+    codec = next((codec for codec in section.codecs.values() if codec.name == track.codec), None)
+    if codec is None:
+        return None
+    red = red_of(section, codec.payload_type) if track.red else None
+    rtx = rtx_of(section, codec.payload_type) if track.rtx_ssrc else None
+    return Bound(
+        track.track_sid,
+        red.payload_type if red is not None else codec.payload_type,
+        {uri: number for number, uri in section.extensions.items()},
+        red is not None,
+        rtx.payload_type if rtx is not None else None,
+    )

@@ -5,7 +5,7 @@ from __future__ import annotations
 import base64
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, NamedTuple
 
 from livekit.protocol.models import ParticipantPermission
 from livekit.protocol.room import CreateRoomRequest
@@ -19,16 +19,21 @@ class Revocations:
     """The revoked join tokens of removed participants."""
 
     def __init__(self) -> None:
-        self._until: dict[tuple[str, str], float] = {}
+        self._revoked_until: dict[tuple[str, str], float] = {}
 
     def add(self, room: str, identity: str, until: float) -> None:
         """Refuses tokens of that participant issued up to `until` (Unix seconds)."""
-        if len(self._until) >= MAX_KEPT:
-            del self._until[next(iter(self._until))]
-        self._until[room, identity] = until
+        if len(self._revoked_until) >= MAX_KEPT:
+            del self._revoked_until[next(iter(self._revoked_until))]
+        self._revoked_until[room, identity] = until
 
     def cover(self, grants: Grants) -> bool:
-        return grants.issued <= self._until.get((grants.room, grants.identity), -1.0)
+        return grants.issued <= self._revoked_until.get((grants.room, grants.identity), -1.0)
+
+
+class _Change(NamedTuple):
+    at: float  # Unix seconds
+    permission: ParticipantPermission
 
 
 class Permissions:
@@ -38,7 +43,7 @@ class Permissions:
     """
 
     def __init__(self) -> None:
-        self._rooms: dict[str, dict[str, tuple[float, ParticipantPermission]]] = {}
+        self._rooms: dict[str, dict[str, _Change]] = {}
         self._count = 0
 
     def set(
@@ -51,24 +56,24 @@ class Permissions:
                 self.forget(next(iter(self._rooms)))
                 people = self._rooms.setdefault(room, {})
             self._count += 1
-        people[identity] = changed, permission
+        people[identity] = _Change(changed, permission)
 
     def of(self, grants: Grants) -> ParticipantPermission:
         """Returns a joining participant's permissions: the token's, or a later change."""
-        own = grants.permission
-        changed, permission = self._rooms.get(grants.room, {}).get(grants.identity, (-1.0, own))
-        if grants.issued > changed:
-            return own
-        bound = ParticipantPermission()
-        bound.CopyFrom(permission)
-        bound.hidden = own.hidden  # fixed at joining
-        bound.recorder = own.recorder  # fixed at joining
-        return bound
+        token_permission = grants.permission
+        change = self._rooms.get(grants.room, {}).get(grants.identity)
+        if change is None or grants.issued > change.at:
+            return token_permission
+        permission = ParticipantPermission()
+        permission.CopyFrom(change.permission)
+        permission.hidden = token_permission.hidden  # fixed at joining
+        permission.recorder = token_permission.recorder  # fixed at joining
+        return permission
 
     def of_room(self, room: str) -> Iterator[tuple[str, float, ParticipantPermission]]:
         """Yields (identity, time of change, permissions) for each change in a room."""
-        for identity, (changed, permission) in self._rooms.get(room, {}).items():
-            yield identity, changed, permission
+        for identity, (changed_at, permission) in self._rooms.get(room, {}).items():
+            yield identity, changed_at, permission
 
     def forget(self, room: str) -> None:
         self._count -= len(self._rooms.pop(room, {}))
@@ -85,29 +90,31 @@ class RoomSnapshot:
     def to_json(self) -> dict[str, Any]:
         return {
             "room": self.room,
-            "created": _text(self.created.SerializeToString()) if self.created else None,
+            "created": _to_base64(self.created.SerializeToString()) if self.created else None,
             "permissions": [
-                [identity, changed, _text(permission.SerializeToString())]
-                for identity, changed, permission in self.permissions
+                [identity, changed_at, _to_base64(permission.SerializeToString())]
+                for identity, changed_at, permission in self.permissions
             ],
         }
 
     @classmethod
     def from_json(cls, value: Mapping[str, Any]) -> RoomSnapshot:
-        created = value["created"]
+        encoded_settings = value["created"]
         return cls(
             value["room"],
-            CreateRoomRequest.FromString(_bytes(created)) if created is not None else None,
+            CreateRoomRequest.FromString(_from_base64(encoded_settings))
+            if encoded_settings is not None
+            else None,
             tuple(
-                (identity, changed, ParticipantPermission.FromString(_bytes(permission)))
-                for identity, changed, permission in value["permissions"]
+                (identity, changed_at, ParticipantPermission.FromString(_from_base64(permission)))
+                for identity, changed_at, permission in value["permissions"]
             ),
         )
 
 
-def _text(data: bytes) -> str:
+def _to_base64(data: bytes) -> str:
     return base64.b64encode(data).decode()
 
 
-def _bytes(text: str) -> bytes:
+def _from_base64(text: str) -> bytes:
     return base64.b64decode(text)

@@ -18,7 +18,9 @@ from signaling.sfu.speakers import Speakers
 from signaling.sfu.tracks import UpTrack
 from signaling.sfu.uplink import Source, Uplink
 
+# The positions of simulcast layers from the smallest to the largest, by their RTP stream id.
 RID_ORDER = {"q": 0, "h": 1, "f": 2, "2": 0, "1": 1, "0": 2}
+UNKNOWN_RID_POSITION = 3
 
 
 class PublisherRoom(Protocol):
@@ -41,8 +43,8 @@ class PublishedTracks:
         self.tracks: dict[str, UpTrack] = {}
         self.uplink = Uplink(peer.ssrc, peer.send_rtcp, peer.native)
         peer.on_rtp = self.uplink.on_rtp
-        self._mids: dict[str, str] = {}
-        self._received: list[Received] = []
+        self._sid_by_mid: dict[str, str] = {}
+        self._sections: list[Received] = []
         self._extensions: dict[str, int] = {}
 
     def resolve(self, kind: str, mid: str, cid: str) -> Published | None:
@@ -50,41 +52,41 @@ class PublishedTracks:
         publications = self._participant.publications
         publication = next((p for p in publications.values() if p.cid == cid), None)
         if publication is None:
-            known = publications.get(self._mids.get(mid, ""))
+            mid_publication = publications.get(self._sid_by_mid.get(mid, ""))
             # Firefox writes its own track ids: take the first one waiting, as LiveKit does.
-            publication = known or next(
+            publication = mid_publication or next(
                 (p for p in publications.values() if not p.live and _kind(p.info) == kind), None
             )
         if publication is None or _kind(publication.info) != kind:
-            return self._unclaimed(kind)
-        self._mids[mid] = publication.info.sid
+            return self._accept_unclaimed(kind)
+        self._sid_by_mid[mid] = publication.info.sid
         info = publication.info
         codec = info.mime_type.partition("/")[2].lower()
-        red = kind == "audio" and not info.disable_red
-        return Published(info.sid, codec, not info.disable_dtx, info.stereo, red)
+        uses_red = kind == "audio" and not info.disable_red
+        return Published(info.sid, codec, not info.disable_dtx, info.stereo, uses_red)
 
     def configure(self, received: Iterable[Received], extensions: dict[str, int]) -> None:
         """Starts receiving the client's tracks that our SDP answer has accepted."""
-        self._received = list(received)
+        self._sections = list(received)
         self._extensions = extensions
         self._configure_uplink()
 
     def announce(self) -> None:
         """Tells the room which tracks the last offer has removed, and which it has added."""
-        for track_sid in set(self.tracks) - {section.track_sid for section in self._received}:
+        for track_sid in set(self.tracks) - {section.track_sid for section in self._sections}:
             self._room.execute(self._room.state.unpublish(self._sid, track_sid))
         self._go_live()
 
     def claim_sections(self) -> None:
         """Matches newly added tracks to SDP sections that were offered before `add_track`."""
-        claimed = False
-        for index, section in enumerate(self._received):
+        has_claimed = False
+        for index, section in enumerate(self._sections):
             if not section.track_sid:
-                published = self.resolve(section.kind, section.mid, section.cid)
-                if published is not None and published.track_sid:
-                    self._received[index] = replace(section, track_sid=published.track_sid)
-                    claimed = True
-        if claimed:
+                description = self.resolve(section.kind, section.mid, section.cid)
+                if description is not None and description.track_sid:
+                    self._sections[index] = replace(section, track_sid=description.track_sid)
+                    has_claimed = True
+        if has_claimed:
             self._configure_uplink()
             self._go_live()
 
@@ -100,13 +102,13 @@ class PublishedTracks:
         self.tracks.clear()
 
     def _go_live(self) -> None:
-        for section in self._received:
+        for section in self._sections:
             if section.track_sid:
                 self._room.execute(
                     self._room.state.track_live(self._sid, section.track_sid, section.mid)
                 )
 
-    def _unclaimed(self, kind: str) -> Published | None:
+    def _accept_unclaimed(self, kind: str) -> Published | None:
         """Accepts an SDP section offered before `add_track`; drops its packets until then."""
         if not self._participant.permission.can_publish or self._participant.hidden:
             return None
@@ -114,7 +116,7 @@ class PublishedTracks:
 
     def _configure_uplink(self) -> None:
         sources = []
-        for section in self._received:
+        for section in self._sections:
             publication = self._participant.publications.get(section.track_sid)
             if publication is None:  # not claimed yet, or ended by the server
                 continue
@@ -134,7 +136,7 @@ class PublishedTracks:
         self.uplink.configure(sources, self._extensions)
 
     def _new_track(self, section: Received, publication: Publication) -> UpTrack:
-        rids = sorted(section.rids, key=lambda rid: RID_ORDER.get(rid, 3))
+        rids = sorted(section.rids, key=lambda rid: RID_ORDER.get(rid, UNKNOWN_RID_POSITION))
         track = UpTrack(
             section.track_sid,
             section.kind,

@@ -30,7 +30,7 @@ class CertificateReloader:
     def __init__(self, context: ssl.SSLContext, cert: str, key: str) -> None:
         self._context = context
         self._files = (cert, key)
-        self._seen = self._refused = self._times()
+        self._loaded_mtimes = self._refused_mtimes = self._read_mtimes()
 
     async def watch(self) -> None:
         while True:
@@ -39,23 +39,25 @@ class CertificateReloader:
 
     def refresh(self) -> None:
         """Loads a changed certificate, but keeps the old one until certificate and key match."""
-        times = self._times()
-        if times == self._seen:
+        mtimes = self._read_mtimes()
+        if mtimes == self._loaded_mtimes:
             return
         try:
-            renewed = server_context(*self._files)
+            new_context = server_context(*self._files)
         except (OSError, ssl.SSLError) as error:
-            if times != self._refused:
+            if mtimes != self._refused_mtimes:
                 log.warning("the new certificate cannot be used: %s", error)
-            self._refused = times
+            self._refused_mtimes = mtimes
             return
         # Not loaded into the live context, which would keep a certificate with another key type
         # beside it and may prefer that. The SNI callback also runs for clients that name no host.
-        self._context.sni_callback = lambda connection, *_: setattr(connection, "context", renewed)
-        self._seen = times
+        self._context.sni_callback = lambda connection, *_: setattr(
+            connection, "context", new_context
+        )
+        self._loaded_mtimes = mtimes
         log.info("the certificate was renewed")
 
-    def _times(self) -> list[int]:
+    def _read_mtimes(self) -> list[int]:
         try:
             return [Path(file).stat().st_mtime_ns for file in self._files]
         except OSError:
@@ -69,13 +71,13 @@ class ReloadingServer(uvicorn.Server):
 
     async def main_loop(self) -> None:
         """Wakes only to refresh the Date header or to exit; uvicorn wakes ten times a second."""
-        signalled = asyncio.Event()
-        self._wake = partial(asyncio.get_running_loop().call_soon_threadsafe, signalled.set)
+        exit_event = asyncio.Event()
+        self._wake = partial(asyncio.get_running_loop().call_soon_threadsafe, exit_event.set)
         try:
             while not await self.on_tick(0):
                 with suppress(TimeoutError):
                     async with asyncio.timeout(DATE_INTERVAL):
-                        await signalled.wait()
+                        await exit_event.wait()
         finally:
             self._wake = None
 

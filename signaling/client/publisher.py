@@ -190,10 +190,10 @@ class Publisher:
 
     def _pump(self, publication: Publication) -> None:
         self._pumps.pop(publication.cid, None)
-        packets, again = publication.due((now_ns() - self._epoch_ns) / 1e9)
+        packets, next_due = publication.due((now_ns() - self._epoch_ns) / 1e9)
         self.send(publication, packets)
-        if again is not None:
-            delay = max(0.0, again - (now_ns() - self._epoch_ns) / 1e9)
+        if next_due is not None:
+            delay = max(0.0, next_due - (now_ns() - self._epoch_ns) / 1e9)
             loop = asyncio.get_running_loop()
             self._pumps[publication.cid] = loop.call_later(delay, self._pump, publication)
 
@@ -203,8 +203,12 @@ class Publisher:
                 for publication in self._offered:
                     publication.keyframe_wanted |= publication.ssrc == message.ssrc
             elif isinstance(message, rtcp.Nack) and self._transport is not None:
-                for publication in self._offered:
-                    if publication.ssrc == message.ssrc:
-                        for packet in map(publication.resend, message.seqs):
-                            if packet is not None:
-                                self._transport.send_rtp(packet)
+                self._resend(message, self._transport)
+
+    def _resend(self, nack: rtcp.Nack, transport: MediaTransport) -> None:
+        for publication in self._offered:
+            if publication.ssrc != nack.ssrc:
+                continue
+            for packet in map(publication.resend, nack.seqs):
+                if packet is not None:
+                    transport.send_rtp(packet)

@@ -31,11 +31,13 @@ class Addresses:
         """Returns ICE host candidates for every address: UDP first, then passive TCP."""
         lines: list[str] = []
         for index, address in enumerate((*self.announced, *self.udp_only)):
-            low = 65535 - index << 8 | 255
-            udp = f"1 udp {HOST_UDP << 24 | low} {address} {udp_port} typ host"
+            # The low 24 bits of the priority prefer earlier addresses (RFC 8445 §5.1.2.1).
+            local_preference = 65535 - index
+            priority_bits = local_preference << 8 | 255
+            udp = f"1 udp {HOST_UDP << 24 | priority_bits} {address} {udp_port} typ host"
             lines.append(f"{len(lines)} {udp}")
             if address in self.announced:
-                tcp = f"1 tcp {HOST_TCP << 24 | low} {address} {tcp_port} typ host"
+                tcp = f"1 tcp {HOST_TCP << 24 | priority_bits} {address} {tcp_port} typ host"
                 lines.append(f"{len(lines)} {tcp} tcptype passive")
         return lines
 
@@ -47,12 +49,14 @@ def plan(host: str, node_ips: tuple[str, ...]) -> Addresses:
     Firefox sends no media to loopback addresses. Raises OSError for a name that does not resolve.
     """
     if not node_ips and _is_loopback(host):
-        own = tuple(_own(6 if ":" in host else 4))
-        if own:
+        own_addresses = tuple(_default_route_address(6 if ":" in host else 4))
+        if own_addresses:
             wildcard = "::" if ":" in host else "0.0.0.0"
-            return Addresses(wildcard, (host,), own, frozenset((host, *own)))
-    announced = tuple(dict.fromkeys(a for text in node_ips or (host,) for a in _resolve(text)))
-    return Addresses(host, announced)
+            return Addresses(wildcard, (host,), own_addresses, frozenset((host, *own_addresses)))
+    announced_addresses = tuple(
+        dict.fromkeys(a for text in node_ips or (host,) for a in _resolve(text))
+    )
+    return Addresses(host, announced_addresses)
 
 
 def _is_loopback(text: str) -> bool:
@@ -70,10 +74,13 @@ def _resolve(text: str) -> list[str]:
     if not address.is_unspecified:
         return [str(address)]
     versions = (6, 4) if address.version == 6 else (4,)
-    return [*(own for version in versions for own in _own(version)), "127.0.0.1"]
+    return [
+        *(own_address for version in versions for own_address in _default_route_address(version)),
+        "127.0.0.1",
+    ]
 
 
-def _own(version: int) -> Iterator[str]:
+def _default_route_address(version: int) -> Iterator[str]:
     """Yields this machine's address on its default route, if it has one."""
     family, target = (
         (socket.AF_INET6, "2001:db8::1") if version == 6 else (socket.AF_INET, "192.0.2.1")

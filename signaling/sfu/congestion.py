@@ -48,6 +48,20 @@ MAX_USELESS_CUTS = 3  # cuts without effect after which the delay counts as a lo
 PAUSE = 3.0  # seconds after a cut in which it may turn out that the receiver had only paused
 CATCH_UP = 1.5  # times the rate before a cut, at which a backlog must arrive to undo the cut
 BURST = 0.1  # seconds over which that rate is measured at least: radios deliver in bursts
+JUMP_GROWTH = 0.25 * QUEUE  # a sudden delay that grows by more seconds than this is a real queue
+NOTABLE_LOSS = 0.05  # loss from which a delay is not put down to a longer route
+SHRINKING_QUEUE = 0.9  # a queue below this share of its previous length is draining
+STEADY_QUEUE = 1.1  # a queue below this multiple of its previous length is not growing
+TRIAL_LOSS_SHARE = 0.6  # if more of the loss than this outlasts a trial, sending less did not help
+DEFAULT_ROUND_TRIP = 0.1  # seconds, until one has been measured
+
+
+@dataclass(frozen=True, slots=True)
+class _DelayJump:
+    """A sudden rise of the delay, which is either a queue or a change to a longer route."""
+
+    at: float
+    queue: float  # seconds
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,28 +91,28 @@ class BandwidthEstimator:
         self.usual_loss = 0.0
         self.stalled = False
         self._stats = LinkStats()
-        self._heard: float | None = None
-        self._sent_since = 0
+        self._feedback_at: float | None = None
+        self._unanswered_packets = 0
         self._sent_at = 0.0
         self._trial: _Trial | None = None
-        self._cut: _Cut | None = None
-        self._draining: float | None = None  # the queue at the last check, while it drains
+        self._last_cut: _Cut | None = None
+        self._draining_queue: float | None = None  # the queue at the last check, while it drains
         self._drains_since = 0.0
         self._full_since: float | None = None
         self._quiet_until = self._local_delay_until = 0.0
         self._stable_since = 0.0
         self._raised_at = self._lowered_at = float("-inf")
         self._fast_probing = False
-        self._unknown = False  # the last probe was inconclusive
+        self._probe_inconclusive = False
         self._useless_cuts = 0
-        self._emptying = False  # after a cut, unlike after a probe, whose queue is its own
+        self._emptying = False  # a queue drains after a cut; not set for the queue of a probe
         self._queue = 0.0  # at the last check
-        self._jump: tuple[float, float] | None = None  # when a queue came at once, how long it was
-        self._wait = FIRST_WAIT
+        self._jump: _DelayJump | None = None
+        self._probe_wait = FIRST_WAIT
 
     @property
     def round_trip(self) -> float:
-        return self._stats.round_trip or 0.1
+        return self._stats.round_trip or DEFAULT_ROUND_TRIP
 
     @property
     def latest(self) -> float | None:
@@ -127,14 +141,16 @@ class BandwidthEstimator:
 
     def trusted(self, now: float) -> bool:
         """Returns whether the estimate is usable, as the client sends transport-wide feedback."""
-        return self._heard is not None and (self.stalled or now - self._heard < SILENCE)
+        return self._feedback_at is not None and (self.stalled or now - self._feedback_at < SILENCE)
 
     def stable_below(self, now: float) -> float | None:
         """Returns the one-way delay up to which the link counts as stable; None if it is not."""
-        wide = self.limit is None and not self.stalled and self.trusted(now)
-        clean = self._queue <= EMPTY and self.usual_loss < CLEAN and not self._stats.loss()
-        least = self._stats.least
-        return least + EMPTY if wide and clean and least != float("inf") else None
+        is_unlimited = self.limit is None and not self.stalled and self.trusted(now)
+        is_clean = self._queue <= EMPTY and self.usual_loss < CLEAN and not self._stats.loss()
+        base_delay = self._stats.least
+        return (
+            base_delay + EMPTY if is_unlimited and is_clean and base_delay != float("inf") else None
+        )
 
     def on_outcomes(self, outcomes: Sequence[PacketResult], now: float) -> None:
         """Updates the estimate from the per-packet results of one feedback message."""
@@ -146,12 +162,12 @@ class BandwidthEstimator:
         """Updates the estimate from a feedback summary, which suffices outside probes."""
         if not summary.known:
             return
-        self._heard = now
-        self._sent_since = 0
+        self._feedback_at = now
+        self._unanswered_packets = 0
         self._undo_cut_after_pause(summary, now)
-        outage = self._ends_outage(summary)
+        follows_outage = self._ends_outage(summary)
         self._stats.add(summary, now)
-        if outage:
+        if follows_outage:
             self._stats.forget_loss()
         if self.stalled:
             self.stalled = False
@@ -169,12 +185,12 @@ class BandwidthEstimator:
 
         A receiver that is short of CPU time looks like a slow link until it catches up.
         """
-        cut = self._cut
+        cut = self._last_cut
         if cut is None or now > cut.until or summary.last is None or self.latest is None:
             return
         if summary.octets * 8 / max(BURST, summary.last - self.latest) > CATCH_UP * cut.rate:
             self.limit = cut.before
-            self._drained(now)
+            self._end_draining(now)
             self._emptying = False
             self._queue = 0.0
             self._quiet_until = now
@@ -186,7 +202,7 @@ class BandwidthEstimator:
         return summary.last - self.latest > OUTAGE and 2 * summary.lost > summary.packets
 
     def _check_queue(self, now: float) -> None:
-        before = self._queue
+        old_queue = self._queue
         self._queue = self._stats.queue()
         queue = self._queue
         if queue <= LONG_QUEUE:
@@ -195,20 +211,20 @@ class BandwidthEstimator:
             self._jump = self._full_since = None
         elif self._full_since is None:
             self._full_since = now
-        if queue > QUEUE and before <= EMPTY and self._draining is None:
-            self._jump = (now, queue)
+        if queue > QUEUE and old_queue <= EMPTY and self._draining_queue is None:
+            self._jump = _DelayJump(now, queue)
             return
         if queue <= EMPTY:
-            self._drained(now)
+            self._end_draining(now)
             self._check_loss(now)
-        elif self._draining is not None and queue < 0.9 * self._draining:
-            self._draining = queue
+        elif self._draining_queue is not None and queue < SHRINKING_QUEUE * self._draining_queue:
+            self._draining_queue = queue
             self._quiet_until = now + 0.4
         elif queue > QUEUE:
-            if self._is_standing(queue, now) and not self._longer_route(queue, now):
-                self._congested(queue, now)
+            if self._is_standing(queue, now) and not self._may_be_longer_route(queue, now):
+                self._on_congestion(queue, now)
         elif now - self._drains_since > DRAINED + self.round_trip:
-            self._drained(now)
+            self._end_draining(now)
 
     def _is_standing(self, queue: float, now: float) -> bool:
         """Returns whether queueing delay is long or lasting enough not to be jitter."""
@@ -219,10 +235,10 @@ class BandwidthEstimator:
         """Ignores recent delay, which arose on this machine. Missing feedback is ignored too,
         because an overloaded machine leaves feedback unread."""
         self._local_delay_until = now + LOCAL_DELAY_WINDOW
-        self._sent_since = 0
+        self._unanswered_packets = 0
         self._quiet_until = max(self._quiet_until, now + LOCAL_DELAY_WINDOW)
         if self.limit is not None and now - self._lowered_at < LOCAL_DELAY_WINDOW:
-            self.limit = self._trial = self._draining = self._cut = None
+            self.limit = self._trial = self._draining_queue = self._last_cut = None
             self._emptying = False
 
     def assume(self, limit: float, now: float) -> None:
@@ -230,56 +246,58 @@ class BandwidthEstimator:
         if self._lowered_at == float("-inf"):
             self._lower(limit, now)
 
-    def _drained(self, now: float) -> None:
-        if self._draining is not None:
-            self._draining = self._cut = None
+    def _end_draining(self, now: float) -> None:
+        if self._draining_queue is not None:
+            self._draining_queue = self._last_cut = None
             self._stable_since = now
             self._stats.forget_loss()  # that loss came from the overflowing queue
 
-    def _longer_route(self, queue: float, now: float) -> bool:
+    def _may_be_longer_route(self, queue: float, now: float) -> bool:
         """Whether a sudden delay is not growing, and so may be a route change, not congestion."""
         if self._jump is None:
             return False
-        at, begun = self._jump
-        if queue > begun + 0.25 * QUEUE or (self._stats.loss() or 0.0) > self.usual_loss + 0.05:
+        has_grown = queue > self._jump.queue + JUMP_GROWTH
+        if has_grown or self.loss > self.usual_loss + NOTABLE_LOSS:
             self._jump = None
             return False
-        if now - at >= JUMP:
+        if now - self._jump.at >= JUMP:
             self._jump = None
             self._stats.rebase()
         return True
 
-    def _congested(self, queue: float, now: float) -> None:
-        delivered = self._stats.delivered()
-        if delivered is None:
+    def _on_congestion(self, queue: float, now: float) -> None:
+        delivered_rate = self._stats.delivered()
+        if delivered_rate is None:
             return
-        before = self._draining
-        if before is not None and queue < 1.1 * before and (self._stats.loss() or 0.0) < 0.05:
+        old_queue = self._draining_queue
+        if old_queue is not None and queue < STEADY_QUEUE * old_queue and self.loss < NOTABLE_LOSS:
             self._useless_cuts += 1
             if self._useless_cuts >= MAX_USELESS_CUTS:
                 self._useless_cuts = 0
-                self._draining = None
+                self._draining_queue = None
                 self._emptying = False
-                self._cut = None
+                self._last_cut = None
                 self._stats.rebase()
                 return
         else:
             self._useless_cuts = 0
-        if self._cut is None:
-            self._cut = _Cut(self.limit, max(delivered, self._stats.offered()), now + PAUSE)
+        if self._last_cut is None:
+            self._last_cut = _Cut(
+                self.limit, max(delivered_rate, self._stats.offered()), now + PAUSE
+            )
         self._trial = None
-        self._draining = queue
+        self._draining_queue = queue
         self._drains_since = now
         self._emptying = True
         # What arrived while the queue was short need not be all that the link takes.
-        least = 0.9 * self.limit if self.limit is not None and queue < LONG_QUEUE else 0.0
-        self._lower(max(least, CUT * delivered), now)
+        min_limit = 0.9 * self.limit if self.limit is not None and queue < LONG_QUEUE else 0.0
+        self._lower(max(min_limit, CUT * delivered_rate), now)
         # Packets sent from now on arrive after those that already wait.
         self._quiet_until = now + min(3.0, self.round_trip + queue + 0.5)
 
     def _lower(self, limit: float, now: float) -> None:
         if now - self._raised_at < STABLE_AFTER:
-            self._wait = min(MAX_WAIT, self._wait * 2)  # the last rise was too much
+            self._probe_wait = min(MAX_WAIT, self._probe_wait * 2)  # the last rise was too much
             self._raised_at = float("-inf")
         self.limit = max(FLOOR, limit if self.limit is None else min(limit, self.limit))
         self._stable_since = self._lowered_at = now
@@ -295,37 +313,39 @@ class BandwidthEstimator:
             if now >= trial.until:
                 self._trial = None
                 self._stable_since = now
-                if loss > 0.6 * trial.loss:  # sending less did not help: radio, not congestion
+                if loss > TRIAL_LOSS_SHARE * trial.loss:  # radio loss, not congestion
                     self.usual_loss = max(loss, self.usual_loss)
                     self.limit = trial.before
             return
         if loss <= self.usual_loss * 1.5 + HEAVY_LOSS:
             self.usual_loss += (loss - self.usual_loss) * LOSS_WEIGHT
         elif self._stats.lasting_loss() > self.usual_loss + HEAVY_LOSS / 2:
-            delivered = self._stats.delivered()
-            if delivered is not None:
-                before = self.limit
+            delivered_rate = self._stats.delivered()
+            if delivered_rate is not None:
+                old_limit = self.limit
                 # Loss bursts on a radio link can look like congestion. They alone do not lower the
                 # budget to the bottom, unless hardly anything arrives.
-                least = LOSS_FLOOR if loss < EXTREME_LOSS else FLOOR
-                self._lower(max(least, CUT * delivered), now)
-                self._trial = _Trial(loss, before, now + self.round_trip + TRIAL)
+                min_limit = LOSS_FLOOR if loss < EXTREME_LOSS else FLOOR
+                self._lower(max(min_limit, CUT * delivered_rate), now)
+                self._trial = _Trial(loss, old_limit, now + self.round_trip + TRIAL)
                 self._quiet_until = now + self.round_trip + 0.3
 
     def tick(self, sent: int, now: float) -> None:
         """Detects stalls and finishes probes; `sent` counts packets since the last call."""
-        self._sent_since += sent
+        self._unanswered_packets += sent
         if sent:
             self._sent_at = now
         elif self.stalled and now - self._sent_at > STALL:
             # Nobody speaks, and without packets there is no feedback: video has to be tried again.
             self.stalled = False
-            self._heard = now
-            self._sent_since = 0
-        silent = self._heard is not None and now - self._heard > STALL + self.round_trip
+            self._feedback_at = now
+            self._unanswered_packets = 0
+        is_silent = (
+            self._feedback_at is not None and now - self._feedback_at > STALL + self.round_trip
+        )
         if (
-            silent
-            and self._sent_since >= STALL_PACKETS
+            is_silent
+            and self._unanswered_packets >= STALL_PACKETS
             and not self.stalled
             and now >= self._local_delay_until
         ):
@@ -335,7 +355,7 @@ class BandwidthEstimator:
         if self.probe is not None:
             self._judge_probe(now)
         if now - max(self._stable_since, self._raised_at) > STABLE_AFTER:
-            self._wait = FIRST_WAIT
+            self._probe_wait = FIRST_WAIT
 
     # Probes
 
@@ -346,12 +366,12 @@ class BandwidthEstimator:
         """
         if self.limit is None or self.stalled or self.probe is not None:
             return None
-        if self._draining is not None or self._trial is not None or now < self._quiet_until:
+        if self._draining_queue is not None or self._trial is not None or now < self._quiet_until:
             return None
         if self.limit >= need * MARGIN:
             self.limit = None
             return None
-        if now - self._stable_since < self._wait:
+        if now - self._stable_since < self._probe_wait:
             return None
         leap = FAR_FAST_STEP if self.round_trip > FAR else FAST_STEP
         factor = leap if self._fast_probing else STEP
@@ -370,23 +390,23 @@ class BandwidthEstimator:
         if verdict is None:
             return
         self.probe = None
-        if not verdict.known and not self._unknown:
-            self._unknown = True  # try once more
+        if not verdict.known and not self._probe_inconclusive:
+            self._probe_inconclusive = True  # try once more
             self._quiet_until = now + self.round_trip
             return
-        self._unknown = False
+        self._probe_inconclusive = False
         self._fast_probing = verdict.passed
         if verdict.passed:
             self.limit = max(self.limit, min(verdict.rate, probe.target))
             self._raised_at = now
             # The link has grown; no backoff if the next probe fails by chance.
-            self._wait = FIRST_WAIT
+            self._probe_wait = FIRST_WAIT
             self._quiet_until = now + 0.1
             return  # still stable: the next probe follows at once
         self._stable_since = now
-        self._draining = float("inf")
+        self._draining_queue = float("inf")
         self._drains_since = now
-        self._wait = min(MAX_WAIT, self._wait * 1.5)
+        self._probe_wait = min(MAX_WAIT, self._probe_wait * 1.5)
         self._quiet_until = now + self.round_trip + 0.5  # its own queue has to run empty
         if verdict.rate * FILL > self.limit:
             self.limit = verdict.rate * FILL

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import secrets
 from collections.abc import Callable, Set
+from typing import NamedTuple
 
 from signaling.load_shedding import ShedLevel
 from signaling.sfu import media_path, twcc
@@ -30,6 +31,12 @@ LONG_ROUTE = 0.1  # seconds of round trip from which a first picture must not wa
 MIN_BUDGET = 40_000  # bit/s, the budget of the thinnest link that is supported
 SPEAKER_HOLD = 5.0  # seconds of others' speech until somebody counts as a listener again
 PAUSE_NOTICE_DELAY = 1.0  # seconds a picture must be paused before the client is told
+
+
+class _LayerRequest(NamedTuple):
+    track_sid: str
+    subscription: Subscription
+    layer_index: int
 
 
 class Downlink:
@@ -183,9 +190,8 @@ class Downlink:
         if entry is None:
             return OFF
         recorded_layer = entry.down.current if self.unlimited else None
-        return max(
-            self._shed_level.cap(entry.wanted), recorded_layer.index if recorded_layer else OFF
-        )
+        recorded_index = recorded_layer.index if recorded_layer else OFF
+        return max(self._shed_level.cap(entry.wanted), recorded_index)
 
     def on_rtcp(self, item: rtcp.Item, now: float) -> None:
         match item:
@@ -343,16 +349,11 @@ class Downlink:
         speaking = self._speaking if budget is not None else None
         if self._shed_level:
             self._note_speakers(now)
-        basis = (
-            budget,
-            self._estimator.lossy,
-            speaking,
-            self._shed_level and self._recent_speakers,
-        )
+        shed_speakers = self._shed_level and self._recent_speakers
+        inputs = (budget, self._estimator.lossy, speaking, shed_speakers)
         uses_rates = budget is not None or self._limits_frame_rate
-        if basis == self._selection_inputs and not (
-            uses_rates and now - self._selected_at >= REALLOCATE_INTERVAL
-        ):
+        has_stale_rates = uses_rates and now - self._selected_at >= REALLOCATE_INTERVAL
+        if inputs == self._selection_inputs and not has_stale_rates:
             return  # most of the time nothing has changed
         entries = self._entries.values()
         old_options = [entry.shown for entry in entries]
@@ -361,13 +362,12 @@ class Downlink:
         else:
             self._allocate(budget, now)
         # The current layers affect the next choice, and a pause is announced after a delay.
-        is_stable = budget is None or all(
-            map(_is_same_layer, old_options, (entry.shown for entry in entries))
-        )
+        new_options = (entry.shown for entry in entries)
+        is_stable = budget is None or all(map(_is_same_layer, old_options, new_options))
         is_stable = is_stable and all(e.paused or e.short_since is None for e in entries)
         # On a long route video moves up to larger layers with time.
         will_grow = self._long_route and any(self._will_move_up(entry, now) for entry in entries)
-        self._selection_inputs = basis if is_stable and not will_grow else None
+        self._selection_inputs = inputs if is_stable and not will_grow else None
         self._selected_at = now
 
     def _choose_audio(self, now: float) -> None:
@@ -398,10 +398,8 @@ class Downlink:
             sid for sid, at in self._last_heard_at.items() if last - at < SPEAKER_HOLD
         )
 
-    def _requested_layers(self, now: float) -> list[tuple[str, Subscription, int]]:
-        """Sets all audio targets, stops unwanted video, and returns the other video tracks with the
-        layer requested: always the smallest on a lossy link, the smallest at first on a long route,
-        and less under load shedding."""
+    def _requested_layers(self, now: float) -> list[_LayerRequest]:
+        """Sets all audio targets, stops unwanted video, and returns the remaining video tracks."""
         videos = []
         for track_sid, entry in self._entries.items():
             down = entry.down
@@ -416,20 +414,23 @@ class Downlink:
             elif entry.wanted == OFF:
                 self._show(track_sid, entry, None, None, now)
             elif self.unlimited:
-                videos.append((track_sid, entry, self._shed_level.cap(entry.wanted)))
+                videos.append(_LayerRequest(track_sid, entry, self._shed_level.cap(entry.wanted)))
             elif self._shed_level >= ShedLevel.SPEAKERS_ONLY and not has_priority:
                 self._note_paused(track_sid, entry, True, now)
                 self._show(track_sid, entry, None, None, now)
             else:
-                is_shed = self._shed_level > (
-                    ShedLevel.SMALL_LISTENERS if has_priority else ShedLevel.NONE
+                needs_smallest = self._needs_smallest_layer(entry, has_priority, now)
+                videos.append(
+                    _LayerRequest(track_sid, entry, 0 if needs_smallest else entry.wanted)
                 )
-                needs_smallest = (
-                    self._estimator.lossy or is_shed or self._is_starting_slowly(entry, now)
-                )
-                needs_smallest = needs_smallest and not down.source.muted
-                videos.append((track_sid, entry, 0 if needs_smallest else entry.wanted))
         return videos
+
+    def _needs_smallest_layer(self, entry: Subscription, has_priority: bool, now: float) -> bool:
+        """Whether loss, load shedding or a start on a long route rules out the larger layers."""
+        tolerated_level = ShedLevel.SMALL_LISTENERS if has_priority else ShedLevel.NONE
+        is_shed = self._shed_level > tolerated_level
+        is_restricted = self._estimator.lossy or is_shed or self._is_starting_slowly(entry, now)
+        return is_restricted and not entry.down.source.muted
 
     def _choose_unlimited(self, now: float) -> None:
         """Gives every track the requested layer."""

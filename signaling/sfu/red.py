@@ -31,25 +31,25 @@ class Block:
 def unpack(payload: bytes) -> tuple[list[Block], bytes] | None:
     """Splits a RED payload into redundant blocks and primary data; None if it is malformed."""
     heads: list[tuple[int, int]] = []
-    at = 0
+    offset = 0
     while True:
-        if at >= len(payload):
+        if offset >= len(payload):
             return None
-        if not payload[at] & 0x80:
-            at += 1
+        if not payload[offset] & 0x80:
+            offset += 1
             break
-        if at + 4 > len(payload) or len(heads) >= MAX_BLOCKS:
+        if offset + 4 > len(payload) or len(heads) >= MAX_BLOCKS:
             return None
-        head = int.from_bytes(payload[at : at + 4], "big")
+        head = int.from_bytes(payload[offset : offset + 4], "big")
         heads.append((head >> 10 & MAX_AGE, head & MAX_SIZE))
-        at += 4
+        offset += 4
     blocks = []
     for age, size in heads:
-        blocks.append(Block(age, payload[at : at + size]))
-        at += size
-    if at > len(payload):
+        blocks.append(Block(age, payload[offset : offset + size]))
+        offset += size
+    if offset > len(payload):
         return None
-    return blocks, payload[at:]
+    return blocks, payload[offset:]
 
 
 def pack(payload_type: int, data: bytes, block: Block | None = None) -> bytes:
@@ -120,14 +120,14 @@ class RedStream(Generic[S]):
             return
         if packet.payload_type != self.payload_type:
             self.plain.receive(packet, now)
-            self.whole.receive(_with(packet, pack(self.inner, packet.payload)), now)
+            self.whole.receive(_with_payload(packet, pack(self.inner, packet.payload)), now)
             return
-        unpacked = unpack(packet.payload)
-        if unpacked is None:
+        contents = unpack(packet.payload)
+        if contents is None:
             return
-        blocks, data = unpacked
+        blocks, data = contents
         self._recover(packet, blocks, now)
-        self.plain.receive(_with(packet, data), now)
+        self.plain.receive(_with_payload(packet, data), now)
         self.whole.receive(packet, now)
 
     def _recover(self, packet: Packet, blocks: list[Block], now: float) -> None:
@@ -139,17 +139,18 @@ class RedStream(Generic[S]):
         gap = seq - highest - 1
         if gap <= 0:
             return
-        fresh = [
+        new_blocks = [
             block
             for block in blocks
             if block.data
             and unwrap(packet.timestamp - block.age, timestamp, 32) > timestamp
             and block.age
         ]
-        if len(fresh) > gap:
-            return  # not packets that were sent on their own: their numbers cannot be known
-        for number, block in enumerate(fresh, seq - len(fresh)):
-            lost = Packet(
+        if len(new_blocks) > gap:
+            # The blocks outnumber the missing packets, so their sequence numbers are unknown.
+            return
+        for number, block in enumerate(new_blocks, seq - len(new_blocks)):
+            lost_packet = Packet(
                 packet.payload_type,
                 0,
                 number & 0xFFFF,
@@ -158,10 +159,10 @@ class RedStream(Generic[S]):
                 {},
                 block.data,
             )
-            self.plain.recover(lost, now)
+            self.plain.recover(lost_packet, now)
 
 
-def _with(packet: Packet, payload: bytes) -> Packet:
+def _with_payload(packet: Packet, payload: bytes) -> Packet:
     return Packet(
         packet.payload_type,
         packet.marker,

@@ -19,8 +19,11 @@ PRIORITY = 0x0024
 USE_CANDIDATE = 0x0025
 FINGERPRINT = 0x8028
 FINGERPRINT_XOR = 0x5354554E
+HMAC_SIZE = 20  # bytes of HMAC-SHA1
+INTEGRITY_SIZE = 4 + HMAC_SIZE  # the whole attribute, with its type and length
+FINGERPRINT_SIZE = 8  # the whole attribute
 MAX_MESSAGE = 1280
-MAPPED = bytes(10) + b"\xff\xff"  # before an IPv4 address written as one of IPv6
+MAPPED = bytes(10) + b"\xff\xff"  # the prefix of an IPv4-mapped IPv6 address
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,41 +41,43 @@ class Request:
     def is_signed_by(self, password: str) -> bool:
         """Checks the request's MESSAGE-INTEGRITY against an ICE password (RFC 8489 §14.5)."""
         body = bytearray(self.raw[: self.integrity_at])
-        struct.pack_into("!H", body, 2, self.integrity_at - 20 + 24)
-        tag = self.raw[self.integrity_at + 4 : self.integrity_at + 24]
+        struct.pack_into("!H", body, 2, self.integrity_at - HEADER.size + INTEGRITY_SIZE)
+        tag = self.raw[self.integrity_at + 4 : self.integrity_at + INTEGRITY_SIZE]
         return hmac.compare_digest(hmac.digest(password.encode(), bytes(body), "sha1"), tag)
 
 
 def parse(data: bytes) -> Request | None:
     """Parses a STUN Binding request; returns None for anything else or if it is malformed."""
-    if not 20 <= len(data) <= MAX_MESSAGE:
+    if not HEADER.size <= len(data) <= MAX_MESSAGE:
         return None
     kind, length, cookie, transaction = HEADER.unpack_from(data)
-    if kind != BINDING_REQUEST or cookie != COOKIE or length != len(data) - 20 or length % 4:
+    if (
+        kind != BINDING_REQUEST
+        or cookie != COOKIE
+        or length != len(data) - HEADER.size
+        or length % 4
+    ):
         return None
-    at = 20
+    offset = HEADER.size
     username = b""
     nominates = False
     priority = 0
     integrity_at = 0
-    while at + 4 <= len(data):
-        attribute, size = struct.unpack_from("!HH", data, at)
-        value = data[at + 4 : at + 4 + size]
+    while offset + 4 <= len(data):
+        attribute, size = struct.unpack_from("!HH", data, offset)
+        value = data[offset + 4 : offset + 4 + size]
         if len(value) != size:
             return None
-        match attribute:
-            case 0x0006:
-                username = value
-            case 0x0024:
-                priority = int.from_bytes(value[:4])
-            case 0x0025:
-                nominates = True
-            case 0x0008 if size == 20:
-                integrity_at = at
-                break  # attributes after it are not covered by the signature
-            case _:
-                pass
-        at += 4 + (size + 3 & ~3)
+        if attribute == USERNAME:
+            username = value
+        elif attribute == PRIORITY:
+            priority = int.from_bytes(value[:4])
+        elif attribute == USE_CANDIDATE:
+            nominates = True
+        elif attribute == MESSAGE_INTEGRITY and size == HMAC_SIZE:
+            integrity_at = offset
+            break  # attributes after it are not covered by the signature
+        offset += 4 + (size + 3 & ~3)
     local, colon, remote = username.partition(b":")
     if not integrity_at or not colon:
         return None
@@ -96,18 +101,18 @@ def success(request: Request, host: str, port: int, password: str) -> bytes:
     address = socket.inet_pton(version, host.partition("%")[0]).removeprefix(MAPPED)
     size = len(address)
     pad = (struct.pack("!I", COOKIE) + request.transaction)[:size]
-    packed = (int.from_bytes(address) ^ int.from_bytes(pad)).to_bytes(size)
+    masked_address = (int.from_bytes(address) ^ int.from_bytes(pad)).to_bytes(size)
     family = 1 if size == 4 else 2
-    mapped = struct.pack("!BBH", 0, family, port ^ (COOKIE >> 16)) + packed
-    body = struct.pack("!HH", XOR_MAPPED_ADDRESS, len(mapped)) + mapped
+    attribute_value = struct.pack("!BBH", 0, family, port ^ (COOKIE >> 16)) + masked_address
+    body = struct.pack("!HH", XOR_MAPPED_ADDRESS, len(attribute_value)) + attribute_value
     return _sign(BINDING_SUCCESS, request.transaction, body, password)
 
 
 def _sign(kind: int, transaction: bytes, body: bytes, password: str) -> bytes:
-    signed = HEADER.pack(kind, len(body) + 24, COOKIE, transaction) + body
-    body += struct.pack("!HH", MESSAGE_INTEGRITY, 20)
-    body += hmac.digest(password.encode(), signed, "sha1")
-    message = HEADER.pack(kind, len(body) + 8, COOKIE, transaction) + body
+    signed_bytes = HEADER.pack(kind, len(body) + INTEGRITY_SIZE, COOKIE, transaction) + body
+    body += struct.pack("!HH", MESSAGE_INTEGRITY, HMAC_SIZE)
+    body += hmac.digest(password.encode(), signed_bytes, "sha1")
+    message = HEADER.pack(kind, len(body) + FINGERPRINT_SIZE, COOKIE, transaction) + body
     crc = zlib.crc32(message) ^ FINGERPRINT_XOR
     return message + struct.pack("!HHI", FINGERPRINT, 4, crc)
 

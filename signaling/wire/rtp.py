@@ -22,6 +22,18 @@ DEPENDENCY = (
 PLAYOUT_DELAY = "http://www.webrtc.org/experiments/rtp-hdrext/playout-delay"
 TRANSPORT_CC = "http://www.ietf.org/id/draft-holmer-rmcat-transport-wide-cc-extensions-01"
 
+FIXED_HEADER_SIZE = 12
+VERSION = 2
+# The fields in a packet's first byte, after the version.
+HAS_PADDING = 0x20
+HAS_EXTENSIONS = 0x10
+CSRC_COUNT_MASK = 0x0F
+# The two forms of header extensions (RFC 8285 §4.2, §4.3).
+ONE_BYTE_PROFILE = 0xBEDE
+TWO_BYTE_PROFILE = 0x1000
+MAX_ONE_BYTE_ID = 14
+MAX_ONE_BYTE_SIZE = 16
+
 SILENT = 127  # RFC 6464: -127 dBov
 NO_EXTENSIONS: dict[int, bytes] = {}
 
@@ -44,66 +56,68 @@ class Packet:
 def parse(data: bytes) -> Packet | None:
     """Parses an RTP packet; returns None if it is malformed."""
     size = len(data)
-    if size < 12:
+    if size < FIXED_HEADER_SIZE:
         return None
-    first, second, seq, timestamp, ssrc = HEAD(data)
-    if first >> 6 != 2:
+    first_byte, second_byte, seq, timestamp, ssrc = HEAD(data)
+    if first_byte >> 6 != VERSION:
         return None
-    at = 12 + 4 * (first & 15)
+    offset = FIXED_HEADER_SIZE + 4 * (first_byte & CSRC_COUNT_MASK)
     extensions = NO_EXTENSIONS
-    if first & 0x10:
-        if at + 4 > size:
+    if first_byte & HAS_EXTENSIONS:
+        if offset + 4 > size:
             return None
-        profile, words = EXTENSION(data, at)
-        at += 4
-        end = at + 4 * words
+        profile, word_count = EXTENSION(data, offset)
+        offset += 4
+        end = offset + 4 * word_count
         if end > size:
             return None
-        if profile == 0xBEDE:
-            extensions = _one_byte(data, at, end)
-        elif profile & 0xFFF0 == 0x1000:
-            extensions = _two_byte(data, at, end)
-        at = end
-    if at > size:
+        if profile == ONE_BYTE_PROFILE:
+            extensions = _parse_one_byte_extensions(data, offset, end)
+        elif profile & 0xFFF0 == TWO_BYTE_PROFILE:
+            extensions = _parse_two_byte_extensions(data, offset, end)
+        offset = end
+    if offset > size:
         return None
-    if first & 0x20:
-        if at >= size or data[-1] == 0 or data[-1] > size - at:
+    if first_byte & HAS_PADDING:
+        if offset >= size or data[-1] == 0 or data[-1] > size - offset:
             return None
         size -= data[-1]
-    return Packet(second & 0x7F, second & 0x80, seq, timestamp, ssrc, extensions, data[at:size])
+    return Packet(
+        second_byte & 0x7F, second_byte & 0x80, seq, timestamp, ssrc, extensions, data[offset:size]
+    )
 
 
-def _one_byte(data: bytes, at: int, end: int) -> dict[int, bytes]:
+def _parse_one_byte_extensions(data: bytes, offset: int, end: int) -> dict[int, bytes]:
     extensions: dict[int, bytes] = {}
-    while at < end:
-        head = data[at]
-        at += 1
+    while offset < end:
+        head = data[offset]
+        offset += 1
         if head == 0:
             continue
         if head >= 0xF0:  # RFC 8285 §4.2: stop parsing
             break
-        after = at + (head & 15) + 1
-        if after > end:
+        value_end = offset + (head & 15) + 1
+        if value_end > end:
             break
-        extensions[head >> 4] = data[at:after]
-        at = after
+        extensions[head >> 4] = data[offset:value_end]
+        offset = value_end
     return extensions
 
 
-def _two_byte(data: bytes, at: int, end: int) -> dict[int, bytes]:
+def _parse_two_byte_extensions(data: bytes, offset: int, end: int) -> dict[int, bytes]:
     extensions: dict[int, bytes] = {}
-    while at < end:
-        number = data[at]
-        at += 1
+    while offset < end:
+        number = data[offset]
+        offset += 1
         if number == 0:
             continue
-        if at == end:
+        if offset == end:
             break
-        after = at + 1 + data[at]
-        if after > end:
+        value_end = offset + 1 + data[offset]
+        if value_end > end:
             break
-        extensions[number] = data[at + 1 : after]
-        at = after
+        extensions[number] = data[offset + 1 : value_end]
+        offset = value_end
     return extensions
 
 
@@ -112,11 +126,14 @@ def extension_block(items: Iterable[tuple[int, bytes]]) -> bytes:
     items = list(items)
     if not items:
         return b""
-    if all(number < 15 and 1 <= len(value) <= 16 for number, value in items):
-        profile = 0xBEDE
+    if all(
+        number <= MAX_ONE_BYTE_ID and 1 <= len(value) <= MAX_ONE_BYTE_SIZE
+        for number, value in items
+    ):
+        profile = ONE_BYTE_PROFILE
         body = b"".join(bytes((number << 4 | len(value) - 1,)) + value for number, value in items)
     else:
-        profile = 0x1000
+        profile = TWO_BYTE_PROFILE
         body = b"".join(bytes((number, len(value))) + value for number, value in items)
     body += b"\0" * (-len(body) % 4)
     return struct.pack("!HH", profile, len(body) // 4) + body
@@ -125,9 +142,9 @@ def extension_block(items: Iterable[tuple[int, bytes]]) -> bytes:
 def build(packet: Packet) -> bytes:
     """Serialises an RTP packet."""
     block = extension_block(packet.extensions.items())
-    first = 0x90 if block else 0x80
+    first_byte = 0x90 if block else 0x80
     head = HEADER.pack(
-        first, packet.marker | packet.payload_type, packet.seq, packet.timestamp, packet.ssrc
+        first_byte, packet.marker | packet.payload_type, packet.seq, packet.timestamp, packet.ssrc
     )
     return head + block + packet.payload
 
@@ -172,11 +189,11 @@ class Unwrapper:
         self._highest = 0
 
     def widen(self, value: int) -> int:
-        ahead = value - self._highest & self._mask
-        if self._highest and ahead <= self._mask >> 1:  # the common case
-            self._highest += ahead
+        distance = value - self._highest & self._mask
+        if self._highest and distance <= self._mask >> 1:  # the common case
+            self._highest += distance
             return self._highest
-        # The first is put a cycle up, so that an earlier straggler stays positive.
+        # The first value starts one cycle up, so that older values that arrive late stay positive.
         number = unwrap(value, self._highest or value + (1 << self._bits), self._bits)
         self._highest = max(self._highest, number)
         return number

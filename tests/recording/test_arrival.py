@@ -25,6 +25,6 @@ async def test_packet_arriving_during_slow_read_is_not_backdated() -> None:
 
     transport._secured = held_up
     send()
-    transport._read()
+    transport._read_datagrams()
     await transport.close()
     assert dated[1] >= sent[1]

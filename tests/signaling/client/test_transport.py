@@ -21,7 +21,7 @@ async def test_dtls_timeout_is_distinguished_from_ice_failure(
         on_lost=lambda why: None,
     )
     if has_path:
-        client._selected.set()
+        client._path_selected.set()
     with pytest.raises(ConnectionLost, match=reason):
         await client.connect([("sha-256", "00")], dtls_client=True)
     await client.close()
