@@ -51,6 +51,7 @@ PATH = "/api/peer/recordings"
 SUPPLEMENT_PATH = "/api/peer/supplements"
 POLL_INTERVAL = timedelta(minutes=1)  # between polls for recordings that officers requested
 SUPPLEMENT_RETRY_DELAY = timedelta(hours=1)
+UNSUPPORTED_STATUSES = (404, 405)  # the answers of a committee whose release lacks the route
 log = structlog.get_logger()
 
 
@@ -64,62 +65,69 @@ class RecordingSender:
     def kinds(self) -> list[Kind[Any]]:
         kinds: list[Kind[Any]] = [
             poll("recording_requests", self._poll_requests, POLL_INTERVAL, bulk=True),
-            Kind(KIND, _pending, self._send_batch, _explain, bulk=True),
+            Kind(KIND, _pending_messages, self._send_batch, _explain, bulk=True),
         ]
         return [replace(kind, longest_delay=LONGEST_RETRY_DELAY) for kind in kinds]
 
-    async def _poll_requests(self, to: Peer) -> None:
+    async def _poll_requests(self, committee: Peer) -> None:
         """Asks whether the committee wants more of a recording, or an older one."""
         with _unless_unsupported():
-            wanted = await self.client.get(address(to), PATH, RecordingsWanted)
-        if wanted.sessions:
+            request = await self.client.get(address(committee), PATH, RecordingsWanted)
+        if request.sessions:
             now = self.services.clock()
-            await self.services.database.write(store.mark_requested, to.id, wanted.sessions, now)
+            await self.services.database.write(
+                store.mark_requested, committee.id, request.sessions, now
+            )
 
-    async def _send_batch(self, to: Peer, session_id: str) -> None:
+    async def _send_batch(self, committee: Peer, session_id: str) -> None:
         """Asks the committee which recording files it wants next, and uploads them."""
         database = self.services.database
         path = f"{PATH}/{session_id}"
-        late = await read_supplement_list(self.services, session_id)
-        late_refusal = await self._offer_supplement(to, session_id, late)
+        supplement = await read_supplement_list(self.services, session_id)
+        supplement_refusal = await self._offer_supplement(committee, session_id, supplement)
         with _unless_unsupported():
-            wanted = await self.client.post(address(to), path, b"", "application/json", WantedFiles)
-        if late_refusal and not wanted.files:  # the recording itself has not waited for it
-            raise late_refusal
-        left = wanted.files_left, wanted.bytes_left
-        await database.write(store.record_offer, session_id, *left, self.services.clock())
+            request = await self.client.post(
+                address(committee), path, b"", "application/json", WantedFiles
+            )
+        # A refused supplement is reported only after the recording's own files have been sent.
+        if supplement_refusal and not request.files:
+            raise supplement_refusal
+        remainder = request.files_left, request.bytes_left
+        await database.write(store.record_offer, session_id, *remainder, self.services.clock())
         slice_end = self.services.clock() + BULK_TIME_SLICE
-        for index, name in enumerate(wanted.files):
+        for index, name in enumerate(request.files):
             if self.services.clock() > slice_end:
                 return
-            data = await _read(self.services, session_id, name)
+            data = await _read_for_upload(self.services, session_id, name)
             try:
-                await self.client.push(address(to), f"{path}/{quote(name, safe='')}", data)
+                await self.client.push(address(committee), f"{path}/{quote(name, safe='')}", data)
             except PeerRefused as refusal:
                 if refusal.code != "recording_file_altered":
                     raise
                 log.error("recording_file_altered", session=session_id, file=name)
             if index == 0:  # progress starts the backoff again from one second
-                await database.write(outbox.forget_failures, [row_id(to, KIND, session_id)])
-        if late != await read_supplement_list(self.services, session_id):
+                await database.write(outbox.forget_failures, [row_id(committee, KIND, session_id)])
+        if supplement != await read_supplement_list(self.services, session_id):
             await database.write(store.begin, session_id, self.services.clock())
-        elif not wanted.files:
+        elif not request.files:
             log.info("recording_handed_over", session=session_id)
 
-    async def _offer_supplement(self, to: Peer, session_id: str, lines: bytes) -> RetryLater | None:
+    async def _offer_supplement(
+        self, committee: Peer, session_id: str, lines: bytes
+    ) -> RetryLater | None:
         """Sends the committee the list of audio uploaded after dropouts. Returns any refusal."""
         try:
             if lines:
-                await self.client.push(address(to), f"{SUPPLEMENT_PATH}/{session_id}", lines)
+                await self.client.push(address(committee), f"{SUPPLEMENT_PATH}/{session_id}", lines)
         except PeerRefused as refusal:
             log.warning("supplement_refused", session=session_id, reason=refusal.code)
-            code = "late_old" if refusal.status in (404, 405) else "late_refused"
+            code = "late_old" if refusal.status in UNSUPPORTED_STATUSES else "late_refused"
             return RetryLater(say(f"submission.handover.{code}"), SUPPLEMENT_RETRY_DELAY)
         return None
 
 
-def _pending(conn: Connection, to: Peer) -> Sequence[Message[str]]:
-    return [Message(id_, id_, id_) for id_ in store.to_send(conn, to.id)]
+def _pending_messages(conn: Connection, committee: Peer) -> Sequence[Message[str]]:
+    return [Message(id_, id_, id_) for id_ in store.to_send(conn, committee.id)]
 
 
 @contextmanager
@@ -127,12 +135,12 @@ def _unless_unsupported() -> Iterator[None]:
     try:
         yield
     except PeerRefused as refusal:
-        if refusal.status in (404, 405):
+        if refusal.status in UNSUPPORTED_STATUSES:
             raise RetryLater(say("submission.handover.old"), LONGEST_RETRY_DELAY) from refusal
         raise
 
 
-async def _read(services: CoreServices, session_id: str, name: str) -> bytes:
+async def _read_for_upload(services: CoreServices, session_id: str, name: str) -> bytes:
     """Reads a file as recorded, with the manifest gzipped; empty if the file is gone."""
     try:
         data = await read_raw(services, session_id, name)

@@ -49,8 +49,8 @@ async def fetch_audit_key(services: CoreServices, client: PeerClient, committee:
     Raises PeerUnavailable or PeerRefused.
     """
     nonce = secrets.token_hex(16)
-    to = address(committee)
-    audit_key = await client.get(to, f"{PATH}?nonce={nonce}", AuditKey)
+    committee_address = address(committee)
+    audit_key = await client.get(committee_address, f"{PATH}?nonce={nonce}", AuditKey)
     _require_signed(committee, audit_statement(audit_key.recipient, nonce), audit_key.signature)
     encryptor(audit_key.recipient)  # an invalid key must not block the creation of session keys
     keys = {"recipient": audit_key.recipient, "ours": age_key.recipient(services)}
@@ -65,31 +65,37 @@ async def deposit(
 
     Merges in the key that comes back. Raises PeerUnavailable, PeerRefused or Unavailable.
     """
-    audit = await fetch_audit_key(services, client, committee)
-    own = await session_keys.segment_key(services, session_id)
+    audit_recipient = await fetch_audit_key(services, client, committee)
+    own_key = await session_keys.segment_key(services, session_id)
     # A key file that we can no longer decrypt may still be encrypted to the committee.
-    file = own.wrap_for(audit) if own else await session_keys.read_key_file(services, session_id)
+    key_file = (
+        own_key.wrap_for(audit_recipient)
+        if own_key
+        else await session_keys.read_key_file(services, session_id)
+    )
     recorder = await asyncio.to_thread(enrolled_key, services.config.recorder_spki_file)
     deposit_body = Deposit(
-        key=to_base64url(file),
+        key=to_base64url(key_file),
         recipient=age_key.recipient(services),
         recorder=to_base64url(recorder.spki) if recorder else "",
         statements=await services.database.read(_statements, session_id),
     )
-    to = address(committee)
-    reply = await client.post_model(to, f"{PATH}/{session_id}", deposit_body, Deposited)
+    committee_address = address(committee)
+    reply = await client.post_model(
+        committee_address, f"{PATH}/{session_id}", deposit_body, Deposited
+    )
     _require_signed(committee, deposit_statement(session_id, reply.key), reply.signature)
-    returned = session_keys.unwrap_key(
+    returned_key = session_keys.unwrap_key(
         services, session_id, from_base64url(reply.key) if reply.key else b""
     )
-    if key := merge_session_keys(own, returned):
+    if key := merge_session_keys(own_key, returned_key):
         await session_keys.store_key(services, key)
 
 
 def _remember_keys(conn: Connection, peer_id: str, keys: dict[str, str], now: datetime) -> None:
     """Stores cell's and committee's public keys. On a change, recording keys are escrowed anew."""
-    before = key_values.get(conn, session_keys.AUDIT + peer_id)
-    if before is None or before[0] != keys:
+    stored_entry = key_values.get(conn, session_keys.AUDIT + peer_id)
+    if stored_entry is None or stored_entry[0] != keys:
         key_values.put(conn, session_keys.AUDIT + peer_id, keys, now)
         comparisons.mark_all(conn, peer_id, subjects.REPORTED_SESSIONS.below(peer_id))
 
@@ -97,15 +103,15 @@ def _remember_keys(conn: Connection, peer_id: str, keys: dict[str, str], now: da
 def _keys_below(conn: Connection, scope: Scope) -> Held:
     """Lists finished recordings with the cell's public key, to find those not yet escrowed."""
     recipient = age_key.recipient(scope.services)
-    finished = holdings.finished_recordings(conn, scope.peer_id, scope.subjects)
-    return [(session_id, recipient) for session_id, _ in finished]
+    recordings = holdings.finished_recordings(conn, scope.peer_id, scope.subjects)
+    return [(session_id, recipient) for session_id, _ in recordings]
 
 
 def _keys_above(conn: Connection, scope: Scope) -> Held:
     """Lists escrowed recording keys. Those under an old committee key will compare as missing."""
-    audit = age_key.recipient(scope.services)
+    audit_recipient = age_key.recipient(scope.services)
     deposits = holdings.deposited_keys(conn, scope.peer_id, scope.subjects)
-    return [(session_id, pair.removesuffix(f" {audit}")) for session_id, pair in deposits]
+    return [(session_id, pair.removesuffix(f" {audit_recipient}")) for session_id, pair in deposits]
 
 
 async def _send(link: Link, session_id: str, _recipient: str) -> None:
@@ -126,12 +132,14 @@ def _statements(conn: Connection, session_id: str) -> list[RecorderStatement]:
 
     The final ones vouch for the end of the manifest.
     """
-    logged = {data["hash"] for data in retention.logged_payloads(conn, session_id, "checkpointed")}
+    logged_hashes = {
+        data["hash"] for data in retention.logged_payloads(conn, session_id, "checkpointed")
+    }
     rows = sessions.checkpoints(conn, session_id)
     statements = [
         RecorderStatement(body=row.body, key_id=row.key_id, signature=row.signature)
         for row in rows
-        if row is rows[-1] or hashlib.sha256(row.body.encode()).hexdigest() in logged
+        if row is rows[-1] or hashlib.sha256(row.body.encode()).hexdigest() in logged_hashes
     ]
     retention_row = retention.get_row(conn, session_id)
     if retention_row and retention_row.end_statement:

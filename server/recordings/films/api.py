@@ -24,6 +24,7 @@ from server.recordings.tables import FilmRow
 from server.store.blobs import BlobMissing
 
 FILE_EXTENSIONS = {"video": "mp4", "audio": "m4a"}
+PARTS_PERCENT = 95  # the progress shown once all parts are rendered, before they are joined
 
 
 class Film(Model):
@@ -44,7 +45,10 @@ class Films(Model):
 async def list_films(call: Call) -> Films:
     rows = await _rows(call)
     return Films(
-        films=[_film(rows[kind]) if kind in rows else Film(kind=kind) for kind in FILE_EXTENSIONS]
+        films=[
+            _describe_film(rows[kind]) if kind in rows else Film(kind=kind)
+            for kind in FILE_EXTENSIONS
+        ]
     )
 
 
@@ -58,14 +62,14 @@ async def request_film(call: Call) -> Films:
         raise NotFound
     await load_footage(call.services, session_id)
     await audit_log.log_access_once(call, "filmed", **await _purpose(call))
-    by = await database.read(name_of, call.account_id)
-    await database.write(queries.request_film, session_id, kind, by, call.now)
+    requester_name = await database.read(name_of, call.account_id)
+    await database.write(queries.request_film, session_id, kind, requester_name, call.now)
     return await list_films(call)
 
 
 async def stop_film(call: Call) -> Films:
     """Stops rendering a recording's MP4 export, keeping the parts rendered so far."""
-    if row := await _row(call, "making"):
+    if row := await _row_in_state(call, "making"):
         await call.services.database.write(queries.change, row, {"state": "stopped"})
     return await list_films(call)
 
@@ -73,23 +77,25 @@ async def stop_film(call: Call) -> Films:
 async def read_film(call: Call) -> Response:
     """Serves a recording's MP4 export with range support, and logs the access with its hash."""
     assert isinstance(call.request, Request)
-    row = await _done(call)
+    row = await _require_finished_film(call)
     session_id = row.session_id
     kind = row.kind
-    await audit_log.log_access_once(call, "film", about=_film(row).sha256, **await _purpose(call))
+    await audit_log.log_access_once(
+        call, "film", about=_describe_film(row).sha256, **await _purpose(call)
+    )
     headers = {"Content-Disposition": f'inline; filename="{await _download_name(call, row)}"'}
     pieces = partial(derived.read, call.services, session_id, film_file_name(kind))
     try:
         return await range_response(call.request, pieces, f"{kind}/mp4", headers)
     except BlobMissing:
-        gone = NotFound("film_damaged")
-        lost = {**queries.ANEW, "state": "stopped", "why": gone.message}
-        await call.services.database.write(queries.change, row, lost)
-        raise gone from None
+        refusal = NotFound("film_damaged")
+        changes = {**queries.ANEW, "state": "stopped", "why": refusal.message}
+        await call.services.database.write(queries.change, row, changes)
+        raise refusal from None
 
 
 async def read_provenance(call: Call) -> Response:
-    row = await _done(call)
+    row = await _require_finished_film(call)
     name = f"{await _download_name(call, row)}.json"
     headers = {"Content-Disposition": f'attachment; filename="{name}"'}
     return Response(row.parentage, headers=headers, media_type="application/json")
@@ -110,25 +116,25 @@ async def _rows(call: Call) -> dict[str, FilmRow]:
     return await call.services.database.read(queries.films_by_kind, call.path["session_id"])
 
 
-async def _row(call: Call, state: str) -> FilmRow | None:
+async def _row_in_state(call: Call, state: str) -> FilmRow | None:
     row = (await _rows(call)).get(call.path["kind"])
     return row if row and row.state == state else None
 
 
-async def _done(call: Call) -> FilmRow:
+async def _require_finished_film(call: Call) -> FilmRow:
     await session_keys.require_not_destroyed(call.services, call.path["session_id"])
-    row = await _row(call, "done")
+    row = await _row_in_state(call, "done")
     if row is None:
         raise NotFound("film_not_made")
     return row
 
 
-def _film(row: FilmRow) -> Film:
+def _describe_film(row: FilmRow) -> Film:
     record = json.loads(row.parentage)["record"] if row.parentage else {}
     return Film(
         kind=row.kind,
         state=row.state,
-        percent=100 if record else 95 * row.parts_done // max(row.parts, 1),
+        percent=100 if record else PARTS_PERCENT * row.parts_done // max(row.parts, 1),
         why=row.why,
         left_out=len(row.left_out),
         faulty_decoder=queries.has_faulty_decoder(row),

@@ -41,52 +41,56 @@ class FilmRenderJob:
 
     async def run(self) -> None:
         """Renders a recording as MP4. A failure is stored as a message and blocks no other job."""
-        failed = {"state": "stopped", "why": Conflict("film_failed").message}
+        failure_values = {"state": "stopped", "why": Conflict("film_failed").message}
         try:
             with translate_os_errors(), scratch_folder(self.services.config.data_dir) as folder:
                 self.folder = folder
-                await self._make()
+                await self._render_film()
         except Refused as refusal:
-            await self._update_row(failed | {"why": refusal.message})
-        except BlobMissing:  # a part that was stored
-            await self._update_row({**failed, **films.ANEW})
+            await self._update_row(failure_values | {"why": refusal.message})
+        except BlobMissing:  # a stored part has gone, so the film must start again
+            await self._update_row({**failure_values, **films.ANEW})
         except Exception:
             log.exception("film_failed", session=self.session)
-            await self._update_row(failed)
+            await self._update_row(failure_values)
 
-    async def _make(self) -> None:
+    async def _render_film(self) -> None:
         footage = await load_footage(self.services, self.session)
-        done = 0
+        finished_count = 0
         parts = footage.script.parts
         # Parts that were stored from another manifest, or by another decoder, are made again.
         source = f"{footage.manifest_line['hash']} {films.AUDIO_DECODER}"
         if source == self.row.source:
-            done = self.row.parts_done
+            finished_count = self.row.parts_done
             self.left_out = set(self.row.left_out)
-        for number in range(done, parts):
-            await self._part(footage, number)
+        for number in range(finished_count, parts):
+            await self._render_part(footage, number)
             state = {"parts": parts, "parts_done": number + 1, "left_out": sorted(self.left_out)}
             if not await self._update_row({"source": source, **state}):
                 return
-        film = await self._joined(footage)
+        film = await self._join_parts(footage)
         await derived.put_file(self.services, self.session, film_file_name(self.kind), film)
         parentage = await in_long_task_pool(self._provenance, footage, film)
         if await self._update_row({"state": "done", "parentage": parentage}):
             for number in range(parts):
                 await derived.delete(self.services, self.session, film_file_name(self.kind, number))
 
-    async def _part(self, footage: Footage, number: int) -> None:
+    async def _render_part(self, footage: Footage, number: int) -> None:
         self._require_disk_space(0)
         part = await in_thread_pool(footage.script.part, number)
         if self.kind == "audio":
             part = replace(part, shots=())
-        wanted = {clip.file for clip in (*part.voices, *(s.picture for s in part.shots)) if clip}
+        needed_files = {
+            clip.file for clip in (*part.voices, *(s.picture for s in part.shots)) if clip
+        }
         scale = 2 if footage.script.screens else 1  # so that a shared page can be read
-        data, used = await render.render_part(part, await footage.files(wanted), scale, self.folder)
-        self.left_out |= wanted - used
+        data, used_files = await render.render_part(
+            part, await footage.files(needed_files), scale, self.folder
+        )
+        self.left_out |= needed_files - used_files
         await derived.put(self.services, self.session, film_file_name(self.kind, number), data)
 
-    async def _joined(self, footage: Footage) -> Path:
+    async def _join_parts(self, footage: Footage) -> Path:
         size = 0
         for number in range(footage.script.parts):
             data = await derived.get(self.services, self.session, film_file_name(self.kind, number))
@@ -111,16 +115,19 @@ class FilmRenderJob:
             "made_at": to_text(self.services.clock()),
         }
         signing_key = self.services.keys.seal
-        signed = {
+        signature_fields = {
             "spki": to_base64url(signing_key.public.spki),
             "signature": signing_key.sign(record),
         }
-        return canonical_bytes({"record": record, **signed}).decode()
+        return canonical_bytes({"record": record, **signature_fields}).decode()
 
-    def _require_disk_space(self, more: int) -> None:
+    def _require_disk_space(self, extra_bytes: int) -> None:
         """Stops if disk space is short: sessions' recordings and reports need it more."""
-        rooms = shutil.disk_usage(self.folder).free, self.services.blobs.free_bytes()
-        if any(room is not None and room < DISK_RESERVE + more for room in rooms):
+        free_sizes = shutil.disk_usage(self.folder).free, self.services.blobs.free_bytes()
+        if any(
+            free_size is not None and free_size < DISK_RESERVE + extra_bytes
+            for free_size in free_sizes
+        ):
             raise Unavailable("film_no_room")
 
     async def _update_row(self, values: Mapping[str, object]) -> bool:

@@ -46,24 +46,30 @@ async def open_recording(services: CoreServices, session_id: str) -> RecordingRe
     """Opens a recording without checking access. Raises NotFound, or Conflict if destroyed."""
     await session_keys.require_not_destroyed(services, session_id)
     if session_keys.is_cell(services):
-        try:
-            listed = await asyncio.to_thread(
-                load_manifest_index, recording_directory(services, session_id)
-            )
-        except NotFound as refusal:
-            if await services.database.read(restores.is_recording_lost, session_id):
-                refusal.with_message("recording_lost")
-            raise
-        if missing := await services.database.read(restores.missing_files, session_id):
-            listed = listed.without(missing)
-        return RecordingReader(
-            listed.timeline,
-            listed.records,
-            lambda record: storage_segments.read_raw(
-                services, session_id, segment_basename(record)
-            ),
-            await session_keys.decryption_identities(services, session_id),
+        return await _open_at_cell(services, session_id)
+    return await _open_at_committee(services, session_id)
+
+
+async def _open_at_cell(services: CoreServices, session_id: str) -> RecordingReader:
+    try:
+        index = await asyncio.to_thread(
+            load_manifest_index, recording_directory(services, session_id)
         )
+    except NotFound as refusal:
+        if await services.database.read(restores.is_recording_lost, session_id):
+            refusal.with_message("recording_lost")
+        raise
+    if missing_files := await services.database.read(restores.missing_files, session_id):
+        index = index.without(missing_files)
+    return RecordingReader(
+        index.timeline,
+        index.records,
+        lambda record: storage_segments.read_raw(services, session_id, segment_basename(record)),
+        await session_keys.decryption_identities(services, session_id),
+    )
+
+
+async def _open_at_committee(services: CoreServices, session_id: str) -> RecordingReader:
     row = await services.database.read(peers.received, session_id)
     index = await load_recording_index(services, row) if row else None
     if row is None or index is None:
@@ -87,10 +93,10 @@ def verify_and_decrypt(record: Record, data: bytes, identities: Sequence[str]) -
     """
     if hashlib.sha256(data).hexdigest() != record["sha256"]:
         raise Conflict("recording_altered")
-    clear = session_keys.decrypt_with(data, identities) if is_encrypted(record) else data
-    if decrypted_name(record) and hashlib.sha256(clear).hexdigest() != record["clear_sha256"]:
+    plaintext = session_keys.decrypt_with(data, identities) if is_encrypted(record) else data
+    if decrypted_name(record) and hashlib.sha256(plaintext).hexdigest() != record["clear_sha256"]:
         raise Conflict("recording_altered")
-    return clear
+    return plaintext
 
 
 def playable_file(record: Record, data: bytes, identities: Sequence[str]) -> bytes:
@@ -98,11 +104,13 @@ def playable_file(record: Record, data: bytes, identities: Sequence[str]) -> byt
 
     Audio uploaded after a dropout is stored as its device signed it, and is converted here.
     """
-    clear = verify_and_decrypt(record, data, identities)
+    plaintext = verify_and_decrypt(record, data, identities)
     if not is_late(record):
-        return clear
-    form = record["statement"]["format"]
+        return plaintext
+    audio_format = record["statement"]["format"]
     try:
-        return late_piece_as_webm(clear, form, record["duration_ms"], record["silenced"])
+        return late_piece_as_webm(
+            plaintext, audio_format, record["duration_ms"], record["silenced"]
+        )
     except BadSegment:
         raise Conflict("recording_altered") from None

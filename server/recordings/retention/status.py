@@ -42,9 +42,9 @@ def load_retention_state(
         review["state"] for review in retention.logged_payloads(conn, session_id, "report-reviewed")
     ]
     term = RetentionPeriod.from_rules(rules_of_session(conn, session_id, today, row.peer_id))
-    accepted = "accepted" in (row.review, *reviews)
-    done = row.hold, row.asked, row.approved
-    return RetentionState(term, row.since, accepted, *done, bool(row.certificate)), row
+    is_accepted = "accepted" in (row.review, *reviews)
+    actions = row.hold, row.asked, row.approved
+    return RetentionState(term, row.since, is_accepted, *actions, bool(row.certificate)), row
 
 
 def apply_retention_action(
@@ -53,12 +53,12 @@ def apply_retention_action(
     """Applies a retention action, audits it and notifies the others involved. Raises Refused."""
     load_retention_state(conn, session_id, actor.today)  # raises for an unknown session
     retention.lock_row(conn, session_id)
-    now, row = load_retention_state(conn, session_id, actor.today)
+    state, row = load_retention_state(conn, session_id, actor.today)
     action = build_action_record(conn, actor, body)
     role = retention_role(conn, row, actor, admin)
-    changes = changes_for_action(now, body.act, role, action, actor.today)
+    changes = changes_for_action(state, body.act, role, action, actor.today)
     retention.change(conn, session_id, changes)
-    holds.record(conn, row, "recording", now.asked, changes, actor.now)
+    holds.record(conn, row, "recording", state.asked, changes, actor.now)
     audit_and_notify(
         conn, actor, row, f"recording.{body.act}", f"{row.cell_name}, {row.title}", action
     )
@@ -70,7 +70,8 @@ def cancel_request(conn: Connection, session_id: str, what: holds.Holdable, now:
     recording = retention.lock_row(conn, session_id)
     changes = {"asked": None, "approved": None}
     files = None if what == "recording" else disposals.get_disposal(conn, session_id, what)
-    if files.destroyed if files else recording.certificate:  # the peer has just returned that
+    is_destroyed = files.destroyed if files else recording.certificate
+    if is_destroyed:  # the peer has just returned the proof of destruction
         return
     if what == "recording":
         retention.change(conn, session_id, changes)
@@ -100,7 +101,7 @@ def audit_and_notify(
     """Audits a retention decision, and notifies administrators and others who may decide."""
     reason = record["reason"]
     actor.audit(conn, action, f"{subject}: {reason}" if reason else subject)
-    others = {
+    recipient_ids = {
         *_responsible_accounts(conn, row, actor.today),
         *(p.id for p in people.holders(conn, "administrator", None)),
     }
@@ -109,7 +110,10 @@ def audit_and_notify(
     notice = {"code": action.replace(".", "_"), "params": words, "created_at": actor.now}
     accounts.notify(
         conn,
-        [{"id": actor.new_id(), "account_id": to, **notice} for to in others - {record["account"]}],
+        [
+            {"id": actor.new_id(), "account_id": account_id, **notice}
+            for account_id in recipient_ids - {record["account"]}
+        ],
     )
 
 
@@ -120,7 +124,7 @@ def describe_retention(conn: Connection, session_id: str, actor: Actor, admin: b
 
 def build_retention_view(
     conn: Connection,
-    now: RetentionState,
+    retention_state: RetentionState,
     row: RetainedSession,
     actor: Actor,
     admin: bool,
@@ -128,11 +132,11 @@ def build_retention_view(
 ) -> Keeping:
     account = actor.required_account_id
     states = {
-        "destroyed": now.destroyed,
-        "held": now.hold,
-        "approved": now.approved,
-        "asked": now.asked,
-        "due": now.destruction_blocker(actor.today) is None,
+        "destroyed": retention_state.destroyed,
+        "held": retention_state.hold,
+        "approved": retention_state.approved,
+        "asked": retention_state.asked,
+        "due": retention_state.destruction_blocker(actor.today) is None,
     }
     return Keeping.model_validate(
         {
@@ -140,11 +144,11 @@ def build_retention_view(
             "cell_name": row.cell_name,
             "session_id": row.id,
             "ended_at": row.since,
-            "kept_until": now.until,
+            "kept_until": retention_state.until,
             "state": next((state for state, holds in states.items() if holds), "kept"),
             "sentences": list(sentences),
             "acts": allowed_actions(
-                now, retention_role(conn, row, actor, admin), account, actor.today
+                retention_state, retention_role(conn, row, actor, admin), account, actor.today
             ),
         }
     )
@@ -157,14 +161,14 @@ def list_pending_and_due(conn: Connection, actor: Actor) -> Keepings:
         rules = rules_of_session(conn, row.id, actor.today, row.peer_id)
         return RetentionPeriod.from_rules(rules).months
 
-    due = [
+    due_ids = [
         row.id
         for row in retention.oldest(conn, MAX_DUE_LISTED)
         if row.since and months_after(row.since, months(row)) <= actor.today
     ]
     views = (
         describe_retention(conn, session_id, actor, True)
-        for session_id in dict.fromkeys((*retention.pending(conn), *due))
+        for session_id in dict.fromkeys((*retention.pending(conn), *due_ids))
     )
     return Keepings(rule=_rule(term), recordings=[view for view in views if view.state != "kept"])
 
@@ -172,13 +176,9 @@ def list_pending_and_due(conn: Connection, actor: Actor) -> Keepings:
 def retention_role(
     conn: Connection, row: RetainedSession, actor: Actor, admin: bool
 ) -> RetentionRole:
-    return (
-        "keeper"
-        if actor.account_id in _responsible_accounts(conn, row, actor.today)
-        else "administrator"
-        if admin
-        else "reader"
-    )
+    if actor.account_id in _responsible_accounts(conn, row, actor.today):
+        return "keeper"
+    return "administrator" if admin else "reader"
 
 
 def _responsible_accounts(conn: Connection, row: RetainedSession, today: date) -> set[str]:
@@ -215,7 +215,11 @@ def _rule(term: RetentionPeriod) -> str:
     return join([length, source])
 
 
-def describe_actions(now: RetentionState) -> Iterator[str]:
-    for what, action in (("hold", now.hold), ("asked", now.asked), ("approved", now.approved)):
+def describe_actions(state: RetentionState) -> Iterator[str]:
+    for what, action in (
+        ("hold", state.hold),
+        ("asked", state.asked),
+        ("approved", state.approved),
+    ):
         if action:
             yield say(f"vault.{what}", day=date_vi(from_text(action["time"])), **action)

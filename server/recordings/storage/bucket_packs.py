@@ -41,7 +41,7 @@ class BucketFolder:
 
     async def read_packed(self, name: str) -> bytes:
         """Returns a packed segment's bytes, unverified. Raises BlobMissing."""
-        await self._list(LISTING_LIFETIME if name in self._members else 0)
+        await self._refresh_listing(LISTING_LIFETIME if name in self._members else 0)
         if member := self._members.get(name):
             return await self.store.get_range(str(member.pack), member.offset, member.size)
         raise BlobMissing(name)
@@ -55,55 +55,63 @@ class BucketFolder:
 
         It can be repeated after a failure, and packs nothing twice.
         """
-        await self._list(0)
-        if new := {name: data for name, data in files.items() if not await self._has(name, data)}:
+        await self._refresh_listing(0)
+        if unpacked_files := {
+            name: data for name, data in files.items() if not await self._is_packed(name, data)
+        }:
             name = packs.next_name(Path(pack).name for pack, _ in self._packs)
             name = f"{self.folder}/{packs.FOLDER}/{name}"
-            data = await asyncio.to_thread(packs.to_bytes, new)
-            stored = b""
+            data = await asyncio.to_thread(packs.to_bytes, unpacked_files)
+            stored_data = b""
             await self.store.put(name, data)
             with suppress(BlobMissing):
-                stored = await self.store.get(name)
-            if stored != data:
+                stored_data = await self.store.get(name)
+            if stored_data != data:
                 log.error("upload_lost", file=name)
                 await self.store.delete(name)
                 raise Unavailable("storage_away")
-            await self._list(0)
+            await self._refresh_listing(0)
         await self.store.delete_many([f"{self.folder}/{name}" for name in files.keys() & singles])
 
-    async def _has(self, name: str, data: bytes) -> bool:
+    async def _is_packed(self, name: str, data: bytes) -> bool:
         with suppress(BlobMissing):
             return name in self._members and await self.read_packed(name) == data
         return False
 
-    async def _list(self, max_age: float) -> None:
-        oldest = time.monotonic() - max_age
+    async def _refresh_listing(self, max_age: float) -> None:
+        stale_before = time.monotonic() - max_age
         async with self._listing:
-            if self._listed_at > oldest:
+            if self._listed_at > stale_before:
                 return
-            began = time.monotonic()
+            started_at = time.monotonic()
             objects = await self.store.list_objects(f"{self.folder}/{packs.FOLDER}")
             sizes = {(row["path"], row["e_tag"] or ""): row["size"] for row in objects}
-            new = [key for key in sizes if key not in self._packs]
-            for start in range(0, len(new), CONCURRENT_READS):
-                some = new[start : start + CONCURRENT_READS]
-                read = await asyncio.gather(*(self._directory(key[0], sizes[key]) for key in some))
-                self._packs.update(zip(some, read, strict=True))
+            new_packs = [key for key in sizes if key not in self._packs]
+            for start in range(0, len(new_packs), CONCURRENT_READS):
+                batch = new_packs[start : start + CONCURRENT_READS]
+                directories = await asyncio.gather(
+                    *(self._read_directory(key[0], sizes[key]) for key in batch)
+                )
+                self._packs.update(zip(batch, directories, strict=True))
             self._packs = {key: self._packs[key] for key in sorted(sizes)}
-            self._members = {name: at for pack in self._packs.values() for name, at in pack.items()}
-            self._listed_at = began
+            self._members = {
+                name: member for pack in self._packs.values() for name, member in pack.items()
+            }
+            self._listed_at = started_at
 
-    async def _directory(self, name: str, size: int) -> dict[str, Member]:
-        """Lists a pack by its end. It is read whole if the directory there is damaged or longer."""
-        skipped = max(0, size - DIRECTORY_BYTES)
+    async def _read_directory(self, name: str, size: int) -> dict[str, Member]:
+        """Reads the directory at a pack's end. Scans the whole pack if that is not enough."""
+        tail_offset = max(0, size - DIRECTORY_BYTES)
         try:
-            end = io.BytesIO(await self.store.get_range(name, skipped, size - skipped))
-            if listed := await asyncio.to_thread(packs.read_directory, Path(name), end, skipped):
-                return listed
-            whole = io.BytesIO(await self.store.get(name))
+            tail = io.BytesIO(await self.store.get_range(name, tail_offset, size - tail_offset))
+            if members := await asyncio.to_thread(
+                packs.read_directory, Path(name), tail, tail_offset
+            ):
+                return members
+            whole_pack = io.BytesIO(await self.store.get(name))
         except BlobMissing:
             return {}
-        return await asyncio.to_thread(lambda: dict(packs.scan(Path(name), whole)))
+        return await asyncio.to_thread(lambda: dict(packs.scan(Path(name), whole_pack)))
 
 
 _cached_folder = lru_cache(maxsize=8)(BucketFolder)

@@ -18,7 +18,12 @@ from server.documents.reports.bundle import LOG
 from server.federation.committee.inbox import load_received_package
 from server.http.call import Call
 from server.recordings.committee import evidence
-from server.recordings.committee.evidence_types import Record, RecordingEvidence, segment_basename
+from server.recordings.committee.evidence_types import (
+    ABSENT_DIGEST,
+    Record,
+    RecordingEvidence,
+    segment_basename,
+)
 from server.recordings.committee.handover import require_reported
 from server.recordings.committee.manifest_findings import trusted_manifest
 from server.recordings.committee.received import load_recording_index
@@ -49,10 +54,10 @@ async def receive_supplement(call: Call) -> Done:
     data = await call.request.body()
     if await services.database.read(retention.certificates, row.session_id):
         return Done()
-    known = await evidence.load_supplement_copy(services, row)
-    if known.startswith(data):  # a repeat, or the cell was restored from a backup
+    stored_list = await evidence.load_supplement_copy(services, row)
+    if stored_list.startswith(data):  # a repeat, or the cell was restored from a backup
         return Done()
-    if not _continues(data, await evidence.supplement_digests(services, row)):
+    if not _extends_all_versions(data, await evidence.supplement_digests(services, row)):
         raise Conflict("supplement_changed")
     package = await load_received_package(services, row.blob)
     pieces = await in_thread_pool(_valid_pieces, data, package.files[LOG])
@@ -62,22 +67,25 @@ async def receive_supplement(call: Call) -> Done:
     return Done()
 
 
-def _continues(data: bytes, digests: Sequence[str]) -> bool:
-    """Checks that every earlier version is a prefix of `data`. By hash, as ours may be damaged."""
-    unmatched = set(digests)
+def _extends_all_versions(data: bytes, digests: Sequence[str]) -> bool:
+    """Whether every earlier version of the list is a prefix of `data`.
+
+    It compares hashes, because the stored copies may be damaged.
+    """
+    unmatched_digests = set(digests)
     prefix = hashlib.sha256()
     for line in data.split(b"\n", MAX_PIECES)[:-1]:
         prefix.update(line + b"\n")
-        unmatched.discard(prefix.hexdigest())
-    return not unmatched
+        unmatched_digests.discard(prefix.hexdigest())
+    return not unmatched_digests
 
 
 def _valid_pieces(data: bytes, log: bytes) -> Sequence[Piece]:
-    parsed = read_supplement(data)
+    supplement = read_supplement(data)
     rule = PieceRule(valid_entries(lines_of(log)))
-    if parsed.broken_line or any(rule.faults(parsed.pieces)):
+    if supplement.broken_line or any(rule.faults(supplement.pieces)):
         raise BadInput("supplement_unusable")
-    return parsed.pieces
+    return supplement.pieces
 
 
 async def check_supplement(
@@ -94,13 +102,13 @@ async def check_supplement(
     pieces = (await in_thread_pool(read_supplement, data)).pieces
     if not pieces:
         return [finding("committee_recording.late_list_damaged")]
-    records = await in_thread_pool(_recorded, log, received)
+    records = await in_thread_pool(_trusted_records, log, received)
     await in_thread_pool(check_pieces, pieces, log, records, findings)
     identities = await session_keys.decryption_identities(services, row.session_id)
     states = [await _check_file(services, row, piece, received, identities) for piece in pieces]
-    at = stamp_vi(max(received.files[NAME].values()))
+    received_at = stamp_vi(max(received.files[NAME].values()))
     return findings.found + [
-        finding(f"committee_recording.late_{state}", count=count, at=at)
+        finding(f"committee_recording.late_{state}", count=count, at=received_at)
         for state, count in Counter(states).items()
         if state != "unread" or not received.destroyed
     ]
@@ -116,16 +124,16 @@ async def check_lost_speech(
     index = await load_recording_index(services, row, log, received.copies)
     if index is None or not index.whole:
         return []
-    lost = await in_thread_pool(lambda: list(lost_marks(index.timeline, index.state)))
-    seconds = sum(round((mark.end_ms - mark.at_ms) / 1000) for mark in lost if mark.end_ms)
-    note = finding("committee_recording.speech_lost", seconds=seconds, count=len(lost))
-    return [note] if lost else []
+    gap_marks = await in_thread_pool(lambda: list(lost_marks(index.timeline, index.state)))
+    seconds = sum(round((mark.end_ms - mark.at_ms) / 1000) for mark in gap_marks if mark.end_ms)
+    note = finding("committee_recording.speech_lost", seconds=seconds, count=len(gap_marks))
+    return [note] if gap_marks else []
 
 
-def _recorded(log: Sequence[VerifiedEntry], received: RecordingEvidence) -> Sequence[Record]:
+def _trusted_records(log: Sequence[VerifiedEntry], received: RecordingEvidence) -> Sequence[Record]:
     copy = trusted_manifest(log, received)
-    manifest = copy.parsed if copy else 0
-    return () if isinstance(manifest, int) else manifest.records
+    manifest = copy.manifest if copy else None
+    return () if manifest is None else manifest.records
 
 
 async def _check_file(
@@ -135,7 +143,7 @@ async def _check_file(
     received: RecordingEvidence,
     identities: Sequence[str],
 ) -> Literal["intact", "unread", "altered"]:
-    if received.files.get(piece["file"], {}).keys() - {"", piece["sha256"]}:
+    if received.files.get(piece["file"], {}).keys() - {ABSENT_DIGEST, piece["sha256"]}:
         return "altered"
     name = segment_basename(piece)
     data = await committee_copies.read_replica(services, row, name, piece["sha256"])

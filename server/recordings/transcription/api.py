@@ -50,7 +50,7 @@ B = TypeVar("B")
 Handler = Callable[[Call[B]], Awaitable[T]]
 MAX_SEARCHED = 30  # sessions, at most, for one answer
 MAX_SHOWN = 5  # sessions, at most, for one answer
-MAX_HITS_PER_SESSION = 5  # hits; the rest is found in that session's own transcript
+MAX_HITS_PER_SESSION = 5  # further hits can be found in that session's own transcript
 
 
 def for_chair_or_secretary(handler: Handler[B, T]) -> Handler[B, T]:
@@ -72,12 +72,12 @@ async def show_transcription_status(call: Call) -> models.WordsOffered:
     """Returns whether transcription and captions are enabled and working for this session."""
     services = call.services
     state = await services.session.state(call.path["session_id"])
-    on = await consent.transcription_allowed(services, state, call.now)
+    is_allowed = await consent.transcription_allowed(services, state, call.now)
     heartbeat = await services.database.read(transcription_health.last_heartbeat)
     return models.WordsOffered(
-        recognised=on,
-        captions=on and services.config.words.captions,
-        stopped=on and (heartbeat.is_overdue(call.now) or bool(heartbeat.text)),
+        recognised=is_allowed,
+        captions=is_allowed and services.config.words.captions,
+        stopped=is_allowed and (heartbeat.is_overdue(call.now) or bool(heartbeat.text)),
     )
 
 
@@ -94,7 +94,7 @@ async def show_transcript(call: Call) -> models.SessionWords | Response:
     if text.utterances:
         extra = {"purpose": await assignments.stated_purpose(call)} if row.peer_id else {}
         await audit_log.log_access_once(call, "read", about=say("words.transcript"), **extra)
-    advised = call.services.config.words.language_model is not None and not row.peer_id
+    offers_advice = call.services.config.words.language_model is not None and not row.peer_id
     return models.SessionWords(
         stage="open" if row.stage == "open" else "made",
         version=row.version,
@@ -102,7 +102,7 @@ async def show_transcript(call: Call) -> models.SessionWords | Response:
         lines=await asyncio.to_thread(display_lines, text, text.utterances),
         unread=text.unread,
         advice=[language_model.expire_if_stale(advice, call.now) for advice in text.advice]
-        if advised
+        if offers_advice
         else None,
     )
 
@@ -116,14 +116,14 @@ async def show_received_transcript(call: Call) -> models.SessionWords | Response
 async def correct_utterance(call: Call[models.MendBody]) -> models.SessionWords | Response:
     """Corrects one utterance. The recognised text and who changed it are kept beside it."""
     body = call.body
-    by = await call.services.database.read(name_of, call.account_id)
+    editor_name = await call.services.database.read(name_of, call.account_id)
 
     def correct(_row: TranscriptRow, text: models.Transcript) -> tuple[models.Transcript, Values]:
-        utterance = _utterance(call, text)
+        utterance = _requested_utterance(call, text)
         if utterance.mended_by and utterance.said != body.text:
             require_revision(body.before, utterance.said, "words_changed")
-        corrected = utterance.model_copy(update={"mended": body.text, "mended_by": by})
-        return apply_correction(text, corrected), {"revised_at": call.now}
+        new_utterance = utterance.model_copy(update={"mended": body.text, "mended_by": editor_name})
+        return apply_correction(text, new_utterance), {"revised_at": call.now}
 
     await transcription_storage.update_transcript(call.services, call.path["session_id"], correct)
     return await show_transcript(call)
@@ -140,9 +140,8 @@ async def ask_advice(call: Call[models.AdviceBody]) -> models.SessionWords | Res
 async def play_utterance(call: Call) -> Response:
     """Returns the audio of exactly one utterance as a WAV file."""
     session_id = call.path["session_id"]
-    utterance = _utterance(
-        call, (await transcription_storage.load_transcript(call.services, session_id))[1]
-    )
+    _, transcript = await transcription_storage.load_transcript(call.services, session_id)
+    utterance = _requested_utterance(call, transcript)
     await audit_log.log_access_once(call, "played")
     reader = await open_recording(call.services, session_id)
     files = [
@@ -161,7 +160,7 @@ async def play_utterance(call: Call) -> Response:
     )
 
 
-def _utterance(call: Call, text: models.Transcript) -> models.Utterance:
+def _requested_utterance(call: Call, text: models.Transcript) -> models.Utterance:
     for utterance in text.utterances:
         if str(utterance.id) == call.path["line"]:
             return utterance
@@ -177,12 +176,12 @@ async def search_speech(call: Call[SpeechSearch]) -> SpeechHits:
     phrases = parse_query(body.text)
     if not phrases:
         raise BadInput("search_empty")
-    rows = await call.services.database.read(_within_reach, call)
+    rows = await call.services.database.read(_accessible_transcripts, call)
     sessions = list[SpeechOfSession]()
-    passed = body.skip
-    for row in rows[passed : passed + MAX_SEARCHED]:
+    next_index = body.skip
+    for row in rows[next_index : next_index + MAX_SEARCHED]:
         text = await transcription_storage.try_load_transcript(call.services, row.session_id)
-        passed += 1
+        next_index += 1
         if text and (hits := await in_thread_pool(_hits, row, text, phrases)):
             sessions.append(hits)
         if len(sessions) == MAX_SHOWN:
@@ -190,10 +189,10 @@ async def search_speech(call: Call[SpeechSearch]) -> SpeechHits:
     await audit_log.log_cross_session_access(
         call, "searched", body.text, {hit.session_id for hit in sessions}
     )
-    return SpeechHits(sessions=sessions, next=passed if passed < len(rows) else None)
+    return SpeechHits(sessions=sessions, next=next_index if next_index < len(rows) else None)
 
 
-def _within_reach(conn: Connection, call: Call) -> list[TranscriptProgress]:
+def _accessible_transcripts(conn: Connection, call: Call) -> list[TranscriptProgress]:
     reach = search_scope(conn, call)
 
     def may_play(row: TranscriptProgress) -> bool:
@@ -201,10 +200,12 @@ def _within_reach(conn: Connection, call: Call) -> list[TranscriptProgress]:
             if (sight := reach.sight) is None:
                 return False
             cell = row.peer_id, row.cell_id
-            held = (
-                accounts_assignments.locate(conn, row.session_id) if cell in sight.former else None
-            )
-            return sight.covers_session(cell, row.session_id, held[1] if held else None)
+            starts_at = None
+            if cell in sight.former and (
+                location := accounts_assignments.locate(conn, row.session_id)
+            ):
+                _, starts_at = location
+            return sight.covers_session(cell, row.session_id, starts_at)
         return row.cell_id in reach.leads and row.session_id not in reach.shut_out
 
     return list(filter(may_play, transcripts.with_text(conn)))
@@ -213,8 +214,8 @@ def _within_reach(conn: Connection, call: Call) -> list[TranscriptProgress]:
 def _hits(
     row: TranscriptProgress, text: Transcript, phrases: Sequence[Phrase]
 ) -> SpeechOfSession | None:
-    matching = [line for line in text.utterances if matches(line.said, phrases)]
-    if not matching:
+    matching_lines = [line for line in text.utterances if matches(line.said, phrases)]
+    if not matching_lines:
         return None
     session_id = row.session_id
     page = f"/ho-so/{session_id}" if row.peer_id else f"/phien/{session_id}/ban-ghi"
@@ -225,12 +226,12 @@ def _hits(
             pieces=search_terms.excerpt(line.text, phrases),
             link=f"{page}?luc={line.from_ms}",
         )
-        for line in display_lines(text, matching[:MAX_HITS_PER_SESSION])
+        for line in display_lines(text, matching_lines[:MAX_HITS_PER_SESSION])
     ]
     return SpeechOfSession(
         session_id=session_id,
         cell_name=text.cell_name,
         title=text.title,
         hits=hits,
-        others=len(matching) - len(hits),
+        others=len(matching_lines) - len(hits),
     )

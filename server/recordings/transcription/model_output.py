@@ -23,12 +23,12 @@ def validate_excerpt(answer: object, lines: Mapping[int, SpokenLine]) -> Suggest
             parts = lines[cited].text.split()
         case _:
             return None
-    matched = _matched_positions(syllables(text), [normalise_syllable(part) for part in parts])
-    if len(matched) < MIN_SYLLABLES or not _vital(parts) <= matched:
+    positions = _matched_positions(syllables(text), [normalise_syllable(part) for part in parts])
+    if len(positions) < MIN_SYLLABLES or not _vital_positions(parts) <= positions:
         return None
-    runs = groupby(range(len(parts)), matched.__contains__)
-    shown = (" ".join(parts[n] for n in run) if stays else OMITTED for stays, run in runs)
-    return Suggestion(text=" ".join(shown), cites=[lines[cited].id], topic="")
+    runs = groupby(range(len(parts)), positions.__contains__)
+    pieces = (" ".join(parts[n] for n in run) if is_quoted else OMITTED for is_quoted, run in runs)
+    return Suggestion(text=" ".join(pieces), cites=[lines[cited].id], topic="")
 
 
 def validate_topic(answer: object, lines: Mapping[int, SpokenLine]) -> Suggestion | None:
@@ -48,32 +48,43 @@ def validate_comparison(answer: object, months: Sequence[SessionCounts]) -> Sugg
                 return None
         case _:
             return None
-    before = months[first][1][measure]
-    after = months[last][1][measure]
-    if trend != ("same" if before == after else "up" if before < after else "down"):
+    first_day, first_counts = months[first]
+    last_day, last_counts = months[last]
+    old_count = first_counts[measure]
+    new_count = last_counts[measure]
+    if trend != _trend(old_count, new_count):
         return None
-    figures = {"before": before, "after": after, "first": months[first][0], "last": months[last][0]}
+    figures = {"before": old_count, "after": new_count, "first": first_day, "last": last_day}
     text = say(f"words.trend.{trend}", measure=say(f"words.measure.{measure}"), **figures)
     return Suggestion(text=text, cites=[], topic="")
 
 
-def _matched_positions(wanted: Sequence[str], spoken: Sequence[str]) -> set[int]:
-    """Returns the positions of `wanted` in `spoken`, as ordered runs; empty if one is missing."""
-    matched = set[int]()
+def _trend(old_count: int, new_count: int) -> str:
+    if old_count == new_count:
+        return "same"
+    return "up" if old_count < new_count else "down"
+
+
+def _matched_positions(quote: Sequence[str], spoken: Sequence[str]) -> set[int]:
+    """Returns the positions of `quote` in `spoken`, as ordered runs; empty if one is missing."""
+    positions = set[int]()
     start = 0
-    while wanted:
-        lengths = [_common(wanted, spoken[at:]) for at in range(start, len(spoken))]
+    while quote:
+        lengths = [
+            _common_prefix_length(quote, spoken[run_start:])
+            for run_start in range(start, len(spoken))
+        ]
         length = max(lengths, default=0)
         if length < MIN_RUN_SYLLABLES:
             return set()
-        at = start + lengths.index(length)
-        matched.update(range(at, at + length))
-        wanted = wanted[length:]
-        start = at + length
-    return matched
+        run_start = start + lengths.index(length)
+        positions.update(range(run_start, run_start + length))
+        quote = quote[length:]
+        start = run_start + length
+    return positions
 
 
-def _common(left: Iterable[str], right: Iterable[str]) -> int:
+def _common_prefix_length(left: Iterable[str], right: Iterable[str]) -> int:
     length = 0
     for a, b in zip(left, right, strict=False):
         if a != b:
@@ -82,17 +93,19 @@ def _common(left: Iterable[str], right: Iterable[str]) -> int:
     return length
 
 
-def _vital(parts: Sequence[str]) -> set[int]:
+def _vital_positions(parts: Sequence[str]) -> set[int]:
     """Returns the positions that an excerpt must keep, or its meaning could change.
 
     These are names, numbers, negations and conditions, each with the next two syllables.
     """
-    vital = set[int]()
+    positions = set[int]()
     for n, part in enumerate(parts):
-        named = part[0].isupper() and n > 0 and not parts[n - 1].endswith((".", "?", "!", OMITTED))
-        if named or normalise_syllable(part) in _vital_syllables() or any(map(str.isdigit, part)):
-            vital.update(range(n - named, min(n + 3, len(parts))))
-    return {n for n in vital if normalise_syllable(parts[n])}
+        is_name = (
+            part[0].isupper() and n > 0 and not parts[n - 1].endswith((".", "?", "!", OMITTED))
+        )
+        if is_name or normalise_syllable(part) in _vital_syllables() or any(map(str.isdigit, part)):
+            positions.update(range(n - is_name, min(n + 3, len(parts))))
+    return {n for n in positions if normalise_syllable(parts[n])}
 
 
 @cache
