@@ -89,16 +89,16 @@ class Negotiator:
         if self._single or message.id not in (0, self._offerer.version):
             return
         answer = sdp.parse(message.sdp)
-        first = answer.transport()
+        transport = answer.transport()
         self._subscriber.enable_data()
         # A pion client answers setup:passive to an ICE-lite offer; then we are the DTLS client.
         self._subscriber.start(
-            first.fingerprints, client=first.setup == "passive", channels=CHANNELS
+            transport.fingerprints, client=transport.setup == "passive", channels=CHANNELS
         )
-        bound, unsupported = self._offerer.answered(answer)
-        for track_sid in unsupported:
+        bindings, unsupported_sids = self._offerer.answered(answer)
+        for track_sid in unsupported_sids:
             self._offerer.remove(track_sid)
-        self._bind(tuple(bound), tuple(unsupported))
+        self._bind(tuple(bindings), tuple(unsupported_sids))
         self._plan_flush()
 
     def offer_now(self, restart: bool = False) -> None:
@@ -164,7 +164,8 @@ class Negotiator:
             if self._offerer.dirty and not self._offerer.outstanding:
                 self.offer_now()
             return
-        needed = self._answerer.requirement()
-        if needed is not None:
-            requirement = MediaSectionsRequirement(num_audios=needed[0], num_videos=needed[1])
+        section_counts = self._answerer.requirement()
+        if section_counts is not None:
+            audio_count, video_count = section_counts
+            requirement = MediaSectionsRequirement(num_audios=audio_count, num_videos=video_count)
             self._send(SignalResponse(media_sections_requirement=requirement))

@@ -90,7 +90,7 @@ class Room:
     def _visible(self) -> list[Participant]:
         return [participant for participant in self.participants.values() if not participant.hidden]
 
-    def _others(self, sid: str) -> list[Participant]:
+    def _other_participants(self, sid: str) -> list[Participant]:
         return [participant for participant in self.participants.values() if participant.sid != sid]
 
     # People
@@ -98,10 +98,10 @@ class Room:
     def join(self, participant: Participant) -> list[Effect]:
         """Adds a participant, and disconnects any other with the same identity."""
         effects: list[Effect] = []
-        old = self.by_identity(participant.identity)
-        if old is not None:
-            effects += self.leave(old.sid, DisconnectReason.DUPLICATE_IDENTITY)
-            effects.append(Disconnect(old.sid, DisconnectReason.DUPLICATE_IDENTITY))
+        duplicate = self.by_identity(participant.identity)
+        if duplicate is not None:
+            effects += self.leave(duplicate.sid, DisconnectReason.DUPLICATE_IDENTITY)
+            effects.append(Disconnect(duplicate.sid, DisconnectReason.DUPLICATE_IDENTITY))
         # Every token of a session has this grant, so it does not matter who joins first.
         if participant.grants.allows("recorded"):
             self._offer(RECORDED_VIDEO)
@@ -214,8 +214,8 @@ class Room:
     def _revoke(self, participant: Participant, publication: Publication) -> list[Effect]:
         sid = publication.info.sid
         effects = self._end(participant, publication)
-        gone = SignalResponse(track_unpublished=TrackUnpublishedResponse(track_sid=sid))
-        effects.append(Send(participant.sid, gone))
+        message = SignalResponse(track_unpublished=TrackUnpublishedResponse(track_sid=sid))
+        effects.append(Send(participant.sid, message))
         return effects
 
     def own_metadata(self, sid: str, request: UpdateParticipantMetadata) -> list[Effect]:
@@ -263,12 +263,14 @@ class Room:
                 reason=RequestResponse.NOT_ALLOWED, message=refusal, add_track=request
             )
             return [Send(sid, SignalResponse(request_response=response))]
-        known = next((p for p in participant.publications.values() if p.cid == request.cid), None)
-        if known is None:
+        publication = next(
+            (p for p in participant.publications.values() if p.cid == request.cid), None
+        )
+        if publication is None:
             info = self._track_info(request)
-            known = Publication(info, request.cid)
-            participant.publications[info.sid] = known
-        answer = TrackPublishedResponse(cid=request.cid, track=known.info)
+            publication = Publication(info, request.cid)
+            participant.publications[info.sid] = publication
+        answer = TrackPublishedResponse(cid=request.cid, track=publication.info)
         return [Send(sid, SignalResponse(track_published=answer))]
 
     def _refusal(self, participant: Participant, request: AddTrackRequest) -> str:
@@ -310,9 +312,9 @@ class Room:
     def _mime_type(self, request: AddTrackRequest) -> str:
         if request.type == TrackType.AUDIO:
             return "audio/opus"
-        wanted = [item.codec.lower() for item in request.simulcast_codecs]
-        fitting = [name for name in wanted if name in self.video_codecs]
-        return "video/" + (fitting or self.video_codecs)[0].upper()
+        requested_codecs = [item.codec.lower() for item in request.simulcast_codecs]
+        usable_codecs = [name for name in requested_codecs if name in self.video_codecs]
+        return "video/" + (usable_codecs or self.video_codecs)[0].upper()
 
     def track_live(self, sid: str, track_sid: str, mid: str) -> list[Effect]:
         """Announces a track whose SDP negotiation has finished, and subscribes the others."""
@@ -324,7 +326,7 @@ class Room:
         publication.info.mid = mid
         publication.info.codecs[0].mid = mid
         effects = self._announce(participant)
-        for other in self._others(sid):
+        for other in self._other_participants(sid):
             effects += self._subscribe(other, participant, publication)
         return effects
 
@@ -341,7 +343,7 @@ class Room:
         track_sid = publication.info.sid
         del participant.publications[track_sid]
         effects: list[Effect] = []
-        for other in self._others(participant.sid):
+        for other in self._other_participants(participant.sid):
             other.choices.pop(track_sid, None)
             other.denied.discard(track_sid)
             if track_sid in other.subscribed:
@@ -371,7 +373,7 @@ class Room:
 
     def _subscribe_all(self, participant: Participant) -> list[Effect]:
         effects: list[Effect] = []
-        for publisher in self._others(participant.sid):
+        for publisher in self._other_participants(participant.sid):
             for publication in publisher.publications.values():
                 effects += self._subscribe(participant, publisher, publication)
         return effects
@@ -384,23 +386,23 @@ class Room:
         if not publication.live:
             return []
         effects: list[Effect] = []
-        allowed = publisher.lets_subscribe(participant, track_sid)
-        if allowed == (track_sid in participant.denied):
-            (participant.denied.discard if allowed else participant.denied.add)(track_sid)
+        is_allowed = publisher.lets_subscribe(participant, track_sid)
+        if is_allowed == (track_sid in participant.denied):
+            (participant.denied.discard if is_allowed else participant.denied.add)(track_sid)
             update = SubscriptionPermissionUpdate(
-                participant_sid=publisher.sid, track_sid=track_sid, allowed=allowed
+                participant_sid=publisher.sid, track_sid=track_sid, allowed=is_allowed
             )
             message = SignalResponse(subscription_permission_update=update)
             effects.append(Send(participant.sid, message))
-        wanted = (
-            allowed
+        should_subscribe = (
+            is_allowed
             and participant.permission.can_subscribe
             and participant.choices.get(track_sid, participant.auto_subscribe)
         )
-        if wanted and track_sid not in participant.subscribed:
+        if should_subscribe and track_sid not in participant.subscribed:
             participant.subscribed.add(track_sid)
             effects.append(Subscribe(participant.sid, publisher.sid, track_sid))
-        elif not wanted and track_sid in participant.subscribed:
+        elif not should_subscribe and track_sid in participant.subscribed:
             participant.subscribed.discard(track_sid)
             effects.append(Unsubscribe(participant.sid, track_sid))
         return effects
@@ -416,7 +418,7 @@ class Room:
         participant = self.participants[sid]
         wanted = {*track_sids, *(t for group in participant_tracks for t in group.track_sids)}
         effects: list[Effect] = []
-        for publisher in self._others(sid):
+        for publisher in self._other_participants(sid):
             for track_sid, publication in publisher.publications.items():
                 if track_sid in wanted:
                     participant.choices[track_sid] = subscribe
@@ -428,7 +430,7 @@ class Room:
         publisher = self.participants[sid]
         publisher.track_rules = TrackRules(rules)
         effects: list[Effect] = []
-        for participant in self._others(sid):
+        for participant in self._other_participants(sid):
             for publication in publisher.publications.values():
                 effects += self._subscribe(participant, publisher, publication)
         return effects
@@ -455,7 +457,7 @@ class Room:
         everybody = not identities and not sids
         return [
             Deliver(participant.sid, channel, data)
-            for participant in self._others(exclude)
+            for participant in self._other_participants(exclude)
             if everybody or participant.identity in identities or participant.sid in sids
         ]
 

@@ -113,7 +113,7 @@ class Connection:
         if first.WhichOneof("message") != "join":
             raise ConnectionLost("the server did not begin with join")
         self._join(first.join, socket)
-        parts = (self._read(socket), self._write(socket), self._tick())
+        parts = (self._read_messages(socket), self._write(socket), self._tick())
         network_errors = (ClientError, OSError, WebSocketException)
         tasks = [spawn(part, handled=network_errors) for part in parts]
         lost: asyncio.Future[Any] = self._lost
@@ -164,7 +164,7 @@ class Connection:
         self._heard = asyncio.get_running_loop().time()
         return data
 
-    async def _read(self, socket: ClientConnection) -> None:
+    async def _read_messages(self, socket: ClientConnection) -> None:
         assert self.subscriber is not None
         while True:
             data = await self._next(socket)
@@ -210,10 +210,10 @@ class Connection:
                 self._handler.on_participants(self._roster.participants())
                 self.subscriber.refresh()
             case "track_published":
-                published = message.track_published
-                self.publisher.published(published.cid, published.track)
+                publication = message.track_published
+                self.publisher.published(publication.cid, publication.track)
             case "mute":
-                self._muted(message.mute)
+                self._on_mute_request(message.mute)
             case "speakers_changed":
                 self._handler.on_speakers(
                     [
@@ -226,7 +226,7 @@ class Connection:
             case _:
                 return  # ignore messages of newer protocol versions
 
-    def _muted(self, mute: MuteTrackRequest) -> None:
+    def _on_mute_request(self, mute: MuteTrackRequest) -> None:
         if self.publisher:
             self.publisher.muted_by_server(mute.sid, mute.muted)
 

@@ -118,10 +118,10 @@ class IceLite:
 
     def _catch_up(self) -> None:
         """Takes the checks back from native code; call before credentials or paths change."""
-        last = self.native.take_check() if self.native is not None else None
-        if last is not None and self._pair is not None:
-            check, heard = last
-            self._pair.heard = self.last_check = heard
+        native_check = self.native.take_check() if self.native is not None else None
+        if native_check is not None and self._pair is not None:
+            check, received_at = native_check
+            self._pair.heard = self.last_check = received_at
             if check.nominates:
                 self._pair.nominated = check
 
@@ -153,8 +153,10 @@ class IceLite:
 
     def spare(self) -> object:
         """Returns the unused address that has been silent for longest."""
-        others = [item for item in self.addresses.items() if item[1] is not self._pair]
-        return min(others, key=lambda item: item[1].heard)[0]
+        unused_pairs = {
+            address: pair for address, pair in self.addresses.items() if pair is not self._pair
+        }
+        return min(unused_pairs, key=lambda address: unused_pairs[address].heard)
 
     def on_record(self, data: bytes) -> None:
         self.records.push(data)

@@ -122,10 +122,10 @@ class NativeFeedback:
 
     def watch(self, outlets: Mapping[int, Outlet]) -> None:
         """Sets the subscriber's outlets, by SSRC."""
-        new = self._media.ffi.new
+        allocate = self._media.ffi.new
         stable = self._stable
-        pointers = new("outlet_t *[]", [outlet.state for outlet in outlets.values()])
-        ssrcs = new("uint32_t[]", list(outlets))
+        pointers = allocate("outlet_t *[]", [outlet.state for outlet in outlets.values()])
+        ssrcs = allocate("uint32_t[]", list(outlets))
         stable.outlets = pointers
         stable.ssrcs = ssrcs
         stable.outlet_count = len(outlets)
@@ -135,9 +135,9 @@ class NativeFeedback:
         """Yields the outlets' pending sender reports as compound packets."""
         ffi = self._media.ffi
         lib = self._media.lib
-        out = ffi.new("uint8_t[]", per_packet * lib.SR_SIZE)
-        while size := lib.reports_write(self._stable, out, len(out), now):
-            yield ffi.buffer(out, size)[:]
+        buffer = ffi.new("uint8_t[]", per_packet * lib.SR_SIZE)
+        while size := lib.reports_write(self._stable, buffer, len(buffer), now):
+            yield ffi.buffer(buffer, size)[:]
 
     def read(self, body: bytes, latest: float | None) -> FeedbackSummary | None:
         """Summarises a feedback packet; ignores it (None) if malformed or after a clock jump."""
@@ -176,14 +176,14 @@ def feedback(log: SendHistory, transport: object = None) -> NativeFeedback | Non
 
 
 def _summary(summary: Any) -> FeedbackSummary:
-    arrived = summary.arrived
+    has_arrivals = summary.arrived
     return FeedbackSummary(
         summary.known,
         summary.packets,
         summary.lost,
         summary.octets,
-        summary.quickest if arrived else float("inf"),
-        summary.last if arrived else None,
+        summary.quickest if has_arrivals else float("inf"),
+        summary.last if has_arrivals else None,
         summary.sent,
         summary.latest if summary.has_latest else None,
     )

@@ -203,11 +203,11 @@ class Peer:
         if len(data) < 12 or len(data) > MAX_PACKET or self._srtp is None:
             return
         is_rtcp = 64 <= data[1] & 0x7F < 96  # RFC 5761 §4
-        plain = self._srtp.unprotect(data, is_rtcp)
-        if plain is None:
+        packet = self._srtp.unprotect(data, is_rtcp)
+        if packet is None:
             self._rejected += 1
             return
-        (self.on_rtcp if is_rtcp else self.on_rtp)(plain, now)
+        (self.on_rtcp if is_rtcp else self.on_rtp)(packet, now)
 
     def _send_raw(self, data: bytes) -> None:
         """Sends an already encrypted packet over the current ICE path."""
@@ -219,10 +219,10 @@ class Peer:
         srtp = self._srtp
         if not self.connected or path is None or srtp is None or len(packet) > MAX_PACKET:
             return
-        protected = srtp.protect(packet)
-        if protected is not None:
-            self._sent_bytes += len(protected)
-            path.send(protected)
+        ciphertext = srtp.protect(packet)
+        if ciphertext is not None:
+            self._sent_bytes += len(ciphertext)
+            path.send(ciphertext)
 
     def send_rtcp(self, packet: bytes) -> None:
         path = self.ice.path

@@ -57,21 +57,21 @@ class Speakers:
         if now < self._next:
             return []
         self._next = now + WINDOW
-        changed = []
+        updates = []
         for sid, meter in self._meters.items():
-            expected = WINDOW / 0.02
-            speaking = meter.loud >= SHARE * expected
-            loudness = max(0.0, 1 - meter.peak / THRESHOLD) ** 0.5 if speaking else 0.0
+            packets_per_window = WINDOW / 0.02
+            is_speaking = meter.loud >= SHARE * packets_per_window
+            loudness = max(0.0, 1 - meter.peak / THRESHOLD) ** 0.5 if is_speaking else 0.0
             level = meter.level + SMOOTHING * (loudness - meter.level)
-            was = meter.active
-            meter.active = speaking or level > 0.15
+            was_active = meter.active
+            meter.active = is_speaking or level > 0.15
             # Steps of an eighth keep the announcements few.
-            quantised = round(level * 8) / 8
-            if meter.active and (not was or quantised != round(meter.level * 8) / 8):
-                changed.append(Speaker(sid, max(quantised, 0.125), True))
-            elif was and not meter.active:
-                changed.append(Speaker(sid, 0.0, False))
+            rounded_level = round(level * 8) / 8
+            if meter.active and (not was_active or rounded_level != round(meter.level * 8) / 8):
+                updates.append(Speaker(sid, max(rounded_level, 0.125), True))
+            elif was_active and not meter.active:
+                updates.append(Speaker(sid, 0.0, False))
             meter.level = level if meter.active else 0.0
             meter.packets = meter.loud = 0
             meter.peak = 127
-        return changed
+        return updates

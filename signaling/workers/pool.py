@@ -231,8 +231,8 @@ class Placement:
         return [slot.index for slot in self.slots if slot.serving]
 
     def owner(self, room: str) -> int | None:
-        placed = self._rooms.get(room)
-        return placed.index if placed else None
+        placement = self._rooms.get(room)
+        return placement.index if placement else None
 
     def place(self, room: str, now: float) -> int | None:
         """Returns a room's worker, the least loaded for a new room; None if none is usable."""
@@ -286,8 +286,14 @@ class Placement:
     def reported(self, index: int, load: float, rooms: Collection[str], asked: float) -> list[str]:
         """Records a worker's health report; removes and returns the rooms that have ended."""
         self.slots[index].load = load
-        here = [(room, p) for room, p in self._rooms.items() if p.index == index]
-        ended = [r for r, p in here if r not in rooms and p.used < asked - SETTLED]
-        for room in ended:
+        worker_rooms = [
+            (room, placement) for room, placement in self._rooms.items() if placement.index == index
+        ]
+        ended_rooms = [
+            name
+            for name, placement in worker_rooms
+            if name not in rooms and placement.used < asked - SETTLED
+        ]
+        for room in ended_rooms:
             del self._rooms[room]
-        return ended
+        return ended_rooms

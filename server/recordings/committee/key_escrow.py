@@ -41,32 +41,35 @@ async def store_deposit(services: CoreServices, session_id: str, deposit: Deposi
     """
     try:
         encryptor(deposit.recipient)
-        received = session_keys.unwrap_key(
+        deposited_key = session_keys.unwrap_key(
             services, session_id, from_base64url(deposit.key) if deposit.key else b""
         )
         recorder = PublicKey.from_text(deposit.recorder) if deposit.recorder else None
     except (VotingError, BadConfig):
         raise BadInput("deposit_unusable") from None
     await _store_statements(services, session_id, deposit, recorder)
-    stored = await session_keys.segment_key(services, session_id)
-    key = merge_session_keys(stored, received)
-    if key and key != stored:
+    stored_key = await session_keys.segment_key(services, session_id)
+    key = merge_session_keys(stored_key, deposited_key)
+    if key and key != stored_key:
         await session_keys.store_key(services, key, session_keys.ESCROWED_KEY_FILE)
     pair = {"deposited_for": f"{deposit.recipient} {age_key.recipient(services)}"}
     await services.database.write(retention.change, session_id, pair)
     row = await services.database.read(retention.get_row, session_id)
-    gone = row and (row.certificate or row.cells_certificate)
-    wrapped = to_base64url(key.wrap_for(deposit.recipient)) if key and not gone else ""
+    is_destroyed = row and (row.certificate or row.cells_certificate)
+    wrapped_key = to_base64url(key.wrap_for(deposit.recipient)) if key and not is_destroyed else ""
     return Deposited(
-        key=wrapped, signature=services.keys.seal.sign(deposit_statement(session_id, wrapped))
+        key=wrapped_key,
+        signature=services.keys.seal.sign(deposit_statement(session_id, wrapped_key)),
     )
 
 
-def merge_session_keys(had: SessionKey | None, other: SessionKey | None) -> SessionKey | None:
-    if had is None or other is None:
-        return had or other
-    both = tuple(dict.fromkeys((*had.identities, *other.identities)))
-    return SessionKey(had.session_id, both[:MAX_IDENTITIES])
+def merge_session_keys(
+    stored_key: SessionKey | None, new_key: SessionKey | None
+) -> SessionKey | None:
+    if stored_key is None or new_key is None:
+        return stored_key or new_key
+    identities = tuple(dict.fromkeys((*stored_key.identities, *new_key.identities)))
+    return SessionKey(stored_key.session_id, identities[:MAX_IDENTITIES])
 
 
 async def load_recorder_statements(

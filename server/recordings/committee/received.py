@@ -100,8 +100,8 @@ async def load_recording_index(
     """
     rows = await services.database.read(queries.files, row.peer_id, row.session_id, MANIFEST)
     end, _ = await last_head(services, row)
-    late = await supplement_digests(services, row)
-    key = (row.session_id, row.sha256, end, *late, *(copy.sha256 for copy in rows))
+    supplement_hashes = await supplement_digests(services, row)
+    key = (row.session_id, row.sha256, end, *supplement_hashes, *(copy.sha256 for copy in rows))
     async with _index_locks.setdefault(key, asyncio.Lock()):  # a player's requests are concurrent
         if key in _index_cache:
             _index_cache.move_to_end(key)
@@ -114,7 +114,7 @@ async def load_recording_index(
         index = await in_thread_pool(
             _build_index, row.session_id, package.files.get(LOG, b""), entries, received, late_lines
         )
-        if index is None or len(copies) < len(rows) or (late and not late_lines):
+        if index is None or len(copies) < len(rows) or (supplement_hashes and not late_lines):
             return index  # not cached: the cell may send the lost file again
         _index_cache[key] = index
         while len(_index_cache) > CACHE_SIZE:
@@ -131,16 +131,18 @@ def _build_index(
 ) -> RecordingIndex | None:
     log = entries or valid_entries(lines_of(data))
     copy = trusted_manifest(log, received) if log else None
-    manifest = copy.parsed if copy else 0
+    manifest = copy.manifest if copy else None
     state = _fold_readable_log(session_id, data)
-    if isinstance(manifest, int) or state is None:
+    if manifest is None or state is None:
         return None
-    late = late_segments(read_supplement(late_lines).pieces, manifest.records)
-    records = {segment_name(row["track"], row["index"]): row for row in late + manifest.segments}
-    timeline = playback.timeline_of(manifest.records, late)
-    end = received.last_head
-    whole = end in manifest.heads if end else timeline.ended
-    return RecordingIndex(state, timeline, records, speaker_intervals(log), whole)
+    late_records = late_segments(read_supplement(late_lines).pieces, manifest.records)
+    records = {
+        segment_name(row["track"], row["index"]): row for row in late_records + manifest.segments
+    }
+    timeline = playback.timeline_of(manifest.records, late_records)
+    final_head = received.last_head
+    is_complete = final_head in manifest.heads if final_head else timeline.ended
+    return RecordingIndex(state, timeline, records, speaker_intervals(log), is_complete)
 
 
 def _fold_readable_log(session_id: str, log: bytes) -> State | None:
@@ -150,8 +152,12 @@ def _fold_readable_log(session_id: str, log: bytes) -> State | None:
     state: State | None = None
     with suppress(*DATA_ERRORS):
         for entry in iter_log_entries(log):
-            logged = entry.logged()
-            state = initial_state(session_id, logged) if state is None else apply(state, logged)
+            logged_entry = entry.logged()
+            state = (
+                initial_state(session_id, logged_entry)
+                if state is None
+                else apply(state, logged_entry)
+            )
     return state
 
 

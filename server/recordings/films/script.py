@@ -112,11 +112,11 @@ class EditList:
         votes = self._marks("vote")
         limits = [*(vote.at_ms for vote in votes[1:]), self.length]
         for vote, limit in zip(votes, limits, strict=False):
-            closed = min(self._end(vote), limit)
-            if vote.at_ms < closed:
-                yield vote.at_ms, closed, say("film.vote", text=vote.label)
-            if vote.detail and closed < limit:
-                yield closed, min(closed + RESULT_MS, limit), vote.detail
+            closed_at = min(self._end(vote), limit)
+            if vote.at_ms < closed_at:
+                yield vote.at_ms, closed_at, say("film.vote", text=vote.label)
+            if vote.detail and closed_at < limit:
+                yield closed_at, min(closed_at + RESULT_MS, limit), vote.detail
 
     def _changes(self, start: int) -> Iterator[int]:
         """Yields every time at which the film may have to cut to another shot."""
@@ -155,11 +155,11 @@ class EditList:
 
     def _speaker(self, at: int) -> TimelineMark | None:
         def claim(mark: TimelineMark) -> tuple[int, bool, bool, int]:
-            lasts = min(self._end(mark), at + 1)  # alike for all who are speaking
-            return lasts, mark.kind == "floor", mark.person is not None, mark.at_ms
+            speaks_until = min(self._end(mark), at + 1)  # alike for all who are speaking
+            return speaks_until, mark.kind == "floor", mark.person is not None, mark.at_ms
 
-        begun = (mark for mark in (*self._floors, *self._speeches) if mark.at_ms <= at)
-        return max(begun, key=claim, default=None)
+        started_marks = (mark for mark in (*self._floors, *self._speeches) if mark.at_ms <= at)
+        return max(started_marks, key=claim, default=None)
 
     def _cameras_of(self, speaker: TimelineMark | None) -> list[TrackListed]:
         """Returns the speaker's camera tracks, or the room's if they sent no media of their own."""

@@ -50,27 +50,26 @@ async def describe_recording(call: Call, row: ReceivedReport) -> HandedRecording
     cell_unreachable = False
     await session_keys.require_not_destroyed(services, row.session_id)
     index = await load_recording_index(services, row)
-    here = await _stored_file_names(services, row)
-    gone = await services.database.read(retention.certificates, row.session_id)  # at the cell
+    stored_names = await _stored_file_names(services, row)
+    destruction_certificates = await services.database.read(retention.certificates, row.session_id)
     if index is None or not index.whole:
         async with PeerClient(services.keys, services.clock) as client:
             cell_unreachable = await refresh_manifest(services, client, row) == "away"
         index = await load_recording_index(services, row)
-    elif not gone and not index.files.keys() <= here:
+    elif not destruction_certificates and not index.files.keys() <= stored_names:
         cell_unreachable = not await _probe_cell(services, row)
     base = f"/api/officer/sessions/{row.session_id}/recording"
     if index is None or (
         index.encrypted and not await session_keys.has_key(services, row.session_id)
     ):
-        description = await _fetch_from_cell(
-            services, row
-        )  # only the cell can decrypt the files, so it must be reachable
+        # Only the cell can serve playable files in this case, so it must be reachable.
+        description = await _fetch_from_cell(services, row)
         if index is None:
             return _recording_view(rebase_urls(description, base))
     view = _recording_view(await in_thread_pool(recording_of, index.state, index.timeline, base))
-    if gone:
-        return _only_local_files(view, index, here).model_copy(update={"elsewhere": ()})
-    return _only_local_files(view, index, here) if cell_unreachable else view
+    if destruction_certificates:
+        return _only_local_files(view, index, stored_names).model_copy(update={"elsewhere": ()})
+    return _only_local_files(view, index, stored_names) if cell_unreachable else view
 
 
 def _recording_view(recording: Recording) -> HandedRecording:
@@ -85,13 +84,13 @@ async def _stored_file_names(services: Services, row: ReceivedReport) -> set[str
 
 async def _probe_cell(services: Services, row: ReceivedReport) -> bool:
     """Probes whether the cell is reachable, without reading the response body."""
-    to = PeerAddress(row.peer_id, row.url)
+    cell_address = PeerAddress(row.peer_id, row.url)
     path = evidence_path(row.session_id, MANIFEST)
     try:
         async with (
             PeerClient(services.keys, services.clock) as client,
             asyncio.timeout(PROBE_TIMEOUT),
-            client.stream(to, path, {"range": "bytes=0-0"}),
+            client.stream(cell_address, path, {"range": "bytes=0-0"}),
         ):
             return True
     except (PeerUnavailable, TimeoutError):
@@ -111,35 +110,39 @@ async def _fetch_from_cell(services: Services, row: ReceivedReport) -> Recording
 
 
 def _only_local_files(
-    recording: HandedRecording, index: RecordingIndex, here: Collection[str]
+    recording: HandedRecording, index: RecordingIndex, stored_names: Collection[str]
 ) -> HandedRecording:
     """Drops segments stored only at the cell, and lists the participants who are affected."""
-    playable = {index.files[name] for name in index.files.keys() & here}
+    playable_names = {index.files[name] for name in index.files.keys() & stored_names}
     tracks = []
-    elsewhere = list[str]()
+    affected_names = list[str]()
     for track in recording.tracks:
-        left = [seg for seg in track.segments if seg.url.rpartition("/")[2] in playable]
-        if len(left) < len(track.segments):
-            elsewhere.append(track.name)
-        if left:
-            tracks.append(track.model_copy(update={"segments": left}))
-    names = tuple(dict.fromkeys(elsewhere))
+        local_segments = [
+            seg for seg in track.segments if seg.url.rpartition("/")[2] in playable_names
+        ]
+        if len(local_segments) < len(track.segments):
+            affected_names.append(track.name)
+        if local_segments:
+            tracks.append(track.model_copy(update={"segments": local_segments}))
+    names = tuple(dict.fromkeys(affected_names))
     return recording.model_copy(update={"tracks": tracks, "thumbnail": None, "elsewhere": names})
 
 
 def rebase_urls(recording: Recording, base: str) -> Recording:
     """Moves every URL under `base`; only the last path segment of the cell's is trusted."""
 
-    def own(url: str) -> str:
+    def rebase(url: str) -> str:
         return f"{base}/{quote(url.rpartition('/')[2], safe='')}"
 
     tracks = [
         track.model_copy(
-            update={"segments": [s.model_copy(update={"url": own(s.url)}) for s in track.segments]}
+            update={
+                "segments": [s.model_copy(update={"url": rebase(s.url)}) for s in track.segments]
+            }
         )
         for track in recording.tracks
     ]
-    thumbnail = own(recording.thumbnail) if recording.thumbnail else None
+    thumbnail = rebase(recording.thumbnail) if recording.thumbnail else None
     return recording.model_copy(update={"tracks": tracks, "thumbnail": thumbnail})
 
 
@@ -169,7 +172,7 @@ async def _proxy_file(call: Call, row: ReceivedReport, record: Record | None) ->
     assert isinstance(call.request, Request)
     file = quote(call.path["file"], safe="")
     path = f"/api/peer/sessions/{row.session_id}/recording/{file}"
-    to = PeerAddress(row.peer_id, row.url)
+    cell_address = PeerAddress(row.peer_id, row.url)
     byte_range = call.request.headers.get("range")
     async with AsyncExitStack() as stack:
         client = await stack.enter_async_context(
@@ -177,7 +180,7 @@ async def _proxy_file(call: Call, row: ReceivedReport, record: Record | None) ->
         )
         try:
             response = await stack.enter_async_context(
-                client.stream(to, path, {"range": byte_range} if byte_range else {})
+                client.stream(cell_address, path, {"range": byte_range} if byte_range else {})
             )
         except PeerUnavailable:
             raise Unavailable("cell_away") from None
@@ -216,6 +219,10 @@ async def _decrypt_locally(services: Services, row: ReceivedReport, record: Reco
 async def _thumbnail(services: Services, row: ReceivedReport) -> Response:
     """Renders a thumbnail from the committee's copy of a recording. Raises NotFound."""
     reader = await open_recording(services, row.session_id)
-    here = await _stored_file_names(services, row)
-    stored = {place for place, record in reader.records.items() if segment_basename(record) in here}
-    return await thumbnail_of(reader, stored)
+    stored_names = await _stored_file_names(services, row)
+    stored_segments = {
+        place
+        for place, record in reader.records.items()
+        if segment_basename(record) in stored_names
+    }
+    return await thumbnail_of(reader, stored_segments)

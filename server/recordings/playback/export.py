@@ -48,20 +48,20 @@ async def recording_files(
     if not lines:
         return
     yield MANIFEST, lines
-    late = await (
+    supplement = await (
         load_supplement_copy(services, row)
         if row
         else segments.read_supplement_list(services, session_id)
     )
-    if late:
-        yield SUPPLEMENT, late
+    if supplement:
+        yield SUPPLEMENT, supplement
     if certificates := await read(retention.certificates, session_id):
         yield DESTRUCTION, canonical_bytes(certificates)
     if not with_segments or await read(retention.destroyed, session_id):
         return
     manifest = await in_thread_pool(read_manifest, lines_of(lines))
     key = await session_keys.segment_key(services, session_id)
-    pieces = (await in_thread_pool(read_supplement, late)).pieces
+    pieces = (await in_thread_pool(read_supplement, supplement)).pieces
     records = [] if isinstance(manifest, int) else [*manifest.segments, *pieces]
     batches = (
         _copies(services, row, records)
@@ -69,20 +69,20 @@ async def recording_files(
         else segments.read_batches(services, session_id, records)
     )
     async for batch in batches:
-        for file in await asyncio.to_thread(_exported, batch, key):
+        for file in await asyncio.to_thread(_export_files, batch, key):
             yield file
 
 
-def _exported(
+def _export_files(
     batch: segments.Batch, key: session_keys.SessionKey | None
 ) -> list[tuple[str, bytes]]:
-    def exported(record: Record, data: bytes) -> tuple[str, bytes]:
+    def export_file(record: Record, data: bytes) -> tuple[str, bytes]:
         if key and (name := decrypted_name(record)):
             with suppress(Conflict):  # exported as stored; the verifier reports on it
                 return FOLDER + name, verify_and_decrypt(record, data, key.identities)
         return FOLDER + record["file"], data
 
-    return [exported(record, data) for record, data in batch if data is not None]
+    return [export_file(record, data) for record, data in batch if data is not None]
 
 
 async def _report(services: CoreServices, session_id: str) -> ReceivedReport | None:

@@ -59,11 +59,14 @@ def with_text(conn: Connection, cell_id: str = "") -> Sequence[TranscriptProgres
 
 def replace(conn: Connection, row: TranscriptProgress, values: Values) -> bool:
     """Updates a transcript. Returns False if it has changed since `row` was read."""
-    same = (transcript.c.session_id == row.session_id, transcript.c.version == row.version)
-    changed = update(transcript).where(*same).values(**values, version=row.version + 1)
+    version_filter = (
+        transcript.c.session_id == row.session_id,
+        transcript.c.version == row.version,
+    )
+    statement = update(transcript).where(*version_filter).values(**values, version=row.version + 1)
     if "revised_at" in values:
         comparisons.mark_session(conn, row.session_id)
-    return conn.execute(changed).rowcount == 1
+    return conn.execute(statement).rowcount == 1
 
 
 def captions_of(conn: Connection, session_id: str) -> CaptionRow | None:
@@ -94,7 +97,7 @@ def finished_transcripts(conn: Connection, _peer_id: str, sessions: Ids) -> Held
     """Yields each finished transcript's session with the time of its last correction."""
     yield from for_each_session(destroyed_recordings(conn, sessions), EVERYTHING)
     col = transcript.c
-    finished = col.stage.in_(("logged", "received")), col.revised_at.is_not(None)
+    finished_filter = col.stage.in_(("logged", "received")), col.revised_at.is_not(None)
     query = select(col.session_id, col.revised_at).where(one_of(col.session_id, sessions))
-    for row in conn.execute(query.where(*finished)).all():
+    for row in conn.execute(query.where(*finished_filter)).all():
         yield row.session_id, to_text(row.revised_at)

@@ -54,7 +54,9 @@ class EmbeddedRecogniser:
             raise ModelUnavailable("viet-asr needs its libraries: pip install 'chibo[viet-asr]'")
         try:
             model = read_exported_array(library, "vietasr_asr_model_onnx")
-            listed = read_exported_array(library, "vietasr_asr_vocab").decode().splitlines()
+            vocabulary_lines = (
+                read_exported_array(library, "vietasr_asr_vocab").decode().splitlines()
+            )
         except (OSError, LookupError, struct.error) as error:
             raise ModelUnavailable(f"{library} cannot be read") from error
         if hashlib.sha256(model).hexdigest() != SHA256:
@@ -66,11 +68,15 @@ class EmbeddedRecogniser:
         options.intra_op_num_threads = options.inter_op_num_threads = 1
         options.log_severity_level = 3
         self.model = onnxruntime.InferenceSession(model, options, ["CPUExecutionProvider"])
-        self.pieces = ["" if line[0] == "<" else line.rpartition(" ")[0] for line in listed]
+        self.pieces = [
+            "" if line[0] == "<" else line.rpartition(" ")[0] for line in vocabulary_lines
+        ]
 
     def recognise(self, sound: Samples, phrases: Sequence[str]) -> list[Syllable]:
-        whole = np.concatenate([_QUIET, normalise_gain(sound, rms_level(sound)), _QUIET, _QUIET])
-        return beam_search(RecognitionStream(self).scores(whole), self.pieces, phrases)
+        padded_sound = np.concatenate(
+            [_QUIET, normalise_gain(sound, rms_level(sound)), _QUIET, _QUIET]
+        )
+        return beam_search(RecognitionStream(self).scores(padded_sound), self.pieces, phrases)
 
     def open_stream(self, phrases: Sequence[str]) -> "RecognitionStream":
         """Starts streaming recognition. It decodes greedily, so `phrases` are ignored."""
@@ -150,11 +156,11 @@ def read_exported_array(library: Path, name: str) -> bytes:
 def _symbol_offset(data: mmap.mmap, name: str) -> int:
     first, stride, count = struct.unpack_from("<Q10xHH", data, 40)
     sections = [_Section(*_SECTION.unpack_from(data, first + n * stride)) for n in range(count)]
-    wanted = name.encode() + b"\0"
+    symbol_name = name.encode() + b"\0"
     for table in (section for section in sections if section.type == _DYNAMIC_SYMBOLS):
         symbols = data[table.offset : table.offset + table.size]
         for name_offset, index, address in _SYMBOL.iter_unpack(symbols):
             at = sections[table.link].offset + name_offset
-            if data[at : at + len(wanted)] == wanted:
+            if data[at : at + len(symbol_name)] == symbol_name:
                 return int(sections[index].offset + address - sections[index].address)
     raise LookupError(name)

@@ -32,12 +32,12 @@ ROW_DELETERS: tuple[Callable[[Connection, str], object], ...] = (
 
 
 async def put(services: CoreServices, session_id: str, name: str, data: bytes) -> None:
-    await _put(services, session_id, name, io.BytesIO(data))
+    await _put_chunks(services, session_id, name, io.BytesIO(data))
 
 
 async def put_file(services: CoreServices, session_id: str, name: str, path: Path) -> None:
     with await asyncio.to_thread(path.open, "rb") as file:
-        await _put(services, session_id, name, file)
+        await _put_chunks(services, session_id, name, file)
 
 
 async def get(services: CoreServices, session_id: str, name: str) -> bytes:
@@ -51,17 +51,17 @@ async def read(
     """Streams a derived file's decrypted bytes from `first` to `last`, inclusive."""
     await require_not_destroyed(services, session_id)
     base = f"{folder(session_id)}/{name}"
-    listed = json.loads(await services.blobs.get(f"{base}/list"))
+    listing = json.loads(await services.blobs.get(f"{base}/list"))
     key = await session_key(services, session_id)
-    step = listed["part"]
-    start, end = clamp_range(listed["bytes"], first, last)
+    step = listing["part"]
+    start, end = clamp_range(listing["bytes"], first, last)
 
     async def chunks() -> AsyncIterator[bytes]:
         for at in range(start - start % step, end, step):
-            encrypted = await services.blobs.get(f"{base}/{listed['edition']}/{at}.age")
-            yield (await asyncio.to_thread(key.decrypt, encrypted))[max(start - at, 0) : end - at]
+            ciphertext = await services.blobs.get(f"{base}/{listing['edition']}/{at}.age")
+            yield (await asyncio.to_thread(key.decrypt, ciphertext))[max(start - at, 0) : end - at]
 
-    return BlobStream(listed["bytes"], chunks())
+    return BlobStream(listing["bytes"], chunks())
 
 
 async def delete(services: CoreServices, session_id: str, name: str) -> None:
@@ -73,22 +73,22 @@ def folder(session_id: str) -> str:
     return f"derived/{session_id}"
 
 
-async def _put(services: CoreServices, session_id: str, name: str, file: BinaryIO) -> None:
+async def _put_chunks(services: CoreServices, session_id: str, name: str, file: BinaryIO) -> None:
     key = await session_key(services, session_id)
     blobs = services.blobs
     base = f"{folder(session_id)}/{name}"
     edition = secrets.token_hex(8)
     size = 0
-    before = ""
+    old_edition = ""
     while part := await asyncio.to_thread(file.read, CHUNK_BYTES):
         await blobs.put(f"{base}/{edition}/{size}.age", await asyncio.to_thread(key.encrypt, part))
         size += len(part)
     with suppress(BlobMissing):
-        before = json.loads(await blobs.get(f"{base}/list"))["edition"]
-    listed = {"edition": edition, "bytes": size, "part": CHUNK_BYTES}
-    await blobs.put(f"{base}/list", json.dumps(listed).encode())
-    if before:
-        await blobs.clear(f"{base}/{before}")
+        old_edition = json.loads(await blobs.get(f"{base}/list"))["edition"]
+    listing = {"edition": edition, "bytes": size, "part": CHUNK_BYTES}
+    await blobs.put(f"{base}/list", json.dumps(listing).encode())
+    if old_edition:
+        await blobs.clear(f"{base}/{old_edition}")
     try:
         await require_not_destroyed(services, session_id)
     except Conflict:  # destroyed while this was written

@@ -26,7 +26,7 @@ _KINDS: tuple[Likely, ...] = ("petition", "task", "opinion")  # "đề nghị c�
 def append_utterances(text: Transcript, batch: TrackText, state: State) -> Transcript:
     """Appends utterances to a transcript, each with its speaker and agenda item."""
     person, name = speaker(state, batch.participant)
-    new = (
+    new_utterances = (
         Utterance(
             **dict(line),
             id=number,
@@ -44,7 +44,7 @@ def append_utterances(text: Transcript, batch: TrackText, state: State) -> Trans
         "recognisers": sorted({*text.recognisers, batch.recogniser} - {""}),
         "items": {key: f"{item.label}. {item.line.title}" for key, item in state.items.items()},
         "roster": [member.line.name for member in state.members.values()],
-        "utterances": sorted((*text.utterances, *new), key=lambda line: line.from_ms),
+        "utterances": sorted((*text.utterances, *new_utterances), key=lambda line: line.from_ms),
         "unread": text.unread + batch.unread,
     }
     return text.model_copy(update=changes)
@@ -99,16 +99,16 @@ def _item_at(state: State, time: int) -> str | None:
 
 
 def classify_utterance(text: str) -> Likely | None:
-    spaced = _spaced(text)
+    spaced_text = _space_syllables(text)
     for calling in _cues("calling"):  # "xin mời các đồng chí cho ý kiến" is no opinion
-        spaced = spaced.replace(calling, " ")
-    return next((kind for kind in _KINDS if any(cue in spaced for cue in _cues(kind))), None)
+        spaced_text = spaced_text.replace(calling, " ")
+    return next((kind for kind in _KINDS if any(cue in spaced_text for cue in _cues(kind))), None)
 
 
 @cache
 def _cues(kind: str) -> tuple[str, ...]:
-    return tuple(map(_spaced, say(f"words.cue.{kind}").split(",")))
+    return tuple(map(_space_syllables, say(f"words.cue.{kind}").split(",")))
 
 
-def _spaced(text: str) -> str:
+def _space_syllables(text: str) -> str:
     return f" {' '.join(syllables(text))} "
