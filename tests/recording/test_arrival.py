@@ -23,7 +23,7 @@ async def test_packet_arriving_during_slow_read_is_not_backdated() -> None:
         if len(dated) == 1:
             send()
 
-    transport._secured = held_up
+    transport._on_srtp = held_up
     send()
     transport._read_datagrams()
     await transport.close()

@@ -59,14 +59,14 @@ async def line(
     monkeypatch: pytest.MonkeyPatch,
 ) -> AsyncIterator[BadLink]:
     link = BadLink()
-    secured = MediaTransport._secured
+    secured = MediaTransport._on_srtp
 
     def lossy(self: MediaTransport, size: int, arrival: int) -> None:
         # On the wire, not later: SRTP takes what it has once seen for a replay.
         if not link.drops():
             secured(self, size, arrival)
 
-    monkeypatch.setattr(MediaTransport, "_secured", lossy)
+    monkeypatch.setattr(MediaTransport, "_on_srtp", lossy)
     with running(ENGINES[request.param](tmp_path)) as engine:
         video, audio = flash_and_beep
         member = SyntheticMember(engine.url, token("an"), video=video, audio=audio, muted=False)
