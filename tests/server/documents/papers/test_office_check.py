@@ -73,7 +73,12 @@ QUORUM = "Cần ít nhất 2/3 số hộ đồng ý."
         (docx_runs, "equation_text", "", (0, "lost", QUORUM)),
         (docx_runs, "equation_text", "23", (0, "joined", QUORUM)),
         (docx._Reader, "_footnotes", [], (1, "lost", "Hộ nghèo được miễn.")),
-        (docx_tables, "cell_span", (1, False, False), (3, "joined", "Việc | Năm 2026 | Năm 2027")),
+        (
+            docx_tables,
+            "cell_span",
+            docx_tables.CellSpan(1, joins_left=False, joins_above=False),
+            (3, "joined", "Việc | Năm 2026 | Năm 2027"),
+        ),
     ],
 )
 def test_handling_that_is_switched_off_is_noticed_at_its_place(
