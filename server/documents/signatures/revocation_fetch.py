@@ -36,12 +36,17 @@ MAX_LIST_BYTES = 6 << 20
 MAX_RESPONSE_BYTES = 64 << 10
 MAX_REDIRECTS = 3
 MAX_CHAIN = 10
-REQUEST_SECONDS = 6.0  # for one address
-TOTAL_SECONDS = 12.0  # for one document; a signer waits
+REQUEST_SECONDS = 6.0  # the time limit for one address
+TOTAL_SECONDS = 12.0  # the time limit for one document, because a signer is waiting
+# A cached list or OCSP response up to this age is used without asking the network.
 LIST_REUSED = timedelta(hours=1)
 RESPONSE_REUSED = timedelta(minutes=5)
+# An answer up to this age stays in the cache, and is tried if every download fails.
 CACHE_KEPT = timedelta(days=60)
 NO_CACHE = Path(os.devnull)  # a cache that holds nothing
+
+# Says whether the data is enough to decide if a certificate was revoked.
+_StatusCheck = Callable[[RevocationData], Awaitable[bool]]
 
 
 class _NotFetched(Exception):
@@ -54,8 +59,10 @@ def _not_fetched(code: str, **params: object) -> _NotFetched:
 
 @dataclass(frozen=True, slots=True)
 class _Source:
+    """An OCSP responder or a revocation list that a certificate names."""
+
     url: str
-    request: bytes | None = None  # for OCSP; None for a list
+    request: bytes | None = None  # the OCSP request, or None for a revocation list
 
     @property
     def file_name(self) -> str:
@@ -68,19 +75,21 @@ class _Source:
 
 
 class RevocationFetcher:
+    """Gets the revocation data for one document, and remembers which sources failed."""
+
     def __init__(self, cache: Path, now: datetime) -> None:
         self._store = _HeldStore() if cache == HELD_CACHE else _Store(cache, now)
-        self._failed: dict[_Source, str] = {}
-        self._failures: dict[bytes, str] = {}
+        self._failure_by_source: dict[_Source, str] = {}
+        self._failure_by_certificate: dict[bytes, str] = {}
 
     def failure(self, certificate: x509.Certificate) -> str:
         """Returns why fetching a certificate's revocation data failed, for each address."""
-        return self._failures.get(certificate.sha256, "")
+        return self._failure_by_certificate.get(certificate.sha256, "")
 
     async def fetch(
         self,
         chain: list[x509.Certificate],
-        settles: Callable[[RevocationData], Awaitable[bool]],
+        settles: _StatusCheck,
     ) -> RevocationData:
         """Fetches revocation data for the chain's last certificate until `settles` accepts some.
 
@@ -88,30 +97,51 @@ class RevocationFetcher:
         """
         sources = self._store.sources(chain)
         for source in sources:
-            reused = RESPONSE_REUSED if source.request else LIST_REUSED
-            if (data := self._cached(source, reused)) and await settles(data):
+            max_age = RESPONSE_REUSED if source.request else LIST_REUSED
+            data = self._cached_data(source, max_age)
+            if data and await settles(data):
                 return data
         for source in sources:
-            for url in () if source in self._failed else source.addresses:
-                try:
-                    body = await self._store.download(source, url)
-                    if not (data := RevocationData.parse(body)):
-                        raise _not_fetched("other_content")
-                    if not await settles(data):
-                        raise _not_fetched("unusable")
-                except _NotFetched as reason:
-                    self._failed.setdefault(source, f"{url} ({reason})")
-                else:
-                    self._failed.pop(source, None)
-                    self._store.keep(source)
-                    return data
+            if source in self._failure_by_source:
+                continue
+            if fresh_data := await self._download_from_any_address(source, settles):
+                return fresh_data
         for source in sources:
-            if (data := self._cached(source, CACHE_KEPT)) and await settles(data):
+            data = self._cached_data(source, CACHE_KEPT)
+            if data and await settles(data):
                 return data
-        self._failures[chain[-1].sha256] = "; ".join(self._failed[source] for source in sources)
+        self._failure_by_certificate[chain[-1].sha256] = "; ".join(
+            self._failure_by_source[source] for source in sources
+        )
         return RevocationData()
 
-    def _cached(self, source: _Source, max_age: timedelta) -> RevocationData:
+    async def _download_from_any_address(
+        self, source: _Source, settles: _StatusCheck
+    ) -> RevocationData | None:
+        """Returns and caches the first usable answer, or else records why the first URL failed."""
+        for url in source.addresses:
+            try:
+                data = await self._download_usable_data(source, url, settles)
+            except _NotFetched as reason:
+                self._failure_by_source.setdefault(source, f"{url} ({reason})")
+            else:
+                self._failure_by_source.pop(source, None)
+                self._store.keep(source)
+                return data
+        return None
+
+    async def _download_usable_data(
+        self, source: _Source, url: str, settles: _StatusCheck
+    ) -> RevocationData:
+        body = await self._store.download(source, url)
+        data = RevocationData.parse(body)
+        if not data:
+            raise _not_fetched("other_content")
+        if not await settles(data):
+            raise _not_fetched("unusable")
+        return data
+
+    def _cached_data(self, source: _Source, max_age: timedelta) -> RevocationData:
         body = self._store.cached(source, max_age.total_seconds())
         return RevocationData.parse(body) if body else RevocationData()
 
@@ -120,8 +150,8 @@ class _HeldStore:
     """Gets certificate revocation data inside the sandbox, by asking the server process."""
 
     def sources(self, chain: list[x509.Certificate]) -> list[_Source]:
-        (trusted,) = ask(b"chain", *(certificate.dump() for certificate in chain))
-        return list(_sources(chain)) if trusted else []
+        (is_trusted,) = ask(b"chain", *(certificate.dump() for certificate in chain))
+        return list(_sources(chain)) if is_trusted else []
 
     def cached(self, source: _Source, seconds: float) -> bytes:
         return ask(b"cached", source.file_name.encode(), str(seconds).encode())[0]
@@ -141,7 +171,7 @@ class RevocationProxy:
 
     def __init__(self, cache: Path, now: datetime, trust_dir: Path | None) -> None:
         self._store = _Store(cache, now)
-        self._trusted = {root.sha256 for root in read_trust_folder(trust_dir).certificates}
+        self._root_hashes = {root.sha256 for root in read_trust_folder(trust_dir).certificates}
         self._sources: dict[bytes, _Source] = {}
 
     async def reply(self, question: list[bytes]) -> list[bytes]:
@@ -168,7 +198,7 @@ class RevocationProxy:
     def _is_trusted(self, chain: list[x509.Certificate]) -> bool:
         return (
             1 < len(chain) <= MAX_CHAIN
-            and chain[0].sha256 in self._trusted
+            and chain[0].sha256 in self._root_hashes
             and all(issuer.ca for issuer in chain[1:-1])
             and all(is_signed_by(issued, issuer) for issuer, issued in pairwise(chain))
         )
@@ -181,7 +211,7 @@ class _Store:
         self._cache = cache
         self._now = now.timestamp()
         self._seconds_left = TOTAL_SECONDS
-        self._downloaded: dict[_Source, bytes] = {}
+        self._last_download: dict[_Source, bytes] = {}
 
     def sources(self, chain: list[x509.Certificate]) -> list[_Source]:
         return list(_sources(chain))
@@ -195,34 +225,40 @@ class _Store:
 
     def keep(self, source: _Source) -> None:
         """Caches the last download."""
-        body = self._downloaded[source]
+        body = self._last_download[source]
         with suppress(OSError):  # signing works without a cache
             self._cache.mkdir(exist_ok=True)
-            for old in self._cache.iterdir():
-                if old.stat().st_mtime < self._now - CACHE_KEPT.total_seconds():
-                    old.unlink()
-            partial = self._cache / f"{source.file_name}.{threading.get_native_id()}"
-            partial.write_bytes(body)
-            os.utime(partial, (self._now, self._now))
-            partial.replace(self._cache / source.file_name)
+            self._delete_expired_files()
+            # Write under a temporary name first, so that nobody reads half a file.
+            temporary_file = self._cache / f"{source.file_name}.{threading.get_native_id()}"
+            temporary_file.write_bytes(body)
+            os.utime(temporary_file, (self._now, self._now))
+            temporary_file.replace(self._cache / source.file_name)
+
+    def _delete_expired_files(self) -> None:
+        for file in self._cache.iterdir():
+            if file.stat().st_mtime < self._now - CACHE_KEPT.total_seconds():
+                file.unlink()
 
     async def download(self, source: _Source, url: str) -> bytes:
         if self._seconds_left <= 0:
             raise _not_fetched("slow")
-        began = time.monotonic()
+        started_at = time.monotonic()
         try:
             async with (
                 asyncio.timeout(min(REQUEST_SECONDS, self._seconds_left)),
                 httpx.AsyncClient(trust_env=False, verify=self._tls, timeout=None) as http,
             ):
-                self._downloaded = {source: await _download(http, httpx.URL(url), source.request)}
-                return self._downloaded[source]
+                self._last_download = {
+                    source: await _download(http, httpx.URL(url), source.request)
+                }
+                return self._last_download[source]
         except TimeoutError:
             raise _not_fetched("slow") from None
         except (httpx.HTTPError, httpx.InvalidURL, OSError, ValueError):
             raise _not_fetched("unreachable") from None
         finally:
-            self._seconds_left -= time.monotonic() - began
+            self._seconds_left -= time.monotonic() - started_at
 
     @cached_property
     def _tls(self) -> ssl.SSLContext:
@@ -245,15 +281,20 @@ def _sources(chain: list[x509.Certificate]) -> Iterator[_Source]:
 
 
 async def _download(http: httpx.AsyncClient, url: httpx.URL, request: bytes | None) -> bytes:
+    """Posts the OCSP request or gets the list, following a limited number of redirects."""
     named_host = url.host
     limit = MAX_RESPONSE_BYTES if request else MAX_LIST_BYTES
     for _ in range(MAX_REDIRECTS + 1):
         headers = {"host": url.netloc.decode(), "accept-encoding": "identity"}
         if request:
             headers["content-type"] = "application/ocsp-request"
+        target_url = url
+        if url.host != named_host:
+            # Connect to the very address that was checked, without a second DNS lookup.
+            target_url = url.copy_with(host=await _public_address(url.host))
         async with http.stream(
             "POST" if request else "GET",
-            url if url.host == named_host else url.copy_with(host=await _public_address(url.host)),
+            target_url,
             content=request,
             headers=headers,
             extensions={"sni_hostname": url.host},
@@ -263,19 +304,23 @@ async def _download(http: httpx.AsyncClient, url: httpx.URL, request: bytes | No
                 continue
             if answer.status_code != httpx.codes.OK:
                 raise _not_fetched("status", status=answer.status_code)
-            body = bytearray()
-            async for piece in answer.aiter_raw():
-                body += piece
-                if len(body) > limit:
-                    raise _not_fetched("too_large")
-            return bytes(body)
+            return await _read_body(answer, limit)
     raise _not_fetched("redirects")
+
+
+async def _read_body(answer: httpx.Response, max_bytes: int) -> bytes:
+    body = bytearray()
+    async for piece in answer.aiter_raw():
+        body += piece
+        if len(body) > max_bytes:
+            raise _not_fetched("too_large")
+    return bytes(body)
 
 
 async def _public_address(host: str) -> str:
     """Resolves a redirect's host and refuses private addresses, as redirects are unsigned."""
     infos = await asyncio.get_running_loop().getaddrinfo(host, None, type=socket.SOCK_STREAM)
-    addresses = [ipaddress.ip_address(info[4][0]) for info in infos]
+    addresses = [ipaddress.ip_address(socket_address[0]) for *_, socket_address in infos]
     if not all(address.is_global for address in addresses):
         raise _not_fetched("private")
     return str(min(addresses, key=lambda address: address.version))

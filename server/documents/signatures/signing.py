@@ -44,7 +44,8 @@ from server.documents.signatures.validation import check_integrity, validate_sig
 WHOLE_BOX = SimpleBoxLayoutRule(AxisAlignment.ALIGN_MID, AxisAlignment.ALIGN_MID)
 STAMP_ATTEMPTS = 16
 STAMP_SECONDS = 15
-# Room for an authority's stamp, in hex digits. A sample says little: its servers' chains differ.
+# The space reserved for an authority's time stamp, in hex digits. It cannot be estimated from a
+# sample stamp, because the authority's servers have different certificate chains.
 STAMP_BYTES = 32 << 10
 
 
@@ -66,16 +67,16 @@ class _Appearance(PdfContent):
 async def add_signature(
     pdf: bytes,
     expected: SignatureExpectations,
-    stamping: TimestampSource,
+    stamp_source: TimestampSource,
     turn: int,
     key: SoftwareKey | Pkcs11Token | HeldKey,
 ) -> ValidatedPdf:
     """Signs and time-stamps a PDF as the signer at index `turn`. Raises SignatureFault."""
     person = expected.signers[turn]
     field = f"Signature{turn + 1}-{secrets.token_hex(4)}"
-    unsigned = pdf[: expected.unsigned_size]
-    page = signature_page(unsigned)
-    left, bottom, right, top = map(round, signature_box(unsigned, person))
+    unsigned_pdf = pdf[: expected.unsigned_size]
+    page = signature_page(unsigned_pdf)
+    left, bottom, right, top = map(round, signature_box(unsigned_pdf, person))
     metadata = signers.PdfSignatureMetadata(
         field, "sha256", name=person.name, subfilter=fields.SigSeedSubFilter.PADES
     )
@@ -83,23 +84,23 @@ async def add_signature(
         pdf += b"\n"  # PDF/A wants what is appended to begin on a line of its own
     appearance = _Appearance(signature_appearance(person.name, expected.now))
     with open_signer(key, person.name) as signer:
-        signed = await signers.PdfSigner(
+        signed_pdf = await signers.PdfSigner(
             metadata,
             signer,
-            timestamper=timestamper(stamping, expected.now),
+            timestamper=timestamper(stamp_source, expected.now),
             stamp_style=StaticStampStyle(
                 background=appearance, border_width=0, background_layout=WHOLE_BOX
             ),
             new_field_spec=fields.SigFieldSpec(field, page, (left, bottom, right, top)),
         ).async_sign_pdf(
             IncrementalPdfFileWriter(BytesIO(pdf)),
-            bytes_reserved=2 * STAMP_BYTES if stamping.url else None,
+            bytes_reserved=2 * STAMP_BYTES if stamp_source.url else None,
         )
-    return await add_archive_timestamp(signed.getvalue(), expected, stamping, turn)
+    return await add_archive_timestamp(signed_pdf.getvalue(), expected, stamp_source, turn)
 
 
 async def add_archive_timestamp(
-    pdf: bytes, expected: SignatureExpectations, stamping: TimestampSource, turn: int | None
+    pdf: bytes, expected: SignatureExpectations, stamp_source: TimestampSource, turn: int | None
 ) -> ValidatedPdf:
     """Embeds the validation data and adds a time stamp over the whole file.
 
@@ -108,16 +109,17 @@ async def add_archive_timestamp(
     """
     trust = TrustStore(expected)
     chains = []
-    trust.known += RevocationData.parse(stamping.revocations)
+    trust.known += RevocationData.parse(stamp_source.revocations)
     if turn is not None:
-        _require_open(PdfFileReader(BytesIO(pdf)), len(expected.signers))
-    signatures = (await check_integrity(pdf, expected, trust)).embedded_regular_signatures
+        _require_others_can_sign(PdfFileReader(BytesIO(pdf)), len(expected.signers))
+    reader = await check_integrity(pdf, expected, trust)
+    signatures = reader.embedded_regular_signatures
     if turn is not None:
         if len(signatures) != turn + 1:
             raise SignatureFault("unsigned" if len(signatures) <= turn else "several")
         chains.append(await trust.chain(signatures[turn].signer_cert, expected.now))
-    stamped = await _stamp_file(pdf, chains, trust, stamping, expected.now)
-    return await validate_signatures(stamped, replace(expected, revocation_cache=None))
+    stamped_pdf = await _stamp_file(pdf, chains, trust, stamp_source, expected.now)
+    return await validate_signatures(stamped_pdf, replace(expected, revocation_cache=None))
 
 
 async def _stamp_file(
@@ -125,8 +127,9 @@ async def _stamp_file(
 ) -> bytes:
     """Embeds certificate chains and their revocation data in a PDF, and time-stamps it.
 
-    The stamp covers the data about its own server, and one address may have several servers.
-    So the file is stamped again until a trusted server answers whose data is embedded.
+    The time stamp must cover the validation data of the server that issues it. One address may
+    have several servers, so the issuer is known only from its answer. If the issuer's chain was
+    not embedded, it is added and the file is stamped again.
     """
     stamper = timestamper(source, now)
     chains = list(chains)
@@ -135,39 +138,51 @@ async def _stamp_file(
     fault = SignatureFault("stamp_away")
     deadline = time.monotonic() + STAMP_SECONDS
     for _ in range(STAMP_ATTEMPTS):
-        paths = [chain.path for chain in chains]
-        data = (trust.known + trust.carried).about(cert for path in paths for cert in path)
-        writer = IncrementalPdfFileWriter(BytesIO(pdf))
-        DocumentSecurityStore.supply_dss_in_writer(
-            writer, None, paths=paths, crls=data.lists, ocsps=data.responses
-        )
-        stamped = await signers.PdfTimeStamper(stamper).async_timestamp_pdf(
+        writer = _writer_with_validation_data(pdf, chains, trust)
+        stamped_pdf = await signers.PdfTimeStamper(stamper).async_timestamp_pdf(
             writer, "sha256", bytes_reserved=STAMP_BYTES if source.url else None
         )
-        token = PdfFileReader(stamped).embedded_timestamp_signatures[-1].pkcs7_content
+        token = PdfFileReader(stamped_pdf).embedded_timestamp_signatures[-1].pkcs7_content
         try:
             chain = await stamp_chain(cms.ContentInfo.load(token), trust, now)
-        except SignatureFault as unfit:
-            fault = unfit
+        except SignatureFault as chain_fault:
+            fault = chain_fault
         else:
-            if chain.fingerprints in [known.fingerprints for known in chains]:
-                return bytes(stamped.getvalue())
+            if chain.fingerprints in [embedded_chain.fingerprints for embedded_chain in chains]:
+                return bytes(stamped_pdf.getvalue())
             chains.append(chain)
         if time.monotonic() > deadline:
             break
     raise fault
 
 
-def _require_open(reader: PdfFileReader, people: int) -> None:
+def _writer_with_validation_data(
+    pdf: bytes, chains: list[Chain], trust: TrustStore
+) -> IncrementalPdfFileWriter:
+    """Starts an update of the PDF that embeds the chains and their revocation data."""
+    paths = [chain.path for chain in chains]
+    certificates = (certificate for path in paths for certificate in path)
+    revocation_data = (trust.known + trust.carried).about(certificates)
+    writer = IncrementalPdfFileWriter(BytesIO(pdf))
+    DocumentSecurityStore.supply_dss_in_writer(
+        writer, None, paths=paths, crls=revocation_data.lists, ocsps=revocation_data.responses
+    )
+    return writer
+
+
+def _require_others_can_sign(reader: PdfFileReader, signer_count: int) -> None:
     """Refuses a signature that would prevent the remaining signers from signing.
 
     That is one that forbids all changes before the last signer, or certifies without being first.
     """
-    if people == 1 or reader.encrypted:
+    if signer_count == 1 or reader.encrypted:
         return
     signatures = reader.embedded_regular_signatures
-    certified = read_certification_data(reader)
-    if any(sig.docmdp_level is fields.MDPPerm.NO_CHANGES for sig in signatures[: people - 1]):
+    certification = read_certification_data(reader)
+    if any(
+        signature.docmdp_level is fields.MDPPerm.NO_CHANGES
+        for signature in signatures[: signer_count - 1]
+    ):
         raise SignatureFault("locked")
-    if certified and signatures and certified.author_sig != signatures[0].sig_object:
+    if certification and signatures and certification.author_sig != signatures[0].sig_object:
         raise SignatureFault("certified_late")
