@@ -38,7 +38,7 @@ from server.store.accounts.rulings import rules_of_session
 
 
 async def list_issued(call: Call) -> IssuedDocuments:
-    return await _document_listing(call, await _folder(call))
+    return await _document_listing(call, await _load_folder(call))
 
 
 async def write_draft(call: Call[WritingBody]) -> IssuedDocuments:
@@ -63,11 +63,11 @@ async def fix_version(call: Call[IssueBody]) -> IssuedDocuments:
 
 
 async def read_issued(call: Call) -> Response:
-    folder = await _folder(call)
+    folder = await _load_folder(call)
     form = call.path["form"]
     version = _readable_version(call, folder)
     data = await files.read_version_file(call.services, folder.history, version, form)
-    if not _for_members(version):
+    if not _is_open_to_members(version):
         await audit_log.log_access_once(
             call, "read", about=f"{kind_of(version.record.name)}.{form}"
         )
@@ -87,20 +87,20 @@ async def sign_here(call: Call[SignBody]) -> IssuedDocuments:
 
 async def sign_all(call: Call[SignAllBody]) -> SignedAll:
     """Signs several documents at once, or none if any has changed since it was shown."""
-    folder = await _folder(call)
-    shown = call.body.documents
+    folder = await _load_folder(call)
+    shown_documents = call.body.documents
     person = folder.person(call.principal.account_id)
     session_id = call.path["session_id"]
-    if len({document.name for document in shown}) < len(shown):
+    if len({document.name for document in shown_documents}) < len(shown_documents):
         raise BadInput("sign_twice")
     signers = [
         await in_thread_pool(batch.require_as_shown, folder, document, person, call.now)
-        for document in shown
+        for document in shown_documents
     ]
     ways = await _signing_methods(call)
     async with signing_key(call, ways, call.body.way, call.body.secret, signers[0].name) as key:
         signed, failure = await batch.sign_in_turn(
-            call.services, call.actor, session_id, shown, key
+            call.services, call.actor, session_id, shown_documents, key
         )
     return SignedAll(signed=signed, failure=failure, listing=await _remind_and_list(call))
 
@@ -117,35 +117,35 @@ async def take_signed(call: Call) -> IssuedDocuments:
 
 async def pass_on(call: Call[PassBody]) -> IssuedDocuments:
     """Reassigns or waives the signature of a signer who has left or may no longer sign."""
-    folder = await _folder(call)
+    folder = await _load_folder(call)
     version = folder.version(call.path["name"], call.path["version"])
     await passing.pass_signature(call.services, call.actor, folder, version, call.body.person)
     return await _remind_and_list(call)
 
 
-async def _folder(call: Call) -> SessionDocuments:
+async def _load_folder(call: Call) -> SessionDocuments:
     """Loads the session's documents. Raises NotFound for a former member with none to sign."""
     folder = await load_session_documents(call.services, call.path["session_id"])
-    if _is_former(call) and not folder.signable_by(folder.person(call.principal.account_id)):
+    if _is_former_member(call) and not folder.signable_by(folder.person(call.principal.account_id)):
         raise NotFound
     return folder
 
 
-def _is_former(call: Call) -> bool:
+def _is_former_member(call: Call) -> bool:
     return call.principal.member_id is None
 
 
-def _readable(call: Call, folder: SessionDocuments, name: str) -> list[DocumentVersion]:
+def _readable_versions(call: Call, folder: SessionDocuments, name: str) -> list[DocumentVersion]:
     versions = folder.versions.get(name, [])
-    if _is_former(call):
-        signable = folder.signable_by(folder.person(call.principal.account_id))
-        return versions[-1:] if name in signable else []
-    return versions if _may_write(call, folder) else list(filter(_for_members, versions))
+    if _is_former_member(call):
+        signable_names = folder.signable_by(folder.person(call.principal.account_id))
+        return versions[-1:] if name in signable_names else []
+    return versions if _may_write(call, folder) else list(filter(_is_open_to_members, versions))
 
 
 def _readable_version(call: Call, folder: SessionDocuments) -> DocumentVersion:
     version = folder.version(call.path["name"], call.path["version"])
-    if version not in _readable(call, folder, call.path["name"]):
+    if version not in _readable_versions(call, folder, call.path["name"]):
         raise NotFound
     return version
 
@@ -153,16 +153,18 @@ def _readable_version(call: Call, folder: SessionDocuments) -> DocumentVersion:
 def _may_write(call: Call, folder: SessionDocuments) -> bool:
     state = folder.history.state
     person = folder.person(call.principal.account_id)
-    in_office = bool(person) and not _is_former(call) and person in (state.chair, state.secretary)
+    in_office = (
+        bool(person) and not _is_former_member(call) and person in (state.chair, state.secretary)
+    )
     return in_office or leads(call.principal, state.convened.cell_id)
 
 
-def _for_members(version: DocumentVersion) -> bool:
+def _is_open_to_members(version: DocumentVersion) -> bool:
     return version.record.name in FOR_MEMBERS and version.record.next_signer is None
 
 
 async def _require_writer(call: Call) -> SessionDocuments:
-    folder = await _folder(call)
+    folder = await _load_folder(call)
     if not _may_write(call, folder):
         raise Forbidden("issue_not_yours")
     if not folder.may_be_written(call.path["name"]):
@@ -171,9 +173,9 @@ async def _require_writer(call: Call) -> SessionDocuments:
 
 
 async def _require_signing_turn(call: Call) -> tuple[SessionDocuments, DocumentVersion, Signer]:
-    folder = await _folder(call)
+    folder = await _load_folder(call)
     version = folder.version(call.path["name"], call.path["version"])
-    if _is_former(call):
+    if _is_former_member(call):
         _readable_version(call, folder)
     person = folder.person(call.principal.account_id)
     return folder, version, signing.require_turn(folder, version, person)
@@ -193,32 +195,46 @@ async def _remind_and_list(call: Call) -> IssuedDocuments:
 
 
 async def _document_listing(call: Call, folder: SessionDocuments) -> IssuedDocuments:
-    writes = _may_write(call, folder)
+    may_write = _may_write(call, folder)
     reader = folder.person(call.principal.account_id)
-    base = f"/api/sessions/{call.path['session_id']}"
+    base_url = f"/api/sessions/{call.path['session_id']}"
     documents = []
     for name, versions in folder.versions.items():
-        readable = _readable(call, folder, name)
+        readable_versions = _readable_versions(call, folder, name)
         signer = reader if folder.may_sign(name, reader) else ""
-        document = listing.document_listing(folder.history, name, readable, base, signer)
+        document = listing.document_listing(
+            folder.history, name, readable_versions, base_url, signer
+        )
         if versions and leads(call.principal, folder.history.state.convened.cell_id):
-            impeded = passing.impeded_signer(folder, versions[-1].record)
-            document = document.model_copy(update={"impeded": impeded})
-        if writes and folder.may_be_written(name):
-            revision = folder.drafts[name].revision if name in folder.drafts else 0
-            signable = await in_thread_pool(batch.signable_draft, folder, name, reader, call.now)
-            draft = {
-                "draft_sha256": signable[1] if signable else "",
-                "places": writing.writing_places(folder, name),
-                "passages": writing.correctable_passages(folder, name),
-                "revision": revision,
-            }
-            documents.append(document.model_copy(update=draft))
-        elif readable:
+            impeded_signer = passing.impeded_signer(folder, versions[-1].record)
+            document = document.model_copy(update={"impeded": impeded_signer})
+        if may_write and folder.may_be_written(name):
+            draft_fields = await _draft_fields(call, folder, name, reader)
+            documents.append(document.model_copy(update=draft_fields))
+        elif readable_versions:
             documents.append(document)
-    more = {
+    session_fields = {
         "sealing": folder.awaits_sealed_report,
         "ways": await _signing_methods(call),
-        "former": _is_former(call),
+        "former": _is_former_member(call),
     }
-    return listing.session_listing(folder.history, documents, call.now).model_copy(update=more)
+    return listing.session_listing(folder.history, documents, call.now).model_copy(
+        update=session_fields
+    )
+
+
+async def _draft_fields(
+    call: Call, folder: SessionDocuments, name: str, reader: str
+) -> dict[str, object]:
+    """Returns the fields of a document's listing that only those who may write it receive."""
+    revision = folder.drafts[name].revision if name in folder.drafts else 0
+    signable_draft = await in_thread_pool(batch.signable_draft, folder, name, reader, call.now)
+    draft_sha256 = ""
+    if signable_draft:
+        _, draft_sha256 = signable_draft
+    return {
+        "draft_sha256": draft_sha256,
+        "places": writing.writing_places(folder, name),
+        "passages": writing.correctable_passages(folder, name),
+        "revision": revision,
+    }

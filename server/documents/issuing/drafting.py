@@ -49,7 +49,7 @@ from server.session.minutes.paper_ballots import paper_table
 from server.session.minutes.phrases import footer, manner_of, on_behalf, quoted, within_sentence
 from voting.decision import DecisionKind
 
-# The upper committee decides on these; the cell's vote asks it to.
+# The upper committee decides these matters, so the cell's vote is only a proposal.
 _ONLY_PROPOSED = (
     DecisionKind.ADMIT_MEMBER,
     DecisionKind.RECOGNISE_OFFICIAL,
@@ -98,7 +98,7 @@ def editable_texts(history: SessionHistory, name: str) -> list[EditableText]:
     kind = kind_of(name)
     convened = history.state.convened
     fields = [EditableText("subject", _subject(history, name))]
-    fields += [part for part in _leaves(history, name) if isinstance(part, EditableText)]
+    fields += [part for part in _flattened_parts(history, name) if isinstance(part, EditableText)]
     if kind not in ANNEXES:
         fields.append(EditableText("recipients", text("recipients", committee=convened.committee)))
     return fields
@@ -108,7 +108,9 @@ def editable_texts(history: SessionHistory, name: str) -> list[EditableText]:
 def decided_passages(history: SessionHistory, name: str) -> list[Passage]:
     """Returns the document's quotations of votes and conclusions in page order."""
     quotes: list[Passage] = []
-    for part in () if name in IN_SEALED_REPORT else _leaves(history, name):
+    if name in IN_SEALED_REPORT:
+        return quotes
+    for part in _flattened_parts(history, name):
         if isinstance(part, Passage):
             quotes.append(part)
         elif isinstance(part, TaskTable | VotedTable):
@@ -124,55 +126,60 @@ def is_later_text(name: str, key: str) -> bool:
 @in_session_wording
 def later_texts(history: SessionHistory, name: str, texts: Mapping[str, str]) -> dict[str, str]:
     """Returns the texts that the secretary added after the session, by field key."""
-    return {
-        field.key: texts[field.key]
-        for field in ([] if name in IN_SEALED_REPORT else editable_texts(history, name))
-        if is_later_text(name, field.key)
-        and texts.get(field.key, "").strip() not in ("", field.proposed)
-    }
+    additions: dict[str, str] = {}
+    if name in IN_SEALED_REPORT:
+        return additions
+    for field in editable_texts(history, name):
+        is_changed = texts.get(field.key, "").strip() not in ("", field.proposed)
+        if is_changed and is_later_text(name, field.key):
+            additions[field.key] = texts[field.key]
+    return additions
 
 
 @in_session_wording
 def sets_apart(_history: SessionHistory, issue: VersionInput | Record) -> bool:
-    after_session = issue.name not in ("summons", *IN_SEALED_REPORT)
-    return after_session and (issue.set_apart or not wording_before(2))
+    """Whether this version prints the text added after the session in a frame."""
+    is_after_session = issue.name not in ("summons", *IN_SEALED_REPORT)
+    return is_after_session and (issue.set_apart or not wording_before(2))
 
 
 @in_session_wording
 def draft_document(history: SessionHistory, issue: VersionInput) -> Document:
     kind = kind_of(issue.name)
     state = history.state
-    convened = history.state.convened
-    texts = {field.key: field.proposed for field in editable_texts(history, issue.name)} | {
-        **issue.texts
-    }
+    convened = state.convened
+    texts = {field.key: field.proposed for field in editable_texts(history, issue.name)}
+    texts.update(issue.texts)
     if sets_apart(history, issue):
         subject = _subject(history, issue.name, texts)
-        blocks = _set_apart(history, issue)
+        blocks = _blocks_with_later_text_framed(history, issue)
     else:
         subject = " ".join(texts["subject"].split()) or _subject(history, issue.name)
-        parts = _KINDS[kind](history, issue.name)
-        blocks = [*_filled(parts, lambda place: _lines(texts[place.key])), *_replacing(issue)]
-    *scribes, last = issue.signers
-    annex = kind in ANNEXES
-    behalf = on_behalf(convened.kind)
+        parts = _CONTENT_BY_KIND[kind](history, issue.name)
+        blocks = [
+            *_render_parts(parts, lambda place: _paragraphs(texts[place.key])),
+            *_replacement_notice(issue),
+        ]
+    *left_signers, right_signer = issue.signers
+    is_annex = kind in ANNEXES
+    behalf_line = on_behalf(convened.kind)
+    right_lines: tuple[str, ...] = (right_signer.line,)
+    if not is_annex and right_signer.line != behalf_line:
+        right_lines = (behalf_line, right_signer.line)
+    numbers = [(kind, issue.number)] if issue.number else []
     return Document(
         kind=kind,
         superior=superior_of(convened.committee),
         issuer=convened.cell_name.upper(),
-        number=""
-        if annex
-        else format_document_number(kind, [(kind, issue.number)] if issue.number else []),
-        place_date="" if annex else place_date(convened.committee, issue.at),
+        number="" if is_annex else format_document_number(kind, numbers),
+        place_date="" if is_annex else place_date(convened.committee, issue.at),
         title=title_of(kind).upper(),
         subject=subject,
         addressee=text("summons.to", cell=convened.cell_name) if kind == "summons" else "",
         blocks=tuple(blocks),
-        left=next((Signature((scribe.line,), scribe.name) for scribe in scribes), None),
-        recipients=() if annex else _recipients(texts["recipients"]),
-        right=Signature(
-            (last.line,) if annex or last.line == behalf else (behalf, last.line), last.name
-        ),
+        left=next((Signature((scribe.line,), scribe.name) for scribe in left_signers), None),
+        recipients=() if is_annex else _recipients(texts["recipients"]),
+        right=Signature(right_lines, right_signer.name),
         footer=footer(history.facts.record.state if history.facts else state),
     )
 
@@ -180,11 +187,9 @@ def draft_document(history: SessionHistory, issue: VersionInput) -> Document:
 def sealed_document(name: str, history: SessionHistory) -> Document:
     if name == "addendum":
         return addendum_document(history.ended, correction_facts(history.state))
-    return (
-        minutes_document(history.ended, history.read)
-        if name == "minutes"
-        else report_document(history.ended)
-    )
+    if name == "minutes":
+        return minutes_document(history.ended, history.read)
+    return report_document(history.ended)
 
 
 def document_of(record: Record, history: SessionHistory) -> Document:
@@ -214,70 +219,75 @@ def _subject(history: SessionHistory, name: str, texts: Mapping[str, str] | None
     for passage in decided_passages(history, name):
         if passage.form == "subject":
             return passage.marked(texts or {})
-    about = TypedText(history.state.convened.title, Origin.SUMMONS)
+    topic = TypedText(history.state.convened.title, Origin.SUMMONS)
     if kind_of(name) == "decision":
         vote = decisions(history)[name]
-        about = next(item.title for item in history.ended.items if vote in item.votes)
-    return text(f"{kind_of(name)}.subject", title=quoted(about.map(within_sentence)))
+        topic = next(item.title for item in history.ended.items if vote in item.votes)
+    return text(f"{kind_of(name)}.subject", title=quoted(topic.map(within_sentence)))
 
 
-def _recipients(written: str) -> tuple[str, ...]:
-    names = filter(None, (line.strip(" -;.,") for line in written.splitlines()))
+def _recipients(field_text: str) -> tuple[str, ...]:
+    names = filter(None, (line.strip(" -;.,") for line in field_text.splitlines()))
     first, last = say("reports.report.recipients"), say("reports.report.recipient_keep")
     return (first, *(f"- {name};" for name in names), last)
 
 
-def _leaves(history: SessionHistory, name: str) -> Iterator[Block | Decided | EditableText]:
-    for part in _KINDS[kind_of(name)](history, name):
+def _flattened_parts(
+    history: SessionHistory, name: str
+) -> Iterator[Block | Decided | EditableText]:
+    for part in _CONTENT_BY_KIND[kind_of(name)](history, name):
         yield from part.parts if isinstance(part, Section) else [part]
 
 
-def _filled(
+def _render_parts(
     parts: Iterable[Part],
     fill: Callable[[EditableText], Iterable[Block]],
-    corrected: Mapping[str, str] | None = None,
+    corrected_texts: Mapping[str, str] | None = None,
 ) -> Iterator[Block]:
+    """Turns parts into blocks, and numbers the sections that have any content."""
     numerals = iter(ROMAN)
     for part in parts:
         if isinstance(part, EditableText):
             yield from fill(part)
         elif isinstance(part, Decided):
-            yield from part.blocks(corrected or {})
+            yield from part.blocks(corrected_texts or {})
         elif not isinstance(part, Section):
             yield part
-        elif under := list(_filled(part.parts, fill, corrected)):
+        elif section_blocks := list(_render_parts(part.parts, fill, corrected_texts)):
             yield Heading(f"{next(numerals)}. {text(f'section.{part.key}')}")
-            yield from under
+            yield from section_blocks
 
 
-def _lines(words: str) -> list[Paragraph]:
+def _paragraphs(words: str) -> list[Paragraph]:
     return [paragraph(line) for line in words.splitlines() if line]
 
 
-def _replacing(issue: VersionInput) -> list[Paragraph]:
+def _replacement_notice(issue: VersionInput) -> list[Paragraph]:
     params = {"version": issue.version, "former": issue.version - 1}
     words = text("corrected", **params, reason=sentence(issue.reason))
     return [paragraph(words)] if issue.version > 1 else []
 
 
-def _set_apart(history: SessionHistory, issue: VersionInput) -> list[Block]:
+def _blocks_with_later_text_framed(history: SessionHistory, issue: VersionInput) -> list[Block]:
     """Lays out a document with the text added after the session boxed below the decided text.
 
     Added legal grounds ("pursuant to ...") get a box of their own.
     """
-    later = later_texts(history, issue.name, issue.texts)
-    grounds = later_text.frame(later_text.written("grounds", later.pop("grounds", "")))
+    additions = later_texts(history, issue.name, issue.texts)
+    grounds = later_text.frame(later_text.written("grounds", additions.pop("grounds", "")))
 
     def fill(place: EditableText) -> Sequence[Block]:
-        return grounds if grounds and place.key == "grounds" else _lines(place.proposed)
+        return grounds if grounds and place.key == "grounds" else _paragraphs(place.proposed)
 
-    blocks = list(_filled(_KINDS[kind_of(issue.name)](history, issue.name), fill, issue.texts))
+    blocks = list(
+        _render_parts(_CONTENT_BY_KIND[kind_of(issue.name)](history, issue.name), fill, issue.texts)
+    )
     corrections = corrections_of(decided_passages(history, issue.name), issue.texts)
     blocks += later_text.frame(
         (
-            *_replacing(issue),
+            *_replacement_notice(issue),
             *(line for correction in corrections for line in later_text.stated(correction)),
-            *(line for addition in later.items() for line in later_text.written(*addition)),
+            *(line for addition in additions.items() for line in later_text.written(*addition)),
         )
     )
     if any(isinstance(block, Aside) for block in blocks):
@@ -285,25 +295,30 @@ def _set_apart(history: SessionHistory, issue: VersionInput) -> list[Block]:
     return blocks
 
 
-# Each ends with a short paragraph of the log's, which stays on one page with the signatures.
+# The functions below yield the content of each kind of document. The content ends with a short
+# paragraph derived from the log, which stays on one page with the signatures.
 
 
 def _resolution(history: SessionHistory, _name: str) -> Iterator[Part]:
     if adopted_texts(history.state) and not wording_before(4):
         yield from (*decided.adopted_resolutions(history), EditableText("more"))
         return
-    yield from _adopted(history) if adopted_texts(history.state) else _without_draft(history)
+    yield from (
+        _adopted_draft_content(history)
+        if adopted_texts(history.state)
+        else _content_without_draft(history)
+    )
     yield passages.according_to_minutes(history.ended, "resolution.end")
 
 
-def _adopted(history: SessionHistory) -> Iterator[Part]:
+def _adopted_draft_content(history: SessionHistory) -> Iterator[Part]:
     """Yields the content of the resolution document up to wording 3, if a draft was adopted."""
     yield from decided.adopted_resolutions(history)
     yield from worded().introduction(history.ended)
     yield EditableText("more")
 
 
-def _without_draft(history: SessionHistory) -> Iterator[Part]:
+def _content_without_draft(history: SessionHistory) -> Iterator[Part]:
     facts = history.ended
     yield from worded().introduction(facts)
     yield EditableText("opening")
@@ -331,15 +346,17 @@ def _decision(history: SessionHistory, name: str) -> Iterator[Part]:
     yield passages.according_to_minutes(
         facts, "decision.voted", result=passages.approval_share(vote)
     )
-    proposes = vote.matter.proposes if vote.matter else vote.decision in _ONLY_PROPOSED
+    is_proposal = vote.matter.proposes if vote.matter else vote.decision in _ONLY_PROPOSED
     body = facts.cell_name if wording_before(4) else body_that_met(history.state)
-    yield Heading(text("decision.proposes" if proposes else "decision.decides", cell=body.upper()))
+    yield Heading(
+        text("decision.proposes" if is_proposal else "decision.decides", cell=body.upper())
+    )
     passage = decided.motion_passage(facts, vote)
     label = text("decision.article", n=1)
     yield replace(passage, name=label.rstrip("."), form="paragraph", label=label)
     if vote.paper and vote.paper.form != "question":
         yield paper_table(vote.paper)
-    if proposes:
+    if is_proposal:
         yield paragraph(say("ballots.effect.proposed"))
     yield EditableText("more")
     yield paragraph(text("decision.end"), text("decision.article", n=2))
@@ -348,12 +365,13 @@ def _decision(history: SessionHistory, name: str) -> Iterator[Part]:
 def _notice(history: SessionHistory, _name: str) -> Iterator[Part]:
     facts = history.ended
     yield from worded().introduction(facts)
-    general = (DecisionKind.RESOLUTION, DecisionKind.ORDINARY)  # nothing that is about a person
-    yield Section("passed", list(decided.passed_motions(history, *general)))
+    # A notice leaves out the decisions that are about a person.
+    general_kinds = (DecisionKind.RESOLUTION, DecisionKind.ORDINARY)
+    yield Section("passed", list(decided.passed_motions(history, *general_kinds)))
     yield Section("tasks", list(worded().tasks(facts)))
     yield Section("other", [EditableText("more")])
-    of_committee = history.state.convened.kind == "committee" and not wording_before(4)
-    yield paragraph(text("notice.end_committee" if of_committee else "notice.end"))
+    is_committee_notice = history.state.convened.kind == "committee" and not wording_before(4)
+    yield paragraph(text("notice.end_committee" if is_committee_notice else "notice.end"))
 
 
 def _summons(history: SessionHistory, _name: str) -> Iterator[Part]:
@@ -389,7 +407,7 @@ def _tally(history: SessionHistory, _name: str) -> Iterator[Part]:
     yield passages.according_to_minutes(facts, "annex")
 
 
-_KINDS: dict[str, Callable[[SessionHistory, str], Iterator[Part]]] = {
+_CONTENT_BY_KIND: dict[str, Callable[[SessionHistory, str], Iterator[Part]]] = {
     "resolution": _resolution,
     "conclusion": _conclusion,
     "decision": _decision,

@@ -63,7 +63,7 @@ from server.verify.findings import Finding, finding
 from server.verify.malformed import DATA_ERRORS
 from voting.translatable import join
 
-MAX_QUOTED = 200  # characters of each passage that was added
+MAX_QUOTED = 200  # maximum characters quoted from an addition or a correction
 MAX_RECIPIENTS = 600  # maximum characters in a document's list of recipients
 
 
@@ -85,18 +85,19 @@ def verify_dossier_document(
 def compare_with_log(record: Record, file: bytes, log: bytes, as_sealed: str = "") -> Finding:
     """Checks that the text and the signers of a document are those that the log gives.
 
-    `as_sealed` is its hash in a report whose text is checked separately. Blocks on the
-    subprocess that reads the PDF.
+    If the document belongs to a sealed report, whose text is checked separately, `as_sealed` is
+    the SHA-256 of the unsigned PDF in that report. The call blocks while a subprocess reads
+    the PDF.
     """
     try:
         check = _compare(record, file, parse_log_entries(log), as_sealed)
         with in_wording(convened_of(log).wording):
-            mislabelled = check.level == "ok" and record.title != title_of(record.name)
+            has_wrong_title = check.level == "ok" and record.title != title_of(record.name)
     except SignatureFault as fault:
         return finding("issuing.unchecked", sentence=fault.sentence)
     except DATA_ERRORS:
         return finding("issuing.unreadable_source")
-    return finding("issuing.not_drafted") if mislabelled else check
+    return finding("issuing.not_drafted") if has_wrong_title else check
 
 
 def _compare(record: Record, file: bytes, entries: Sequence[Entry], as_sealed: str) -> Finding:
@@ -108,10 +109,12 @@ def _compare(record: Record, file: bytes, entries: Sequence[Entry], as_sealed: s
     history = fold_history(entries)
     if not _is_issuable(record, history):
         return finding("issuing.other_log")
-    if not (_names_due_signers(record, history) and _passed_lawfully(record, history)):
+    if not (
+        _prints_required_signers(record, history) and _signer_changes_are_allowed(record, history)
+    ):
         return finding("issuing.other_signers")
     check = _check_text(record, file, entries, history, as_sealed)
-    return _extended(check, *_substitute_notes(record, history))
+    return _append_sentences(check, *_substitute_notes(record, history))
 
 
 def _was_drafted_from(record: Record, entries: Sequence[Entry]) -> bool:
@@ -125,31 +128,34 @@ def _is_issuable(record: Record, history: SessionHistory) -> bool:
     return record.name in issuable_names(history) and number == record.number
 
 
-def _names_due_signers(record: Record, history: SessionHistory) -> bool:
-    printed = record.printed_signers
-    return printed == signers_of(history, record.name, [signer.person for signer in printed])
+def _prints_required_signers(record: Record, history: SessionHistory) -> bool:
+    """Whether the signers printed on the document are those that the log requires."""
+    people = [signer.person for signer in record.printed_signers]
+    return record.printed_signers == signers_of(history, record.name, people)
 
 
-def _passed_lawfully(record: Record, history: SessionHistory) -> bool:
+def _signer_changes_are_allowed(record: Record, history: SessionHistory) -> bool:
     """Whether every change of a document's signers was allowed.
 
     The minute-taker's signature, on the left, may only be waived. The one on the right may only
     pass to a full member.
     """
-    passed_sides = {passed.signer.left for passed in record.passed}
-    expected = [signer for signer in record.printed_signers if signer.left not in passed_sides]
-    if any(not passed.signer.left for passed in record.passed):
+    passed_sides = {change.signer.left for change in record.passed}
+    expected_signers = [
+        signer for signer in record.printed_signers if signer.left not in passed_sides
+    ]
+    if any(not change.signer.left for change in record.passed):
         substitute = record.signers[-1].person
         member = history.state.members.get(substitute)
         if member is None or not member.line.official:
             return False
         name = history.state.name(substitute)
-        expected.append(replace(record.printed_signers[-1], person=substitute, name=name))
-    return list(record.signers) == expected
+        expected_signers.append(replace(record.printed_signers[-1], person=substitute, name=name))
+    return list(record.signers) == expected_signers
 
 
 def _substitute_notes(record: Record, history: SessionHistory) -> list[str]:
-    """Returns a note if somebody signed instead whom the log does not list as a cell leader."""
+    """Returns a note if a substitute signed whom the log does not list as a cell leader."""
     signer = record.signers[-1]
     if signer == record.printed_signers[-1]:
         return []
@@ -162,8 +168,8 @@ def _check_text(
     record: Record, file: bytes, entries: Sequence[Entry], history: SessionHistory, as_sealed: str
 ) -> Finding:
     if record.name in IN_SEALED_REPORT and as_sealed:
-        same = as_sealed == record.unsigned_sha256
-        return finding("issuing.sealed") if same else finding("issuing.not_sealed")
+        is_sealed_file = as_sealed == record.unsigned_sha256
+        return finding("issuing.sealed") if is_sealed_file else finding("issuing.not_sealed")
     return _check_wording(record, entries, history, isolation.read_visible_text(file))
 
 
@@ -174,32 +180,34 @@ def pdf_matches_log(name: str, file: bytes, log: bytes) -> bool:
     """
     try:
         entries = parse_log_entries(log)
-        printed = isolation.read_visible_text(file, bare=True)
+        pdf_text = isolation.read_visible_text(file, bare=True)
     except SignatureFault as fault:
         if "machine" in fault.params:
             raise
         return False
     for version in convened_of(log).accepted_wordings:
         with in_wording(version):
-            if first_difference(sealed_document(name, fold_history(entries)), printed) is None:
+            if first_difference(sealed_document(name, fold_history(entries)), pdf_text) is None:
                 return True
     return False
 
 
 def _check_wording(
-    record: Record, entries: Sequence[Entry], history: SessionHistory, printed: VisibleText
+    record: Record, entries: Sequence[Entry], history: SessionHistory, pdf_text: VisibleText
 ) -> Finding:
     """Compares the PDF's text with the document that the log gives."""
     own_wording, *other_wordings = history.state.convened.accepted_wordings
     with in_wording(own_wording):
         document = document_of(record, history)
-        difference = first_difference(document, printed)
+        difference = first_difference(document, pdf_text)
     if excess := excess_correction(record, history):
         return excess
-    if difference is not None and not any(
-        _has_wording(wording, record, entries, printed) for wording in other_wordings
-    ):
-        return _judge_difference(record, history, document, printed, difference)
+    if difference is not None:
+        matches_other_wording = any(
+            _has_wording(wording, record, entries, pdf_text) for wording in other_wordings
+        )
+        if not matches_other_wording:
+            return _judge_difference(record, history, document, pdf_text, difference)
     if record.name in IN_SEALED_REPORT:
         return finding("issuing.worded")
     return declared_changes(record, history)
@@ -209,22 +217,22 @@ def _judge_difference(
     record: Record,
     history: SessionHistory,
     document: Document,
-    printed: VisibleText,
+    pdf_text: VisibleText,
     difference: str,
 ) -> Finding:
     """Returns "broken" if the PDF certainly misstates the session, and otherwise "unchecked"."""
     if sets_apart(history, record):
-        altered = alteration(history, record, document, printed, difference)
-        if altered:
-            return altered
-    if misquoted := _misquoted_vote(history, record, document, printed):
-        return misquoted
-    where = phrase("issuing.from", words=quoted(difference))
-    return _extended(finding("issuing.not_drafted"), where)
+        alteration_finding = alteration(history, record, document, pdf_text, difference)
+        if alteration_finding:
+            return alteration_finding
+    if vote_finding := _misquoted_vote(history, record, document, pdf_text):
+        return vote_finding
+    location = phrase("issuing.from", words=quoted(difference))
+    return _append_sentences(finding("issuing.not_drafted"), location)
 
 
 def _misquoted_vote(
-    history: SessionHistory, record: Record, document: Document, printed: VisibleText
+    history: SessionHistory, record: Record, document: Document, pdf_text: VisibleText
 ) -> Finding | None:
     """Returns a finding if the PDF lacks a voted text, which every release quotes alike."""
     is_corrected = bool(declared_corrections(record, history))
@@ -232,24 +240,24 @@ def _misquoted_vote(
         return None
     for vote in history.ended.votes:
         with in_wording(history.state.convened.wording):
-            is_missing = lacks_words(document, printed, vote.text.raw)
+            is_missing = lacks_words(document, pdf_text, vote.text.raw)
         if is_missing:
             return finding("issuing.not_voted", words=quoted(vote.text.raw))
     return None
 
 
 def _has_wording(
-    version: int, record: Record, entries: Sequence[Entry], printed: VisibleText
+    version: int, record: Record, entries: Sequence[Entry], pdf_text: VisibleText
 ) -> bool:
     with in_wording(version):
-        return first_difference(document_of(record, fold_history(entries)), printed) is None
+        return first_difference(document_of(record, fold_history(entries)), pdf_text) is None
 
 
-def _extended(check: Finding, *more: str) -> Finding:
+def _append_sentences(check: Finding, *sentences: str) -> Finding:
     """Returns a finding of the same level with further sentences appended."""
-    if not more:
+    if not sentences:
         return check
-    return finding(f"issuing.{check.level}", sentence=join((check.sentence, *more)))
+    return finding(f"issuing.{check.level}", sentence=join((check.sentence, *sentences)))
 
 
 def declared_corrections(record: Record, history: SessionHistory) -> list[Correction]:
@@ -263,29 +271,33 @@ def excess_correction(record: Record, history: SessionHistory) -> Finding | None
     """Returns a finding if the record has a correction that the server should have refused."""
     for correction in declared_corrections(record, history):
         is_explained = record.version > 1 and bool(record.reason)
-        excess = correction.excess or (None if is_explained else "no_reason")
+        excess: str | None = correction.excess
+        if not excess and not is_explained:
+            excess = "no_reason"
         if excess:
-            why = phrase(f"issuing.excess_{excess}")
-            return finding("issuing.not_form", why=why, **_described(correction))
+            explanation = phrase(f"issuing.excess_{excess}")
+            return finding("issuing.not_form", why=explanation, **_correction_params(correction))
     return None
 
 
 def declared_changes(record: Record, history: SessionHistory) -> Finding:
     """Returns a valid document's verification result, listing its corrections and additions."""
     corrections = declared_corrections(record, history)
-    added = _added(record, history)
+    additions = _addition_sentences(record, history)
     if not corrections:
-        return _extended(finding(f"issuing.{_agreement(record, history)}"), *added)
-    listed = map(_correction_sentence, corrections)
-    return _extended(finding("issuing.corrected", reason=record.reason), *listed, *added)
+        return _append_sentences(finding(f"issuing.{_agreement_key(record, history)}"), *additions)
+    correction_sentences = map(_correction_sentence, corrections)
+    return _append_sentences(
+        finding("issuing.corrected", reason=record.reason), *correction_sentences, *additions
+    )
 
 
 def _correction_sentence(correction: Correction) -> str:
     key = "issuing.weighty" if correction.weighty else "issuing.respelled"
-    return phrase(key, **_described(correction))
+    return phrase(key, **_correction_params(correction))
 
 
-def _agreement(record: Record, history: SessionHistory) -> str:
+def _agreement_key(record: Record, history: SessionHistory) -> str:
     """Returns the key of the sentence that says how much of a matching document the log proves."""
     if not sets_apart(history, record):
         return "drafted"
@@ -296,23 +308,23 @@ def _agreement(record: Record, history: SessionHistory) -> str:
 
 @in_session_wording
 def alteration(
-    history: SessionHistory, record: Record, document: Document, printed: VisibleText, row: str
+    history: SessionHistory, record: Record, document: Document, pdf_text: VisibleText, row: str
 ) -> Finding | None:
     """Returns a finding if the PDF alters decided text; `row` is the first differing line."""
     passages = decided_passages(history, record.name)
     for passage in passages:
-        if any(lacks_words(document, printed, line) for line in _lines(passage, record)):
-            return _altered(passage)
+        if any(lacks_words(document, pdf_text, line) for line in _passage_lines(passage, record)):
+            return _altered_passage_finding(passage)
     if not _wording_is_certain(history.state.convened):
         return None
-    if cells := altered_table_row(document, printed, row):
-        return _altered_row(cells, passages, record)
-    missing_letters, extra_letters = letter_balance(document, printed)
-    differing = _passage_printed_as(row, passages, record)
-    if differing and missing_letters:
-        return _altered(differing)
+    if cells := altered_table_row(document, pdf_text, row):
+        return _altered_row_finding(cells, passages, record)
+    missing_letters, extra_letters = letter_balance(document, pdf_text)
+    differing_passage = _passage_printed_as(row, passages, record)
+    if differing_passage and missing_letters:
+        return _altered_passage_finding(differing_passage)
     if extra_letters and not missing_letters:
-        place = differing.name if differing else f"“{quoted(row)}”"
+        place = differing_passage.name if differing_passage else f"“{quoted(row)}”"
         return finding("issuing.inserted", place=place)
     return None
 
@@ -322,7 +334,7 @@ def _wording_is_certain(convened: events.Convened) -> bool:
     return len(convened.accepted_wordings) == 1 and convened.wording <= events.WORDING
 
 
-def _altered_row(cells: Cells, passages: Sequence[Passage], record: Record) -> Finding:
+def _altered_row_finding(cells: Cells, passages: Sequence[Passage], record: Record) -> Finding:
     """Reports a table's row, by the name of the task in it if there is one."""
     names = (
         passage.name
@@ -334,7 +346,7 @@ def _altered_row(cells: Cells, passages: Sequence[Passage], record: Record) -> F
     return finding("issuing.altered", name=name, words=words)
 
 
-def _lines(passage: Passage, record: Record) -> list[str]:
+def _passage_lines(passage: Passage, record: Record) -> list[str]:
     return list(filter(None, passage.marked(record.texts).splitlines()))
 
 
@@ -342,31 +354,31 @@ def _passage_printed_as(row: str, passages: Sequence[Passage], record: Record) -
     """Returns the first passage of which `row` is the whole or a line, with or without label."""
     for passage in passages:
         words = passage.marked(record.texts)
-        forms = (words, *_lines(passage, record))
+        forms = (words, *_passage_lines(passage, record))
         if any(row in (form, f"{passage.label} {form}") for form in forms):
             return passage
     return None
 
 
-def _altered(passage: Passage) -> Finding:
+def _altered_passage_finding(passage: Passage) -> Finding:
     return finding("issuing.altered", name=passage.name, words=quoted(passage.words))
 
 
-def _described(correction: Correction) -> dict[str, str]:
+def _correction_params(correction: Correction) -> dict[str, str]:
     changes = shorten(changes_in_words(correction), MAX_QUOTED)
     return {"name": correction.passage.name, "changes": changes}
 
 
-def _added(record: Record, history: SessionHistory) -> list[str]:
+def _addition_sentences(record: Record, history: SessionHistory) -> list[str]:
     """Returns a sentence quoting each field that the secretary changed from its default.
 
     The recipients are quoted at greater length, as the page does not mark them as added.
     """
     sentences: list[str] = []
     for field in editable_texts(history, record.name):
-        written = record.texts.get(field.key, field.proposed)
-        words = " ".join(written.split())
-        if words and written != field.proposed:
-            longest = MAX_RECIPIENTS if field.key == "recipients" else MAX_QUOTED
-            sentences.append(phrase("issuing.added", words=shorten(words, longest)))
+        field_text = record.texts.get(field.key, field.proposed)
+        words = " ".join(field_text.split())
+        if words and field_text != field.proposed:
+            max_length = MAX_RECIPIENTS if field.key == "recipients" else MAX_QUOTED
+            sentences.append(phrase("issuing.added", words=shorten(words, max_length)))
     return sentences

@@ -33,14 +33,14 @@ from server.store.meeting import events
 from server.store.tables.documents import IssuedDocumentRow
 
 MAX_CACHED_SESSIONS = 8
-# By log head, so that each request need not replay the log.
+# Folded logs by the seq and hash of their last entry, so that not every request replays the log.
 _history_cache: dict[tuple[int, str], SessionHistory] = {}
 
 
 @dataclass(frozen=True, slots=True)
 class DocumentVersion:
     record: Record
-    row: IssuedDocumentRow | None  # None: it is in the sealed report, and nobody has signed it
+    row: IssuedDocumentRow | None  # None for an unsigned document of the sealed report
     blobs: Mapping[str, str]  # blob names by file format
     error: str = ""  # why the outbox has not sent it
 
@@ -53,12 +53,14 @@ class DocumentVersion:
 
 @dataclass(frozen=True, slots=True)
 class SessionDocuments:
+    """The drafts and versions of a session's documents, and the people who may sign them."""
+
     history: SessionHistory
     drafts: Mapping[str, IssuedDraftRow]
-    versions: Mapping[
-        str, list[DocumentVersion]
-    ]  # versions of each issued or issuable document, oldest first
-    accounts: Mapping[str, str]  # by pseudonym, also of former members who may still sign
+    # The versions of each issued or issuable document, oldest first.
+    versions: Mapping[str, list[DocumentVersion]]
+    # Account ids by pseudonym, including those of former members who may still sign.
+    accounts: Mapping[str, str]
     leaders: frozenset[str]  # pseudonyms of those who lead the cell today
     impediments: Mapping[str, Impediment]  # by pseudonym
     former: frozenset[str]  # pseudonyms of those who have left the cell
@@ -98,10 +100,11 @@ class SessionDocuments:
         return any(self.versions.get(name) == [] for name in IN_SEALED_REPORT)
 
     def may_be_written(self, name: str) -> bool:
-        possible = name in self.versions and name in _offered_names(self.history)
-        return possible and name not in IN_SEALED_REPORT and not self.awaits_sealed_report
+        is_offered = name in self.versions and name in _offered_names(self.history)
+        return is_offered and name not in IN_SEALED_REPORT and not self.awaits_sealed_report
 
     def person(self, account_id: str | None) -> str:
+        """Returns the account's pseudonym in this session, or "" if it is not in `accounts`."""
         return next(
             (person for person, account in self.accounts.items() if account == account_id), ""
         )
@@ -125,43 +128,27 @@ async def load_session_documents(services: CoreServices, session_id: str) -> Ses
     if head is None or head[0] == 0:
         raise NotFound
     if (history := _history_cache.get(head)) is None:
-        history = await in_thread_pool(
-            fold_history, await read(events.entries_after, session_id, 0)
-        )
+        entries = await read(events.entries_after, session_id, 0)
+        history = await in_thread_pool(fold_history, entries)
         _history_cache[history.state.seq, history.state.head] = history
-        for old in list(_history_cache)[:-MAX_CACHED_SESSIONS]:
-            del _history_cache[old]
-    return await read(_folder, history)
+        for old_head in list(_history_cache)[:-MAX_CACHED_SESSIONS]:
+            del _history_cache[old_head]
+    return await read(_read_session_documents, history)
 
 
 def _offered_names(history: SessionHistory) -> list[str]:
     return [name for name in issuable_names(history) if not exceeds_authority(history, name)]
 
 
-def _folder(conn: Connection, history: SessionHistory) -> SessionDocuments:
+def _read_session_documents(conn: Connection, history: SessionHistory) -> SessionDocuments:
     session_id = history.state.session
-    destroyed = DISPOSABLE_DOCUMENTS if disposals.destroyed(conn, session_id, "documents") else ()
-    versions: dict[str, list[DocumentVersion]] = {
-        name: [] for name in _offered_names(history) if name not in destroyed
-    }
-    errors = outbox.errors(conn, issuing.OUTBOX_KIND, session_id)
-    for row in issuing.versions(conn, issuing.OURS, session_id):
-        version = DocumentVersion.from_row(row, errors.get(row.sha256, ""))
-        if version.record.next_signer and exceeds_authority(history, row.name):
-            continue  # left unsigned before release 0.5.0; the archive dossier still has it
-        versions.setdefault(row.name, []).append(version)
-    for name in versions.keys() & IN_SEALED_REPORT:
-        signed = {version.record.version for version in versions[name]}
-        if (
-            reported_version := _sealed_version(conn, history, name)
-        ) and reported_version.record.version not in signed:
-            versions[name].append(reported_version)
+    versions = _read_versions(conn, history)
     roster = issuing.roster_of(conn, session_id)
     people = {row.person: row.account_id for row in roster if row.account_id and row.may_sign}
     former = frozenset(row.person for row in roster if row.left_reason)
     impediments = {row.person: reason for row in roster if (reason := _impediment(row))}
-    leading = accounts.leaders_of(conn, history.state.convened.cell_id)
-    leaders = frozenset(person for person, account in people.items() if account in leading)
+    leader_accounts = accounts.leaders_of(conn, history.state.convened.cell_id)
+    leaders = frozenset(person for person, account in people.items() if account in leader_accounts)
     drafts = issuing.drafts(conn, session_id)
     return SessionDocuments(
         history=history,
@@ -172,6 +159,29 @@ def _folder(conn: Connection, history: SessionHistory) -> SessionDocuments:
         impediments=impediments,
         former=former,
     )
+
+
+def _read_versions(conn: Connection, history: SessionHistory) -> dict[str, list[DocumentVersion]]:
+    """Returns each document's stored versions, and any unsigned one in the sealed report."""
+    session_id = history.state.session
+    destroyed_names = (
+        DISPOSABLE_DOCUMENTS if disposals.destroyed(conn, session_id, "documents") else ()
+    )
+    versions: dict[str, list[DocumentVersion]] = {
+        name: [] for name in _offered_names(history) if name not in destroyed_names
+    }
+    errors = outbox.errors(conn, issuing.OUTBOX_KIND, session_id)
+    for row in issuing.versions(conn, issuing.OURS, session_id):
+        version = DocumentVersion.from_row(row, errors.get(row.sha256, ""))
+        if version.record.next_signer and exceeds_authority(history, row.name):
+            continue  # left unsigned before release 0.5.0; the archive dossier still has it
+        versions.setdefault(row.name, []).append(version)
+    for name in versions.keys() & IN_SEALED_REPORT:
+        stored_numbers = {version.record.version for version in versions[name]}
+        reported_version = _sealed_version(conn, history, name)
+        if reported_version and reported_version.record.version not in stored_numbers:
+            versions[name].append(reported_version)
+    return versions
 
 
 def _impediment(signer: RosterSigner) -> Impediment | None:
@@ -188,23 +198,23 @@ def _sealed_version(conn: Connection, history: SessionHistory, name: str) -> Doc
     if pdf is None or page is None or not (state.report_sealed or state.corrections):
         return None
     version = 1
-    at = history.ended.ended_at
+    issued_at = history.ended.ended_at
     seq, head = source_log_head(history)
     if name == "addendum":
-        last = state.corrections[-1]
-        if state.report_sealed in ("", None, last.corrects):
+        correction = state.corrections[-1]
+        if state.report_sealed in ("", None, correction.corrects):
             return None
-        version = last.version
-        at = last.at
-        seq = last.seq
-        head = last.head
+        version = correction.version
+        issued_at = correction.at
+        seq = correction.seq
+        head = correction.head
     record = Record(
         session=state.session,
         name=name,
         version=version,
         title=recorded_title(history, name),
         number=dict(state.numbers).get(name),
-        issued_at=at,
+        issued_at=issued_at,
         seq=seq,
         head=head,
         texts={},
