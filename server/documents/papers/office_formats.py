@@ -16,6 +16,9 @@ MAX_CELLS = 300_000  # with a value, in all sheets
 _ZIP = b"PK\x03\x04"
 _OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
 _RTF = b"{\\rtf"
+_ZIP_DIRECTORY_ENTRY = b"PK\x01\x02"
+_ZIP_ENCRYPTED_FLAG = 1
+_XLS_RECORD_HEADER_BYTES = 4  # two for the record's type, then two for its length
 
 Kind = Literal["text", "sheets", "slides"]
 
@@ -75,15 +78,15 @@ def recognise(data: bytes) -> str:
 
 
 def _recognise_zip(data: bytes) -> str:
-    if data.count(b"PK\x01\x02") > MAX_PARTS:
+    if data.count(_ZIP_DIRECTORY_ENTRY) > MAX_PARTS:
         raise RejectedOffice("office_too_large")
     with zipfile.ZipFile(io.BytesIO(data)) as archive:
         parts = archive.infolist()
-        if any(part.flag_bits & 1 for part in parts):
+        if any(part.flag_bits & _ZIP_ENCRYPTED_FLAG for part in parts):
             raise RejectedOffice("office_locked")
         # No part is read beyond the size that it declares; one that has more fails its checksum.
-        xml = sum(part.file_size for part in parts if part.filename.endswith(".xml"))
-        if xml > MAX_XML or sum(part.file_size for part in parts) > MAX_UNPACKED:
+        xml_bytes = sum(part.file_size for part in parts if part.filename.endswith(".xml"))
+        if xml_bytes > MAX_XML or sum(part.file_size for part in parts) > MAX_UNPACKED:
             raise RejectedOffice("office_too_large")
         name = _zip_format(archive)
         if archive.testzip() is not None:
@@ -121,25 +124,34 @@ def _recognise_ole(data: bytes) -> str:
             return content
 
         if file.exists("EncryptedPackage"):  # DOCX, XLSX or PPTX with a password
-            name = ""
-            locked = True
-        elif file.exists("WordDocument"):
+            raise RejectedOffice("office_locked")
+        if file.exists("WordDocument"):
             name = "doc"
-            locked = bool(stream("WordDocument")[11] & 1)  # [MS-DOC] fEncrypted
+            is_locked = bool(stream("WordDocument")[11] & 1)  # [MS-DOC] fEncrypted
         elif file.exists("Workbook"):
-            book = stream("Workbook")
-            second = 4 + int.from_bytes(book[2:4], "little")
-            # [MS-XLS] FilePass follows the first record, or a WriteProtect after it.
-            records = book[second : second + 6].removeprefix(b"\x86\0\0\0")
             name = "xls"
-            locked = records.startswith(b"\x2f\0")
+            is_locked = _is_locked_workbook(stream("Workbook"))
         elif file.exists("PowerPoint Document"):
-            stream("PowerPoint Document")
-            # [MS-PPT] CurrentUserAtom.headerToken
+            stream("PowerPoint Document")  # raises if the stream is truncated
             name = "ppt"
-            locked = stream("Current User")[12:16] == b"\xdf\xc4\xd1\xf3"
+            # [MS-PPT] CurrentUserAtom.headerToken has this value in an encrypted file.
+            is_locked = stream("Current User")[12:16] == b"\xdf\xc4\xd1\xf3"
         else:
             raise RejectedOffice("office_not")
-    if locked:
+    if is_locked:
         raise RejectedOffice("office_locked")
     return name
+
+
+def _is_locked_workbook(workbook: bytes) -> bool:
+    """Whether an XLS stream has a FilePass record, which marks it as encrypted ([MS-XLS]).
+
+    That record follows the first record, either directly or after a WriteProtect record.
+    """
+    write_protect_record = b"\x86\0\0\0"
+    file_pass_type = b"\x2f\0"
+    first_record_length = int.from_bytes(workbook[2:_XLS_RECORD_HEADER_BYTES], "little")
+    second_record_offset = _XLS_RECORD_HEADER_BYTES + first_record_length
+    return workbook.startswith(
+        (file_pass_type, write_protect_record + file_pass_type), second_record_offset
+    )

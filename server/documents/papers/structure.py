@@ -14,11 +14,16 @@ from server.documents.papers.formatting import SMALL_PICTURE, unread
 from server.documents.papers.text import TextBlock, TextRun
 
 LONGEST_HEADING = 200  # characters
+_LONGEST_STYLED_HEADING = 2 * LONGEST_HEADING  # if the file itself marks it as a heading
+_DEEPEST_HEADING_LEVEL = 4
+_STAMP_LENGTH_LIMIT = 80  # a stamp has fewer characters than this
 Piece = tuple[str, bool]  # text, and whether it is bold
 SALUTATION = re.compile("kính g[ửở]i", re.I)
 
 _ROMAN = r"(?=[IVX])X{0,2}(?:IX|IV|V?I{0,3})"
-# A label and its level. A sum, a date, a range, a negative number or an initial is none.
+# The patterns of list labels, each with its usual level. In order, they match "II." or "A)",
+# "1.2.", "1.", "a)" or "(1)", a dash or bullet, and "+". They avoid matching an amount, a date,
+# a range, a negative number or the initial of a name.
 _LABELS = (
     (re.compile(rf"(?:{_ROMAN}|[A-EĐ])(?:[.)/]| ?[-–])(?= (?!\w\.))"), 1),
     (re.compile(r"\d{1,2}(?:\.\d{1,2})+(?:[.)/]|-)(?= )"), 2),
@@ -28,7 +33,8 @@ _LABELS = (
     (re.compile(r"[+○◦](?= |[^\W\d])"), 2),
 )
 _SECTION = re.compile(rf"(?:{_ROMAN}|[A-EĐ]) ?\W")
-# In small letters, these names also begin sentences and fill the cells of ordinary tables.
+# The lines of a letterhead or a signature block. The first two names count only in capitals,
+# because in small letters they also begin sentences and fill the cells of ordinary tables.
 _LETTERHEAD = re.compile(
     r"ĐẢNG CỘNG SẢN VIỆT NAM|ĐOÀN TNCS HỒ CHÍ MINH|(?i:đảng cộng sản việt nam\W*$"
     r"|cộng h(?:òa|oà) xã hội chủ nghĩa việt nam|nơi nhận ?:?$|t/m |tm\. )",
@@ -38,6 +44,7 @@ _STAMP = re.compile(
     r"|(?:thượng )?khẩn|bản (?:sao|chính)|(?:biểu mẫu|mẫu|biểu)(?: số)?:? \S*\d\S*(?: ?[-–] \S+)?"
     r")(?!\w))++\W*"
 )
+# The office of a signer, such as "BÍ THƯ" (secretary), or a prefix such as "K/T" (signing for).
 _SIGNER = re.compile(
     r"(?:K/?T|T/?L|Q)\b|(?:PHÓ )?(?:BÍ THƯ|CHỦ T|THƯ KÝ|NGƯỜI |TRƯỞNG |GIÁM ĐỐC|HIỆU TRƯỞNG)"
 )
@@ -72,9 +79,11 @@ def classified(content: Iterable[Paragraph | TextBlock]) -> Iterator[TextBlock]:
             continue
         runs = part.runs
         text = part.text.strip(f" {SMALL_PICTURE}")
-        if text.endswith((".", ";", ":")) or len(text) > LONGEST_HEADING:
-            in_body = in_body or not (part.aside or text.startswith("-"))
-        in_body = in_body and not (is_frame([text]) or _SIGNER.match(text))
+        is_sentence = text.endswith((".", ";", ":")) or len(text) > LONGEST_HEADING
+        if is_sentence and not part.aside and not text.startswith("-"):
+            in_body = True
+        if in_body and (is_frame([text]) or _SIGNER.match(text)):
+            in_body = False
         if SMALL_PICTURE in part.text:
             picture = unread("picture") if in_body and not part.aside else ""
             runs = tidy((run.text.replace(SMALL_PICTURE, picture), run.bold) for run in runs)
@@ -93,7 +102,11 @@ def classified(content: Iterable[Paragraph | TextBlock]) -> Iterator[TextBlock]:
 def is_stamp(text: str) -> bool:
     """Whether a box holds only a stamp such as DỰ THẢO, or a form's number."""
     words = " ".join(text.casefold().split())
-    return len(words) < 80 and any(map(str.isalpha, words)) and bool(_STAMP.fullmatch(words))
+    return (
+        len(words) < _STAMP_LENGTH_LIMIT
+        and any(map(str.isalpha, words))
+        and bool(_STAMP.fullmatch(words))
+    )
 
 
 def is_frame(cells: Iterable[str]) -> bool:
@@ -112,27 +125,33 @@ def label_of(text: str) -> tuple[str, int]:
 def tidy(pieces: Iterable[Piece]) -> list[TextRun]:
     """Merges pieces of equal boldness into runs, normalising Unicode and spaces."""
     runs: list[TextRun] = []
-    space = False
-    for bold, group in groupby(_whole_letters(pieces), lambda piece: piece[1]):
-        raw = "".join(text for text, _ in group)
-        text = one_line(raw.replace("\t", " "))
+    space_is_pending = False
+    for is_bold, group in groupby(_whole_letters(pieces), lambda piece: piece[1]):
+        raw_text = "".join(text for text, _ in group)
+        text = one_line(raw_text.replace("\t", " "))
         if text:
-            text = " " + text if runs and (space or raw[0].isspace()) else text
-            if runs and runs[-1].bold == bold:
+            # A space between two runs is stored at the start of the second.
+            if runs and (space_is_pending or raw_text[0].isspace()):
+                text = " " + text
+            if runs and runs[-1].bold == is_bold:
                 text = runs.pop().text + text
-            runs.append(TextRun(text=text, bold=bold))
-            space = False
-        space = space or raw[-1].isspace()
+            runs.append(TextRun(text=text, bold=is_bold))
+            space_is_pending = False
+        if raw_text[-1].isspace():
+            space_is_pending = True
     return runs
 
 
 def _whole_letters(pieces: Iterable[Piece]) -> Iterable[Piece]:
     """Gives a lone combining tone mark the boldness of the preceding letter."""
-    last = False
-    for text, bold in pieces:
-        if text:
-            last = last if unicodedata.combining(text[0]) and len(text) == 1 else bold
-            yield text, last
+    letter_is_bold = False
+    for text, is_bold in pieces:
+        if not text:
+            continue
+        is_lone_mark = len(text) == 1 and unicodedata.combining(text) != 0
+        if not is_lone_mark:
+            letter_is_bold = is_bold
+        yield text, letter_is_bold
 
 
 def text_block(
@@ -156,32 +175,42 @@ def text_block(
         return TextBlock(kind="paragraph", label=label, runs=runs, page=page, aside=True)
     if not label:
         label, depth = label_of(text)
-        runs = _after(runs, len(text) - len(text[len(label) :].lstrip()))
+        text_after_label = text[len(label) :].lstrip()
+        runs = _drop_leading_characters(runs, len(text) - len(text_after_label))
         text = "".join(run.text for run in runs)
     level = heading or _heading_level(label, text, runs, centred)
-    if level and len(text) <= 2 * LONGEST_HEADING:
-        return TextBlock(kind="heading", level=min(level, 4), label=label, runs=runs, page=page)
+    if level and len(text) <= _LONGEST_STYLED_HEADING:
+        level = min(level, _DEEPEST_HEADING_LEVEL)
+        return TextBlock(kind="heading", level=level, label=label, runs=runs, page=page)
     if label:
         return TextBlock(kind="item", level=max(depth, 1), label=label, runs=runs, page=page)
     return TextBlock(kind="paragraph", runs=runs, page=page)
 
 
-def _heading_level(label: str, text: str, runs: list[TextRun], centred: bool) -> int:
-    bold = all(run.bold for run in runs if any(map(str.isalnum, run.text)))
+def _heading_level(label: str, text: str, runs: list[TextRun], is_centred: bool) -> int:
+    """Infers the heading level of a line from its appearance; body text has level 0.
+
+    A centred line in capitals has level 1, and a section such as "II." has level 2. A bold line
+    numbered "1." has level 3, and one numbered "1.2." has level 4.
+    """
+    is_bold = all(run.bold for run in runs if any(map(str.isalnum, run.text)))
     if len(text) > LONGEST_HEADING or not any(map(str.isalpha, text)):
         return 0
     if _SECTION.fullmatch(label):
-        return 2 if bold or text.isupper() else 0
-    if label:
-        numbered = label[0].isdigit() and bold and not text.endswith((".", ";", ","))
-        return 2 + label_of(f"{label} a")[1] if numbered else 0
-    return 1 if centred and text.isupper() else 0
+        return 2 if is_bold or text.isupper() else 0
+    if not label:
+        return 1 if is_centred and text.isupper() else 0
+    is_numbered_heading = label[0].isdigit() and is_bold and not text.endswith((".", ";", ","))
+    if not is_numbered_heading:
+        return 0
+    _, label_level = label_of(f"{label} a")  # a label is recognised only if text follows it
+    return 2 + label_level
 
 
-def _after(runs: list[TextRun], count: int) -> list[TextRun]:
-    rest = []
+def _drop_leading_characters(runs: list[TextRun], count: int) -> list[TextRun]:
+    remaining_runs = []
     for run in runs:
         if len(run.text) > count:
-            rest.append(TextRun(text=run.text[count:], bold=run.bold))
+            remaining_runs.append(TextRun(text=run.text[count:], bold=run.bold))
         count = max(0, count - len(run.text))
-    return rest
+    return remaining_runs

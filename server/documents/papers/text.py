@@ -15,7 +15,7 @@ MAX_GRID = 600_000  # rows times columns of one table
 
 BlockKind = Literal["heading", "paragraph", "item", "table"]
 TextSource = Literal["document", "pdf", "ocr", "none"]
-_ALL_SENT = ConfigDict(json_schema_serialization_defaults_required=True)
+_DEFAULTS_REQUIRED_IN_SCHEMA = ConfigDict(json_schema_serialization_defaults_required=True)
 
 
 class UnreadableText(Exception):
@@ -46,7 +46,7 @@ class Doubt(Model):
 
 
 class TextBlock(Model):
-    model_config = _ALL_SENT
+    model_config = _DEFAULTS_REQUIRED_IN_SCHEMA
 
     kind: BlockKind
     level: int = 0  # of a heading or an item, from 1
@@ -62,7 +62,7 @@ class TextBlock(Model):
     def text(self) -> str:
         """The block's plain text without its list label. A table has one line per row."""
         if self.kind == "table":
-            return "\n".join("; ".join(c.text for c in row if c.text) for row in self.rows)
+            return "\n".join(_row_text(row) for row in self.rows)
         return "".join(run.text for run in self.runs)
 
     @property
@@ -71,7 +71,7 @@ class TextBlock(Model):
 
 
 class PaperText(Model):
-    model_config = _ALL_SENT
+    model_config = _DEFAULTS_REQUIRED_IN_SCHEMA
 
     source: TextSource  # "ocr" if any page was read by machine
     blocks: list[TextBlock] = Field(default_factory=list)
@@ -82,27 +82,39 @@ class PaperText(Model):
 
 def within_limits(source: TextSource, blocks: Iterable[TextBlock]) -> PaperText:
     """Builds a PaperText from the blocks, truncated at the size limits."""
-    kept: list[TextBlock] = []
+    fitting_blocks: list[TextBlock] = []
     characters = 0
     for block in blocks:
-        room = MAX_CHARACTERS - characters
+        characters_left = MAX_CHARACTERS - characters
         characters += len(block.text) + len(block.label) + sum(map(len, block.rows))
-        if len(kept) == MAX_BLOCKS or characters > MAX_CHARACTERS:
-            if len(kept) < MAX_BLOCKS and (rows := _first_rows(block.rows, room)):
-                kept.append(block.model_copy(update={"rows": rows}))
-            return PaperText(source=source if kept else "none", blocks=kept, cut=True)
-        kept.append(block)
-    return PaperText(source=source if kept else "none", blocks=kept)
+        if len(fitting_blocks) == MAX_BLOCKS or characters > MAX_CHARACTERS:
+            if len(fitting_blocks) < MAX_BLOCKS and (
+                rows := _first_rows(block.rows, characters_left)
+            ):
+                fitting_blocks.append(block.model_copy(update={"rows": rows}))
+            return PaperText(
+                source=source if fitting_blocks else "none", blocks=fitting_blocks, cut=True
+            )
+        fitting_blocks.append(block)
+    return PaperText(source=source if fitting_blocks else "none", blocks=fitting_blocks)
 
 
-def _first_rows(rows: list[list[TextCell]], room: int) -> list[list[TextCell]]:
-    """The rows that fit in `room` characters. Merged cells end with the last of them."""
-    sizes = (1 + len(row) + len("; ".join(c.text for c in row if c.text)) for row in rows)
-    count = sum(total <= room for total in accumulate(sizes))
+def _row_text(row: list[TextCell]) -> str:
+    return "; ".join(cell.text for cell in row if cell.text)
+
+
+def _first_rows(rows: list[list[TextCell]], max_characters: int) -> list[list[TextCell]]:
+    """Returns the rows that fit, with merged cells shortened to end at the last of them."""
+    sizes = (1 + len(row) + len(_row_text(row)) for row in rows)
+    row_count = sum(total <= max_characters for total in accumulate(sizes))
     return [
-        [c if y + c.rows <= count else c.model_copy(update={"rows": count - y}) for c in row]
-        for y, row in enumerate(rows[:count])
+        [_limit_row_span(cell, row_count - row_index) for cell in row]
+        for row_index, row in enumerate(rows[:row_count])
     ]
+
+
+def _limit_row_span(cell: TextCell, max_rows: int) -> TextCell:
+    return cell if cell.rows <= max_rows else cell.model_copy(update={"rows": max_rows})
 
 
 @dataclass(frozen=True, slots=True)
@@ -127,13 +139,13 @@ def full_rows(rows: Sequence[Sequence[TextCell]]) -> list[list[GridCell]]:
         for cell in cells:
             while column in grid[top]:
                 column += 1
-            placed = GridCell(cell.text, top, column, cell.bold)
+            grid_cell = GridCell(cell.text, top, column, cell.bold)
             end = column + max(cell.columns, 1)
             if end * len(rows) > MAX_GRID:
                 raise UnreadableText
             while column < end and column not in grid[top]:
                 for row in grid[top : top + max(cell.rows, 1)]:
-                    row[column] = placed
+                    row[column] = grid_cell
                 column += 1
             width = max(width, column)
     return [[row.get(x) or GridCell("", y, x) for x in range(width)] for y, row in enumerate(grid)]

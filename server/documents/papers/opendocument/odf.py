@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable, Iterator
 from functools import cache
-from typing import Any, TypeAlias
+from typing import Any, NamedTuple, TypeAlias
 
 from server.base.symbol_fonts import symbols
 from server.base.user_text import paragraphs
@@ -24,13 +24,14 @@ NAMESPACES = {
     "loext": "urn:org:documentfoundation:names:experimental:office:xmlns:loext:1.0",
 }
 _CENTIMETRES = {"cm": 1.0, "mm": 0.1, "in": 2.54, "pt": 2.54 / 72}
-_PRIVATE = re.compile("[\uf020-\uf0ff]+")
-_SANS = re.compile("arial|helve|avant|avo", re.IGNORECASE)
+_SYMBOL_FONT_CHARACTERS = re.compile("[\uf020-\uf0ff]+")
+_SANS_SERIF_NAME = re.compile("arial|helve|avant|avo", re.IGNORECASE)
 
 
 @cache
-def name(prefixed: str) -> str:
-    prefix, _, local = prefixed.partition(":")
+def name(prefixed_name: str) -> str:
+    """Converts a name such as "text:p" to the form that lxml uses, "{namespace}p"."""
+    prefix, _, local = prefixed_name.partition(":")
     return f"{{{NAMESPACES[prefix]}}}{local}"
 
 
@@ -39,6 +40,7 @@ def find(element: Element, path: str) -> list[Element]:
 
 
 def centimetres(length: str | None) -> float:
+    """Converts a length such as "12pt" to centimetres. A missing or unknown length is 0."""
     match = re.fullmatch(r"(-?[\d.]+)(cm|mm|in|pt)", length or "")
     return float(match[1]) * _CENTIMETRES[match[2]] if match else 0.0
 
@@ -46,11 +48,11 @@ def centimetres(length: str | None) -> float:
 def remove(element: Element) -> None:
     """Removes an XML element but keeps the text that follows it."""
     parent = element.getparent()
-    before = element.getprevious()
+    previous_sibling = element.getprevious()
     if parent is None:
         return
-    if element.tail and before is not None:
-        before.tail = (before.tail or "") + element.tail
+    if element.tail and previous_sibling is not None:
+        previous_sibling.tail = (previous_sibling.tail or "") + element.tail
     elif element.tail:
         parent.text = (parent.text or "") + element.tail
     parent.remove(element)
@@ -65,7 +67,9 @@ class Styles:
             for style in find(root, "*/style:style | */style:default-style")
         }
         self._values: dict[tuple[str, str | None, str], str | None] = {}
-        self._lists = {s.get(name("style:name")): s for s in root.iter(name("text:list-style"))}
+        self._lists = {
+            style.get(name("style:name")): style for style in root.iter(name("text:list-style"))
+        }
         self._faces = {
             face.get(name("style:name")): face.get(name("svg:font-family"), "")
             for face in find(root, "office:font-face-decls/style:font-face")
@@ -94,16 +98,25 @@ class Styles:
         """Returns a style's own or inherited attribute; without a name, the default style's."""
         key = (family, style_name, attribute)
         if key not in self._values:
-            self._values[key] = None  # a style may be its own ancestor
-            if (style := self.style(family, style_name)) is not None:
-                own = next((v for part in style if (v := part.get(name(attribute)))), None)
-                parent = style.get(name("style:parent-style-name"))
-                self._values[key] = own or (parent and self.value(family, parent, attribute))
+            # Storing None first ends the recursion if a style is its own ancestor.
+            self._values[key] = None
+            self._values[key] = self._look_up(family, style_name, attribute)
         return self._values[key]
+
+    def _look_up(self, family: str, style_name: str | None, attribute: str) -> str | None:
+        style = self.style(family, style_name)
+        if style is None:
+            return None
+        for properties in style:
+            own_value: str | None = properties.get(name(attribute))
+            if own_value:
+                return own_value
+        parent_name: str | None = style.get(name("style:parent-style-name"))
+        return parent_name and self.value(family, parent_name, attribute)
 
     def of(self, element: Element, attribute: str) -> str | None:
         """Returns the attribute's value in the element's own style."""
-        for family, reference in _REFERENCES.get(element.tag, _SHAPE):
+        for family, reference in _STYLE_REFERENCES.get(element.tag, _SHAPE_STYLE_REFERENCES):
             style_name = element.get(name(reference))
             if style_name and (value := self.value(family, style_name, attribute)):
                 return value
@@ -117,8 +130,12 @@ class Styles:
         return None
 
 
-_SHAPE = (("graphic", "draw:style-name"), ("presentation", "presentation:style-name"))
-_REFERENCES = {
+# For each kind of element: its style family, and the attribute that names its style.
+_SHAPE_STYLE_REFERENCES = (
+    ("graphic", "draw:style-name"),
+    ("presentation", "presentation:style-name"),
+)
+_STYLE_REFERENCES = {
     name(tag): ((family, reference),)
     for tag, family, reference in (
         ("text:p", "paragraph", "text:style-name"),
@@ -141,15 +158,23 @@ def is_inline(element: Element) -> bool:
     return tag.startswith(name("text:")) and tag != name("text:note")
 
 
-def pieces(paragraph: Element) -> Iterator[tuple[Element, str, Element]]:
-    """Yields a paragraph's text pieces as (node, "text" or "tail", styling element)."""
+class TextSlot(NamedTuple):
+    """A place in the XML tree that holds a piece of a paragraph's text."""
+
+    node: Element
+    attribute: str  # "text" for the text inside the node, "tail" for the text after it
+    styling_element: Element  # the element whose style applies to the text
+
+
+def pieces(paragraph: Element) -> Iterator[TextSlot]:
+    """Yields the places that hold a paragraph's text, in reading order."""
     if paragraph.text:
-        yield paragraph, "text", paragraph
+        yield TextSlot(paragraph, "text", paragraph)
     for child in paragraph:
         if is_inline(child):
             yield from pieces(child)
         if child.tail:
-            yield child, "tail", paragraph
+            yield TextSlot(child, "tail", paragraph)
 
 
 def lines_of(elements: Iterable[Element], styles: Styles) -> str:
@@ -159,18 +184,20 @@ def lines_of(elements: Iterable[Element], styles: Styles) -> str:
 
 
 def _runs(element: Element, styles: Styles) -> Iterator[Formatted]:
-    struck = styles.inherited(element, "style:text-line-through-style") not in (None, "none")
+    is_struck = styles.inherited(element, "style:text-line-through-style") not in (None, "none")
     position = _position(styles.inherited(element, "style:text-position") or "")
 
     def run(text: str) -> Formatted:
-        text = _PRIVATE.sub(lambda signs: symbols(signs[0], styles.font(element)), text)
-        return Formatted(text, struck=struck, position=position)
+        text = _SYMBOL_FONT_CHARACTERS.sub(
+            lambda signs: symbols(signs[0], styles.font(element)), text
+        )
+        return Formatted(text, struck=is_struck, position=position)
 
     if element.text:
         yield run(element.text)
     for child in element:
         if child.tag in _SPACES:
-            yield Formatted(_SPACES[child.tag], struck=struck)
+            yield Formatted(_SPACES[child.tag], struck=is_struck)
         elif is_inline(child):
             yield from _runs(child, styles)
         if child.tail:
@@ -185,36 +212,57 @@ def _position(value: str) -> Position:
 
 
 def text_of(paragraph: Element) -> str:
-    inner = (
-        (_SPACES.get(child.tag) or (text_of(child) if is_inline(child) else ""), child.tail or "")
-        for child in paragraph
-    )
-    return (paragraph.text or "") + "".join(text + tail for text, tail in inner)
+    """Returns a paragraph's plain text, without the text of its frames and footnotes."""
+    texts = [paragraph.text or ""]
+    for child in paragraph:
+        if child.tag in _SPACES:
+            texts.append(_SPACES[child.tag])
+        elif is_inline(child):
+            texts.append(text_of(child))
+        texts.append(child.tail or "")
+    return "".join(texts)
 
 
-def _gap(node: Element, place: str) -> str:
+def _leading_space(slot: TextSlot) -> str:
     """Returns a space for a piece that follows a tab or a line break, where a new word begins."""
-    before = node if place == "tail" else node.getprevious()
-    follows = before is not None and before.tag in _SPACES and (before is node or not before.tail)
-    return " " if follows else ""
+    if slot.attribute == "tail":
+        return " " if slot.node.tag in _SPACES else ""
+    sibling = slot.node.getprevious()
+    follows_space = sibling is not None and sibling.tag in _SPACES and not sibling.tail
+    return " " if follows_space else ""
 
 
 def convert_fonts(root: Element) -> None:
     """Converts text typed in the legacy fonts (.VnTime, VNI-Times) to Unicode."""
+    _convert_legacy_text(root)
+    _replace_legacy_font_names(root)
+
+
+def _convert_legacy_text(root: Element) -> None:
     styles = Styles(root)
-    named = any(map(legacy_font, find(root, "//@svg:font-family | //@fo:font-family")))
-    found = [
-        [(node, place, styles.font(owner) if named else "") for node, place, owner in pieces(p)]
-        for p in root.iter(*PARAGRAPHS)
-        if named or not text_of(p).isascii()
+    names_legacy_font = any(map(legacy_font, find(root, "//@svg:font-family | //@fo:font-family")))
+
+    def text_and_font(slot: TextSlot) -> tuple[str, str]:
+        font = styles.font(slot.styling_element) if names_legacy_font else ""
+        return _leading_space(slot) + getattr(slot.node, slot.attribute), font
+
+    slots_by_paragraph = [
+        list(pieces(paragraph))
+        for paragraph in root.iter(*PARAGRAPHS)
+        if names_legacy_font or not text_of(paragraph).isascii()
     ]
-    old = [[(_gap(n, place) + getattr(n, place), font) for n, place, font in p] for p in found]
-    unnamed = unnamed_font(old)
-    for places, runs in zip(found, old, strict=True):
-        for (node, place, _), text in zip(places, unicode_runs(runs, unnamed), strict=True):
-            setattr(node, place, text.removeprefix(_gap(node, place)))
+    runs_by_paragraph = [list(map(text_and_font, slots)) for slots in slots_by_paragraph]
+    guessed_font = unnamed_font(runs_by_paragraph)
+    for slots, runs in zip(slots_by_paragraph, runs_by_paragraph, strict=True):
+        for slot, text in zip(slots, unicode_runs(runs, guessed_font), strict=True):
+            setattr(slot.node, slot.attribute, text.removeprefix(_leading_space(slot)))
+
+
+def _replace_legacy_font_names(root: Element) -> None:
     for attribute in ("svg:font-family", "fo:font-family"):
         for element in find(root, f"//*[@{attribute}]"):
-            if legacy_font(face := element.get(name(attribute))):
-                element.set(name(attribute), "Arial" if _SANS.search(face) else "Times New Roman")
+            face = element.get(name(attribute))
+            if legacy_font(face):
+                unicode_face = "Arial" if _SANS_SERIF_NAME.search(face) else "Times New Roman"
+                element.set(name(attribute), unicode_face)
                 element.attrib.pop(name("style:font-charset"), None)

@@ -27,7 +27,7 @@ Omission = Literal[
     "notes",
     "links",
 ]
-_REPORTED: dict[Omission, str] = {
+_XPATH_BY_OMISSION: dict[Omission, str] = {
     "comments": "//office:annotation | //officeooo:annotation",
     "deletions": "//text:deletion | //table:tracked-changes[*]",
     "hidden_text": "//text:section[@text:display='none' or @text:is-hidden='true']"
@@ -39,9 +39,10 @@ _REPORTED: dict[Omission, str] = {
     "links": "//draw:image[@xlink:href != ''] | //draw:object[@xlink:href != '']"
     " | //draw:plugin | //draw:floating-frame | //draw:applet | //text:section-source",
 }
-# Records of who changed what, code, sources of data that is also in the file, and the descriptions
-# of pictures, which are often paths on the author's computer.
-_UNREPORTED = """
+# These are removed without being reported: records of who changed what, scripts, sources of data
+# that is also in the file, and descriptions of pictures, which are often paths on the author's
+# computer.
+_SILENTLY_REMOVED_TAGS = """
     office:meta office:scripts office:event-listeners text:script office:annotation-end
     text:tracked-changes text:change text:change-start text:change-end table:tracked-changes
     presentation:notes office:dde-source text:dde-connection-decls table:dde-links
@@ -52,9 +53,11 @@ _METADATA_FIELDS = """
     text:title text:subject text:description text:keywords text:user-defined text:initial-creator
     text:creator text:author-name text:creation-date text:modification-date text:dde-connection
 """
-_START = name("text:change-start")
-_END = name("text:change-end")
-_GRID = tuple(name(f"table:{tag}") for tag in ("table-column", "table-cell", "covered-table-cell"))
+_CHANGE_START = name("text:change-start")
+_CHANGE_END = name("text:change-end")
+_TABLE_GRID_TAGS = tuple(
+    name(f"table:{tag}") for tag in ("table-column", "table-cell", "covered-table-cell")
+)
 
 
 def clean(root: Element) -> set[Omission]:
@@ -63,30 +66,30 @@ def clean(root: Element) -> set[Omission]:
     Hidden spreadsheet cells are left to `odf_sheets`.
     """
     styles = Styles(root)
-    matches = {omission: find(root, path) for omission, path in _REPORTED.items()}
-    omitted = {omission for omission, elements in matches.items() if elements}
+    matches = {omission: find(root, path) for omission, path in _XPATH_BY_OMISSION.items()}
+    omissions = {omission for omission, elements in matches.items() if elements}
     remove_deleted_text(root)
     for element in chain(*matches.values()):
         remove(element)
-    for element in list(root.iter(*map(name, _UNREPORTED.split()))):
+    for element in list(root.iter(*map(name, _SILENTLY_REMOVED_TAGS.split()))):
         remove(element)
     local_links = find(root, "//text:a[not(starts-with(@xlink:href, 'http'))]")
     for element in (*root.iter(*map(name, _METADATA_FIELDS.split())), *local_links):
         element.tag = name("text:span")
         element.attrib.clear()
     for omission, element in list(_hidden_by_style(root, styles)):
-        omitted.add(omission)
+        omissions.add(omission)
         remove(element)
     for paragraph in list(root.iter(*PARAGRAPHS)):
         if _remove_hidden_text(paragraph, styles):
-            omitted.add("hidden_text")
-    return omitted
+            omissions.add("hidden_text")
+    return omissions
 
 
 def _hidden_by_style(root: Element, styles: Styles) -> Iterator[tuple[Omission, Element]]:
     for row in find(root, "office:body/office:text//table:table-row"):
-        tracked = styles.of(row, "loext:text-changes-only") == "false"
-        if tracked and not find(row, "self::*[normalize-space()]"):
+        is_tracked = styles.of(row, "loext:text-changes-only") == "false"
+        if is_tracked and not find(row, "self::*[normalize-space()]"):
             yield "deletions", row
     for frame in root.iter(name("draw:frame")):
         if styles.of(frame, "style:print-content") == "false":
@@ -95,10 +98,10 @@ def _hidden_by_style(root: Element, styles: Styles) -> Iterator[tuple[Omission, 
         if styles.of(slide, "presentation:visibility") == "hidden":
             yield "hidden_slides", slide
         else:
-            yield from (("hidden_text", shape) for shape in _beside_slide(root, slide))
+            yield from (("hidden_text", shape) for shape in _shapes_outside_slide(root, slide))
 
 
-def _beside_slide(root: Element, slide: Element) -> Iterator[Element]:
+def _shapes_outside_slide(root: Element, slide: Element) -> Iterator[Element]:
     layouts = "*/style:page-layout[@style:name=//style:master-page/@style:page-layout-name]/*"
     sizes = find(root, layouts)
     for shape in slide:
@@ -106,68 +109,81 @@ def _beside_slide(root: Element, slide: Element) -> Iterator[Element]:
             ("svg:x", "svg:width", "fo:page-width"),
             ("svg:y", "svg:height", "fo:page-height"),
         ):
-            at = centimetres(shape.get(name(start)))
-            edge = max((centimetres(size.get(name(extent))) for size in sizes), default=0)
-            if 0 < edge < at or at + centimetres(shape.get(name(length))) < 0:
+            position = centimetres(shape.get(name(start)))
+            slide_edge = max((centimetres(size.get(name(extent))) for size in sizes), default=0)
+            starts_after_slide = 0 < slide_edge < position
+            if starts_after_slide or position + centimetres(shape.get(name(length))) < 0:
                 yield shape
                 break
 
 
 def _remove_hidden_text(paragraph: Element, styles: Styles) -> bool:
-    def hidden(element: Element) -> bool:
+    """Removes a paragraph's hidden content, and returns whether any was more than white space."""
+
+    def is_hidden(element: Element) -> bool:
         return styles.inherited(element, "text:display") == "none"
 
-    removed = False
-    for node, place, owner in pieces(paragraph):
-        if hidden(owner):
-            removed = removed or bool(getattr(node, place).strip())
-            setattr(node, place, "")
+    has_removed_content = False
+    for slot in pieces(paragraph):
+        if is_hidden(slot.styling_element):
+            if getattr(slot.node, slot.attribute).strip():
+                has_removed_content = True
+            setattr(slot.node, slot.attribute, "")
     for element in find(paragraph, ".//text:note | .//draw:*[@text:anchor-type='as-char']"):
-        if hidden(element):
-            removed = True
+        if is_hidden(element):
+            has_removed_content = True
             remove(element)
-    return removed
+    return has_removed_content
 
 
 def remove_deleted_text(root: Element) -> None:
-    """Accepts tracked deletions, which LibreOffice leaves in place between two marks."""
+    """Accepts tracked deletions, which LibreOffice leaves in place between two marks.
+
+    The marks may be in different paragraphs or cells. So the tree is walked in document order,
+    and content is dropped while a deletion has started and not yet ended. The cells and columns
+    of a partly deleted table are only emptied. A paragraph whose end is deleted is joined to
+    the next one.
+    """
     deletions = set(find(root, "//text:changed-region[text:deletion]/@text:id"))
     if not deletions:
         return
-    inside: set[str] = set()
-    unended: list[Element] = []  # paragraphs whose end is deleted
+    open_deletions: set[str] = set()
+    paragraphs_to_join: list[Element] = []  # paragraphs whose end is deleted
 
     def walk(element: Element) -> None:
-        if inside:
+        if open_deletions:
             element.text = None
         for child in list(element):
             change = child.get(name("text:change-id"))
-            marked = next(child.iter(_START, _END), None) is not None
+            contains_mark = next(child.iter(_CHANGE_START, _CHANGE_END), None) is not None
             if change in deletions:
-                (inside.add if child.tag == _START else inside.discard)(change)
-            elif inside and not marked and child.tag not in _GRID:
+                if child.tag == _CHANGE_START:
+                    open_deletions.add(change)
+                else:
+                    open_deletions.discard(change)
+            elif open_deletions and not contains_mark and child.tag not in _TABLE_GRID_TAGS:
                 element.remove(child)
-            elif inside or marked:
+            elif open_deletions or contains_mark:
                 walk(child)
-            if inside:
+            if open_deletions:
                 child.tail = None
-        if inside and element.tag in PARAGRAPHS:
-            unended.append(element)
+        if open_deletions and element.tag in PARAGRAPHS:
+            paragraphs_to_join.append(element)
 
     walk(root)
-    for paragraph in reversed(unended):
+    for paragraph in reversed(paragraphs_to_join):
         _join_next(paragraph)
 
 
 def _join_next(paragraph: Element) -> None:
-    following = paragraph.getnext()
+    next_element = paragraph.getnext()
     parent = paragraph.getparent()
     if not text_of(paragraph) and not find(paragraph, ".//draw:*"):
         remove(paragraph)
         if parent.tag == name("text:list-item") and len(parent) == 0:
             remove(parent)
-    elif following is not None and following.tag in PARAGRAPHS:
-        following.tag = name("text:span")
-        following.tail = None
-        following.attrib.clear()
-        paragraph.append(following)
+    elif next_element is not None and next_element.tag in PARAGRAPHS:
+        next_element.tag = name("text:span")
+        next_element.tail = None
+        next_element.attrib.clear()
+        paragraph.append(next_element)

@@ -8,8 +8,11 @@ from server.documents.papers.office_check import CellPlace, Listed
 from server.documents.papers.opendocument.odf import PARAGRAPHS, Element, Styles, find, name
 from server.documents.papers.opendocument.odf_sheets import Sheet
 
-_TABLE, _ROW, _CELL = (name(f"table:{tag}") for tag in ("table", "table-row", "table-cell"))
-# A chart holds its data, which may come from hidden cells. Page numbers change in a conversion.
+_TABLE = name("table:table")
+_ROW = name("table:table-row")
+_CELL = name("table:table-cell")
+# Charts are not listed because they hold their data, which may come from hidden cells. Page
+# numbers are not listed because they change in a conversion.
 _UNLISTED = {
     name(tag)
     for tag in ("draw:object", "table:covered-table-cell", "text:page-number", "text:page-count")
@@ -23,21 +26,28 @@ def odf_listing(root: Element, only: list[Sheet] | None = None) -> list[Listed]:
     styles = Styles(root)
     listing = []
     places = dict(_places(root))
-    parts = find(root, "office:body/office:text | office:body/*/draw:page") or find(
-        root, "office:body/*/table:table"
-    )
-    allowed = {(s.name, c.rows.start, c.columns.start) for s in only or () for c in s.cells}
+    parts = find(root, "office:body/office:text | office:body/*/draw:page")
+    if not parts:
+        parts = find(root, "office:body/*/table:table")
+    quotable_cells = {
+        (sheet.name, sheet_cell.rows.start, sheet_cell.columns.start)
+        for sheet in only or ()
+        for sheet_cell in sheet.cells
+    }
     for number, part in enumerate(parts, 1):
         if styles.of(part, "table:display") == "false":
             continue
         page = number if part.tag == name("draw:page") else None
         for paragraph in _paragraphs(part):
             cell = places.get(paragraph.getparent())
-            key = cell and (part.get(name("table:name")), cell.row, cell.column)
-            # A shape on a sheet may lie outside the print area.
-            if part.tag != _TABLE or (cell and (only is None or key in allowed)):
-                text = "".join(text for text, _ in written_out(_runs(paragraph, styles)))
-                listing.append(Listed(text, cell, page))
+            if part.tag == _TABLE:
+                if not cell:
+                    continue  # a shape on a sheet may lie outside the print area
+                cell_key = (part.get(name("table:name")), cell.row, cell.column)
+                if only is not None and cell_key not in quotable_cells:
+                    continue
+            text = "".join(text for text, _ in written_out(_runs(paragraph, styles)))
+            listing.append(Listed(text, cell, page))
     return listing
 
 
@@ -51,31 +61,38 @@ def _paragraphs(parent: Element) -> Iterator[Element]:
 
 
 def _runs(element: Element, styles: Styles) -> Iterator[Formatted]:
-    struck = styles.inherited(element, "style:text-line-through-style") not in (None, "none")
+    is_struck = styles.inherited(element, "style:text-line-through-style") not in (None, "none")
     shift = styles.inherited(element, "style:text-position") or "0"
-    moved: Position = "lowered" if shift.startswith(("sub", "-")) else "raised"
-    position: Position = "normal" if shift.startswith("0") else moved
+    shift_direction: Position = "lowered" if shift.startswith(("sub", "-")) else "raised"
+    position: Position = "normal" if shift.startswith("0") else shift_direction
     font = styles.font(element)
-    yield Formatted(symbols(element.text or "", font), False, struck, position)
+    yield Formatted(symbols(element.text or "", font), struck=is_struck, position=position)
     for child in element:
         if child.tag in _SPACES or child.tag in _UNLISTED:
-            yield Formatted(" ", struck=struck)
+            yield Formatted(" ", struck=is_struck)
         elif not child.tag.startswith(name("draw:")):
             yield from _runs(child, styles)
-        yield Formatted(symbols(child.tail or "", font), False, struck, position)
+        yield Formatted(symbols(child.tail or "", font), struck=is_struck, position=position)
 
 
 def _places(root: Element) -> Iterator[tuple[Element, CellPlace]]:
-    def times(element: Element, what: str) -> int:
-        return int(element.get(name(f"table:number-{what}"), 1))
-
-    for number, table in enumerate(root.iter(_TABLE)):
-        y = 0
-        for row in (r for r in table.iter(_ROW) if next(r.iterancestors(_TABLE)) is table):
-            x = 0
+    """Yields each table cell that has content, with its place in its table."""
+    for table_index, table in enumerate(root.iter(_TABLE)):
+        row_index = 0
+        for row in table.iter(_ROW):
+            if next(row.iterancestors(_TABLE)) is not table:
+                continue  # the row belongs to a nested table
+            column_index = 0
             for cell in row:
                 if cell.tag == _CELL and len(cell):
-                    spans = times(cell, "rows-spanned"), times(cell, "columns-spanned")
-                    yield cell, CellPlace(number, y, x, *spans)
-                x += times(cell, "columns-repeated")
-            y += times(row, "rows-repeated")
+                    row_span = _count(cell, "rows-spanned")
+                    column_span = _count(cell, "columns-spanned")
+                    place = CellPlace(table_index, row_index, column_index, row_span, column_span)
+                    yield cell, place
+                column_index += _count(cell, "columns-repeated")
+            row_index += _count(row, "rows-repeated")
+
+
+def _count(element: Element, attribute_suffix: str) -> int:
+    """Reads an attribute such as `table:number-rows-spanned`, whose default is 1."""
+    return int(element.get(name(f"table:number-{attribute_suffix}"), 1))

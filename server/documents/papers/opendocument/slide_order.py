@@ -4,10 +4,13 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import chain
 
-OVERLAP = 0.2  # of a shape's side, by which it may reach into its neighbour
+# A shape may reach into its neighbour by this fraction of its side, but by at most MAX_OVERLAP.
+OVERLAP = 0.2
 MAX_OVERLAP = 0.6  # cm
 SIMILAR = 1.5  # the largest ratio of heights that count as equal
-MAX_SHAPES = 300  # more are read from top to bottom
+MAX_SHAPES = 300  # a slide with more shapes is simply read from top to bottom
+_LABEL_WIDTH_RATIO = 2  # a first column holds labels if the second is over this many times as wide
+_MIN_ALTERNATING_ROWS = 4  # two rows of headings, each followed by a row of texts
 
 
 @dataclass(frozen=True, slots=True, order=True)
@@ -33,9 +36,10 @@ def reading_order(boxes: Sequence[Box]) -> Iterator[Box | Rows]:
             yield from sorted(columns[0], key=lambda box: (round(box.top), box.left))
         elif _is_grid(rows, columns):
             yield [sorted(row, key=lambda box: box.left) for row in rows]
-        elif len(rows) > 3 and _similar(rows[::2]) and _similar(rows[1::2]) and not _similar(rows):
-            for at in range(0, len(rows), 2):  # several rows of headings with their texts
-                yield from reading_order(list(chain(*rows[at : at + 2])))
+        elif _alternates_headings_and_texts(rows):
+            for heading_index in range(0, len(rows), 2):
+                row_pair = rows[heading_index : heading_index + 2]
+                yield from reading_order(list(chain(*row_pair)))
         else:
             for column in columns:
                 yield from reading_order(column)
@@ -50,12 +54,12 @@ def _split(boxes: Sequence[Box], *, across: bool) -> Rows:
         return start + margin, start + length - margin
 
     groups: Rows = []
-    edge = float("-inf")
+    group_end = float("-inf")
     for (start, end), box in sorted((extent(box), box) for box in boxes):
-        if start > edge:
+        if start > group_end:
             groups.append([])
         groups[-1].append(box)
-        edge = max(edge, end)
+        group_end = max(group_end, end)
     return groups
 
 
@@ -63,8 +67,9 @@ def _sections(rows: Rows) -> list[Rows]:
     """Groups consecutive rows that share their columns."""
     sections: list[Rows] = []
     for row in rows:
-        above = list(chain(*sections[-1])) if sections else []
-        if 1 < len(_split(above, across=True)) <= len(_split(above + row, across=True)):
+        section_boxes = list(chain(*sections[-1])) if sections else []
+        column_count = len(_split(section_boxes, across=True))
+        if 1 < column_count <= len(_split(section_boxes + row, across=True)):
             sections[-1].append(row)
         else:
             sections.append([row])
@@ -72,12 +77,26 @@ def _sections(rows: Rows) -> list[Rows]:
 
 
 def _is_grid(rows: Rows, columns: Rows) -> bool:
-    column_of = {box: at for at, column in enumerate(columns) for box in column}
-    full = all(sorted(column_of[box] for box in row) == list(range(len(columns))) for row in rows)
-    labelled = 2 * max(box.width for box in columns[0]) < min(box.width for box in columns[1])
-    return full and len(rows) > 1 and (labelled or _similar(rows))
+    """Whether the boxes fill a grid that has rows of similar height or a column of labels."""
+    column_of = {box: index for index, column in enumerate(columns) for box in column}
+    all_columns = list(range(len(columns)))
+    is_full = all(sorted(column_of[box] for box in row) == all_columns for row in rows)
+    first_column_width = max(box.width for box in columns[0])
+    second_column_width = min(box.width for box in columns[1])
+    has_labels = _LABEL_WIDTH_RATIO * first_column_width < second_column_width
+    return is_full and len(rows) > 1 and (has_labels or _have_similar_heights(rows))
 
 
-def _similar(rows: Rows) -> bool:
+def _alternates_headings_and_texts(rows: Rows) -> bool:
+    """Whether rows of two different heights alternate, as headings and their texts do."""
+    return (
+        len(rows) >= _MIN_ALTERNATING_ROWS
+        and _have_similar_heights(rows[::2])
+        and _have_similar_heights(rows[1::2])
+        and not _have_similar_heights(rows)
+    )
+
+
+def _have_similar_heights(rows: Rows) -> bool:
     heights = [max(box.height for box in row) for row in rows]
     return max(heights) <= SIMILAR * min(heights)
