@@ -4,7 +4,7 @@ import re
 import unicodedata
 from functools import cache
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 from fontTools.ttLib import TTFont
 
@@ -14,29 +14,43 @@ FONTS = Path(__file__).parent / "fonts"
 TEXT_FACES = ("Tinos", "Tinos-Bold", "Tinos-Italic")
 SYMBOL_FACE = "ChiboSymbols"
 UNKNOWN = "□"
-MAX_MARKS = 2  # on one composed letter; more would reach into the next line
-MARK_GAP = 0.04  # em, between a mark and what it stands on
+MAX_MARKS = 2  # combining marks on one letter; more would reach into the next line
+MARK_GAP = 0.04  # the distance in em between a mark and the letter or mark next to it
 MARKED_LETTER = re.compile(r"[^\s\u0300-\u036f][\u0300-\u036f]+")
 # Emoji, mapped to the equivalent symbols in the fonts.
 EQUIVALENTS = dict(zip("✅❌❎➕➖➗❗❕❓❔⭐⭕⬜⬛", "✔✘☒+−÷!!??★○☐■", strict=True))
-# Of Tinos: Latin, Greek, Cyrillic, punctuation and signs. Not Hebrew, which runs from the right.
+# The ranges of code points that are printed in Tinos: Latin, Greek, Cyrillic, punctuation and
+# signs. Hebrew is left out because it is written from right to left.
 _BLOCKS = ((0x20, 0x52F), (0x1D00, 0x1DBF), (0x1E00, 0x2C7F), (0xA720, 0xA7FF), (0xFFFD, 0xFFFD))
 # Glyphs that reach over their neighbours, or that the typesetter builds from two.
 _OVERLAPPING = re.compile(r"[\u02de\u0358\u035c-\u0362\u1da0\u1da1\ua720\ua721⅟↚↛↮≉≢≮≯≰≱]")
 _NO_INK = re.compile(r"[\ufe00-\ufe0f\u20e3\u034f\U0001f3fb-\U0001f3ff]")  # variants, skin tones
 _BULLETS = dict.fromkeys("\uf0b7\uf0a7\uf0d8\uf0a8\uf076\uf02d", "•")
 _PASTED_BEFORE_WORDING_2 = str.maketrans(_BULLETS | {"\uf0e0": "→"})
+# Unicode's canonical combining classes, which say where a mark is placed.
+_CLASS_BELOW = 220
+_CLASS_ABOVE = 230
+_CLASS_ABOVE_RIGHT = 232
+
+
+class _Bounds(NamedTuple):
+    """A glyph's bounding box in em."""
+
+    left: float
+    bottom: float
+    right: float
+    top: float
 
 
 def printable(value: Any) -> Any:
     """Replaces characters that the fonts lack with □ in all strings of a nested value."""
     match value:
         case str():
-            return _text_before_wording_2(value) if wording_before(2) else _text(value)
+            return _text_before_wording_2(value) if wording_before(2) else _printable_text(value)
         case dict():
-            return {key: printable(nested) for key, nested in value.items()}
+            return {key: printable(member) for key, member in value.items()}
         case list() | tuple():
-            return [printable(nested) for nested in value]
+            return [printable(member) for member in value]
         case _:
             return value
 
@@ -48,14 +62,21 @@ def font_file(face: str) -> Path:
 @cache
 def printable_characters() -> frozenset[str]:
     """Returns the characters that the fonts can print; combining marks need a base letter."""
-    return frozenset(
-        char
-        for char in _in_text_faces() | set(map(chr, _font(SYMBOL_FACE).getBestCmap()))
-        if char not in _in_text_faces() or any(a <= ord(char) <= b for a, b in _BLOCKS)
-        if unicodedata.category(char)[0] not in "CM" or is_mark(char)
-        if unicodedata.is_normalized("NFC", char) and not _NO_INK.match(char)
-        if not _OVERLAPPING.match(char)
-    )
+    symbols = set(map(chr, _font(SYMBOL_FACE).getBestCmap()))
+    return frozenset(filter(_prints_correctly, _text_face_characters() | symbols))
+
+
+def _prints_correctly(char: str) -> bool:
+    """Whether a character that one of the fonts has may be used in a document."""
+    is_in_allowed_block = any(first <= ord(char) <= last for first, last in _BLOCKS)
+    if char in _text_face_characters() and not is_in_allowed_block:
+        return False
+    is_control_or_mark = unicodedata.category(char).startswith(("C", "M"))
+    if is_control_or_mark and not is_mark(char):
+        return False
+    if not unicodedata.is_normalized("NFC", char):
+        return False
+    return not _NO_INK.match(char) and not _OVERLAPPING.match(char)
 
 
 def is_mark(char: str) -> bool:
@@ -72,13 +93,15 @@ def mark_offsets(face: str, letter: str) -> list[tuple[float, float]]:
     offsets = []
     for mark in letter[1:]:
         mark_left, mark_bottom, mark_right, mark_top = _bounds(face, mark)
-        up = 0.0
-        if unicodedata.combining(mark) in (230, 232):  # above
-            up = top + MARK_GAP - mark_bottom
+        rise = 0.0
+        if unicodedata.combining(mark) in (_CLASS_ABOVE, _CLASS_ABOVE_RIGHT):
+            rise = top + MARK_GAP - mark_bottom
         elif mark_top < 0:
-            up = min(bottom, 0) - MARK_GAP - mark_top
-        top, bottom = max(top, mark_top + up), min(bottom, mark_bottom + up)
-        offsets.append(((left + right - mark_left - mark_right) / 2, up))
+            rise = min(bottom, 0) - MARK_GAP - mark_top
+        top = max(top, mark_top + rise)
+        bottom = min(bottom, mark_bottom + rise)
+        centring_shift = (left + right - mark_left - mark_right) / 2
+        offsets.append((centring_shift, rise))
     return offsets
 
 
@@ -90,14 +113,13 @@ def _font(face: str) -> Any:
 
 
 @cache
-def _bounds(face: str, char: str) -> tuple[float, float, float, float]:
-    """Returns a glyph's bounding box in em: left, bottom, right, top."""
-    glyphs, em = _outlines(face)
+def _bounds(face: str, char: str) -> _Bounds:
+    glyphs, units_per_em = _outlines(face)
     glyph = glyphs[_font(face).getBestCmap()[ord(char)]]
     left, bottom, right, top = (
-        getattr(glyph, side, 0) / em for side in ("xMin", "yMin", "xMax", "yMax")
+        getattr(glyph, side, 0) / units_per_em for side in ("xMin", "yMin", "xMax", "yMax")
     )
-    return left, bottom, right, top
+    return _Bounds(left, bottom, right, top)
 
 
 @cache
@@ -107,48 +129,52 @@ def _outlines(face: str) -> tuple[Any, int]:
 
 
 @cache
-def _in_text_faces() -> frozenset[str]:
-    cuts = [frozenset(map(chr, _font(face).getBestCmap())) for face in TEXT_FACES]
-    return frozenset.intersection(*cuts) | {"\n", "\t"}
+def _text_face_characters() -> frozenset[str]:
+    characters_by_face = [frozenset(map(chr, _font(face).getBestCmap())) for face in TEXT_FACES]
+    return frozenset.intersection(*characters_by_face) | {"\n", "\t"}
 
 
-def _text(text: str) -> str:
-    known = printable_characters()
-    room = 0  # for marks on the last letter
-    printed: list[str] = []
-    for typed in unicodedata.normalize("NFC", _NO_INK.sub("", text)):
-        char = EQUIVALENTS.get(typed, typed)
-        category = unicodedata.category(typed)
+def _printable_text(text: str) -> str:
+    """Drops invisible characters and replaces those that cannot be printed with a box."""
+    font_characters = printable_characters()
+    marks_left = 0  # how many more combining marks the last letter can take
+    output: list[str] = []
+    for typed_char in unicodedata.normalize("NFC", _NO_INK.sub("", text)):
+        char = EQUIVALENTS.get(typed_char, typed_char)
+        category = unicodedata.category(typed_char)
         if char.isspace():
-            printed.append(char if char in "\n\xa0" else " ")
-            room = 0
+            output.append(char if char in "\n\xa0" else " ")
+            marks_left = 0
         elif category[0] == "M":
-            if room and char in known and not _collide(printed[-1], char):
-                printed.append(char)
-                room -= 1
-            elif printed[-1:] != [UNKNOWN]:  # one box for a letter with its marks
-                printed.append(UNKNOWN)
-                room = 0
+            if marks_left and char in font_characters and not _marks_collide(output[-1], char):
+                output.append(char)
+                marks_left -= 1
+            elif output[-1:] != [UNKNOWN]:  # one box for a letter with its marks
+                output.append(UNKNOWN)
+                marks_left = 0
         elif category not in ("Cc", "Cf"):
-            printed.append(char if char in known else UNKNOWN)
-            room = MAX_MARKS if char in known and category[0] == "L" else 0
-    return "".join(printed)
+            output.append(char if char in font_characters else UNKNOWN)
+            marks_left = MAX_MARKS if char in font_characters and category[0] == "L" else 0
+    return "".join(output)
 
 
-def _collide(before: str, mark: str) -> bool:
+def _marks_collide(previous_char: str, mark: str) -> bool:
     """Whether two combining marks would overlap instead of stacking."""
     place = unicodedata.combining(mark)
-    return place == unicodedata.combining(before) and place not in (220, 230)
+    return place == unicodedata.combining(previous_char) and place not in (
+        _CLASS_BELOW,
+        _CLASS_ABOVE,
+    )
 
 
 def _text_before_wording_2(text: str) -> str:
     """Replaces characters that the Tinos font lacks, as version 1 of the templates did."""
-    known = _in_text_faces()
-    if known.issuperset(text):
+    font_characters = _text_face_characters()
+    if font_characters.issuperset(text):
         return text
     text = unicodedata.normalize("NFC", text.translate(_PASTED_BEFORE_WORDING_2))
     return "".join(
-        char if char in known else UNKNOWN
+        char if char in font_characters else UNKNOWN
         for char in text
-        if char in known or unicodedata.category(char) not in ("Cc", "Cf", "Mn", "Me")
+        if char in font_characters or unicodedata.category(char) not in ("Cc", "Cf", "Mn", "Me")
     )

@@ -45,16 +45,20 @@ READ = "minutes-read.txt"
 KINDS = ("minutes", "report", "addendum")
 FORMS = ("json", "html", "pdf")
 NAMES = frozenset({LOG, READ, *(f"{kind}.{form}" for kind in KINDS for form in FORMS)})
-# Bytes unpacked, of each file and of all; the log of a long session has about 10 MB.
+# Limits on the unpacked size of each file and of the whole package. The log of a long session
+# has about 10 MB.
 MAX_BYTES_BY_FILE = {MANIFEST: 1 << 20, SIGNATURE: 1 << 20, LOG: 48 << 20}
 MAX_OTHER_FILE_BYTES = 8 << 20
 MAX_PACKAGE_BYTES = 64 << 20
 MAX_ZIP_DIRECTORY_BYTES = 16 << 10  # a package has at most 13 files
 _END = struct.Struct("<4s4H2LH")  # APPNOTE.TXT 4.3.16: the end of central directory record
-_LOCATOR = struct.Struct("<4sLQL")  # 4.3.15, which stands before it in a ZIP64 file
+_LOCATOR = struct.Struct("<4sLQL")  # 4.3.15: the locator before that record in a ZIP64 file
+_END_SIGNATURE = b"PK\5\6"
+_LOCATOR_SIGNATURE = b"PK\6\7"
+_MAX_NUMBER_LENGTH = 40  # characters of a document's number
 EPOCH = (1980, 1, 1, 0, 0, 0)  # the earliest time a ZIP can hold, so that files have none
 
-_facts = TypeAdapter(SessionFacts)
+_FACTS_ADAPTER = TypeAdapter(SessionFacts)
 _CORRECTIONS_ADAPTER = TypeAdapter(tuple[CorrectionFacts, ...])
 _ZIP_ERRORS = (
     zipfile.BadZipFile,
@@ -94,7 +98,7 @@ class ReportPackage:
         """Returns a document's number from the untrusted manifest (Số 05-BB/CB), or ""."""
         numbers = self.manifest.get("numbers")
         number = numbers.get(kind) if isinstance(numbers, dict) else None
-        return number[:40] if isinstance(number, str) else ""
+        return number[:_MAX_NUMBER_LENGTH] if isinstance(number, str) else ""
 
 
 def build_signed_report(
@@ -121,25 +125,21 @@ def report_contents(
     `history` is the folded log, if the caller already has it.
     """
     history = history or fold_ended_entries(session, tuple(entries))
-    ended_state = history.ended
-    whole = history.whole
-    corrections = correction_facts(history.whole)
-    head = whole.numbered or (ended_state.head_seq, ended_state.head)
+    facts = history.ended
+    final_state = history.whole
+    corrections = correction_facts(final_state)
+    head_seq, head_hash = final_state.numbered or (facts.head_seq, facts.head)
     if corrections:
-        head = (corrections[-1].seq, corrections[-1].head)
-    log = log_as_jsonl(entry for entry in entries if entry.seq <= head[0])
-    with in_wording(whole.convened.wording):
+        head_seq = corrections[-1].seq
+        head_hash = corrections[-1].head
+    log = log_as_jsonl(entry for entry in entries if entry.seq <= head_seq)
+    with in_wording(final_state.convened.wording):
         files = (
-            {LOG: log}
-            | render_report_files(ended_state, history.read, corrections)
-            | dict(written or {})
+            {LOG: log} | render_report_files(facts, history.read, corrections) | dict(written or {})
         )
-        numbers = {
-            kind: format_document_number(kind, ended_state.numbers)
-            for kind, _ in ended_state.numbers
-        }
-    manifest = _manifest(ended_state, entries, files) | {"numbers": numbers}
-    manifest["head"] = {"seq": head[0], "hash": head[1]}
+        numbers = {kind: format_document_number(kind, facts.numbers) for kind, _ in facts.numbers}
+    manifest = _manifest(facts, entries, files) | {"numbers": numbers}
+    manifest["head"] = {"seq": head_seq, "hash": head_hash}
     if corrections:
         manifest |= {"version": corrections[-1].version, "corrects": corrections[-1].corrects}
     return manifest, files
@@ -149,16 +149,16 @@ def render_report_files(
     facts: SessionFacts, read: SessionFacts | None, corrections: Sequence[CorrectionFacts] = ()
 ) -> dict[str, bytes]:
     """Renders minutes, report and any addendum as JSON, HTML and PDF, by file name."""
-    data = canonical_bytes(_facts.dump_python(facts, mode="json"))
+    data = canonical_bytes(_FACTS_ADAPTER.dump_python(facts, mode="json"))
     files = {}
     if corrections:
-        added = addendum_document(facts, corrections)
-        at = corrections[-1].at
+        addendum = addendum_document(facts, corrections)
+        corrected_at = corrections[-1].at
         files["addendum.json"] = canonical_bytes(
             _CORRECTIONS_ADAPTER.dump_python(tuple(corrections), mode="json")
         )
-        files["addendum.html"] = render_html(added)
-        files["addendum.pdf"] = render_pdf(added, at)
+        files["addendum.html"] = render_html(addendum)
+        files["addendum.pdf"] = render_pdf(addendum, corrected_at)
     for document in (minutes_document(facts, read), report_document(facts)):
         files[f"{document.kind}.json"] = data
         files[f"{document.kind}.html"] = render_html(document)
@@ -180,12 +180,12 @@ def log_as_jsonl(entries: Iterable[Entry]) -> bytes:
 def _manifest(
     facts: SessionFacts, entries: Sequence[Entry], files: dict[str, bytes]
 ) -> dict[str, Any]:
-    first = json.loads(entries[0].body)["data"]
+    convened_data = json.loads(entries[0].body)["data"]
     return {
         "purpose": PURPOSE,
-        "installation": first["installation"],
+        "installation": convened_data["installation"],
         "session": facts.session,
-        "cell_id": first["cell_id"],
+        "cell_id": convened_data["cell_id"],
         "cell_name": facts.cell_name,
         "committee": facts.committee,
         "title": facts.title,
@@ -242,50 +242,57 @@ def pack_report(package: ReportPackage, spki: bytes, rotations: Sequence[Rotatio
 
 def unpack_report(data: bytes) -> ReportPackage:
     """Parses an untrusted package. Raises PackageUnusable; verify the signature next."""
-    _require_short_list(data)
+    _require_small_directory(data)
     try:
         with zipfile.ZipFile(io.BytesIO(data)) as file:
-            infos = file.infolist()
-            names = [info.filename for info in infos]
-            if len(set(names)) != len(names) or not set(names) <= NAMES | {MANIFEST, SIGNATURE}:
-                raise PackageUnusable("names")
-            sizes = {info.filename: info.file_size for info in infos}
-            headroom = (
-                MAX_BYTES_BY_FILE.get(name, MAX_OTHER_FILE_BYTES) - size
-                for name, size in sizes.items()
-            )
-            if sum(sizes.values()) > MAX_PACKAGE_BYTES or min(headroom, default=0) < 0:
-                raise PackageUnusable("too_large")
-            if any(info.compress_type not in BOUNDED_METHODS for info in infos):
-                raise PackageUnusable("not_zip")
-            files = {name: read_member(file, name) for name in names}
+            _require_safe_members(file.infolist())
+            files = {name: read_member(file, name) for name in file.namelist()}
     except _ZIP_ERRORS:
         raise PackageUnusable("not_zip") from None
     try:
         manifest = json.loads(files.pop(MANIFEST))
         signature = json.loads(files.pop(SIGNATURE))
         key_id = str(signature["key_id"])
-        signed = str(signature["signature"])
-        canonical_bytes(manifest)  # or it could be neither hashed nor verified
+        signature_value = str(signature["signature"])
+        canonical_bytes(manifest)  # raises if the manifest cannot be hashed and verified
     except DATA_ERRORS:
         raise PackageUnusable("manifest") from None
     if not isinstance(manifest, dict):
         raise PackageUnusable("manifest")
-    return ReportPackage(manifest, files, key_id, signed)
+    return ReportPackage(manifest, files, key_id, signature_value)
 
 
-def _require_short_list(data: bytes) -> None:
+def _require_safe_members(members: Sequence[zipfile.ZipInfo]) -> None:
+    """Raises PackageUnusable unless the names, sizes and compression methods are allowed."""
+    names = {member.filename for member in members}
+    has_duplicates = len(names) != len(members)
+    if has_duplicates or not names <= NAMES | {MANIFEST, SIGNATURE}:
+        raise PackageUnusable("names")
+    total_bytes = sum(member.file_size for member in members)
+    has_oversized_file = any(
+        member.file_size > MAX_BYTES_BY_FILE.get(member.filename, MAX_OTHER_FILE_BYTES)
+        for member in members
+    )
+    if total_bytes > MAX_PACKAGE_BYTES or has_oversized_file:
+        raise PackageUnusable("too_large")
+    if any(member.compress_type not in BOUNDED_METHODS for member in members):
+        raise PackageUnusable("not_zip")
+
+
+def _require_small_directory(data: bytes) -> None:
     """Raises PackageUnusable if the ZIP has a large directory, a comment or is ZIP64.
 
     zipfile loads the whole directory first, and 64 MB of it would take a gigabyte of memory.
     """
     if len(data) < _END.size:
         raise PackageUnusable("not_zip")
-    signature, *_, listed, _, comment = _END.unpack_from(data, len(data) - _END.size)
-    if signature != b"PK\5\6" or comment:
+    end_offset = len(data) - _END.size
+    signature, *_, directory_bytes, _, comment_length = _END.unpack_from(data, end_offset)
+    if signature != _END_SIGNATURE or comment_length:
         raise PackageUnusable("not_zip")
-    before = len(data) - _END.size - _LOCATOR.size
-    if listed > MAX_ZIP_DIRECTORY_BYTES or (before >= 0 and data.startswith(b"PK\6\7", before)):
+    locator_offset = end_offset - _LOCATOR.size
+    is_zip64 = locator_offset >= 0 and data.startswith(_LOCATOR_SIGNATURE, locator_offset)
+    if directory_bytes > MAX_ZIP_DIRECTORY_BYTES or is_zip64:
         raise PackageUnusable("too_large")
 
 
@@ -295,14 +302,14 @@ def verify_report_package(package: ReportPackage, keys: Iterable[PublicKey]) -> 
     if key is None or not key.verify(package.manifest, package.signature):
         raise PackageUnusable("seal")
     try:
-        listed = {file["name"]: file["sha256"] for file in package.manifest["files"]}
+        listed_hashes = {file["name"]: file["sha256"] for file in package.manifest["files"]}
         purpose = package.manifest["purpose"]
     except DATA_ERRORS:
         raise PackageUnusable("manifest") from None
-    if purpose != PURPOSE or set(listed) != set(package.files):
+    if purpose != PURPOSE or set(listed_hashes) != set(package.files):
         raise PackageUnusable("manifest")
     for name, data in sorted(package.files.items()):
-        if hashlib.sha256(data).hexdigest() != listed[name]:
+        if hashlib.sha256(data).hexdigest() != listed_hashes[name]:
             raise PackageUnusable(f"file:{name}")
     return key
 

@@ -27,10 +27,14 @@ from server.store.tables.oversight import summary
 from server.store.tables.papers import PaperPassageRow, paper_passage
 from server.store.tables.people import cell, member
 
-LONGEST = 20_000  # characters of a passage; a vector of PostgreSQL holds a megabyte
-QUOTED = 20  # characters of a log's passage by which a document's passage is known to quote it
-# On PostgreSQL the passages of so many sessions are read one by one. The index would find a common
-# word in the whole province first, and the reader's few sessions among those.
+# The most characters of a passage that are indexed. A PostgreSQL search vector holds a megabyte.
+LONGEST = 20_000
+# A document's passage counts as quoting a passage of the log if it contains this many of that
+# passage's first characters.
+QUOTED = 20
+# On PostgreSQL, if a user may search at most this many sessions, their passages are scanned
+# without the full-text index. The index would first find a common word in the whole province,
+# and only then select the user's few sessions.
 MAX_SCANNED_SESSIONS = 3000
 _PEER = func.coalesce(summary.c.peer_id, "")
 _CELL = func.coalesce(summary.c.cell_id, session.c.cell_id)
@@ -40,10 +44,10 @@ _CELL = func.coalesce(summary.c.cell_id, session.c.cell_id)
 class SearchScope:
     """The sessions that one user may search."""
 
-    sight: AccessScope | None  # an officer's, over reported sessions
-    leads: set[str]  # cells here: all of their sessions
-    summoned: set[str]  # sessions here: passages that are open to the whole cell
-    shut_out: set[str]
+    sight: AccessScope | None  # which reported sessions an officer may see
+    leads: set[str]  # local cells that the user leads; all their sessions are searched
+    summoned: set[str]  # local sessions whose passages open to the whole cell are searched
+    shut_out: set[str]  # local sessions that are excluded in either case
 
 
 def put(conn: Connection, session_id: str, passages: Iterable[Passage]) -> None:
@@ -55,13 +59,15 @@ def put_documents(
     conn: Connection, session_id: str, passages: Iterable[Passage], title: str | None = None
 ) -> None:
     """Replaces the indexed passages of a session's documents, or only of those with `title`."""
-    titled = [passage.c.name == title] if title else []
-    _replace(conn, session_id, passages, passage.c.kind == "document", *titled)
+    title_conditions = [passage.c.name == title] if title else []
+    _replace(conn, session_id, passages, passage.c.kind == "document", *title_conditions)
 
 
-def _replace(conn: Connection, session_id: str, passages: Iterable[Passage], *which: Any) -> None:
+def _replace(
+    conn: Connection, session_id: str, passages: Iterable[Passage], *conditions: Any
+) -> None:
     key = {"session_id": session_id}
-    conn.execute(delete(passage).filter_by(**key).where(*which))
+    conn.execute(delete(passage).filter_by(**key).where(*conditions))
     if rows := [key | row_of(entry) for entry in passages]:
         conn.execute(insert(passage), rows)
 
@@ -112,13 +118,15 @@ def find(
     if conn.dialect.name != "sqlite":
         conn.execute(text("SET LOCAL jit = off"))  # compiling takes ten times as long as searching
     source: Any = passage
-    if (few := _few_sessions(conn, scope)) is None:
-        wanted = [_match_clause(conn, phrases)]
-    else:  # a step of its own, or the planner repeats it for every session
-        within = passage.c.session_id.in_(few), _contains(conn, phrases, passage)
-        source = select(passage).where(*within).cte().prefix_with("MATERIALIZED")
-        wanted = []
-    wanted.append(source.c.kind == kind if kind else _is_no_quotation(conn, phrases, source))
+    session_ids = _few_sessions(conn, scope)
+    if session_ids is None:
+        conditions = [_match_clause(conn, phrases)]
+    else:
+        # The scan is materialised, because otherwise the planner repeats it for every session.
+        scan_conditions = passage.c.session_id.in_(session_ids), _contains(conn, phrases, passage)
+        source = select(passage).where(*scan_conditions).cte().prefix_with("MATERIALIZED")
+        conditions = []
+    conditions.append(source.c.kind == kind if kind else _is_no_quotation(conn, phrases, source))
     query = (
         select(source, _PEER.label("peer_id"), _CELL.label("cell_id"), summary.c.figures)
         .add_columns(func.coalesce(summary.c.cell_name, cell.c.name).label("cell_name"))
@@ -127,7 +135,7 @@ def find(
         .outerjoin(summary, summary.c.session_id == source.c.session_id)
         .outerjoin(session, session.c.id == source.c.session_id)
         .outerjoin(cell, cell.c.id == session.c.cell_id)
-        .where(_CELL.is_not(None), _access_filter(scope, source), *wanted)
+        .where(_CELL.is_not(None), _access_filter(scope, source), *conditions)
         .order_by(source.c.at.desc(), source.c.n)
     )
     return fetch_all(conn, FoundPassage, query.offset(skip).limit(limit))
@@ -145,15 +153,15 @@ def first_matches(
         .group_by(paper_id)
         .subquery()
     )
-    same = (paper_id == first.c.paper_id) & (number == first.c.number)
-    rows = fetch_all(conn, PaperPassageRow, select(paper_passage).join(first, same))
+    is_first_match = (paper_id == first.c.paper_id) & (number == first.c.number)
+    rows = fetch_all(conn, PaperPassageRow, select(paper_passage).join(first, is_first_match))
     return {row.paper_id: row for row in rows}
 
 
 def count_without_text(conn: Connection, paper_ids: set[str]) -> int:
-    having = select(func.count()).where(one_of(paper_passage.c.paper_id, paper_ids))
-    having = having.where(paper_passage.c.number == 0, paper_passage.c.text != "")
-    return len(paper_ids) - conn.execute(having).scalar_one()
+    count_with_text = select(func.count()).where(one_of(paper_passage.c.paper_id, paper_ids))
+    count_with_text = count_with_text.where(paper_passage.c.number == 0, paper_passage.c.text != "")
+    return len(paper_ids) - conn.execute(count_with_text).scalar_one()
 
 
 def _few_sessions(conn: Connection, scope: SearchScope) -> set[str] | None:
@@ -167,8 +175,10 @@ def _few_sessions(conn: Connection, scope: SearchScope) -> set[str] | None:
     return {*ids, *scope.summoned} if len(ids) <= MAX_SCANNED_SESSIONS else None
 
 
-def _position(conn: Connection, within: Any, part: Any) -> Any:
-    return (func.instr if conn.dialect.name == "sqlite" else func.strpos)(within, part)
+def _position(conn: Connection, haystack: Any, needle: Any) -> Any:
+    """Returns SQL for the position of a substring, counted from 1; it is 0 if there is none."""
+    sql_function = func.instr if conn.dialect.name == "sqlite" else func.strpos
+    return sql_function(haystack, needle)
 
 
 def _contains(conn: Connection, phrases: Sequence[Phrase], table: Any) -> Any:
@@ -179,31 +189,35 @@ def _contains(conn: Connection, phrases: Sequence[Phrase], table: Any) -> Any:
 
 def _is_no_quotation(conn: Connection, phrases: Sequence[Phrase], source: Any) -> Any:
     """Returns an SQL condition that hides duplicate hits: documents quoting a hit in the log."""
-    logged = passage.alias("logged")
+    log_passage = passage.alias("logged")
     return (source.c.kind != "document") | ~exists().where(
-        logged.c.session_id == source.c.session_id,
-        logged.c.kind != "document",
-        logged.c.told | ~source.c.told,
-        _position(conn, source.c.text, func.substr(logged.c.text, 1, QUOTED)) > 0,
-        _contains(conn, phrases, logged),
+        log_passage.c.session_id == source.c.session_id,
+        log_passage.c.kind != "document",
+        log_passage.c.told | ~source.c.told,
+        _position(conn, source.c.text, func.substr(log_passage.c.text, 1, QUOTED)) > 0,
+        _contains(conn, phrases, log_passage),
     )
 
 
 def _match_clause(conn: Connection, phrases: Sequence[Phrase]) -> Any:
     if conn.dialect.name == "sqlite":
-        asked = " ".join('"' + " ".join(phrase) + '"' for phrase in phrases)
-        match = "passage.n IN (SELECT rowid FROM passage_words WHERE passage_words MATCH :asked)"
+        terms = " ".join('"' + " ".join(phrase) + '"' for phrase in phrases)
+        match = "passage.n IN (SELECT rowid FROM passage_words WHERE passage_words MATCH :terms)"
     else:
         # A rare word and a common one want different plans: do not reuse a cached plan.
         conn.execute(text("SET LOCAL plan_cache_mode = force_custom_plan"))
-        asked = " & ".join(" <-> ".join(phrase) for phrase in phrases)
-        match = "to_tsvector('simple', passage.words) @@ to_tsquery('simple', :asked)"
-    return text(match).bindparams(asked=asked)
+        terms = " & ".join(" <-> ".join(phrase) for phrase in phrases)
+        match = "to_tsvector('simple', passage.words) @@ to_tsquery('simple', :terms)"
+    return text(match).bindparams(terms=terms)
 
 
 def _access_filter(scope: SearchScope, source: Any) -> Any:
     session_id = source.c.session_id
-    local = _PEER == ""
-    written = session_id.in_(scope.summoned) & source.c.told
-    own = local & (_CELL.in_(scope.leads) | written) & session_id.not_in(scope.shut_out)
-    return own if scope.sight is None else own | (~local & scope_filter(scope.sight, summary))
+    is_local = _PEER == ""
+    is_open_to_member = session_id.in_(scope.summoned) & source.c.told
+    local_access = (
+        is_local & (_CELL.in_(scope.leads) | is_open_to_member) & session_id.not_in(scope.shut_out)
+    )
+    if scope.sight is None:
+        return local_access
+    return local_access | (~is_local & scope_filter(scope.sight, summary))
