@@ -143,7 +143,7 @@ class VoteWitnesses:
 
 @dataclass(frozen=True, slots=True)
 class Answers:
-    """Was it lawful? Is it unchanged? Who bears witness?"""
+    """Procedure followed? Record unchanged? Who confirms?"""
 
     lawful: Answer
     intact: Answer
