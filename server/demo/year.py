@@ -13,12 +13,8 @@ from server.config import Config
 from server.demo import simulation
 from server.demo.simulation import CHAIR, SimulatedSession, opened
 from server.http.web_bundle import Bundle
-from server.meeting.convening.preparation import (
-    Preparation,
-    convened_event,
-    load_preparation,
-    with_open_work,
-)
+from server.meeting.convening.first_entry import convened_event
+from server.meeting.convening.preparation import Preparation, load_preparation, with_open_work
 from server.meeting.convening.queries import summonses
 from server.meeting.convening.resolution.circulation import first_versions
 from server.notebook.dues import queries as dues_queries

@@ -9,11 +9,11 @@ from server.accounts.messages.queue import enqueue_summons
 from server.base.errors import Conflict, NotFound
 from server.base.texts import say
 from server.http.services import Sessions
+from server.meeting.convening.first_entry import eligibility_sum
 from server.meeting.convening.planned_roles import drop_lapsed_chair
 from server.meeting.convening.preparation import (
     Preparation,
     Roster,
-    eligibility_sum,
     load_preparation,
     roster_line,
     with_noted_standings,

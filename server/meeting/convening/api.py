@@ -23,12 +23,12 @@ from server.meeting.convening.agenda import (
     validate_session,
 )
 from server.meeting.convening.changes import move_session
+from server.meeting.convening.first_entry import convened_event
 from server.meeting.convening.kinds import validate_participants
 from server.meeting.convening.notifications import notify_head, queue_schedule
 from server.meeting.convening.planned_roles import drop_lapsed_chair, require_fit_choices
 from server.meeting.convening.preparation import (
     Preparation,
-    convened_event,
     convening_obstacles,
     load_preparation,
     reserve_capacity,

@@ -26,10 +26,11 @@ from server.http.call import Call
 from server.http.files import blob_response
 from server.http.services import Services
 from server.meeting.convening import previews
+from server.meeting.convening.first_entry import document_line
 from server.meeting.convening.models import DocumentOptions
 from server.meeting.convening.notifications import SessionNotice, notify_summoned
 from server.meeting.convening.page_images import render_attachment
-from server.meeting.convening.preparation import document_line, vietnamese_day
+from server.meeting.convening.preparation import vietnamese_day
 from server.session.law.context import Events
 from server.session.law.convened import add_document, needs_late_reason
 from server.session.law.kinds import content_bars

@@ -19,6 +19,7 @@ from server.base.user_text import one_line
 from server.http.call import Call
 from server.meeting.convening import amendments, attachments, round_papers
 from server.meeting.convening.agenda import validate_month, validate_place_and_start, validate_title
+from server.meeting.convening.first_entry import authorisation_line, eligibility_sum
 from server.meeting.convening.models import ReasonBody, RescheduleBody, SessionDetail
 from server.meeting.convening.notifications import (
     SessionNotice,
@@ -28,9 +29,7 @@ from server.meeting.convening.notifications import (
 )
 from server.meeting.convening.preparation import (
     Preparation,
-    authorisation_line,
     capacity_obstacles,
-    eligibility_sum,
     load_preparation,
     members_changed_since,
     reserve_capacity,

@@ -1,4 +1,4 @@
-"""Preconditions for convening a session, and the first event of its log.
+"""Preconditions for convening a session.
 
 `Preparation` holds all data that convening depends on; `convening_obstacles` lists what
 still prevents it.
@@ -16,10 +16,8 @@ from server.accounts.people.roster import (
     standing_of,
 )
 from server.base.errors import Conflict
-from server.base.keys import Keyring
-from server.base.names import committee_heading
 from server.base.texts import say
-from server.base.times import VIETNAM, hour_vi, to_text
+from server.base.times import VIETNAM, hour_vi
 from server.base.user_text import shorten
 from server.meeting.convening.admission import (
     SEARCH_RANGE,
@@ -40,7 +38,6 @@ from server.meeting.rounds.groups import (
     division_obstacles,
     has_other_round,
     shared_text,
-    stored_line,
     with_current_group,
 )
 from server.session.law.convened import needs_late_reason
@@ -58,13 +55,12 @@ from server.store.database import Connection
 from server.store.federation import permits
 from server.store.meeting import convening as store
 from server.store.meeting.convening import ReadDocument
-from server.store.tables.meeting import AgendaItemRow, CellSession, DocumentRow
+from server.store.tables.meeting import AgendaItemRow, CellSession
 from server.store.tables.people import AuthorisationRow, MemberRow, RoleRow
 from voting.electorate import Exclusion, barred_from_attending, can_decide, official_members
 from voting.eligibility import Eligibility
 from voting.kinds import ONE_ROOM, PARTIAL, held_under
 from voting.rules import RuleSet
-from voting.signing import to_base64url
 from voting.translatable import join
 
 _STANDING = ("title", *COUNTED_FIELDS)  # who counts and votes, and who presides
@@ -398,44 +394,6 @@ def rule_violations(prepared: Preparation) -> list[str]:
     return violations
 
 
-def convened_event(prepared: Preparation, keys: Keyring, web_bundle: str) -> events.Convened:
-    """Builds Convened, the log's first event. The caller must have checked for obstacles."""
-    session = prepared.session
-    names = prepared.pseudonyms
-    chair, *others = [names[row.id] for row in prepared.presiding]
-    return events.Convened(
-        installation=keys.installation_id,
-        seal_key=keys.seal.key_id,
-        seal_spki=to_base64url(keys.seal.public.spki),
-        cell_id=session.cell_id,
-        cell_name=session.cell_name,
-        committee=committee_heading(session.committee),
-        title=session.title,
-        starts_at=to_text(session.starts_at),
-        place=session.place,
-        mode=session.mode,
-        chair=chair,
-        deputy=others[0] if others else None,
-        roster=tuple(roster_line(prepared, row, names[row.id]) for row in prepared.members),
-        items=tuple(_agenda_line(prepared, row) for row in prepared.items),
-        documents=tuple(document_line(row) for row in prepared.documents),
-        authorisation=authorisation_line(prepared.authorisation),
-        eligibility=eligibility_sum(prepared),
-        rule_version=prepared.rules.version,
-        rules=prepared.rules.to_data(),
-        web_bundle=web_bundle,
-        law=events.LAW,
-        wording=events.WORDING,
-        tasks=prepared.tasks,
-        answers=prepared.answers,
-        kind=session.kind,
-        month=session.month,
-        round=stored_line(session.round),
-        minute_taker_id=prepared.minute_taker_id,
-        cell_members=prepared.cell_members,
-    )
-
-
 def with_noted_standings(prepared: Preparation, state: State) -> Preparation:
     """Returns the preparation with suspensions and detentions logged since the convening."""
     noted_standings = {m.line.member_id: m.standing for m in state.members.values() if m.noted}
@@ -496,55 +454,3 @@ def lacks_draft(prepared: Preparation, item: AgendaItemRow) -> bool:
     attached = any(document.item_id == item.id for document in prepared.documents)
     has_draft = attached or item.id in prepared.drafts
     return not has_draft and adopts_a_draft(item.motion or "", item.decision)
-
-
-def _agenda_line(prepared: Preparation, row: AgendaItemRow) -> events.AgendaLine:
-    return events.AgendaLine(
-        id=row.id,
-        number=row.number,
-        kind=row.kind,
-        title=row.title,
-        minutes=row.minutes,
-        motion=None if lacks_draft(prepared, row) else row.motion,  # then the chair is asked
-        decision=row.decision,
-        presenter_id=prepared.if_summoned(row.presenter_id),
-        contents=tuple(row.contents),
-    )
-
-
-def document_line(row: DocumentRow) -> events.DocumentLine:
-    """Converts an attachment's row to its form in the log."""
-    return events.DocumentLine(
-        id=row.id,
-        item_id=row.item_id,
-        name=row.name,
-        pages=row.pages,
-        size=row.size,
-        sha256=row.sha256,
-        uploaded_at=to_text(row.uploaded_at),
-        late_reason=row.late_reason,
-        contents=tuple(row.contents),
-    )
-
-
-def authorisation_line(row: AuthorisationRow | None) -> events.Authorisation:
-    if row is None:  # only when the rules of the day ask for none
-        return events.Authorisation(issuer="", number="", date="", valid_until="")
-    return events.Authorisation(
-        issuer=row.issuer,
-        number=row.number,
-        date=row.date.isoformat(),
-        valid_until=row.valid_until.isoformat(),
-    )
-
-
-def eligibility_sum(prepared: Preparation) -> events.EligibilitySum:
-    view = eligibility_view(list(prepared.members), prepared.rules, prepared.day)
-    return events.EligibilitySum(
-        members=view.members,
-        denominator=view.denominator,
-        cannot_meet=view.cannot_meet,
-        needed=view.needed,
-        eligible=view.eligible,
-        sentence=view.sentence,
-    )

@@ -10,8 +10,8 @@ from server.base.texts import say
 from server.base.times import vietnam_day
 from server.http.call import Call
 from server.meeting.convening import attachments
+from server.meeting.convening.first_entry import document_line
 from server.meeting.convening.notifications import SessionNotice, notify_summoned
-from server.meeting.convening.preparation import document_line
 from server.meeting.convening.round_drafts import copied_files
 from server.meeting.rounds.waiting import UNLOGGED, waiting_groups
 from server.session.law import convened as law

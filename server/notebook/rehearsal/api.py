@@ -7,7 +7,8 @@ from server.base.errors import Conflict
 from server.base.texts import say
 from server.http.authorise import leads
 from server.http.call import Call
-from server.meeting.convening.preparation import Preparation, convened_event, load_preparation
+from server.meeting.convening.first_entry import convened_event
+from server.meeting.convening.preparation import Preparation, load_preparation
 from server.meeting.live.service import session_service
 from server.notebook.rehearsal import lifetime
 from server.notebook.rehearsal.models import LatestRehearsal, Outcome, Rehearsal, Tried
