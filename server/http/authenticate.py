@@ -20,10 +20,12 @@ from server.store.core import CoreServices
 from server.store.database import Connection
 
 SEEN_EVERY = timedelta(minutes=5)  # how often "last seen" is written
+MAX_TOKEN_LENGTH = 100  # a longer cookie is not looked up
 ANONYMOUS = Principal("anonymous")
 SAFE = ("GET", "HEAD", "OPTIONS")
 WITHOUT_COOKIE = (*SERVICES, *PEERS)
-BEFORE_SIGN_IN = (Who.ANYONE, Who.PASSWORD_GIVEN)  # there is no Me yet to take the token from
+# These routes need no CSRF token: the browser receives it in `Me`, which follows the sign-in.
+BEFORE_SIGN_IN = (Who.ANYONE, Who.PASSWORD_GIVEN)
 
 
 def cookie_name(config: Config) -> str:
@@ -54,47 +56,54 @@ async def authenticate(services: CoreServices, request: HTTPConnection, now: dat
     config = services.config
     scheme, _, bearer = request.headers.get("authorization", "").partition(" ")
     if scheme.lower() == "bearer":
-        presented = bearer.encode()
-        recorder_key = config.recorder_service_key.value.encode()
-        if recorder_key and hmac.compare_digest(presented, recorder_key):
-            return Principal("recorder")
-        gateway_key = config.gateway.service_key.encode()
-        if gateway_key and hmac.compare_digest(presented, gateway_key):
-            return Principal("gateway")
-        if hmac.compare_digest(presented, worker_key(services.keys).encode()):
-            return Principal("worker")
-        return ANONYMOUS
+        return _service_principal(services, bearer.encode())
     token = cookie(request, cookie_name(config))
-    if not token or len(token) > 100:
+    if not token or len(token) > MAX_TOKEN_LENGTH:
         return ANONYMOUS
     principal, last_seen = await services.database.read_batched(_accounts, (token_hash(token), now))
     principal = await lock_if_idle(services, principal, now)
-    usable = principal.complete and (not principal.locked or principal.member_id)
-    if principal.sign_in_id and usable and now - last_seen > SEEN_EVERY:
+    is_usable = principal.complete and (not principal.locked or principal.member_id)
+    if principal.sign_in_id and is_usable and now - last_seen > SEEN_EVERY:
         await services.database.write_batched(sign_ins.touch, principal.sign_in_id, now)
     return principal
+
+
+def _service_principal(services: CoreServices, bearer_key: bytes) -> Principal:
+    """Identifies the recorder, the gateway or the worker by its key. Others are anonymous."""
+    recorder_key = services.config.recorder_service_key.value.encode()
+    if recorder_key and hmac.compare_digest(bearer_key, recorder_key):
+        return Principal("recorder")
+    gateway_key = services.config.gateway.service_key.encode()
+    if gateway_key and hmac.compare_digest(bearer_key, gateway_key):
+        return Principal("gateway")
+    if hmac.compare_digest(bearer_key, worker_key(services.keys).encode()):
+        return Principal("worker")
+    return ANONYMOUS
 
 
 def _accounts(
     conn: Connection, lookups: list[tuple[str, datetime]]
 ) -> list[tuple[Principal, datetime]]:
     """Looks up the principal and last-seen time for each (token hash, request time)."""
-    now = max(at for _, at in lookups)
-    rows = permissions.sign_ins_by_token(conn, [hashed for hashed, _ in lookups], now)
+    now = max(request_time for _, request_time in lookups)
+    rows = permissions.sign_ins_by_token(conn, [digest for digest, _ in lookups], now)
     accounts = {row.account_id for row in rows.values()}
-    homes = permissions.memberships_by_account(conn, accounts)
-    roles = permissions.roles_by_account(conn, accounts, homes)
-    by_token = {
-        hashed: (_principal(row, homes[row.account_id], roles[row.account_id]), row.last_seen_at)
-        for hashed, row in rows.items()
+    memberships = permissions.memberships_by_account(conn, accounts)
+    roles = permissions.roles_by_account(conn, accounts, memberships)
+    results_by_digest = {
+        digest: (
+            _principal(row, memberships[row.account_id], roles[row.account_id]),
+            row.last_seen_at,
+        )
+        for digest, row in rows.items()
     }
-    return [by_token.get(hashed, (ANONYMOUS, now)) for hashed, _ in lookups]
+    return [results_by_digest.get(digest, (ANONYMOUS, now)) for digest, _ in lookups]
 
 
 def _principal(
-    row: ActiveSignIn, homes: list[tuple[str, str]], roles: permissions.Roles
+    row: ActiveSignIn, memberships: list[tuple[str, str]], roles: permissions.Roles
 ) -> Principal:
-    member_id, cell_id = homes[0] if homes else (None, None)
+    member_id, cell_id = memberships[0] if memberships else (None, None)
     return Principal(
         kind="account",
         account_id=row.account_id,
@@ -145,9 +154,11 @@ def same_origin(config: Config, request: HTTPConnection, required: bool) -> bool
     # A local installation answers under any loopback name, and the demo has one for each person.
     parts = urlsplit(origin)
     host = parts.hostname or ""
-    local = host in ("localhost", "127.0.0.1") or (config.demo and host.endswith(".localhost"))
-    here = config.hostname in ("localhost", "127.0.0.1")
-    return local and here and parts.netloc == request.headers.get("host")
+    is_local_origin = host in ("localhost", "127.0.0.1") or (
+        config.demo and host.endswith(".localhost")
+    )
+    is_local_installation = config.hostname in ("localhost", "127.0.0.1")
+    return is_local_origin and is_local_installation and parts.netloc == request.headers.get("host")
 
 
 def factor_lifetime(conn: Connection, now: datetime) -> timedelta:

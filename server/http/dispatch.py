@@ -46,6 +46,8 @@ BODY_GRACE_SECONDS = 30.0  # for any request body; a large one gets more by its 
 MIN_BODY_RATE = 1024  # bytes a second: even a fishing boat's connection is faster
 COMPRESS_IN_THREAD_FROM = 256 * 1024  # bytes, some five milliseconds of work
 COMPRESS_FROM = 1400  # bytes: about one packet; below this gzip saves nothing
+GZIP_LEVEL = 5
+MAX_REPORTED_FIELDS = 5  # invalid fields that one error message names
 MESSAGE_TOO_BIG = 1009  # close code (RFC 6455 §7.4.1)
 
 
@@ -55,10 +57,10 @@ def build_routes(routes: Iterable[Route], services: Services) -> BaseRoute:
 
 
 def _bind(route: Route, services: Services) -> HttpRoute | WebSocketRoute:
-    bound = copy(_compile(route.method, route.path))
+    starlette_route = copy(_compile(route.method, route.path))
     endpoint = SocketEndpoint if route.method == "WS" else HttpEndpoint
-    bound.app = bound.endpoint = endpoint(route, services)
-    return bound
+    starlette_route.app = starlette_route.endpoint = endpoint(route, services)
+    return starlette_route
 
 
 @cache
@@ -93,9 +95,7 @@ class HttpEndpoint:
         route = self.route
         services = self.services
         now = self.services.clock()
-        declared = request.headers.get("content-length", "0")
-        if declared.isdecimal() and int(declared) > route.max_body:
-            raise TooLarge(limit=size_text(route.max_body))
+        _check_declared_size(request, route.max_body)
         principal = await self.caller(request, now)
         if principal.kind == "recorder":
             services.probes.recorder_seen = now
@@ -104,11 +104,7 @@ class HttpEndpoint:
         check_origin(services.config, services.keys, route, request, principal)
         if route.who is not Who.ANYONE:
             concerns(request, principal.account_id)
-        if principal.sign_in_id:
-            services.rate_limiter.require(principal.sign_in_id, route.rate)
-        elif route.who is Who.ANYONE and route.method not in SAFE:
-            rate = WAITING_RATE if route.rate is WAITING_RATE else ANONYMOUS_RATE
-            services.rate_limiter.require(client_address(request), rate)
+        self._require_rate(request, principal)
         sender = principal.sign_in_id or principal.peer_id
         with ExitStack() as stack:
             if sender and route.max_body > LARGE:
@@ -131,6 +127,15 @@ class HttpEndpoint:
                 )
             )
             return reply if isinstance(reply, Response) else await model_response(reply, request)
+
+    def _require_rate(self, request: Request, principal: Principal) -> None:
+        """Applies the rate limit per sign-in, or per address to a write without a sign-in."""
+        route = self.route
+        if principal.sign_in_id:
+            self.services.rate_limiter.require(principal.sign_in_id, route.rate)
+        elif route.who is Who.ANYONE and route.method not in SAFE:
+            rate = WAITING_RATE if route.rate is WAITING_RATE else ANONYMOUS_RATE
+            self.services.rate_limiter.require(client_address(request), rate)
 
     async def caller(self, request: Request, now: datetime) -> Principal:
         if self.route.who in PEERS:
@@ -185,6 +190,12 @@ class SocketEndpoint:
             )
 
 
+def _check_declared_size(request: Request, limit: int) -> None:
+    content_length = request.headers.get("content-length", "0")
+    if content_length.isdecimal() and int(content_length) > limit:
+        raise TooLarge(limit=size_text(limit))
+
+
 def _limited_socket(scope: Scope, receive: Receive, send: Send, limit: int) -> WebSocket:
     """Returns a socket that closes at a message of more than `limit` bytes."""
 
@@ -201,19 +212,19 @@ def _limited_socket(scope: Scope, receive: Receive, send: Send, limit: int) -> W
 
 def limit_body(receive: Receive, limit: int) -> Receive:
     """Wraps `receive` with a deadline and a size limit, whatever Content-Length says."""
-    received = 0
+    received_bytes = 0
     deadline = asyncio.get_running_loop().time() + BODY_GRACE_SECONDS
 
     async def limited_receive() -> Message:
-        nonlocal received, deadline
+        nonlocal received_bytes, deadline
         try:
-            async with asyncio.timeout_at(deadline + received / MIN_BODY_RATE):
+            async with asyncio.timeout_at(deadline + received_bytes / MIN_BODY_RATE):
                 message = await receive()
         except TimeoutError:
             raise TooSlow from None
         if message["type"] == "http.request":
-            received += len(message.get("body", b""))
-            if received > limit:
+            received_bytes += len(message.get("body", b""))
+            if received_bytes > limit:
                 raise TooLarge(limit=size_text(limit))
             if not message.get("more_body"):
                 deadline = math.inf  # from here on we only wait for the disconnect
@@ -230,7 +241,8 @@ def validate_body(model: type[Model], data: bytes) -> Model:
         problems = error.errors(include_url=False, include_input=False)
         if any(problem["type"] == "json_invalid" for problem in problems):
             raise BadInput("bad_json") from None
-        raise BadInput("bad_fields", fields=join(map(_field_problem, problems[:5]), "; ")) from None
+        descriptions = map(_field_problem, problems[:MAX_REPORTED_FIELDS])
+        raise BadInput("bad_fields", fields=join(descriptions, "; ")) from None
 
 
 def _field_problem(problem: Any) -> str:
@@ -260,8 +272,8 @@ async def model_response(model: Model, request: Request) -> Response:
     headers = {"Cache-Control": "no-store"}
     if len(data) > COMPRESS_FROM and "gzip" in request.headers.get("accept-encoding", ""):
         # For a small response, a thread costs more than the compression.
-        pack = partial(gzip.compress, data, 5, mtime=0)
-        data = await in_thread_pool(pack) if len(data) > COMPRESS_IN_THREAD_FROM else pack()
+        compress = partial(gzip.compress, data, GZIP_LEVEL, mtime=0)
+        data = await in_thread_pool(compress) if len(data) > COMPRESS_IN_THREAD_FROM else compress()
         headers |= {"Content-Encoding": "gzip", "Vary": "Accept-Encoding"}
     return Response(data, headers=headers, media_type="application/json")
 
@@ -269,8 +281,8 @@ async def model_response(model: Model, request: Request) -> Response:
 def authenticate_scraper(services: Services, request: Request) -> Principal:
     """Authenticates a metrics request by its token, or as a direct local connection."""
     host = request.client.host if request.client else ""
-    allowed = may_scrape(services.config.metrics_token.value, request.headers, host)
-    return Principal("metrics" if allowed else "anonymous")
+    is_allowed = may_scrape(services.config.metrics_token.value, request.headers, host)
+    return Principal("metrics" if is_allowed else "anonymous")
 
 
 def size_text(size: int) -> str:
