@@ -40,11 +40,11 @@ def scratch_folder(data_dir: Path) -> Iterator[Path]:
     with ExitStack() as stack:
         with _locked(root):  # so that nobody sees the new folder before it is locked
             _remove_abandoned(root)
-            owned = Path(tempfile.mkdtemp(dir=root))
-            stack.callback(shutil.rmtree, owned, ignore_errors=True)
-            stack.enter_context(_locked(owned))
-        (owned / "files").mkdir()
-        yield owned / "files"
+            folder = Path(tempfile.mkdtemp(dir=root))
+            stack.callback(shutil.rmtree, folder, ignore_errors=True)
+            stack.enter_context(_locked(folder))
+        (folder / "files").mkdir()
+        yield folder / "files"
 
 
 @contextmanager
@@ -53,13 +53,13 @@ def redirect_temporary_files(data_dir: Path) -> Iterator[None]:
 
     A full disk does not keep the process from starting.
     """
-    before = tempfile.tempdir
+    previous_tempdir = tempfile.tempdir
     with ExitStack() as stack:
         try:
             tempfile.tempdir = str(stack.enter_context(scratch_folder(data_dir)))
         except OSError as error:
             log.warning("no_scratch_space", error=error.strerror)
-        stack.callback(setattr, tempfile, "tempdir", before)
+        stack.callback(setattr, tempfile, "tempdir", previous_tempdir)
         yield
 
 
@@ -78,5 +78,6 @@ def _locked(folder: Path, flags: int = 0) -> Iterator[None]:
 
 def _remove_abandoned(root: Path) -> None:
     for folder in (*root.iterdir(), root.with_name(_OLD_FILM_FOLDER)):
-        with suppress(OSError), _locked(folder, fcntl.LOCK_NB):  # in use, gone, or no folder
+        # Locking fails, and the entry is skipped, if it is in use, gone or not a folder.
+        with suppress(OSError), _locked(folder, fcntl.LOCK_NB):
             shutil.rmtree(folder)

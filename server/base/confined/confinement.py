@@ -56,6 +56,7 @@ _F_SETLKW = 7  # later commands of fcntl can direct signals to other processes
 _F_DUPFD_CLOEXEC = 1030
 _PR_SET_PDEATHSIG = 1
 _PR_SET_NAME = 15
+_SIZE_PREFIX = 4  # bytes before the request that give its length
 _STACK = 8 * 1024 * 1024  # bytes of address space that each thread reserves
 
 
@@ -80,7 +81,8 @@ class Request(Rights):
 
 def main(parent: int) -> None:
     _follow_parent(parent)
-    request: Request = json.loads(_read(int.from_bytes(_read(4), "big")))
+    request_size = int.from_bytes(_read_stdin(_SIZE_PREFIX), "big")
+    request: Request = json.loads(_read_stdin(request_size))
     _find_code(request)
     from server.base.confined.machine_errors import machine_error
 
@@ -94,15 +96,16 @@ def main(parent: int) -> None:
     if fault and request["isolation"] == "required":
         sys.exit(1)
     sys.argv = request["command"]
-    started = False
+    has_started = False
     try:
         if os.path.isabs(sys.argv[0]):
             os.execv(sys.argv[0], sys.argv)
         decoder = importlib.import_module(sys.argv[0])
-        started = True  # no input has been read until here
+        has_started = True  # no input has been read until here
         decoder.main()
     except Exception as error:
-        if (cause := machine_error(error) if started else error) is None:
+        cause = machine_error(error) if has_started else error
+        if cause is None:
             raise
         os.write(2, f"\n{type(cause).__name__}: {' '.join(str(cause).split())}\n".encode())
         os._exit(os.EX_UNAVAILABLE)
@@ -110,7 +113,7 @@ def main(parent: int) -> None:
     os._exit(0)  # unloading the libraries can take longer than the work
 
 
-def _read(size: int) -> bytes:
+def _read_stdin(size: int) -> bytes:
     """Reads `size` bytes from stdin unbuffered, leaving the rest for the decoder."""
     data = b""
     while len(data) < size and (chunk := os.read(0, size - len(data))):
@@ -154,9 +157,9 @@ def _restrict_files(request: Rights) -> None:
 
     ctypes.set_errno(0)  # the library takes any earlier error for its own
     files = Ruleset()
-    for path, whole in request["readable"].items():
+    for path, may_read_files in request["readable"].items():
         rules = FSAccess.READ_DIR if os.path.isdir(path) else FSAccess(0)
-        rules |= FSAccess.READ_FILE | FSAccess.EXECUTE if whole else 0
+        rules |= FSAccess.READ_FILE | FSAccess.EXECUTE if may_read_files else 0
         if rules and os.path.exists(path):
             with suppress(FileNotFoundError):  # removed meanwhile
                 files.allow(path, rules=rules)
@@ -164,9 +167,9 @@ def _restrict_files(request: Rights) -> None:
     if request["server"]:  # Kamailio maps its shared memory from it
         files.allow("/dev/zero", rules=FSAccess.READ_FILE | FSAccess.WRITE_FILE)
     if request["writes"]:
-        special = FSAccess.MAKE_SYM | FSAccess.MAKE_FIFO | FSAccess.MAKE_SOCK
+        special_files = FSAccess.MAKE_SYM | FSAccess.MAKE_FIFO | FSAccess.MAKE_SOCK
         devices = FSAccess.MAKE_CHAR | FSAccess.MAKE_BLOCK
-        files.allow(".", rules=FSAccess.all() & ~(FSAccess.EXECUTE | special | devices))
+        files.allow(".", rules=FSAccess.all() & ~(FSAccess.EXECUTE | special_files | devices))
     files.apply()
 
 
@@ -176,13 +179,14 @@ def _restrict_calls(request: Rights) -> None:
     calls = pyseccomp.SyscallFilter(pyseccomp.ERRNO(errno.EPERM))
 
     def allow(name: str, *conditions: tuple[int, ...]) -> None:
+        """Allows a call if all conditions hold: (argument index, comparison, its operands)."""
         calls.add_rule(pyseccomp.ALLOW, name, *(pyseccomp.Arg(*test) for test in conditions))
 
     equal = pyseccomp.EQ
     masked = pyseccomp.MASKED_EQ
-    allowed = (_ALLOWED + _NETWORK if request["network"] else _ALLOWED).split()
+    allowed_calls = (_ALLOWED + _NETWORK if request["network"] else _ALLOWED).split()
     if request["server"]:
-        allowed += _SERVER.split()
+        allowed_calls += _SERVER.split()
         allow("clone", (0, masked, _CLONE_NAMESPACES | _CLONE_THREAD, 0))
         allow("prctl", (0, equal, _PR_SET_PDEATHSIG))
         allow("prlimit64", (0, equal, 0))
@@ -190,11 +194,14 @@ def _restrict_calls(request: Rights) -> None:
         packets = (1, masked, _SOCKET_TYPE, socket.SOCK_SEQPACKET)
         allow("socketpair", (0, equal, socket.AF_UNIX), packets)
         # Kamailio does not start without a local socket that it never uses. It gets descriptor 0.
-        local = pyseccomp.Arg(0, equal, socket.AF_UNIX), pyseccomp.Arg(1, equal, socket.SOCK_DGRAM)
-        calls.add_rule(pyseccomp.ERRNO(0), "socket", *local)
-    for name in allowed:
+        local_socket = (
+            pyseccomp.Arg(0, equal, socket.AF_UNIX),
+            pyseccomp.Arg(1, equal, socket.SOCK_DGRAM),
+        )
+        calls.add_rule(pyseccomp.ERRNO(0), "socket", *local_socket)
+    for name in allowed_calls:
         allow(name)  # without a condition, the kernel does not run the filter for it
-    for name in set(_IGNORED.split()).difference(allowed):
+    for name in set(_IGNORED.split()).difference(allowed_calls):
         calls.add_rule(pyseccomp.ERRNO(0), name)
     # Before Linux 6.2, Landlock lets a file that is opened for reading be truncated.
     for name, flags in (("open", 1), ("openat", 2)):
@@ -223,7 +230,7 @@ def _restrict_calls(request: Rights) -> None:
 
 
 def _set_limits(request: Request) -> None:
-    for limit, wanted in (
+    for limit, requested_value in (
         (resource.RLIMIT_AS, request["memory"]),
         (resource.RLIMIT_CPU, request["seconds"]),
         (resource.RLIMIT_FSIZE, request["file_size"]),
@@ -231,8 +238,10 @@ def _set_limits(request: Request) -> None:
         (resource.RLIMIT_STACK, _STACK),
         (resource.RLIMIT_CORE, 0),
     ):
-        ceiling = resource.getrlimit(limit)[1]
-        value = wanted if ceiling == resource.RLIM_INFINITY else min(wanted, ceiling)
+        _, ceiling = resource.getrlimit(limit)
+        value = (
+            requested_value if ceiling == resource.RLIM_INFINITY else min(requested_value, ceiling)
+        )
         resource.setrlimit(limit, (value, value))
     # The C library of this process has already read the inherited stack limit.
     libc = ctypes.CDLL(None)

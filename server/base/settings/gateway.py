@@ -13,6 +13,8 @@ from signaling.shared.settings import SettingsReader
 PORTS_PER_CALL = 4  # RTP and RTCP, for sound and picture
 LOOPBACK = "127.0.0.1"
 RTP_PORTS = range(20000, 20100)
+UNPRIVILEGED_PORTS = range(1024, 65536)
+MIN_EXCHANGE_PREFIX = 8  # bits; a wider network is refused
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,8 +39,8 @@ class GatewaySettings:
     @property
     def listeners(self) -> dict[str, int]:
         """The SIP ports that callers can reach, by transport."""
-        plain = {"udp": self.port, "tcp": self.port} if self.exchanges else {}
-        return plain | ({"tls": self.tls_port} if self.tls_cert else {})
+        plain_listeners = {"udp": self.port, "tcp": self.port} if self.exchanges else {}
+        return plain_listeners | ({"tls": self.tls_port} if self.tls_cert else {})
 
     @property
     def proxy_port(self) -> int:
@@ -58,30 +60,34 @@ class GatewaySettings:
             read.problems.append(say("gateway_setting.switch", value=switch))
         if switch != "on":
             return cls()
-        port = partial(read.number, invalid=partial(say, "config.port"), allowed=range(1, 65535))
-        count = partial(read.number, invalid=partial(say, "config.number"), allowed=range(1000))
-        host = _address(read, "CHIBO_SIP_HOST", LOOPBACK)
-        plain_port = port("CHIBO_SIP_PORT", 5060)
-        tls_port = port("CHIBO_SIP_TLS_PORT", 5061)
+        read_port = partial(
+            read.number, invalid=partial(say, "config.port"), allowed=range(1, 65535)
+        )
+        read_count = partial(
+            read.number, invalid=partial(say, "config.number"), allowed=range(1000)
+        )
+        host = _read_address(read, "CHIBO_SIP_HOST", LOOPBACK)
+        plain_port = read_port("CHIBO_SIP_PORT", 5060)
+        tls_port = read_port("CHIBO_SIP_TLS_PORT", 5061)
         if plain_port in (tls_port, tls_port + 1):
             read.problems.append(say("gateway_setting.same_port"))
-        cert = _file(read, "CHIBO_SIP_TLS_CERT")
-        key = _file(read, "CHIBO_SIP_TLS_KEY")
+        cert = _read_path(read, "CHIBO_SIP_TLS_CERT")
+        key = _read_path(read, "CHIBO_SIP_TLS_KEY")
         if bool(cert) != bool(key):
             read.problems.append(say("gateway_setting.half_tls"))
-        telephones = count("CHIBO_SIP_TELEPHONES", 4)
-        room_systems = count("CHIBO_SIP_ROOM_SYSTEMS", 1)
+        telephones = read_count("CHIBO_SIP_TELEPHONES", 4)
+        room_systems = read_count("CHIBO_SIP_ROOM_SYSTEMS", 1)
         return cls(
             enabled=True,
             service_key=read.secret("CHIBO_SIP_SERVICE_KEY"),
             host=host,
-            public_ip=_address(read, "CHIBO_SIP_PUBLIC_IP", host),
+            public_ip=_read_address(read, "CHIBO_SIP_PUBLIC_IP", host),
             port=plain_port,
             tls_port=tls_port,
-            rtp_ports=_rtp_ports(read, telephones + room_systems),
-            exchanges=_exchanges(read),
-            tls_cert=cert or _file(read, "CHIBO_TLS_CERT"),
-            tls_key=key or _file(read, "CHIBO_TLS_KEY"),
+            rtp_ports=_read_rtp_ports(read, telephones + room_systems),
+            exchanges=_read_exchanges(read),
+            tls_cert=cert or _read_path(read, "CHIBO_TLS_CERT"),
+            tls_key=key or _read_path(read, "CHIBO_TLS_KEY"),
             trusted_ca=read.optional_path("CHIBO_SIP_CA_FILE"),
             max_telephones=telephones,
             max_room_systems=room_systems,
@@ -93,12 +99,12 @@ class GatewaySettings:
         )
 
 
-def _file(read: SettingsReader, name: str) -> Path | None:
+def _read_path(read: SettingsReader, name: str) -> Path | None:
     """Reads a path without resolving links, which a certificate's renewal may replace."""
     return Path(read.text(name)).absolute() if read.text(name) else None
 
 
-def _address(read: SettingsReader, name: str, default: str) -> str:
+def _read_address(read: SettingsReader, name: str, default: str) -> str:
     text = read.text(name, default)
     try:
         if not IPv4Address(text).is_unspecified:
@@ -109,11 +115,11 @@ def _address(read: SettingsReader, name: str, default: str) -> str:
     return default
 
 
-def _exchanges(read: SettingsReader) -> tuple[IPv4Network, ...]:
+def _read_exchanges(read: SettingsReader) -> tuple[IPv4Network, ...]:
     name = "CHIBO_SIP_EXCHANGE"
     try:
         networks = tuple(map(IPv4Network, read.items(name)))
-        if all(network.prefixlen >= 8 for network in networks):
+        if all(network.prefixlen >= MIN_EXCHANGE_PREFIX for network in networks):
             return networks
     except ValueError:
         pass
@@ -121,12 +127,15 @@ def _exchanges(read: SettingsReader) -> tuple[IPv4Network, ...]:
     return ()
 
 
-def _rtp_ports(read: SettingsReader, calls: int) -> range:
+def _read_rtp_ports(read: SettingsReader, calls: int) -> range:
     text = read.text("CHIBO_SIP_RTP_PORTS", f"{RTP_PORTS[0]}-{RTP_PORTS[-1]}")
-    needed = max(calls, 1) * PORTS_PER_CALL
+    required_count = max(calls, 1) * PORTS_PER_CALL
     if match := re.fullmatch(r"(\d{4,5})-(\d{4,5})", text):
-        ports = range(int(match[1]), int(match[2]) + 1)
-        if len(ports) >= needed and ports[0] % 2 == 0 and ports[0] >= 1024 and ports[-1] < 65536:
+        first_port, last_port = map(int, match.groups())
+        ports = range(first_port, last_port + 1)
+        is_unprivileged = first_port in UNPRIVILEGED_PORTS and last_port in UNPRIVILEGED_PORTS
+        starts_even = first_port % 2 == 0  # RTP takes an even port, and RTCP the next one
+        if len(ports) >= required_count and starts_even and is_unprivileged:
             return ports
-    read.problems.append(say("gateway_setting.rtp_ports", value=text, needed=needed))
+    read.problems.append(say("gateway_setting.rtp_ports", value=text, needed=required_count))
     return RTP_PORTS

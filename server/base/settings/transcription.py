@@ -17,7 +17,8 @@ from signaling.shared.settings import SettingsReader
 MODELS_FOLDER = "speech-models"  # in the data folder
 MODEL_RECORD = "chibo-model.json"  # in a downloaded model's folder
 
-# Private networks, listed explicitly: libraries also include cloud hosts' link-local services.
+# The private networks are listed explicitly, because the definition that libraries use also
+# includes the link-local addresses of cloud hosts' services.
 _PRIVATE_NETWORKS = (
     "127.0.0.0/8",
     "10.0.0.0/8",
@@ -63,43 +64,48 @@ class TranscriptionSettings:
     @classmethod
     def read(cls, read: SettingsReader) -> Self:
         """Reads the transcription settings, adding each invalid one to `read.problems`."""
-
-        def server(name: str, model: str, key: str) -> ModelServer | None:
-            url = read.text(name).strip().rstrip("/")
-            if not url:
-                return None
-            if not is_allowed_url(url):
-                read.problems.append(say("words.setting.address", name=name))
-                return None
-            if not read.text(model):
-                read.problems.append(say("words.setting.model", name=name, model=model))
-            base_url = url if urlsplit(url).path else f"{url}/v1"
-            return ModelServer(base_url, read.text(model), read.secret(key))
-
         switch = read.text("CHIBO_SCRIBE", "on")
         path = read.text("CHIBO_SCRIBE_DIR")
         if switch not in ("on", "off"):
             read.problems.append(say("words.setting.switch", value=switch))
-        on = switch == "on" and read.text("CHIBO_KIND") != "committee"
-        remote = server("CHIBO_SCRIBE_URL", "CHIBO_SCRIBE_MODEL", "CHIBO_SCRIBE_TOKEN")
-        folder = Path(os.path.abspath(path)) if path else None
-        if folder and remote:
-            read.problems.append(say("words.setting.both"))
-        elif on and folder:
-            read.problems += _model_folder_problems(folder)
-        fetched = fetched_model_folder(read.path("CHIBO_DATA", Path("data")))
-        if folder is None and os.path.isdir(fetched) and has_sherpa():
-            folder = fetched
-        local = on and bool(folder or embedded_library())
-        model = server("CHIBO_LLM_URL", "CHIBO_LLM_MODEL", "CHIBO_LLM_TOKEN")
-        return cls(
-            recognises=local or (on and bool(remote)),
-            captions=local,
-            folder=folder,
-            recogniser=remote,
-            language_model=model,
-            enabled=on,
+        is_enabled = switch == "on" and read.text("CHIBO_KIND") != "committee"
+        remote_recogniser = _read_server(
+            read, "CHIBO_SCRIBE_URL", "CHIBO_SCRIBE_MODEL", "CHIBO_SCRIBE_TOKEN"
         )
+        folder = Path(os.path.abspath(path)) if path else None
+        if folder and remote_recogniser:
+            read.problems.append(say("words.setting.both"))
+        elif is_enabled and folder:
+            read.problems += _model_folder_problems(folder)
+        fetched_folder = fetched_model_folder(read.path("CHIBO_DATA", Path("data")))
+        if folder is None and os.path.isdir(fetched_folder) and has_sherpa():
+            folder = fetched_folder
+        has_local_model = is_enabled and bool(folder or embedded_library())
+        model = _read_server(read, "CHIBO_LLM_URL", "CHIBO_LLM_MODEL", "CHIBO_LLM_TOKEN")
+        return cls(
+            recognises=has_local_model or (is_enabled and bool(remote_recogniser)),
+            captions=has_local_model,
+            folder=folder,
+            recogniser=remote_recogniser,
+            language_model=model,
+            enabled=is_enabled,
+        )
+
+
+def _read_server(
+    read: SettingsReader, url_setting: str, model_setting: str, key_setting: str
+) -> ModelServer | None:
+    """Reads the settings of one model server. Returns None if its URL is unset or not allowed."""
+    url = read.text(url_setting).strip().rstrip("/")
+    if not url:
+        return None
+    if not is_allowed_url(url):
+        read.problems.append(say("words.setting.address", name=url_setting))
+        return None
+    if not read.text(model_setting):
+        read.problems.append(say("words.setting.model", name=url_setting, model=model_setting))
+    base_url = url if urlsplit(url).path else f"{url}/v1"
+    return ModelServer(base_url, read.text(model_setting), read.secret(key_setting))
 
 
 def is_private_address(address: str) -> bool:
@@ -112,10 +118,10 @@ def is_allowed_url(url: str) -> bool:
     """Validates a model server's URL. A host name's addresses are checked on each request."""
     try:
         parts = urlsplit(url)
-        odd = parts.port == 0 or "@" in parts.netloc or parts.query or parts.fragment
+        has_forbidden_part = parts.port == 0 or "@" in parts.netloc or parts.query or parts.fragment
     except ValueError:
         return False
-    if odd or parts.scheme not in ("http", "https") or not parts.hostname:
+    if has_forbidden_part or parts.scheme not in ("http", "https") or not parts.hostname:
         return False
     try:
         return is_private_address(parts.hostname)
@@ -153,16 +159,16 @@ def choose_transducer_files(names: Collection[str]) -> dict[str, str]:
     patterns = {part: f"{part}*.onnx" for part in ("encoder", "decoder", "joiner")}
     files = {}
     for part, pattern in (patterns | {"tokens": "tokens.txt"}).items():
-        if not (matching := fnmatch.filter(names, pattern)):
+        if not (candidates := fnmatch.filter(names, pattern)):
             raise ModelUnavailable(pattern)
-        files[part] = min(matching, key=lambda name: ("int8" not in name, name))
+        files[part] = min(candidates, key=lambda name: ("int8" not in name, name))
     return files
 
 
 def find_transducer_files(folder: Path) -> dict[str, str]:
     """Returns the paths of a model's files. Raises ModelUnavailable if one is missing."""
-    chosen = choose_transducer_files([file.name for file in folder.glob("*")])
-    return {part: str(folder / name) for part, name in chosen.items()}
+    file_names = choose_transducer_files([file.name for file in folder.glob("*")])
+    return {part: str(folder / name) for part, name in file_names.items()}
 
 
 def _model_folder_problems(folder: Path) -> list[str]:
