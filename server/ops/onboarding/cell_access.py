@@ -1,4 +1,7 @@
-"""Shows a cell's leaders who can get in, against the quorum, and reminds of the device test."""
+"""Shows a cell's leaders which members can sign in, and how many the quorum needs.
+
+The leaders can also remind members to test their devices.
+"""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -51,12 +54,14 @@ async def remind_of_test(call: Call) -> CellAccess:
         access = access_of(conn, call.services.config, call.actor, cell_id)
         if access.session is None:
             raise Conflict("device_test_no_session")
-        due = {member.id for member in access.members if member.to_remind}
-        if not due:
+        member_ids_to_remind = {member.id for member in access.members if member.to_remind}
+        if not member_ids_to_remind:
             return
-        tests.mark_reminded(conn, due, call.now)
+        tests.mark_reminded(conn, member_ids_to_remind, call.now)
         rows = people.current_members(conn, cell_id)
-        owners = [row.account_id for row in rows if row.id in due and row.account_id]
+        owners = [
+            row.account_id for row in rows if row.id in member_ids_to_remind and row.account_id
+        ]
         words = {
             "by": accounts.name_of(conn, call.actor.account_id),
             "when": hour_vi(access.session.starts_at),
@@ -71,40 +76,41 @@ async def remind_of_test(call: Call) -> CellAccess:
 def access_of(conn: Connection, config: Config, actor: Actor, cell_id: str) -> CellAccess:
     rows = sorted(people.current_members(conn, cell_id), key=lambda row: name_order(row.name))
     invitees = invitations.of_cell(conn, cell_id, actor.today, actor.now)
-    tested = tests.device_tests(conn, cell_id)
+    test_by_member = tests.device_tests(conn, cell_id)
     rules = rules_of_cell(conn, cell_id, actor.today)
-    expected = [row.id for row in rows if not row.exempt]
-    base = voting_base(map(standing_of, rows), expected, rules)
-    count = quorum(base, (), rules)
+    expected_ids = [row.id for row in rows if not row.exempt]
+    base = voting_base(map(standing_of, rows), expected_ids, rules)
+    quorum_count = quorum(base, (), rules)
     labels = namesake_labels(rows)
-    labelled = [replace(row, name=labels.get(row.id, row.name)) for row in rows]
+    labelled_rows = [replace(row, name=labels.get(row.id, row.name)) for row in rows]
     members = [
-        _member(conn, config, actor, row, invitees.get(row.id), tested.get(row.id), base.members)
-        for row in labelled
+        _member_access(
+            conn, config, actor, row, invitees.get(row.id), test_by_member.get(row.id), base.members
+        )
+        for row in labelled_rows
     ]
-    dependent = second_leader.dependent_leaders(conn, cell_id, actor.today)
+    dependent_ids = second_leader.dependent_leaders(conn, cell_id, actor.today)
     return CellAccess(
         members=members,
-        needed=max(count.needed_half, count.floor_needed or 0),
+        needed=max(quorum_count.needed_half, quorum_count.floor_needed or 0),
         session=_coming_session(conn, actor, cell_id),
-        dependent_leaders=[accounts.name_of(conn, leader) for leader in dependent],
+        dependent_leaders=[accounts.name_of(conn, leader) for leader in dependent_ids],
     )
 
 
-def _member(
+def _member_access(
     conn: Connection,
     config: Config,
     actor: Actor,
     row: MemberWithFactor,
     invitee: Invitee | None,
     test: MediaCheckRow | None,
-    counted: Sequence[str],
+    voting_base_ids: Sequence[str],
 ) -> MemberAccess:
-    # A guest from another cell is no invitee here, and neither is an entry that awaits consent.
-    stage: Stage = invitee.stage if invitee else "in" if row.has_factor else "uninvited"
+    stage = _stage_of(row, invitee)
     outcome = cast(Outcome | None, test.outcome if test else None)
-    reminded = bool(test and test.reminded_at and actor.now - test.reminded_at < REMINDER_PAUSE)
-    untested = stage == "in" and outcome not in WORKING
+    was_reminded = bool(test and test.reminded_at and actor.now - test.reminded_at < REMINDER_PAUSE)
+    needs_test = stage == "in" and outcome not in WORKING
 
     def may(power: Power) -> bool:
         if invitee is None or row.control != "manages":
@@ -116,7 +122,7 @@ def _member(
         name=row.name,
         phone=row.phone,
         probationary=row.kind == "probationary",
-        counts=row.id in counted,
+        counts=row.id in voting_base_ids,
         stage=stage,
         may_invite=stage in _UNENROLLED and may("link"),
         may_get_card=stage in (*_UNENROLLED, "unfinished") and may("card"),
@@ -124,8 +130,15 @@ def _member(
         channels=_channels(config, invitee) if invitee else [],
         device_test=outcome,
         ready=stage == "in" and outcome in WORKING,
-        to_remind=untested and not reminded and row.account_id != actor.account_id,
+        to_remind=needs_test and not was_reminded and row.account_id != actor.account_id,
     )
+
+
+def _stage_of(row: MemberWithFactor, invitee: Invitee | None) -> Stage:
+    if invitee:
+        return invitee.stage
+    # A guest from another cell is no invitee here, and neither is an entry that awaits consent.
+    return "in" if row.has_factor else "uninvited"
 
 
 def link_approvals(conn: Connection, invitee: Invitee) -> set[str]:
@@ -137,11 +150,11 @@ def link_approvals(conn: Connection, invitee: Invitee) -> set[str]:
 
 
 def _channels(config: Config, invitee: Invitee) -> list[Channel]:
-    reachable: dict[Channel, bool] = {
+    has_address: dict[Channel, bool] = {
         "email": bool(invitee.email),
         "sms": not is_generated_number(invitee.phone),
     }
-    return [way for way in reachable if reachable[way] and way in direct.channels(config)]
+    return [way for way in has_address if has_address[way] and way in direct.channels(config)]
 
 
 def _coming_session(conn: Connection, actor: Actor, cell_id: str) -> ComingSession | None:

@@ -32,7 +32,7 @@ InvitingCall = Call[CellInvitationsBody]
 
 
 @dataclass(frozen=True, slots=True)
-class _Made:
+class _Invitation:
     invitee: Invitee
     name: str  # as the leader's list shows it
     shows_link: bool
@@ -42,54 +42,64 @@ class _Made:
 
 async def invite_members(call: InvitingCall) -> CellInvitations:
     """Invites the chosen members, skipping those who cannot be invited in this way any more."""
-    made = await call.services.database.write(_invite, call)
-    described = await in_thread_pool(lambda: [_describe(call, one) for one in made])
-    return CellInvitations(invitations=described)
+    new_invitations = await call.services.database.write(_invite, call)
+    descriptions = await in_thread_pool(
+        lambda: [_describe(call, invitation) for invitation in new_invitations]
+    )
+    return CellInvitations(invitations=descriptions)
 
 
-def _invite(conn: Connection, call: InvitingCall) -> list[_Made]:
+def _invite(conn: Connection, call: InvitingCall) -> list[_Invitation]:
     actor = call.actor
     cell_id = call.path["cell_id"]
     access_grants.require_recent_factor(conn, actor)
-    before = _lock_invitees(conn, call)
+    invitees_before = _lock_invitees(conn, call)
     members = [
         member
         for member in access_of(conn, call.services.config, actor, cell_id).members
-        if member.id in before and _can_invite(member, call.body)
+        if member.id in invitees_before and _can_invite(member, call.body)
     ]
     if not members:
         raise Conflict("nobody_to_invite")
-    linked = _give_links(conn, call, [before[one.id] for one in members if one.may_invite])
-    after = invitations.of_cell(conn, cell_id, actor.today, actor.now)
-    made = []
+    ids_with_link = _give_links(
+        conn, call, [invitees_before[member.id] for member in members if member.may_invite]
+    )
+    invitees_after = invitations.of_cell(conn, cell_id, actor.today, actor.now)
+    new_invitations = []
     for member in members:
-        invitee = after[member.id]
+        invitee = invitees_after[member.id]
         gets_card = call.body.way == "paper" and member.may_get_card
-        made.append(
-            _Made(
+        new_invitations.append(
+            _Invitation(
                 invitee,
                 member.name,
-                shows_link=member.id in linked and call.body.way in ("link", "paper"),
+                shows_link=member.id in ids_with_link and call.body.way in ("link", "paper"),
                 awaits_approval="waiting" in link_approvals(conn, invitee),
                 card_secret=_give_card(conn, call, invitee) if gets_card else None,
             )
         )
     way = say(f"invitations.way.{call.body.way}")
     cell = accounts.cell_name(conn, cell_id) or ""
-    actor.audit(conn, "invite.list", say("invitations.audit", body=cell, n=len(made), way=way))
-    return made
+    actor.audit(
+        conn, "invite.list", say("invitations.audit", body=cell, n=len(new_invitations), way=way)
+    )
+    return new_invitations
 
 
 def _lock_invitees(conn: Connection, call: InvitingCall) -> dict[str, Invitee]:
     """Locks the chosen members' accounts, and then reads how far each has got."""
 
-    def chosen() -> dict[str, Invitee]:
-        found = invitations.of_cell(conn, call.path["cell_id"], call.actor.today, call.now)
-        return {key: found[key] for key in call.body.member_ids if key in found}
+    def read_invitees() -> dict[str, Invitee]:
+        invitees = invitations.of_cell(conn, call.path["cell_id"], call.actor.today, call.now)
+        return {
+            member_id: invitees[member_id]
+            for member_id in call.body.member_ids
+            if member_id in invitees
+        }
 
-    for account_id in sorted(invitee.account_id for invitee in chosen().values()):
+    for account_id in sorted(invitee.account_id for invitee in read_invitees().values()):
         control.lock(conn, account_id)
-    return chosen()
+    return read_invitees()
 
 
 def _can_invite(member: MemberAccess, request: CellInvitationsBody) -> bool:
@@ -102,31 +112,31 @@ def _can_invite(member: MemberAccess, request: CellInvitationsBody) -> bool:
 
 
 def _give_links(conn: Connection, call: InvitingCall, invitees: list[Invitee]) -> set[str]:
-    """Renews the caller's own valid links, and makes the missing ones. Returns whose they are.
+    """Renews the caller's own valid links, and makes the missing ones. Returns the members' ids.
 
     The caller never sees somebody else's link, because who has held a link decides when a second
     person must approve. Paper leaves such a link valid, and a private message replaces it.
     """
-    new: dict[str, Invitee] = {}
-    renewed: list[Invitee] = []
+    invitee_by_new_link: dict[str, Invitee] = {}
+    renewed_invitees: list[Invitee] = []
     for invitee in invitees:
         was_refused = "refused" in link_approvals(conn, invitee)
         is_valid = invitee.stage in invitations.WITH_LINK and not was_refused
         if is_valid and invitee.link_id and _is_own(conn, call, invitee.link_id):
             invitations.set_expiry(conn, invitee.link_id, call.now + INVITATION_LASTS)
-            renewed.append(invitee)
+            renewed_invitees.append(invitee)
         elif not is_valid or call.body.way != "paper":
-            new[call.actor.new_id()] = invitee
-    if new:
+            invitee_by_new_link[call.actor.new_id()] = invitee
+    if invitee_by_new_link:
         way: Way = call.body.way if call.body.way in ("email", "sms") else "card"
-        inviting.issue_links(conn, call.services.keys, call.actor, way, new)
-    return {invitee.member_id for invitee in (*renewed, *new.values())}
+        inviting.issue_links(conn, call.services.keys, call.actor, way, invitee_by_new_link)
+    return {invitee.member_id for invitee in (*renewed_invitees, *invitee_by_new_link.values())}
 
 
 def _is_own(conn: Connection, call: Call, link_id: str) -> bool:
     """Returns whether the caller issued the link, and its token can be derived again."""
-    derived = token_hash(token_of(call.services.keys, link_id))
-    return invitations.issuer_of(conn, derived) == call.actor.account_id
+    derived_hash = token_hash(token_of(call.services.keys, link_id))
+    return invitations.issuer_of(conn, derived_hash) == call.actor.account_id
 
 
 def _give_card(conn: Connection, call: Call, invitee: Invitee) -> str:
@@ -137,15 +147,19 @@ def _give_card(conn: Connection, call: Call, invitee: Invitee) -> str:
     return secret
 
 
-def _describe(call: InvitingCall, made: _Made) -> MemberInvitation:
-    invitee = made.invitee
-    link = link_of(call.services, invitee.link_id) if made.shows_link and invitee.link_id else None
+def _describe(call: InvitingCall, invitation: _Invitation) -> MemberInvitation:
+    invitee = invitation.invitee
+    link = (
+        link_of(call.services, invitee.link_id)
+        if invitation.shows_link and invitee.link_id
+        else None
+    )
     return MemberInvitation(
-        member_name=made.name,
+        member_name=invitation.name,
         phone=invitee.phone,
         link=link,
         qr_svg=qr_svg(link) if link and call.body.way == "paper" else None,
         expires_at=invitee.expires_at,
-        awaits_approval=made.awaits_approval,
-        codes=codes.card_codes(made.card_secret) if made.card_secret else [],
+        awaits_approval=invitation.awaits_approval,
+        codes=codes.card_codes(invitation.card_secret) if invitation.card_secret else [],
     )

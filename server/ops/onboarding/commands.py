@@ -36,17 +36,17 @@ def import_command(config: Config, options: Namespace) -> int:
         if options.findings:
             options.findings.touch()  # before anything is imported
         if options.apply:
-            outcome, written = import_list(services.database, actor, file)
+            outcome, is_written = import_list(services.database, actor, file)
         else:
             outcome = check_list(services.database, actor, file)
-            written = False
+            is_written = False
     _print_outcome(outcome)
     if options.findings:
         options.findings.write_bytes(sheets.findings_sheet(outcome.ordered()))
     if outcome.has_errors:
         show_error(say("list.command.errors", n=outcome.summary().errors))
         return 1
-    show(say(f"list.command.{'imported' if written else 'checked'}"))
+    show(say(f"list.command.{'imported' if is_written else 'checked'}"))
     return 0
 
 
@@ -55,13 +55,12 @@ def _print_outcome(outcome: Outcome) -> None:
     for line in (*describe_counts(summary.counts), *outcome.notes):
         print(one_line(for_operator(line)))
     for finding in outcome.ordered()[: len(summary.findings)]:
-        where = join(
-            [str(finding.source) if finding.source.line else "", finding.source.name], ", "
-        )
-        parts = say(f"list.severity.{finding.severity}"), where, finding.text
+        position = str(finding.source) if finding.source.line else ""
+        location = join([position, finding.source.name], ", ")
+        parts = say(f"list.severity.{finding.severity}"), location, finding.text
         print(one_line(for_operator(join(parts, ": "))))
-    if more := summary.total_findings - len(summary.findings):
-        show(say("list.command.more", n=more))
+    if unprinted_count := summary.total_findings - len(summary.findings):
+        show(say("list.command.more", n=unprinted_count))
     if summary.asks_kind:
         show(say("list.command.kind"))
     if summary.unclear_offices:
@@ -82,18 +81,23 @@ def invite_command(config: Config, options: Namespace) -> int:
 
 async def _invite(services: CoreServices, actor: Actor, options: Namespace) -> None:
     read = services.database.read
-    managed = await read(managed_by, actor.account_id, actor.today)
-    body_id = _body_named(managed, options.body)
+    managed_bodies = await read(managed_by, actor.account_id, actor.today)
+    body_id = _body_named(managed_bodies, options.body)
     if options.absent:
-        bodies = managed.tree.subtree([body_id])
-        absent = await read(invitations.not_in_yet, bodies, actor.today, actor.now)
-        options.absent.write_bytes(sheets.absent_sheet(absent, managed.tree))
+        bodies = managed_bodies.tree.subtree([body_id])
+        absent_members = await read(invitations.not_in_yet, bodies, actor.today, actor.now)
+        options.absent.write_bytes(sheets.absent_sheet(absent_members, managed_bodies.tree))
     if options.apply:
         request = InvitationsBody(
             way=options.by, leaders_only=options.leaders, again=options.again, as_of=actor.now
         )
-        n = await _invite_all(services, actor, body_id, request, options.cards)
-        show(say(f"invitations.command.{'printed' if options.by == 'card' else 'queued'}", n=n))
+        invited_count = await _invite_all(services, actor, body_id, request, options.cards)
+        show(
+            say(
+                f"invitations.command.{'printed' if options.by == 'card' else 'queued'}",
+                n=invited_count,
+            )
+        )
     progress = await read(inviting.progress, services.config, actor, body_id)
     _print_progress(progress, options)
 
@@ -102,21 +106,23 @@ async def _invite_all(
     services: CoreServices, actor: Actor, body_id: str, spec: InvitationsBody, folder: Path | None
 ) -> int:
     write = services.database.write
-    invited = 0
-    part = 0
-    more = True
-    while more:
+    invited_count = 0
+    batch_number = 0
+    has_more = True
+    while has_more:
         now = services.clock()
-        acting = replace(actor, now=now, stepped_up_at=now)
-        batch = await write(inviting.invite, services.config, services.keys, acting, body_id, spec)
-        invited = invited + batch.invited
-        part = part + 1
-        more = batch.more
+        batch_actor = replace(actor, now=now, stepped_up_at=now)
+        batch = await write(
+            inviting.invite, services.config, services.keys, batch_actor, body_id, spec
+        )
+        invited_count += batch.invited
+        batch_number += 1
+        has_more = batch.more
         if folder and spec.way == "card" and batch.invited:
-            file = folder / f"the-moi-{spec.as_of:%Y%m%d-%H%M%S}-{part:03d}.pdf"
-            file.write_bytes(await cards.latest_cards(services, acting))
+            file = folder / f"the-moi-{spec.as_of:%Y%m%d-%H%M%S}-{batch_number:03d}.pdf"
+            file.write_bytes(await cards.latest_cards(services, batch_actor))
             print(file)
-    return invited
+    return invited_count
 
 
 def _print_progress(progress: InvitationProgress, options: Namespace) -> None:
@@ -126,27 +132,29 @@ def _print_progress(progress: InvitationProgress, options: Namespace) -> None:
         print(f"{failure.n}: {one_line(for_operator(failure.cause))}")
     if progress.awaiting_approval:
         show(say("invitations.command.awaiting", n=progress.awaiting_approval))
-    reached = {
+    reach_by_way = {
         reach.way: reach.n
         for reach in progress.reach
         if reach.leaders_only == options.leaders and reach.again == options.again
     }
-    if options.by in reached and (missed := reached["card"] - reached[options.by]):
-        show(say(f"invitations.command.not_by_{options.by}", n=missed))
+    if options.by in reach_by_way and (
+        unreachable_count := reach_by_way["card"] - reach_by_way[options.by]
+    ):
+        show(say(f"invitations.command.not_by_{options.by}", n=unreachable_count))
     if options.apply:
         return
-    for flag, n in reached.items():
+    for flag, people_count in reach_by_way.items():
         if options.by in (None, flag):
             way = say(f"invitations.way.{flag}")
-            show(say("invitations.command.would", n=n, way=way, flag=flag))
+            show(say("invitations.command.would", n=people_count, way=way, flag=flag))
     if options.by and options.by not in progress.ways:
         raise BadInput(f"invitations_no_{options.by}")
 
 
-def _body_named(managed: Managed, name: str | None) -> str:
+def _body_named(managed_bodies: Managed, name: str | None) -> str:
     """Returns the id of the one managed Party body with this name, code or id, or raises."""
-    bodies = [managed.tree.bodies[body_id] for body_id in managed.bodies]
-    matches = managed.tops
+    bodies = [managed_bodies.tree.bodies[body_id] for body_id in managed_bodies.bodies]
+    matches = managed_bodies.tops
     if name is not None:
         key = body_key(name)
         code = normalise_code(name)
@@ -168,12 +176,12 @@ def _as_administrator(config: Config, phone: str | None) -> Iterator[tuple[CoreS
     """
     with existing_core(config) as services:
         now = services.clock()
-        nobody = Actor(None, now, services.new_id, stepped_up_at=now, command=True)
-        account_id = services.database.write_blocking(_administrator, nobody, phone)
-        yield services, replace(nobody, account_id=account_id)
+        anonymous_actor = Actor(None, now, services.new_id, stepped_up_at=now, command=True)
+        account_id = services.database.write_blocking(_administrator, anonymous_actor, phone)
+        yield services, replace(anonymous_actor, account_id=account_id)
 
 
-def _administrator(conn: Connection, nobody: Actor, phone: str | None) -> str:
+def _administrator(conn: Connection, anonymous_actor: Actor, phone: str | None) -> str:
     """Returns the id of the administrator with this phone number, or of the only one.
 
     A CLI command runs under that account, for its permissions and the audit log.
@@ -184,6 +192,10 @@ def _administrator(conn: Connection, nobody: Actor, phone: str | None) -> str:
             raise BadInput("list_administrator_needed", n=len(ids))
         return ids[0]
     account = people.account_by_phone(conn, sign_in_number(phone))
-    if account is None or account.disabled or not managed_by(conn, account.id, nobody.today).bodies:
+    if (
+        account is None
+        or account.disabled
+        or not managed_by(conn, account.id, anonymous_actor.today).bodies
+    ):
         raise BadInput("list_administrator_unknown")
     return account.id

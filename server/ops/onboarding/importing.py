@@ -16,6 +16,7 @@ from server.accounts.people.lists.organisation import (
     Source,
     read_organisation,
 )
+from server.accounts.people.lists.places import Place
 from server.accounts.people.models import MemberKind
 from server.base.errors import Refused
 from server.base.texts import say
@@ -35,6 +36,7 @@ from server.store.caller import Actor
 from server.store.database import Connection, Database
 
 MAX_DURING_SESSION = 2000  # changed members; more would hold SQLite's only writer for seconds
+LISTED_ROWS_PER_CHANGE = 10  # this many listed rows count as one change towards that limit
 MAX_DESCRIBED = 3  # cells whose members and leaders the summary shows
 
 
@@ -92,17 +94,19 @@ def import_list(
 
 
 class _RollBack(Exception):
-    pass
+    """Aborts the transaction of a dry run or of an import that cannot be applied."""
 
 
 class _Import:
+    """One run of an import: the parsed list, the planned writes and the outcome so far."""
+
     def __init__(self, database: Database, actor: Actor, file: ListFile) -> None:
         installation = database.write_blocking(accounts.installation_row)
         self._at_committee = installation is not None and installation.kind == "committee"
         self._actor = actor
         self._file = file
         self._sqlite = database.sqlite
-        self._listed: Organisation = read_organisation(
+        self._organisation: Organisation = read_organisation(
             file.data,
             actor.today,
             file.kind,
@@ -110,12 +114,16 @@ class _Import:
             answers=file.offices,
             cell_name=file.cell_name,
         )
-        listed = self._listed
+        organisation = self._organisation
         self.outcome = Outcome(
-            listed.findings, listed.notes, Counter(), listed.asks_kind, listed.unclear_offices
+            organisation.findings,
+            organisation.notes,
+            Counter(),
+            organisation.asks_kind,
+            organisation.unclear_offices,
         )
-        self.outcome.asks_cell = listed.asks_cell
-        self.outcome.counts["passed"] = listed.passed
+        self.outcome.asks_cell = organisation.asks_cell
+        self.outcome.counts["passed"] = organisation.passed
         self._writes = RosterWrites()
         self._to_decide = Counter[str]()
         self._audit: list[tuple[str, str | None]] = []
@@ -127,14 +135,14 @@ class _Import:
     def write_directly(self, conn: Connection) -> None:
         """Writes what needs no plan: a leader's own members, or an administrator's bodies."""
         if self._file.cell_id:
-            write_own_cell(conn, self._actor, self._file.cell_id, self._listed, self.outcome)
+            write_own_cell(conn, self._actor, self._file.cell_id, self._organisation, self.outcome)
         else:
             self._write_bodies(conn)
 
     def _write_bodies(self, conn: Connection) -> None:
         """Stores an imported list's Party bodies and officers, validated as if typed by hand."""
         lock_tree(conn)
-        bodies = BodyImport(conn, self._actor, self._listed, self.outcome)
+        bodies = BodyImport(conn, self._actor, self._organisation, self.outcome)
         today = self._actor.today
         if not bodies.managed.bodies:
             self.outcome.refuse(Source(), Refused("forbidden").message)
@@ -148,56 +156,61 @@ class _Import:
         self._bodies = Bodies(bodies.ids, names, placements_on(conn, today), bodies.manages)
 
     def plan_members(self, conn: Connection) -> None:
-        if self._at_committee or self._file.cell_id or not self._listed.places:
+        if self._at_committee or self._file.cell_id or not self._organisation.places:
             return
         actor = self._actor
         outcome = self.outcome
         writes = self._writes
         bodies = self._bodies
-        known = rosters.read_rosters(conn)
-        cells = plan_cells(self._listed, bodies, known, actor, outcome, writes)
+        stored_rosters = rosters.read_rosters(conn)
+        cells = plan_cells(self._organisation, bodies, stored_rosters, actor, outcome, writes)
         if len(cells) <= MAX_DESCRIBED:
             outcome.cells = [
-                _describe_cell(
-                    cell.name, [one for one in self._listed.people if one.place == place]
-                )
-                for place, cell in cells.items()
+                _describe_cell(cell.name, self._people_at(place)) for place, cell in cells.items()
             ]
         proposals = Proposals(_earlier_proposals(conn, actor), actor, outcome, writes)
-        managed = {cell.id for cell in known.cells if bodies.manages(bodies.of_cell(cell.id))}
+        managed_cell_ids = {
+            cell.id for cell in stored_rosters.cells if bodies.manages(bodies.of_cell(cell.id))
+        }
         plan = MemberPlan(
-            directory=Directory(known),
-            manages_cell=managed.__contains__,
+            directory=Directory(stored_rosters),
+            manages_cell=managed_cell_ids.__contains__,
             actor=actor,
             outcome=outcome,
             writes=writes,
             proposals=proposals,
         )
         plan.plan(
-            [Line(row, cells[row.place]) for row in self._listed.people if row.place in cells]
+            [Line(row, cells[row.place]) for row in self._organisation.people if row.place in cells]
         )
         self._audit = plan.audit
         self._to_decide = proposals.to_decide
-        large = max(len(writes), len(self._listed.people) // 10) > MAX_DURING_SESSION
-        if self._sqlite and large and rosters.is_session_running(conn):
+        workload = max(len(writes), len(self._organisation.people) // LISTED_ROWS_PER_CHANGE)
+        is_large = workload > MAX_DURING_SESSION
+        if self._sqlite and is_large and rosters.is_session_running(conn):
             outcome.add("error", Source(), "during_session")
+
+    def _people_at(self, place: Place) -> list[Person]:
+        return [person for person in self._organisation.people if person.place == place]
 
     def write_members(self, conn: Connection) -> None:
         actor = self._actor
         rosters.write_rosters(conn, self._writes, actor.now)
         rosters.write_audit(conn, actor, "member.change", self._audit)
-        by = accounts.name_of(conn, actor.account_id)
-        for n in set(self._to_decide.values()):
-            to = [decider for decider, count in self._to_decide.items() if count == n]
-            words = {"by": by, "n": str(n), "link": second_person.PAGE}
-            access_grants.notify_accounts(conn, "list_proposes", to, words, actor.now)
+        importer_name = accounts.name_of(conn, actor.account_id)
+        for proposal_count in set(self._to_decide.values()):
+            recipients = [
+                decider for decider, count in self._to_decide.items() if count == proposal_count
+            ]
+            words = {"by": importer_name, "n": str(proposal_count), "link": second_person.PAGE}
+            access_grants.notify_accounts(conn, "list_proposes", recipients, words, actor.now)
         digest = sha256(self._file.data).hexdigest()[:16]
-        done = ", ".join(describe_counts(ListCounts(**self.outcome.counts)))
-        actor.audit(conn, "list.import", f"{self._file.name} (SHA-256 {digest}): {done}")
+        summary = ", ".join(describe_counts(ListCounts(**self.outcome.counts)))
+        actor.audit(conn, "list.import", f"{self._file.name} (SHA-256 {digest}): {summary}")
 
 
-def _describe_cell(name: str, listed: list[Person]) -> ListedCell:
-    members = [person for person in listed if not person.has_left]
+def _describe_cell(name: str, people: list[Person]) -> ListedCell:
+    members = [person for person in people if not person.has_left]
     kinds = Counter(person.details["kind"] for person in members)
     return ListedCell(
         name=name,
@@ -214,13 +227,18 @@ def describe_counts(counts: ListCounts) -> list[str]:
 
 
 def _earlier_proposals(conn: Connection, actor: Actor) -> EarlierProposals:
-    pending = approvals.find(conn, kind="listed", state="waiting")
-    batches = {(row.asked_by, row.asked_at, row.cell_id): row for row in pending}
-    expired = {key for key, row in batches.items() if has_lapsed(conn, row, actor.now)}
-    lapsed = {row.id for row in pending if (row.asked_by, row.asked_at, row.cell_id) in expired}
+    proposal_rows = approvals.find(conn, kind="listed", state="waiting")
+    # Proposals of the same author, time and cell lapse together, so one of each is checked.
+    batches = {(row.asked_by, row.asked_at, row.cell_id): row for row in proposal_rows}
+    lapsed_batches = {key for key, row in batches.items() if has_lapsed(conn, row, actor.now)}
+    lapsed_ids = {
+        row.id
+        for row in proposal_rows
+        if (row.asked_by, row.asked_at, row.cell_id) in lapsed_batches
+    }
     return EarlierProposals(
-        waiting=[row for row in pending if row.id not in lapsed],
-        lapsed=[row for row in pending if row.id in lapsed],
+        waiting=[row for row in proposal_rows if row.id not in lapsed_ids],
+        lapsed=[row for row in proposal_rows if row.id in lapsed_ids],
         refused=approvals.find(conn, kind="listed", state="refused"),
         deciders=lambda cell_id, about: second_person.deciders(
             conn, cell_id, actor.account_id, about

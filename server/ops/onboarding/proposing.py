@@ -29,15 +29,21 @@ class Proposals:
     """Collects an import's proposed changes. `to_decide` counts the new ones per approver."""
 
     def __init__(
-        self, asked: EarlierProposals, actor: Actor, outcome: Outcome, writes: RosterWrites
+        self,
+        earlier_proposals: EarlierProposals,
+        actor: Actor,
+        outcome: Outcome,
+        writes: RosterWrites,
     ) -> None:
-        self._asked = asked
+        self._earlier_proposals = earlier_proposals
         self._actor = actor
         self._outcome = outcome
         self._writes = writes
-        self._waiting = {_key(row.cell_id, row.change): row for row in asked.waiting}
-        self._refused = {_key(row.cell_id, row.change) for row in asked.refused}
-        self._upheld: set[str] = set()
+        self._waiting_by_key = {
+            _key(row.cell_id, row.change): row for row in earlier_proposals.waiting
+        }
+        self._refused_keys = {_key(row.cell_id, row.change) for row in earlier_proposals.refused}
+        self._repeated_ids: set[str] = set()
         self.to_decide = Counter[str]()
 
     def propose(
@@ -51,17 +57,17 @@ class Proposals:
         **words: str,
     ) -> None:
         """Asks the cell to approve a change, unless already asked. `code` selects the wording."""
-        stored = change.stored()
+        stored_change = change.stored()
         actor = self._actor
         outcome = self._outcome
         subject = say(f"list.proposal.{code}", cell=cell.name, **words)
-        key = _key(cell.id, stored)
-        if key in self._waiting:
-            self._upheld.add(self._waiting[key].id)
+        key = _key(cell.id, stored_change)
+        if key in self._waiting_by_key:
+            self._repeated_ids.add(self._waiting_by_key[key].id)
             outcome.add("note", source, "still_waits", subject=subject)
-        elif key in self._refused:
+        elif key in self._refused_keys:
             outcome.add("note", source, "was_refused", subject=subject)
-        elif not (deciders := self._asked.deciders(cell.id, account_id)):
+        elif not (deciders := self._earlier_proposals.deciders(cell.id, account_id)):
             outcome.add("skipped", source, "nobody_decides", subject=subject)
         else:
             asker = actor.required_account_id
@@ -71,7 +77,7 @@ class Proposals:
                     kind="listed",
                     account_id=account_id,
                     cell_id=cell.id,
-                    change=stored,
+                    change=stored_change,
                     subject=subject,
                     asked_by=asker,
                     asked_at=actor.now,
@@ -84,13 +90,13 @@ class Proposals:
     def withdraw_others(self, accounts: set[str], entrants: Iterable[tuple[str, str]]) -> None:
         """Withdraws earlier proposals about the listed people that this import does not repeat."""
         entrant_keys = set(entrants)
-        for row in (*self._asked.waiting, *self._asked.lapsed):
+        for row in (*self._earlier_proposals.waiting, *self._earlier_proposals.lapsed):
             name = row.change.get("person", {}).get("name", "")
-            listed = row.account_id in accounts or (row.cell_id, name) in entrant_keys
-            if listed and row.id not in self._upheld:
+            is_listed = row.account_id in accounts or (row.cell_id, name) in entrant_keys
+            if is_listed and row.id not in self._repeated_ids:
                 self._writes.withdrawn.add(row.id)
-        waiting = {row.id for row in self._asked.waiting}
-        self._outcome.counts["withdrawn"] = len(self._writes.withdrawn & waiting)
+        waiting_ids = {row.id for row in self._earlier_proposals.waiting}
+        self._outcome.counts["withdrawn"] = len(self._writes.withdrawn & waiting_ids)
 
 
 def _key(cell_id: str, change: object) -> str:

@@ -39,6 +39,7 @@ from server.store.tables.people import CellRow, MemberRow, RoleRow, cell, member
 T = TypeVar("T")
 Row = dict[str, Any]
 CHUNK = 2000  # rows per SQL statement
+PHONE_PLACEHOLDER_LENGTH = 20
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,8 +54,8 @@ class KnownAccount:
 class Rosters:
     cells: list[CellRow]
     accounts: list[KnownAccount]
-    members: list[MemberRow]  # also former ones
-    roles: list[RoleRow]  # held now
+    members: list[MemberRow]  # includes former members
+    roles: list[RoleRow]  # only the roles that have not ended
     with_content: set[str]  # ids of the cells that have session content
 
 
@@ -72,7 +73,7 @@ class RosterWrites:
     changed_accounts: dict[str, Row] = field(default_factory=dict)
     changed_members: dict[str, Row] = field(default_factory=dict)
     ended_roles: set[str] = field(default_factory=set)
-    withdrawn: set[str] = field(default_factory=set)  # proposals
+    withdrawn: set[str] = field(default_factory=set)  # ids of proposals
     unenrolled: set[str] = field(default_factory=set)  # accounts that must still have no password
     readdressed: set[str] = field(default_factory=set)  # accounts whose links end
 
@@ -81,12 +82,12 @@ class RosterWrites:
 
 
 def read_rosters(conn: Connection) -> Rosters:
-    enrolled = (
+    is_enrolled = (
         account.c.password_hash.is_not(None)
         | account.c.id.in_(select(factor.c.account_id))
         | account.c.id.in_(select(reset.c.account_id).where(reset.c.approved_at.is_not(None)))
     )
-    accounts = select(*account.c["id", "phone", "name"], enrolled.label("enrolled"))
+    accounts = select(*account.c["id", "phone", "name"], is_enrolled.label("enrolled"))
     return Rosters(
         fetch_all(conn, CellRow, select(cell).order_by(cell.c.created_at, cell.c.id)),
         fetch_all(conn, KnownAccount, accounts),
@@ -113,26 +114,56 @@ def write_rosters(conn: Connection, writes: RosterWrites, now: datetime) -> None
 
 def _write(conn: Connection, writes: RosterWrites, now: datetime) -> None:
     member_periods.record_changes(conn, writes.changed_members, vietnam_day(now))
-    for table, changed in ((account, writes.changed_accounts), (member, writes.changed_members)):
-        # Phone numbers are unique and may be swapped, so each is first set to its row's id.
-        _update(
-            conn, table, {id_: {"phone": id_[:20]} for id_ in changed if "phone" in changed[id_]}
-        )
-        _update(conn, table, changed)
+    _update_with_phones(conn, account, writes.changed_accounts)
+    _update_with_phones(conn, member, writes.changed_members)
     _update(conn, cell, writes.changed_cells)
-    _update(conn, role, {role_id: {"ended_at": now} for role_id in writes.ended_roles})
-    for role_id in writes.ended_roles:
-        revocations.record(conn, "role", role_id, now)
+    _end_roles(conn, writes.ended_roles, now)
     for member_id, values in writes.changed_members.items():
         record_suspensions(conn, member_id, values, now)
         if values.get("left_at"):
             record_departure(conn, member_id, now)
-    for ids in chunks(sorted(writes.readdressed)):
-        live = one_time_link.c.account_id.in_(ids), one_time_link.c.used_at.is_(None)
-        conn.execute(update(one_time_link).where(*live).values(used_at=now))
-    for ids in chunks(sorted(writes.withdrawn)):
-        waiting = approval.c.id.in_(ids), approval.c.state == "waiting"
-        conn.execute(update(approval).where(*waiting).values(state="replaced", decided_at=now))
+    _end_unused_links(conn, writes.readdressed, now)
+    _withdraw_proposals(conn, writes.withdrawn, now)
+    _insert_new_rows(conn, writes)
+    for member_id, values in writes.changed_members.items():
+        if "control" in values and (entry := member_by_id(conn, member_id)):
+            record_manager(conn, entry.named_account, now)
+
+
+def _update_with_phones(conn: Connection, table: Table, changes: Mapping[str, Row]) -> None:
+    """Updates the rows of a table whose phone numbers are unique.
+
+    Two rows may swap their numbers, so each changing number is first replaced by a placeholder
+    that is taken from the row's id.
+    """
+    placeholders = {
+        row_id: {"phone": row_id[:PHONE_PLACEHOLDER_LENGTH]}
+        for row_id, values in changes.items()
+        if "phone" in values
+    }
+    _update(conn, table, placeholders)
+    _update(conn, table, changes)
+
+
+def _end_roles(conn: Connection, role_ids: set[str], now: datetime) -> None:
+    _update(conn, role, {role_id: {"ended_at": now} for role_id in role_ids})
+    for role_id in role_ids:
+        revocations.record(conn, "role", role_id, now)
+
+
+def _end_unused_links(conn: Connection, account_ids: set[str], now: datetime) -> None:
+    for ids in chunks(sorted(account_ids)):
+        conditions = one_time_link.c.account_id.in_(ids), one_time_link.c.used_at.is_(None)
+        conn.execute(update(one_time_link).where(*conditions).values(used_at=now))
+
+
+def _withdraw_proposals(conn: Connection, proposal_ids: set[str], now: datetime) -> None:
+    for ids in chunks(sorted(proposal_ids)):
+        conditions = approval.c.id.in_(ids), approval.c.state == "waiting"
+        conn.execute(update(approval).where(*conditions).values(state="replaced", decided_at=now))
+
+
+def _insert_new_rows(conn: Connection, writes: RosterWrites) -> None:
     for table, rows in (
         (cell, writes.cells),
         (cell_body, writes.placements),
@@ -145,22 +176,20 @@ def _write(conn: Connection, writes: RosterWrites, now: datetime) -> None:
             conn.execute(insert(table), part)
     for part in chunks(writes.members):
         member_periods.record_arrivals(conn, part)
-    for member_id, values in writes.changed_members.items():
-        if "control" in values and (entry := member_by_id(conn, member_id)):
-            record_manager(conn, entry.named_account, now)
 
 
-def _update(conn: Connection, table: Table, changed: Mapping[str, Row]) -> None:
-    by_columns = defaultdict[tuple[str, ...], list[Row]](list)
-    for row_id, values in changed.items():
-        by_columns[tuple(sorted(values))].append({"row_id": row_id, **values})
-    for rows in by_columns.values():
+def _update(conn: Connection, table: Table, changes: Mapping[str, Row]) -> None:
+    """Updates rows by id. Rows that change the same columns share a statement."""
+    rows_by_columns = defaultdict[tuple[str, ...], list[Row]](list)
+    for row_id, values in changes.items():
+        rows_by_columns[tuple(sorted(values))].append({"row_id": row_id, **values})
+    for rows in rows_by_columns.values():
         for part in chunks(rows):
             conn.execute(update(table).where(table.c.id == bindparam("row_id")), part)
 
 
 def chunks(items: Sequence[T]) -> Iterator[Sequence[T]]:
-    return (items[at : at + CHUNK] for at in range(0, len(items), CHUNK))
+    return (items[start : start + CHUNK] for start in range(0, len(items), CHUNK))
 
 
 def committees_of_cells(conn: Connection) -> set[str]:
@@ -168,14 +197,17 @@ def committees_of_cells(conn: Connection) -> set[str]:
 
 
 def is_session_running(conn: Connection) -> bool:
-    running = select(session.c.id).where(session.c.stage.in_(GOING_ON))
-    return conn.scalar(running.limit(1)) is not None
+    query = select(session.c.id).where(session.c.stage.in_(GOING_ON))
+    return conn.scalar(query.limit(1)) is not None
 
 
 def write_audit(
     conn: Connection, actor: Actor, action: str, subjects: Sequence[tuple[str, str | None]]
 ) -> None:
-    same = {"at": actor.now, "account_id": actor.account_id, "action": action}
-    same["origin"] = "command" if actor.command else "server"
+    common_fields = {"at": actor.now, "account_id": actor.account_id, "action": action}
+    common_fields["origin"] = "command" if actor.command else "server"
     for part in chunks(subjects):
-        write_entries(conn, [{**same, "subject": text, "about_id": id_} for text, id_ in part])
+        write_entries(
+            conn,
+            [{**common_fields, "subject": text, "about_id": about_id} for text, about_id in part],
+        )
