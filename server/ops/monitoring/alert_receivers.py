@@ -58,22 +58,28 @@ def format_alert(
     """The subject and text of an alert. `standing` is every active alarm, new or not."""
     kinds = {alert.what for alert in alerts} | ({"stands"} if standing else set())
     kind = next(kind for kind in ("began", "stands", "over") if kind in kinds)
-    parts = []
-    for alert in alerts:
-        if alert.alarm is None:
-            parts.append(say("alarm_mail.over_line", title=title_of(alert)))
-            continue
-        words = describe_alarm(alert.alarm)
-        dated = any(isinstance(value, datetime) for value in alert.alarm.params.values())
-        line = say("alarm_mail.line", title=words.title, since=hour_vi(alert.since))
-        parts.append(f"{f'{words.title}.' if dated else line}\n{words.todo}")
+    parts = [_alert_paragraph(alert) for alert in alerts]
     notified_codes = {alert.code for alert in alerts}
-    if others := [
+    other_titles = [
         describe_alarm(alarm).title for alarm in standing if alarm.code not in notified_codes
-    ]:
-        parts.append("\n".join(say("alarm_mail.still_line", title=title) for title in others))
+    ]
+    if other_titles:
+        parts.append("\n".join(say("alarm_mail.still_line", title=title) for title in other_titles))
     parts.append(say("alarm_mail.page", url=f"{config.public_url}/quan-tri?phan=health"))
     return say(f"alarm_mail.{kind}", name=config.name), "\n\n".join(parts)
+
+
+def _alert_paragraph(alert: AlertNotification) -> str:
+    """Describes one alert. Its start time is left out if the alarm has a time of its own."""
+    if alert.alarm is None:
+        return say("alarm_mail.over_line", title=title_of(alert))
+    words = describe_alarm(alert.alarm)
+    has_own_time = any(isinstance(value, datetime) for value in alert.alarm.params.values())
+    if has_own_time:
+        heading = f"{words.title}."
+    else:
+        heading = say("alarm_mail.line", title=words.title, since=hour_vi(alert.since))
+    return f"{heading}\n{words.todo}"
 
 
 def title_of(alert: AlertNotification) -> str:
@@ -98,9 +104,11 @@ class WebhookReceiver:
             "url": self._config.public_url,
             "alarms": [_alert_payload(alert) for alert in alerts],
         }
-        trusted = client_context(certifi.where())  # the public authorities
-        trusted.load_default_certs()  # and those of this machine, SSL_CERT_FILE among them
-        async with httpx.AsyncClient(timeout=TIMEOUT, trust_env=False, verify=trusted) as client:
+        tls_context = client_context(certifi.where())  # the public authorities
+        tls_context.load_default_certs()  # and those of this machine, SSL_CERT_FILE among them
+        async with httpx.AsyncClient(
+            timeout=TIMEOUT, trust_env=False, verify=tls_context
+        ) as client:
             answer = await client.post(self._config.upkeep.webhook, json=body)
             if not answer.is_success:  # redirects too: alerts go only to the configured URL
                 raise WebhookRefused(f"status {answer.status_code}")
@@ -122,8 +130,8 @@ class EmailReceiver:
         from server.accounts.messages.mail import send  # most processes never need it
 
         subject, text = format_alert(self._config, alerts, standing)
-        missed = await asyncio.to_thread(send, self._server, [self.name], subject, text)
-        for error in missed.values():
+        errors_by_address = await asyncio.to_thread(send, self._server, [self.name], subject, text)
+        for error in errors_by_address.values():
             raise error
 
 
@@ -136,9 +144,9 @@ def _alert_payload(alert: AlertNotification) -> dict[str, Any]:
         "title": title_of(alert),
         "todo": describe_alarm(alert.alarm).todo if alert.alarm else "",
     }
-    urgent = alert.alarm.urgent if alert.alarm else False
+    is_urgent = alert.alarm.urgent if alert.alarm else False
     since = alert.since.isoformat()
-    return {"code": alert.code, "state": alert.what, "urgent": urgent, "since": since, **words}
+    return {"code": alert.code, "state": alert.what, "urgent": is_urgent, "since": since, **words}
 
 
 def record_failed_receivers(
@@ -149,6 +157,6 @@ def record_failed_receivers(
 
 
 def failed_receivers(conn: Connection) -> dict[str, datetime]:
-    stored = key_values.get(conn, "unsent")
-    stored_times = stored[0] if stored else {}
+    entry = key_values.get(conn, "unsent")
+    stored_times = entry[0] if entry else {}
     return {receiver: datetime.fromisoformat(since) for receiver, since in stored_times.items()}

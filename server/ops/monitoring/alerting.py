@@ -23,7 +23,7 @@ _DATABASE_ALARMS = (  # alarms that can be determined only from the database
     *("clock_unreviewed", "retention_unreadable", "backup_unreadable", "security_log_changed"),
     "peer_moved",
 )
-# While the first is active the others are suppressed, but not resolved.
+# While the alarm of a key is active, the alarms listed for it are not reported as ended.
 HIDES = {
     "disk_full": (*OF_FULL_DISK, "disk_low", "disk_short"),
     "disk_low": ("disk_short",),
@@ -53,40 +53,54 @@ class AlertNotification:
 
 
 def due_notifications(
-    before: Mapping[str, AlertState], alarms: Iterable[Alarm], now: datetime
+    old_states: Mapping[str, AlertState], alarms: Iterable[Alarm], now: datetime
 ) -> tuple[list[AlertNotification], dict[str, AlertState]]:
     """Returns the alert notifications that are due, and the state to store once they are sent.
 
     Time differences are absolute, so a timestamp from a clock that was ahead suppresses nothing.
     """
-    due: list[AlertNotification] = []
-    after: dict[str, AlertState] = {}
-    active = {alarm.code: alarm for alarm in alarms}
-    for code, alarm in active.items():
-        state = before.get(code) or AlertState(now)
-        notified_at = state.told_at
-        if notified_at is None and abs(now - state.since) >= PENDING_FOR:
-            due.append(AlertNotification(code, "began", state.since, alarm))
-            notified_at = now
-        elif notified_at is not None and abs(now - notified_at) >= REPEAT_INTERVAL:
-            due.append(AlertNotification(code, "stands", state.since, alarm))
-            notified_at = now
-        after[code] = AlertState(state.since, notified_at)
-    hidden = {other for code in active for other in HIDES.get(code, ())}
-    for code, state in before.items():
-        if code in active or state.told_at is None:
-            continue  # its start was never notified
-        gone_at = None if code in hidden else state.gone_at or now
-        if gone_at and abs(now - gone_at) >= PENDING_FOR:
-            due.append(AlertNotification(code, "over", state.since))
+    notifications: list[AlertNotification] = []
+    next_states: dict[str, AlertState] = {}
+    active_alarms = {alarm.code: alarm for alarm in alarms}
+    for code, alarm in active_alarms.items():
+        state = old_states.get(code) or AlertState(now)
+        notification = _notification_of_active_alarm(alarm, state, now)
+        if notification:
+            notifications.append(notification)
+        next_states[code] = AlertState(state.since, now if notification else state.told_at)
+    hidden_codes = {other for code in active_alarms for other in HIDES.get(code, ())}
+    for code, state in old_states.items():
+        if code in active_alarms or state.told_at is None:
+            continue  # the end of an alarm is notified only if its start was
+        if code in hidden_codes:
+            next_states[code] = AlertState(state.since, state.told_at)
+            continue
+        gone_at = state.gone_at or now
+        if abs(now - gone_at) >= PENDING_FOR:
+            notifications.append(AlertNotification(code, "over", state.since))
         else:
-            after[code] = AlertState(state.since, state.told_at, gone_at)
-    return due, after
+            next_states[code] = AlertState(state.since, state.told_at, gone_at)
+    return notifications, next_states
+
+
+def _notification_of_active_alarm(
+    alarm: Alarm, state: AlertState, now: datetime
+) -> AlertNotification | None:
+    """Returns the first notification of an alarm or its daily reminder, if one is due."""
+    if state.told_at is None and abs(now - state.since) >= PENDING_FOR:
+        return AlertNotification(alarm.code, "began", state.since, alarm)
+    if state.told_at is not None and abs(now - state.told_at) >= REPEAT_INTERVAL:
+        return AlertNotification(alarm.code, "stands", state.since, alarm)
+    return None
 
 
 def state_after_failed_send(
-    before: Mapping[str, AlertState], after: Mapping[str, AlertState]
+    old_states: Mapping[str, AlertState], next_states: Mapping[str, AlertState]
 ) -> dict[str, AlertState]:
     """The state after a failed send: as before, plus the start times of new alarms."""
-    new = {code: AlertState(state.since) for code, state in after.items() if code not in before}
-    return {**before, **new}
+    new_states = {
+        code: AlertState(state.since)
+        for code, state in next_states.items()
+        if code not in old_states
+    }
+    return {**old_states, **new_states}

@@ -44,7 +44,8 @@ TIMEOUT = 2.0  # seconds; a probe must never wait longer than its caller
 RECORDER_STATUS_LASTS = timedelta(seconds=25)  # validity of a status that another process stored
 STORAGE_EVERY = timedelta(seconds=15)
 CERTIFICATES_EVERY = timedelta(minutes=1)  # even for unchanged files: the trust store may change
-PEERS_RETURN = timedelta(minutes=10)  # after our own outage, their backoff has ended by then
+# After our own outage, peers need this long to end their backoff and contact us again.
+PEERS_RETURN = timedelta(minutes=10)
 STORAGE_WORDS = {"disk_full": "full", "storage_refused": "refused"}
 log = structlog.get_logger()
 # Loading the CA certificates blocks the process, and anybody may request /readyz.
@@ -54,63 +55,71 @@ _tls = cache(tls_context)
 async def check_health(services: CoreServices, probes: ProbeState, now: datetime) -> HealthStatus:
     """Runs all health checks from this process. Never raises, and takes seconds at most."""
     config = services.config
-    cell = config.installation_kind == "cell"
+    is_cell = config.installation_kind == "cell"
     probes.listening_since = probes.listening_since or now
-    probes.detect_clock_step(
-        services.clock(), time.monotonic()
-    )  # `now` may have waited on a busy machine
+    # The clock is read again, because `now` may already be old on a busy machine.
+    probes.detect_clock_step(services.clock(), time.monotonic())
     database, media, storage, certificates, bad_trust_files = await asyncio.gather(
         check_database(services),
-        _media(config, probes, now),
-        _storage(services, probes, now),
-        _certificates(config, probes, now),
+        _media_status(config, probes, now),
+        _storage_status(services, probes, now),
+        _certificate_reports(config, probes, now),
         _bad_trust_files(config.signing.trust_dir, probes),
     )
-    stored = _StoredHealth()
-    if database != "away":
-        with suppress(Exception):  # gone meanwhile, or of another schema
-            async with asyncio.timeout(TIMEOUT):
-                stored = await services.database.read(_read_stored_health, config, now)
+    stored_health = (
+        _StoredHealth() if database == "away" else await _try_reading_health(services, now)
+    )
     receiver_names = [receiver.name for receiver in receivers(config)]
-    seen = max((t for t in (probes.recorder_seen, stored.recorder_at) if t), default=None)
-    heartbeat = stored.scribe or transcription_health.TranscriberHeartbeat(now)
+    recorder_seen_at = _latest(probes.recorder_seen, stored_health.recorder_at)
+    heartbeat = stored_health.scribe or transcription_health.TranscriberHeartbeat(now)
     return HealthStatus(
         database=database,
         media=media,
         storage=storage,
-        recorder=_recorder(probes, stored, now) if cell else "ok",
-        recorder_silent=now - max(seen or probes.listening_since, probes.listening_since),
+        recorder=_recorder_status(probes, stored_health, now) if is_cell else "ok",
+        recorder_silent=now
+        - max(recorder_seen_at or probes.listening_since, probes.listening_since),
         scribe_silent=now - max(heartbeat.at, probes.listening_since),
         scribe_problem=heartbeat.text or heartbeat.captions,
-        worker=stored.worker,
-        gateway=stored.gateway if config.gateway.enabled else None,
-        disks=_free(config),
-        disk_needed=stored.disk_needed,
-        upload_waits=stored.upload_waits,
+        worker=stored_health.worker,
+        gateway=stored_health.gateway if config.gateway.enabled else None,
+        disks=_free_disk_space(config),
+        disk_needed=stored_health.disk_needed,
+        upload_waits=stored_health.upload_waits,
         certificate_ends=min(
             (cert.expires_at for cert in certificates if cert.expires_at), default=None
         ),
         certificate_faults=dict(fault for cert in certificates for fault in cert.faults(now)),
         bad_trust_files=bad_trust_files,
-        backups=None if config.demo else stored.backups,
-        damaged=stored.damaged,
-        waiting_since=stored.waiting_since,
-        unsendable=stored.unsendable,
-        failing_channels=stored.failing_channels,
-        committee_away=stored.committee_away,
-        gate_reasons=stored.gate_reasons,
-        history_differs=stored.history_differs,
-        security_log_changed=stored.security_log_changed,
-        ruling_missing=stored.ruling_missing,
-        unclear_cells=stored.unclear_cells,
-        older_committees=stored.formats.older_committees,
-        newer_cells=stored.formats.newer_cells,
-        silent_peers=stored.silent_peers if now - probes.listening_since > PEERS_RETURN else (),
-        moved_peers=stored.moved_peers,
-        unsent={name: stored.unsent[name] for name in receiver_names if name in stored.unsent},
+        backups=None if config.demo else stored_health.backups,
+        damaged=stored_health.damaged,
+        waiting_since=stored_health.waiting_since,
+        unsendable=stored_health.unsendable,
+        failing_channels=stored_health.failing_channels,
+        committee_away=stored_health.committee_away,
+        gate_reasons=stored_health.gate_reasons,
+        history_differs=stored_health.history_differs,
+        security_log_changed=stored_health.security_log_changed,
+        ruling_missing=stored_health.ruling_missing,
+        unclear_cells=stored_health.unclear_cells,
+        older_committees=stored_health.formats.older_committees,
+        newer_cells=stored_health.formats.newer_cells,
+        silent_peers=stored_health.silent_peers
+        if now - probes.listening_since > PEERS_RETURN
+        else (),
+        moved_peers=stored_health.moved_peers,
+        unsent={
+            name: stored_health.unsent[name]
+            for name in receiver_names
+            if name in stored_health.unsent
+        },
         clock_jumped=probes.jumped,
-        overloaded_at=max(filter(None, (probes.overloaded_at, stored.overloaded_at)), default=None),
+        overloaded_at=_latest(probes.overloaded_at, stored_health.overloaded_at),
     )
+
+
+def _latest(*times: datetime | None) -> datetime | None:
+    return max(filter(None, times), default=None)
 
 
 async def are_processes_well(services: CoreServices, probes: ProbeState, now: datetime) -> bool:
@@ -119,7 +128,7 @@ async def are_processes_well(services: CoreServices, probes: ProbeState, now: da
     probes.detect_clock_step(services.clock(), time.monotonic())
     if (
         services.config.installation_kind == "cell"
-        and _recorder(probes, _StoredHealth(), now) == "away"
+        and _recorder_status(probes, _StoredHealth(), now) == "away"
     ):
         return False
     with suppress(Unavailable, TimeoutError):
@@ -127,7 +136,7 @@ async def are_processes_well(services: CoreServices, probes: ProbeState, now: da
             has_gateway = services.config.gateway.enabled
             if has_gateway and not await services.database.read(is_gateway_up, now):
                 return False
-            return await services.database.read(_worker, now) == "ok"
+            return await services.database.read(_worker_status, now) == "ok"
     return False
 
 
@@ -160,23 +169,34 @@ class _StoredHealth:
     unsent: Mapping[str, datetime] = field(default_factory=dict)
 
 
+async def _try_reading_health(services: CoreServices, now: datetime) -> _StoredHealth:
+    """Reads the stored health data, or returns the defaults if that fails.
+
+    The database may have become unreachable since it was probed, or may have another schema.
+    """
+    with suppress(Exception):
+        async with asyncio.timeout(TIMEOUT):
+            return await services.database.read(_read_stored_health, services.config, now)
+    return _StoredHealth()
+
+
 def _read_stored_health(conn: Connection, config: Config, now: datetime) -> _StoredHealth:
-    recorder = key_values.get(conn, "recorder")
-    committee = key_values.get(conn, "committee_away")
-    waiting = [t for t in (outbox.waiting_since(conn), key_values.unsealed_since(conn)) if t]
-    upload = key_values.get(conn, "upload_waits")
-    overloaded = key_values.get(conn, "overloaded")
+    recorder, recorder_at = key_values.get(conn, "recorder") or ({"problem": ""}, None)
+    committee_away_at = _stored_at(conn, "committee_away")
+    waiting_times = (outbox.waiting_since(conn), key_values.unsealed_since(conn))
+    upload_waits_at = _stored_at(conn, "upload_waits")
+    overloaded_at = _stored_at(conn, "overloaded")
     return _StoredHealth(
-        worker=_worker(conn, now),
+        worker=_worker_status(conn, now),
         gateway="ok" if config.gateway.enabled and is_gateway_up(conn, now) else "away",
-        recorder_at=recorder[1] if recorder else None,
-        recorder_problem=recorder[0]["problem"] if recorder else "",
+        recorder_at=recorder_at,
+        recorder_problem=recorder["problem"],
         scribe=transcription_health.last_heartbeat(conn) if config.words.recognises else None,
         damaged=archive_queries.count_damaged(conn),
-        waiting_since=min(waiting, default=None),
+        waiting_since=min(filter(None, waiting_times), default=None),
         unsendable=outbox.count_faults(conn),
         failing_channels=failing_channels(conn, now),
-        committee_away=committee[1] if committee else None,
+        committee_away=committee_away_at,
         history_differs=key_values.get(conn, "history_differs") is not None,
         security_log_changed=has_recent_fault(conn, now),
         ruling_missing=key_values.get(conn, "ruling_missing") is not None,
@@ -185,15 +205,20 @@ def _read_stored_health(conn: Connection, config: Config, now: datetime) -> _Sto
         silent_peers=health.silent_since(conn, now - PEER_SILENT),
         moved_peers=names_of_moved_peers(conn),
         disk_needed=disk_space.bytes_needed(conn, bool(config.recording_url), now),
-        upload_waits=upload[1] if upload else None,
-        overloaded_at=overloaded[1] if overloaded else None,
+        upload_waits=upload_waits_at,
+        overloaded_at=overloaded_at,
         backups=backup_status(conn),
         unsent=alert_receivers.failed_receivers(conn),
         gate_reasons=gate.reasons(conn, pruning=config.upkeep.backup_dir is not None),
     )
 
 
-def _worker(conn: Connection, now: datetime) -> str:
+def _stored_at(conn: Connection, key: str) -> datetime | None:
+    _, stored_at = key_values.get(conn, key) or (None, None)
+    return stored_at
+
+
+def _worker_status(conn: Connection, now: datetime) -> str:
     """Returns the worker's status: `ok`, `away`, or `idle` if alive but none is the leader."""
     if leases.is_held(conn, "worker"):
         return "ok"
@@ -212,13 +237,15 @@ async def check_database(services: CoreServices) -> str:
     return "full" if services.database.trouble == FULL else "ok"
 
 
-async def _storage(services: CoreServices, probes: ProbeState, now: datetime) -> str:
+async def _storage_status(services: CoreServices, probes: ProbeState, now: datetime) -> str:
     """Probes the blob store, which attachments and reports need but a session does not.
 
     The result is cached, because the probe writes a file.
     """
-    if probes.storage and now - probes.storage[0] < STORAGE_EVERY:
-        return probes.storage[1]
+    if probes.storage:
+        probed_at, cached_status = probes.storage
+        if now - probed_at < STORAGE_EVERY:
+            return cached_status
     status = "ok"
     try:
         async with asyncio.timeout(TIMEOUT):
@@ -231,20 +258,20 @@ async def _storage(services: CoreServices, probes: ProbeState, now: datetime) ->
     return status
 
 
-def _recorder(probes: ProbeState, stored: _StoredHealth, now: datetime) -> str:
+def _recorder_status(probes: ProbeState, stored_health: _StoredHealth, now: datetime) -> str:
     """Returns the recorder's status from its last heartbeat to this or another process."""
     if probes.recorder_seen and now - probes.recorder_seen < RECORDER_SILENCE:
         return "refused" if probes.recorder_problem() else "ok"
     if (
-        stored.recorder_at
-        and (probes.recorder_seen is None or probes.recorder_seen < stored.recorder_at)
-        and now - stored.recorder_at < RECORDER_STATUS_LASTS
+        stored_health.recorder_at
+        and (probes.recorder_seen is None or probes.recorder_seen < stored_health.recorder_at)
+        and now - stored_health.recorder_at < RECORDER_STATUS_LASTS
     ):
-        return "refused" if stored.recorder_problem else "ok"
+        return "refused" if stored_health.recorder_problem else "ok"
     return "away"
 
 
-async def _media(config: Config, probes: ProbeState, now: datetime) -> str:
+async def _media_status(config: Config, probes: ProbeState, now: datetime) -> str:
     """Returns the media server's status from an HTTP health check. Only a cell needs one.
 
     A TCP check is not enough, because `chibo serve` holds a dead engine's port open.
@@ -263,33 +290,42 @@ async def _media(config: Config, probes: ProbeState, now: datetime) -> str:
             ) as answer,
         ):
             probes.record_overload(answer.headers.get(overload.HEADER, ""), now)
-            return "ok" if answer.status < 500 else "away"  # LiveKit knows no such page
+            # LiveKit has no /healthz, so any status except a server error counts as healthy.
+            return "ok" if answer.status < 500 else "away"
     except (aiohttp.ClientError, OSError, TimeoutError):
         return "away"
 
 
-def _free(config: Config) -> dict[str, int]:
+def _free_disk_space(config: Config) -> dict[str, int]:
     """Free bytes on the disks of the data and, in a cell's installation, the recordings."""
     places = {"data": config.data_dir}
     if config.installation_kind == "cell":
         places["recordings"] = config.recording_dir
-    free = {}
+    free_by_disk = {}
     for name, folder in places.items():
         with suppress(OSError):
-            free[name] = free_bytes(folder)
-    return free
+            free_by_disk[name] = free_bytes(folder)
+    return free_by_disk
 
 
-async def _certificates(
+async def _certificate_reports(
     config: Config, probes: ProbeState, now: datetime
 ) -> list[CertificateReport]:
     """Inspects the served TLS certificates. Cached for a minute, or until a file changes."""
-    served = served_certificates(config)
-    times = [_modified_ns(file) for entry in served for file in (entry.cert, entry.key) if file]
-    cached = probes.certificates
-    if cached and cached[1] == times and now - cached[0] < CERTIFICATES_EVERY:
-        return cached[2]
-    reports = await asyncio.to_thread(lambda: [inspect_certificate(entry) for entry in served])
+    certificate_files = served_certificates(config)
+    times = [
+        _modified_ns(file)
+        for entry in certificate_files
+        for file in (entry.cert, entry.key)
+        if file
+    ]
+    if probes.certificates:
+        inspected_at, cached_times, cached_reports = probes.certificates
+        if cached_times == times and now - inspected_at < CERTIFICATES_EVERY:
+            return cached_reports
+    reports = await asyncio.to_thread(
+        lambda: [inspect_certificate(entry) for entry in certificate_files]
+    )
     probes.certificates = now, times, reports
     return reports
 
@@ -297,13 +333,15 @@ async def _certificates(
 async def _bad_trust_files(folder: Path, probes: ProbeState) -> tuple[str, ...]:
     """Returns the unusable files in the folder of trusted certificates; cached until changed."""
     times = await asyncio.to_thread(_change_times, folder)
-    if times != probes.trust_files[0]:
+    cached_times, _ = probes.trust_files
+    if times != cached_times:
         # Imported late: most installations have no trust folder.
         from server.documents.signatures.trust_files import read_trust_folder
 
         contents = await asyncio.to_thread(read_trust_folder, folder)
         probes.trust_files = times, tuple(contents.bad_files)
-    return probes.trust_files[1]
+    _, bad_files = probes.trust_files
+    return bad_files
 
 
 def _change_times(folder: Path) -> dict[str, int]:

@@ -131,15 +131,18 @@ class Monitor:
         return leases.acquire(conn, LEASE_NAME, self._lease_holder, LEASE_SECONDS, config.seat)
 
     def _save_recorder_status(self, conn: Connection, now: datetime) -> None:
-        if seen := self.probes.recorder_seen:
-            stored = key_values.get(conn, "recorder")
-            if stored is None or not seen < stored[1] <= now:  # it may poll another process now
-                key_values.put(conn, "recorder", {"problem": self.probes.recorder_problem()}, seen)
+        seen_at = self.probes.recorder_seen
+        if not seen_at:
+            return
+        _, stored_at = key_values.get(conn, "recorder") or (None, None)
+        if stored_at and seen_at < stored_at <= now:
+            return  # the recorder has since polled another process, which stored a newer status
+        key_values.put(conn, "recorder", {"problem": self.probes.recorder_problem()}, seen_at)
 
     def _save_overload(self, conn: Connection) -> None:
         if overloaded_at := self.probes.overloaded_at:
-            stored = key_values.get(conn, "overloaded")
-            if stored is None or stored[1] < overloaded_at:
+            _, stored_at = key_values.get(conn, "overloaded") or (None, None)
+            if stored_at is None or stored_at < overloaded_at:
                 key_values.put(conn, "overloaded", {}, overloaded_at)
 
     def _save_peer_contacts(self, conn: Connection, now: datetime) -> None:
@@ -154,11 +157,11 @@ class Monitor:
         """Sends the due alerts to each receiver, and stores what each has been sent."""
         states = await self._load_states()
         for receiver in self.receivers:
-            before = states.get(receiver.name, {})
+            old_states = states.get(receiver.name, {})
             failing_since = self._failing_since.get(receiver.name)
-            after = await self._alert_receiver(receiver, before, alarms, now)
-            if after != before or self._failing_since.get(receiver.name) != failing_since:
-                states[receiver.name] = after
+            new_states = await self._alert_receiver(receiver, old_states, alarms, now)
+            if new_states != old_states or self._failing_since.get(receiver.name) != failing_since:
+                states[receiver.name] = new_states
                 self._has_unsaved_states = True
         if self._has_unsaved_states:
             try:
@@ -170,7 +173,7 @@ class Monitor:
     async def _alert_receiver(
         self,
         receiver: AlertReceiver,
-        before: dict[str, AlertState],
+        old_states: dict[str, AlertState],
         alarms: list[Alarm],
         now: datetime,
     ) -> dict[str, AlertState]:
@@ -179,17 +182,17 @@ class Monitor:
         A failed alert is retried in a later run. One that may have arrived is repeated only a few
         times, and then counts as sent.
         """
-        due, after = due_notifications(before, alarms, now)
-        if not due:
-            return after
-        if await self._try_send(receiver, due, alarms):
+        notifications, new_states = due_notifications(old_states, alarms, now)
+        if not notifications:
+            return new_states
+        if await self._try_send(receiver, notifications, alarms):
             self._failing_since.pop(receiver.name, None)
         else:
             self._failing_since.setdefault(receiver.name, now)
             if self._unconfirmed_sends[receiver.name] < MAX_UNCONFIRMED:
-                return state_after_failed_send(before, after)
+                return state_after_failed_send(old_states, new_states)
         del self._unconfirmed_sends[receiver.name]
-        return after
+        return new_states
 
     def _save_states(self, conn: Connection, states: AlertStates, now: datetime) -> None:
         key_values.put(conn, "alarms", _as_json(states), now)
@@ -211,14 +214,14 @@ class Monitor:
     async def _load_states(self) -> AlertStates:
         if self._states is None:
             try:
-                stored = await self.services.database.read(key_values.get, "alarms")
+                entry = await self.services.database.read(key_values.get, "alarms")
                 self._failing_since = await self.services.database.read(
                     alert_receivers.failed_receivers
                 )
             except Unavailable:
                 self._states = {}  # better to notify twice than not at all
                 return self._states
-            self._states = _from_json(stored[0]) if stored else {}
+            self._states = _from_json(entry[0]) if entry else {}
         return self._states
 
 
@@ -228,22 +231,25 @@ def _as_json(states: AlertStates) -> Any:
 
     return {
         name: {
-            code: {k: text(v) for k, v in asdict(state).items()} for code, state in alarms.items()
+            code: {field: text(field_value) for field, field_value in asdict(state).items()}
+            for code, state in alarms.items()
         }
         for name, alarms in states.items()
     }
 
 
-def _from_json(stored: Any) -> AlertStates:
+def _from_json(data: Any) -> AlertStates:
     def time(text: str | None) -> datetime | None:
         return datetime.fromisoformat(text) if text else None
 
     return {
         name: {
             code: AlertState(
-                datetime.fromisoformat(raw["since"]), time(raw["told_at"]), time(raw["gone_at"])
+                datetime.fromisoformat(fields["since"]),
+                time(fields["told_at"]),
+                time(fields["gone_at"]),
             )
-            for code, raw in alarms.items()
+            for code, fields in alarms.items()
         }
-        for name, alarms in stored.items()
+        for name, alarms in data.items()
     }
