@@ -26,23 +26,27 @@ from server.ops.supervisor import bind_errno
 
 log = structlog.get_logger()
 RETRY_EVERY = 5.0  # seconds
+VERSION_TIMEOUT = 10  # seconds for `kamailio -v`
 # The first release of each branch without the integer overflow in the TCP and TLS reader.
 KAMAILIO_FIXED = ((5, 8, 8), (6, 0, 6), (6, 1, 1))
 
 
 def run_gateway(config: Config) -> None:
-    """Runs the gateway. Under the supervisor it waits for what is missing, as restarts cost CPU."""
+    """Runs the gateway.
+
+    Under the supervisor it waits until nothing is missing, because repeated restarts cost CPU.
+    """
     if not (config.gateway.enabled and config.gateway.service_key):
         raise ConfigError([say("gateway_fault.off")])
-    if config.seat:  # so the previous gateway is dead
+    if config.seat:  # the supervisor starts a gateway only after the previous one has ended
         _kill_orphaned_proxy(config)
-    logged: list[str] = []
+    logged_faults: list[str] = []
     while faults := [*gateway_faults(config), *port_faults(config.gateway)]:
         if not config.seat:
             raise ConfigError(faults)
-        if faults != logged:
+        if faults != logged_faults:
             log.error("gateway_cannot_start", reason=" ".join(faults))
-        logged = faults
+        logged_faults = faults
         time.sleep(RETRY_EVERY)
         invalidate_caches()
     # sippy prints each message that it cannot parse, with its numbers and keys.
@@ -92,15 +96,26 @@ def kamailio_warnings() -> Iterator[str]:
         return
     output = b""
     with suppress(OSError, subprocess.TimeoutExpired):
-        output = subprocess.run((kamailio, "-v"), capture_output=True, timeout=10).stdout
-    fixed = ", ".join(".".join(map(str, release)) for release in KAMAILIO_FIXED)
+        output = subprocess.run(
+            (kamailio, "-v"), capture_output=True, timeout=VERSION_TIMEOUT
+        ).stdout
+    fixed_releases = ", ".join(".".join(map(str, release)) for release in KAMAILIO_FIXED)
     if not (match := re.search(rb"kamailio (\d+\.\d+\.\d+)", output)):
-        yield say("check.kamailio_unknown", program=kamailio, fixed=fixed)
+        yield say("check.kamailio_unknown", program=kamailio, fixed=fixed_releases)
         return
-    version = tuple(map(int, match[1].split(b".")))
-    needed = next((fix for fix in KAMAILIO_FIXED if fix[:2] == version[:2]), KAMAILIO_FIXED[-1])
-    if version < needed:
-        yield say("check.kamailio_old", version=match[1].decode(), fixed=fixed)
+    version_text = match[1].decode()
+    version = tuple(map(int, version_text.split(".")))
+    if version < _first_fixed_release(version):
+        yield say("check.kamailio_old", version=version_text, fixed=fixed_releases)
+
+
+def _first_fixed_release(version: tuple[int, ...]) -> tuple[int, ...]:
+    """Returns the fixed release of the version's branch, or the newest one for other branches."""
+    branch = version[:2]
+    for release in KAMAILIO_FIXED:
+        if release[:2] == branch:
+            return release
+    return KAMAILIO_FIXED[-1]
 
 
 def _has_tls_module(kamailio: str) -> bool:
@@ -113,9 +128,9 @@ def _has_tls_module(kamailio: str) -> bool:
 
 def port_faults(settings: GatewaySettings) -> Iterator[str]:
     """Yields a sentence for each SIP port that is taken or forbidden."""
-    wanted = [(settings.host, port, transport) for transport, port in settings.listeners.items()]
-    wanted += [(LOOPBACK, port, "udp") for port in (settings.proxy_port, settings.stack_port)]
-    for host, port, transport in wanted:
+    endpoints = [(settings.host, port, transport) for transport, port in settings.listeners.items()]
+    endpoints += [(LOOPBACK, port, "udp") for port in (settings.proxy_port, settings.stack_port)]
+    for host, port, transport in endpoints:
         kind = socket.SOCK_DGRAM if transport == "udp" else socket.SOCK_STREAM
         if (code := bind_errno(host, port, kind)) not in (0, errno.EADDRNOTAVAIL):
             name = "CHIBO_SIP_PORT" if port == settings.port else "CHIBO_SIP_TLS_PORT"

@@ -36,8 +36,9 @@ def rotate_key(config: Config, now: datetime) -> str:
     with closing(Database(config.database_url)) as database:
         database.write_blocking(_require_idle, now)
     change = rotate(config.keys_dir, to_text(now))
-    old, new = (fingerprint(from_base64url(key)) for key in (change.former, change.spki))
-    return say("key_command.rotated", old=old, new=new)
+    old_fingerprint = fingerprint(from_base64url(change.former))
+    new_fingerprint = fingerprint(from_base64url(change.spki))
+    return say("key_command.rotated", old=old_fingerprint, new=new_fingerprint)
 
 
 def require_stopped(conn: Connection, now: datetime) -> None:
@@ -48,9 +49,9 @@ def require_stopped(conn: Connection, now: datetime) -> None:
 
 def _require_idle(conn: Connection, now: datetime) -> None:
     require_stopped(conn, now)
-    unfinished = sessions.titles(conn, sessions.NOT_ENDED)
-    if unfinished:
-        names = ", ".join(f"“{title}”" for title in unfinished)
+    unfinished_titles = sessions.titles(conn, sessions.NOT_ENDED)
+    if unfinished_titles:
+        names = ", ".join(f"“{title}”" for title in unfinished_titles)
         raise RotationRefused(say("key_command.unfinished", names=names))
 
 
@@ -63,22 +64,26 @@ def replace_lost_keys(config: Config, now: datetime) -> str:
     """
     database = Database(config.database_url)
     try:
-        installation, unfinished = database.write_blocking(_forget, config, now)
+        installation_id, unfinished_titles = database.write_blocking(_erase_secrets, config, now)
     finally:
         database.close()
     age_key.preserve_derived_key(config.keys_dir)
     for name in (*FILES, ROTATIONS):
-        (config.keys_dir / name).unlink(missing_ok=True)  # foreign or incomplete
-    create_key_files(config.keys_dir, installation)
+        (config.keys_dir / name).unlink(missing_ok=True)  # another installation's, or incomplete
+    create_key_files(config.keys_dir, installation_id)
     keys = Keyring.open(config.keys_dir)
     with closing(Database(config.database_url)) as database:
         database.write_blocking(chain.restart, keys, now)
-    done = say("key_command.replaced", fingerprint=fingerprint(keys.seal.public.spki))
-    again = say("key_command.convene_again", titles=", ".join(unfinished)) if unfinished else ""
-    return join([done, say("vault.lost_keys"), again, say("key_command.devices")])
+    summary = say("key_command.replaced", fingerprint=fingerprint(keys.seal.public.spki))
+    reconvene_advice = (
+        say("key_command.convene_again", titles=", ".join(unfinished_titles))
+        if unfinished_titles
+        else ""
+    )
+    return join([summary, say("vault.lost_keys"), reconvene_advice, say("key_command.devices")])
 
 
-def _forget(conn: Connection, config: Config, now: datetime) -> tuple[str, list[str]]:
+def _erase_secrets(conn: Connection, config: Config, now: datetime) -> tuple[str, list[str]]:
     """Erases account secrets. Returns the installation id and the unfinished sessions' titles."""
     require_stopped(conn, now)
     row = accounts.installation_row(conn)
@@ -91,11 +96,11 @@ def _forget(conn: Connection, config: Config, now: datetime) -> tuple[str, list[
     return str(row.id), sessions.titles(conn, sessions.NOT_ENDED)
 
 
-def _key_owner(config: Config) -> str:
-    """Returns the installation id of the keys on disk, or '' if they are missing or unusable."""
+def _key_owner(config: Config) -> str | None:
+    """Returns the installation id of the keys on disk, or None if they are missing or unusable."""
     if not any((config.keys_dir / name).exists() for name in FILES):
-        return ""
+        return None
     try:
         return Keyring.open(config.keys_dir).installation_id
     except (KeysUnusable, ValueError):
-        return ""
+        return None

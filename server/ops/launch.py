@@ -17,7 +17,7 @@ from functools import cache
 from getpass import getuser
 from http.client import HTTPException
 from pathlib import Path
-from typing import Any, BinaryIO, TypeVar
+from typing import Any, BinaryIO, NamedTuple, TypeVar
 from urllib.parse import urlsplit
 
 import structlog
@@ -59,7 +59,7 @@ T = TypeVar("T")
 log = structlog.get_logger()
 REPORT_EVERY = 30.0  # seconds between progress messages during start-up
 PROBE_SECONDS = 10.0  # for the answer to a probe, also on a busy machine
-FORBIDDEN = (errno.EACCES, errno.EPERM)  # to open a port below 1024
+FORBIDDEN = (errno.EACCES, errno.EPERM)  # the errors of binding a port below 1024 without rights
 
 
 class CannotStart(Exception):
@@ -83,29 +83,31 @@ def with_secrets(env: Mapping[str, str]) -> dict[str, str]:
     """Returns the settings with missing secrets added. These are generated at the first start."""
     config = Config.load(env, at_work=False)
     keys = config.keys_dir
-    full = {"CHIBO_KEYS": str(keys), **env}
+    full_env = {"CHIBO_KEYS": str(keys), **env}
     with closing(Database(config.database_url)) as database:
         _query_database(lambda: open_keys(config, database), database)
     if _kind(env) != "cell":
-        return full  # holds no sessions: neither media nor recorder
-    read = settings_reader(env)
+        return full_env  # only a cell holds sessions and needs the media and recorder secrets
+    reader = settings_reader(env)
     for name, file in SECRET_FILES.items():
-        needed = name != "CHIBO_SIP_SERVICE_KEY" or config.gateway.enabled
-        if needed and not read.has_secret(name):
-            full[name] = ensure_secret(keys / file)
-    full.setdefault("LIVEKIT_API_KEY", API_KEY)
+        is_needed = name != "CHIBO_SIP_SERVICE_KEY" or config.gateway.enabled
+        if is_needed and not reader.has_secret(name):
+            full_env[name] = ensure_secret(keys / file)
+    full_env.setdefault("LIVEKIT_API_KEY", API_KEY)
     for name, file in RECORDER_FILES.items():
-        full.setdefault(name, str(keys / file))
-    _recorder_key(Path(full["CHIBO_RECORDER_KEY_FILE"]), Path(full["CHIBO_RECORDER_SPKI_FILE"]))
-    return full
+        full_env.setdefault(name, str(keys / file))
+    _ensure_recorder_key(
+        Path(full_env["CHIBO_RECORDER_KEY_FILE"]), Path(full_env["CHIBO_RECORDER_SPKI_FILE"])
+    )
+    return full_env
 
 
-def _recorder_key(private: Path, public: Path) -> None:
-    if not private.exists():
-        write_secret(private, PrivateKey.generate().to_pem())
-    spki = to_base64url(PrivateKey.from_pem(private.read_bytes()).public.spki)
-    if not public.exists() or public.read_text("ascii").strip() != spki:
-        public.write_text(spki, "ascii")
+def _ensure_recorder_key(private_file: Path, public_file: Path) -> None:
+    if not private_file.exists():
+        write_secret(private_file, PrivateKey.generate().to_pem())
+    spki = to_base64url(PrivateKey.from_pem(private_file.read_bytes()).public.spki)
+    if not public_file.exists() or public_file.read_text("ascii").strip() != spki:
+        public_file.write_text(spki, "ascii")
 
 
 def _child_env(plan: Plan) -> dict[str, str]:
@@ -126,40 +128,42 @@ def programs(plan: Plan) -> list[Program]:
     config = plan.config
     env = _child_env(plan)
     kind = config.installation_kind
-    local = env["CHIBO_APP_URL"]
-    ready = readiness_probe(local, ("database",))
-    children = [Program(f"{kind}/app", ("app",), env, ready, hangs=unresponsive_probe(local))]
+    app_url = env["CHIBO_APP_URL"]
+    ready = readiness_probe(app_url, ("database",))
+    children = [Program(f"{kind}/app", ("app",), env, ready, hangs=unresponsive_probe(app_url))]
     if plan.media:
-        ready = readiness_probe(local, ("media",))
-        media = media_config(plan)
-        host, port = media.host, media.port
-        url = f"{'https' if media.tls_cert else 'http'}://{reachable(host)}:{port}"
-        listen, hangs = ((host, port), unresponsive_probe(url)) if port else (None, None)
-        children.append(
-            Program(
-                name=f"{kind}/media",
-                command=("media",),
-                env=env,
-                ready=ready,
-                port=listen,
-                hangs=hangs,
-            )
-        )
+        children.append(_media_program(plan, kind, env))
     if kind == "cell":
         # The recorder's links to the engine are inside this machine or network.
-        internal = env | {"LIVEKIT_INTERNAL_URL": _socket_url(config.livekit_internal_url)}
-        ready = readiness_probe(local, ("recorder",))
-        hangs = missing_heartbeat_probe(local, "recorder")
-        children.append(Program(f"{kind}/recorder", ("recorder",), internal, ready, hangs=hangs))
-    ready = readiness_probe(local, ("worker",))
-    hangs = missing_heartbeat_probe(local, "worker")
+        recorder_env = env | {"LIVEKIT_INTERNAL_URL": _socket_url(config.livekit_internal_url)}
+        ready = readiness_probe(app_url, ("recorder",))
+        hangs = missing_heartbeat_probe(app_url, "recorder")
+        children.append(
+            Program(f"{kind}/recorder", ("recorder",), recorder_env, ready, hangs=hangs)
+        )
+    ready = readiness_probe(app_url, ("worker",))
+    hangs = missing_heartbeat_probe(app_url, "worker")
     children.append(Program(f"{kind}/worker", ("worker",), env, ready, hangs=hangs))
     if config.words.recognises:
         children.append(Program(f"{kind}/scribe", ("scribe",), env, _always_ready))
     if config.gateway.enabled:  # sessions do not wait for it, and start without it
-        hangs = _lost_heartbeat_probe(local, "gateway")
+        hangs = _lost_heartbeat_probe(app_url, "gateway")
         children.append(Program(f"{kind}/gateway", ("gateway",), env, _always_ready, hangs=hangs))
     return children
+
+
+def _media_program(plan: Plan, kind: str, env: dict[str, str]) -> Program:
+    media = media_config(plan)
+    scheme = "https" if media.tls_cert else "http"
+    url = f"{scheme}://{reachable(media.host)}:{media.port}"
+    return Program(
+        name=f"{kind}/media",
+        command=("media",),
+        env=env,
+        ready=readiness_probe(env["CHIBO_APP_URL"], ("media",)),
+        port=(media.host, media.port) if media.port else None,
+        hangs=unresponsive_probe(url) if media.port else None,
+    )
 
 
 async def _always_ready() -> bool:
@@ -171,8 +175,8 @@ def _opener() -> urllib.request.OpenerDirector:
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)  # only for local probes
     context.check_hostname = False
     context.verify_mode = ssl.CERT_NONE
-    direct = urllib.request.ProxyHandler({})
-    return urllib.request.build_opener(direct, urllib.request.HTTPSHandler(context=context))
+    no_proxy = urllib.request.ProxyHandler({})
+    return urllib.request.build_opener(no_proxy, urllib.request.HTTPSHandler(context=context))
 
 
 def _fetch(url: str, timeout: float) -> bytes | None:
@@ -195,11 +199,9 @@ def fetch_readiness(url: str, timeout: float, query: str = "") -> dict[str, Any]
         readiness = json.loads(body)
     except ValueError:
         return None
-    return (
-        readiness
-        if isinstance(readiness, dict) and isinstance(readiness.get("checks"), dict)
-        else None
-    )
+    if isinstance(readiness, dict) and isinstance(readiness.get("checks"), dict):
+        return readiness
+    return None
 
 
 def readiness_probe(url: str, checks: tuple[str, ...]) -> Probe:
@@ -292,29 +294,45 @@ def check_ports(plans: list[Plan]) -> None:
 
 def port_problems(plans: list[Plan]) -> dict[int, str]:
     """Returns an error message, by errno, for the ports that cannot be bound."""
-    by_errno = unavailable_ports(plans)
-    return {code: _port_error_text(code, ", ".join(ports)) for code, ports in by_errno.items()}
+    ports_by_errno = unavailable_ports(plans)
+    return {
+        code: _port_error_text(code, ", ".join(ports)) for code, ports in ports_by_errno.items()
+    }
 
 
 def unavailable_ports(plans: list[Plan]) -> dict[int, list[str]]:
     """Returns the ports that cannot be bound and their settings' names, grouped by errno."""
-    by_errno: dict[int, list[str]] = {}
+    ports_by_errno: dict[int, list[str]] = {}
     for plan in plans:
-        config = plan.config
-        wanted = [(config.host, config.port, socket.SOCK_STREAM, "CHIBO_PORT")]
-        if plan.media:
-            media = media_config(plan)
-            for name, first, kind, count in (
-                ("CHIBO_MEDIA_PORT", media.port, socket.SOCK_STREAM, 1),
-                ("CHIBO_MEDIA_TCP_PORT", media.tcp_port, socket.SOCK_STREAM, media.workers),
-                ("CHIBO_MEDIA_UDP_PORT", media.udp_port, socket.SOCK_DGRAM, media.workers),
-            ):
-                for port in range(first, first + count) if first else ():
-                    wanted.append((media.host, port, kind, name))
-        for host, port, kind, name in wanted:
-            if code := bind_errno(host, port, kind):
-                by_errno.setdefault(code, []).append(f"{port} ({name})")
-    return by_errno
+        for port in _required_ports(plan):
+            if code := bind_errno(port.host, port.number, port.kind):
+                ports_by_errno.setdefault(code, []).append(f"{port.number} ({port.setting})")
+    return ports_by_errno
+
+
+class _Port(NamedTuple):
+    host: str
+    number: int
+    kind: socket.SocketKind
+    setting: str
+
+
+def _required_ports(plan: Plan) -> list[_Port]:
+    """Lists the ports that a plan binds. Each media worker has its own TCP and UDP port."""
+    config = plan.config
+    ports = [_Port(config.host, config.port, socket.SOCK_STREAM, "CHIBO_PORT")]
+    if not plan.media:
+        return ports
+    media = media_config(plan)
+    for setting, first_port, kind, count in (
+        ("CHIBO_MEDIA_PORT", media.port, socket.SOCK_STREAM, 1),
+        ("CHIBO_MEDIA_TCP_PORT", media.tcp_port, socket.SOCK_STREAM, media.workers),
+        ("CHIBO_MEDIA_UDP_PORT", media.udp_port, socket.SOCK_DGRAM, media.workers),
+    ):
+        if first_port:
+            numbers = range(first_port, first_port + count)
+            ports += [_Port(media.host, number, kind, setting) for number in numbers]
+    return ports
 
 
 def media_config(plan: Plan) -> MediaConfig:
@@ -328,8 +346,8 @@ def media_config(plan: Plan) -> MediaConfig:
 
 def _port_error_text(code: int, ports: str) -> str:
     if code in FORBIDDEN:
-        by_service = "_but_service" if machine.has_service() else ""
-        return say(f"serve.port_forbidden{by_service}", ports=ports, user=getuser())
+        suffix = "_but_service" if machine.has_service() else ""
+        return say(f"serve.port_forbidden{suffix}", ports=ports, user=getuser())
     if code == errno.EADDRNOTAVAIL:
         return say("serve.port_elsewhere", ports=ports)
     return say("serve.port_taken", ports=ports)
@@ -348,7 +366,9 @@ async def run_until_stopped(
     """
     check_ports(plans)
     stop = stop_event()
-    supervisor = Supervisor([each for plan in plans for each in programs(plan)], output, forker)
+    supervisor = Supervisor(
+        [program for plan in plans for program in programs(plan)], output, forker
+    )
     await supervisor.start()
 
     async def starting() -> None:
@@ -358,31 +378,33 @@ async def run_until_stopped(
 
     stop_requested = spawn(stop.wait())
     work = (starting(), _report_awaited(supervisor), supervisor.kill_hung_children())
-    pending: set[asyncio.Task[Any]] = {
+    pending_tasks: set[asyncio.Task[Any]] = {
         stop_requested,
         *(spawn(part, handled=(Exception,)) for part in work),
     }
     try:
-        while stop_requested in pending:
-            done, pending = await asyncio.wait(pending, return_when=asyncio.FIRST_COMPLETED)
-            for task in done:
+        while stop_requested in pending_tasks:
+            finished_tasks, pending_tasks = await asyncio.wait(
+                pending_tasks, return_when=asyncio.FIRST_COMPLETED
+            )
+            for task in finished_tasks:
                 task.result()
     except NotHealthy as error:
         raise CannotStart(say("serve.gave_up", names=str(error))) from None
     finally:
-        for task in pending:
+        for task in pending_tasks:
             task.cancel()
-        await asyncio.gather(*pending, return_exceptions=True)
+        await asyncio.gather(*pending_tasks, return_exceptions=True)
         await supervisor.stop()
     return 0
 
 
 async def _report_awaited(supervisor: Supervisor) -> None:
     """Prints now and then which processes are not ready, until all are."""
-    begun = time.monotonic()
+    started_at = time.monotonic()
     await asyncio.sleep(REPORT_EVERY)
     while names := ", ".join(supervisor.awaited):
-        _print(say("serve.waiting", names=names, seconds=int(time.monotonic() - begun)))
+        _print(say("serve.waiting", names=names, seconds=int(time.monotonic() - started_at)))
         await asyncio.sleep(REPORT_EVERY)
 
 
@@ -394,17 +416,18 @@ def serve() -> tuple[list[Plan], str | None]:
     plan = plan_from_environment(os.environ)
     for file in filter(None, (plan.config.tls_cert, plan.config.tls_key)):
         Path(file).read_bytes()
-    check_ports([plan])  # before a new link makes that of a running server useless
+    # The ports are checked first: a new set-up link would invalidate a running server's link.
+    check_ports([plan])
     asyncio.run(check_storage(plan.config))
     return [plan], prepare_database(plan.config)
 
 
 def plan_from_environment(environ: Mapping[str, str], *, at_work: bool = True) -> Plan:
     """Builds the launch plan from environment variables. With `at_work`, creates missing keys."""
-    settings = {k: v for k, v in environ.items() if _is_own_setting(k)}
-    own = runs_engine(settings)
-    env = with_public_media(settings) if own else settings
-    return Plan(with_secrets(env) if at_work else env, own, at_work)
+    settings = {name: value for name, value in environ.items() if _is_own_setting(name)}
+    has_own_engine = runs_engine(settings)
+    env = with_public_media(settings) if has_own_engine else settings
+    return Plan(with_secrets(env) if at_work else env, has_own_engine, at_work)
 
 
 def with_public_media(env: Mapping[str, str]) -> dict[str, str]:
@@ -413,15 +436,15 @@ def with_public_media(env: Mapping[str, str]) -> dict[str, str]:
     The advertised address may be a NAT router's, which the recorder on this machine often
     cannot reach, so the machine's own address is advertised too.
     """
-    full = dict(env)
-    public = urlsplit(env.get("CHIBO_PUBLIC_URL", "")).hostname
-    if public and not is_here(public):
-        full["CHIBO_MEDIA_HOST"] = env.get("CHIBO_MEDIA_HOST") or "0.0.0.0"
+    full_env = dict(env)
+    public_host = urlsplit(env.get("CHIBO_PUBLIC_URL", "")).hostname
+    if public_host and not is_here(public_host):
+        full_env["CHIBO_MEDIA_HOST"] = env.get("CHIBO_MEDIA_HOST") or "0.0.0.0"
     ips = [word.strip() for word in env.get("CHIBO_MEDIA_NODE_IP", "").split(",") if word.strip()]
-    everywhere = full.get("CHIBO_MEDIA_HOST") in ("0.0.0.0", "::")
-    if ips and everywhere and not any(is_local(address) for address in ips):
-        full["CHIBO_MEDIA_NODE_IP"] = ",".join([*ips, local_address()])
-    return full
+    listens_everywhere = full_env.get("CHIBO_MEDIA_HOST") in ("0.0.0.0", "::")
+    if ips and listens_everywhere and not any(is_local(address) for address in ips):
+        full_env["CHIBO_MEDIA_NODE_IP"] = ",".join([*ips, local_address()])
+    return full_env
 
 
 async def announce(env: Mapping[str, str], link: str | None) -> None:

@@ -9,6 +9,7 @@ import logging
 import os
 import platform
 import select
+import signal
 import socket
 import sys
 from collections.abc import Container
@@ -37,20 +38,27 @@ def run_engine(config: MediaConfig) -> None:
         log.warning("unconfined: %s", platform.system())
         endpoint.run(config)
         return
-    inherited = list(config.listen_fds)
+    inherited_fds = list(config.listen_fds)
     if config.tls_cert:
         copies = Copies([config.tls_cert, config.tls_key])
         copies.refresh()
-        ended, alive = os.pipe()  # Landlock would block a signal at the engine's end
+        # The copying process learns of the engine's end when the pipe closes, because Landlock
+        # would block a signal.
+        pipe_reader, pipe_writer = os.pipe()
         if os.fork() == 0:
-            _copy_renewals(copies, ended)
+            _copy_renewals(copies, pipe_reader)
         config = replace(config, tls_cert=copies.paths[0], tls_key=copies.paths[1])
-        inherited += [alive, *copies.descriptors]
+        inherited_fds += [pipe_writer, *copies.descriptors]
     rules = servers.read_rules(*paths.other_packages(), *filter(None, [sys.pycache_prefix]))
-    request = memory_file(json.dumps([asdict(_resolved(config)), rules, sys.orig_argv]).encode())
+    arguments = [asdict(_with_resolved_hosts(config)), rules, sys.orig_argv]
+    request = memory_file(json.dumps(arguments).encode())
     os.dup2(request, 0)
-    _close_descriptors(inherited)
-    env = {k: v for k, v in os.environ.items() if k in KEPT_NAMES or k.startswith(KEPT_PREFIXES)}
+    _close_descriptors(inherited_fds)
+    env = {
+        name: value
+        for name, value in os.environ.items()
+        if name in KEPT_NAMES or name.startswith(KEPT_PREFIXES)
+    }
     code = f"import sys; sys.path[:] = {sys.path!a}; import {__name__} as m; sys.exit(m.main())"
     os.execve(sys.executable, [sys.executable, "-c", code, "media"], env)
 
@@ -58,7 +66,9 @@ def run_engine(config: MediaConfig) -> None:
 def main() -> int:
     """Runs the engine in the new interpreter, with the settings on standard input."""
     fields, rules, title = json.load(sys.stdin)
-    fields = {name: tuple(v) if isinstance(v, list) else v for name, v in fields.items()}
+    fields = {
+        name: tuple(value) if isinstance(value, list) else value for name, value in fields.items()
+    }
     with suppress(OSError):
         set_process_title(title, os.environ)
     try:
@@ -70,7 +80,7 @@ def main() -> int:
         print(f"chibo: {error}", file=sys.stderr)
         return 1
     except KeyboardInterrupt:
-        return 130
+        return 128 + signal.SIGINT  # the status by which shells report an interrupt
     return 0
 
 
@@ -85,8 +95,11 @@ def _confine(rules: dict[str, bool]) -> None:
         log.warning("unconfined: %s", fault)
 
 
-def _resolved(config: MediaConfig) -> MediaConfig:
-    """Resolves host names now: later, a replaced resolv.conf or a local resolver is forbidden."""
+def _with_resolved_hosts(config: MediaConfig) -> MediaConfig:
+    """Resolves host names before the confinement.
+
+    A confined process may neither read a replaced resolv.conf nor ask a local resolver.
+    """
     hosts = _addresses(config.host)
     names = config.node_ips or (() if hosts == [config.host] else hosts)
     return replace(
@@ -98,27 +111,27 @@ def _resolved(config: MediaConfig) -> MediaConfig:
 
 def _addresses(name: str) -> list[str]:
     try:
-        found = socket.getaddrinfo(name, None, type=socket.SOCK_DGRAM)
+        address_infos = socket.getaddrinfo(name, None, type=socket.SOCK_DGRAM)
     except OSError:
         return [name]  # the engine reports it
-    return list(dict.fromkeys(str(info[4][0]) for info in found))
+    return list(dict.fromkeys(str(address[0]) for *_, address in address_infos))
 
 
-def _close_descriptors(kept: Container[int]) -> None:
-    """Closes all but the standard streams and `kept`, which become inheritable."""
+def _close_descriptors(fds_to_keep: Container[int]) -> None:
+    """Closes all but the standard streams and the given ones, which become inheritable."""
     for descriptor in map(int, os.listdir("/proc/self/fd")):
-        with suppress(OSError):  # that of the listing
-            if descriptor in kept:
+        with suppress(OSError):  # the listing's own descriptor is already closed
+            if descriptor in fds_to_keep:
                 os.set_inheritable(descriptor, True)
             elif descriptor > 2:
                 os.close(descriptor)
 
 
-def _copy_renewals(copies: Copies, ended: int) -> NoReturn:
+def _copy_renewals(copies: Copies, pipe_reader: int) -> NoReturn:
     """Runs unconfined until the engine ends. It reads nothing from the engine or the network."""
     try:
-        _close_descriptors([ended, *copies.descriptors])
-        while not select.select([ended], [], [], COPY_EVERY)[0]:
+        _close_descriptors([pipe_reader, *copies.descriptors])
+        while not select.select([pipe_reader], [], [], COPY_EVERY)[0]:
             try:
                 copies.refresh()
             except OSError as error:

@@ -50,21 +50,21 @@ class LostFiles:
     def _is_lost(self, name: str, digest: str) -> bool:
         if not (match := _RECORDING.fullmatch(name)):
             return self._inventory.get(name.removeprefix("blobs/")) == digest
-        session_id = match[1]
-        file = Path(match[2])
+        session_id, relative_path = match.groups()
+        file = Path(relative_path)
         if self._is_destroyed(session_id):
             return False
-        if file.name == OWN_KEY_FILE:  # a rotation changes it
-            live = self._config.recording_dir / session_id / file
-            return self._decrypts(self._pool.path(digest)) and not self._decrypts(live)
+        if file.name == OWN_KEY_FILE:  # a key rotation rewrites this file, so hashes cannot tell
+            live_key_file = self._config.recording_dir / session_id / file
+            return self._decrypts(self._pool.path(digest)) and not self._decrypts(live_key_file)
         folder, hashes = self._segments(session_id)
         if file.suffix == ".jsonl":  # these lists only grow
             return name not in self._newest or self._size(self._newest[name]) <= self._size(digest)
-        if hashes is None:
+        if hashes is None:  # without the manifest, any segment may be needed
             return file.parts[0] == "segments" and not file.name.startswith(".")
         if file.parent.name == packs.FOLDER:
             names = _in_pack(self._pool.path(digest), set(hashes)) if self._size(digest) else ()
-            return not all(self._has_hash(folder / each, hashes[each]) for each in names)
+            return not all(self._has_hash(folder / segment, hashes[segment]) for segment in names)
         return hashes.get(file.name) == digest and not self._has_hash(folder / file.name, digest)
 
     def _decrypts(self, file: Path) -> bool:
@@ -83,9 +83,9 @@ class LostFiles:
         """Returns a recording's folder and the hashes that it should hold; None if unknown."""
         if self._blobs and (report := self._query(peers.received, session_id)):
             rows = self._query(received_files.list_files, report.peer_id, session_id)
-            held = [row for row in rows if row.kept_at or row.damaged_at]
-            kept = {row.sha256: row.sha256 for row in held if row.name != MANIFEST}
-            return self._blobs / committee_copies.folder(session_id), kept
+            stored_rows = [row for row in rows if row.kept_at or row.damaged_at]
+            hashes = {row.sha256: row.sha256 for row in stored_rows if row.name != MANIFEST}
+            return self._blobs / committee_copies.folder(session_id), hashes
         folder = self._config.recording_dir / session_id
         if self._config.recording_url or self._config.installation_kind != "cell":
             return folder, {}
@@ -104,7 +104,7 @@ def public_keys(config: Config) -> set[str]:
 
 
 def _keyring(config: Config) -> Keyring | None:
-    if (config.keys_dir / SIGNING_KEY_FILE).exists():  # or opening would create keys
+    if (config.keys_dir / SIGNING_KEY_FILE).exists():  # otherwise opening would create keys
         with suppress(KeysUnusable):
             return Keyring.open(config.keys_dir)
     return None

@@ -40,14 +40,14 @@ class Contents:
 
 
 def count_contents(conn: Connection) -> Contents | None:
-    """Works on the schema of every release. Returns None before the first start."""
+    """Summarises a database of any release's schema. Returns None before the first start."""
     row = conn.execute(select(*installation.c["id", "name", "created_at"])).first()
     if row is None:
         return None
     accounts = conn.execute(select(func.count(account.c.id))).scalar_one()
-    own = conn.execute(select(func.count(session.c.id))).scalar_one()
-    reported = conn.execute(select(func.count(inbox.c.session_id))).scalar_one()
-    return Contents(row.id, row.name, row.created_at, accounts, own + reported)
+    own_sessions = conn.execute(select(func.count(session.c.id))).scalar_one()
+    reported_sessions = conn.execute(select(func.count(inbox.c.session_id))).scalar_one()
+    return Contents(row.id, row.name, row.created_at, accounts, own_sessions + reported_sessions)
 
 
 def is_in_use(conn: Connection) -> bool:
@@ -56,6 +56,7 @@ def is_in_use(conn: Connection) -> bool:
 
 
 def ending_statements(now: datetime) -> list[Update | Delete]:
+    """Returns the statements that end every outstanding sign-in, link and code."""
     links = select(confirmation_link.c.id).union(select(opinion_link.c.id))
     carries_link = message.c.id.in_(links) & (message.c.state == "waiting")
     unused_invitations = update(enrolment_invitation).filter_by(used_at=None, revoked_at=None)
@@ -100,6 +101,12 @@ def _damage(conn: Connection) -> str:
     return check_logs(conn)
 
 
+def _continues_chain(entry: Entry, seq: int, previous_hash: str) -> bool:
+    """Returns whether the entry has the expected place in the chain and a correct hash."""
+    is_in_place = entry.seq == seq and entry.prev == previous_hash
+    return is_in_place and statement_hash(entry.header()) == entry.hash
+
+
 def _payload_matches(entry: Entry) -> bool:
     try:  # a destroyed payload is empty
         return not entry.body or hash_payload(entry.salt, entry.body) == entry.payload_hash
@@ -111,16 +118,14 @@ def check_logs(conn: Connection, *, with_payloads: bool = False) -> str:
     """Returns the place of the first break in a session's hash chain, or ""."""
     for head in conn.execute(select(session.c.id, session.c.head_seq, session.c.head_hash)).all():
         seq = 0
-        prev = GENESIS
+        previous_hash = GENESIS
         for entry in entries_after(conn, head.id, 0):
             seq += 1
-            if (entry.seq, entry.prev) != (seq, prev) or statement_hash(
-                entry.header()
-            ) != entry.hash:
+            if not _continues_chain(entry, seq, previous_hash):
                 return f"session {head.id}, line {seq}"
             if with_payloads and not _payload_matches(entry):
                 return f"session {head.id}, payload {seq}"
-            prev = entry.hash
-        if head.head_seq != seq or (seq and head.head_hash != prev):
+            previous_hash = entry.hash
+        if head.head_seq != seq or (seq and head.head_hash != previous_hash):
             return f"session {head.id}, head {head.head_seq}"
     return ""

@@ -57,8 +57,9 @@ def require_original(conn: Connection, config: Config) -> None:
     """
     marker = None if config.demo else key_values.get(conn, "copy")
     if marker:
-        wrong_kind = explain_wrong_kind(config, marker[0].get("kind", ""))
-        raise StillACopy(wrong_kind or say("copy.asks", made=hour_vi(marker[1])))
+        details, made_at = marker
+        wrong_kind = explain_wrong_kind(config, details.get("kind", ""))
+        raise StillACopy(wrong_kind or say("copy.asks", made=hour_vi(made_at)))
 
 
 def take_over(
@@ -68,8 +69,8 @@ def take_over(
 
     Skipping document numbers means continuing without the committee, so it allows sign-in too.
     """
-    if begun_by_mistake := warn_of_other_backups(config):
-        raise StillACopy(begun_by_mistake)
+    if warning := warn_of_other_backups(config):
+        raise StillACopy(warning)
     with closing(Database(config.database_url)) as database:
         lines = [database.write_blocking(_take_over, config, now)]
         if skip_numbers is not None:
@@ -92,19 +93,28 @@ def _confirm_review(conn: Connection, config: Config, now: datetime, without_pee
     require_current(conn)
     if key_values.get(conn, "copy") and not config.demo:  # nobody can have entered a hold yet
         raise StillACopy(say("recovery.review_too_early"))
-    reviewed = gate.awaiting_review(conn)
+    review_reasons = gate.awaiting_review(conn)
     try:
         review.confirm(conn, None, now, without_peers)
-    except Conflict as waits:
-        raise StillACopy(say("recovery.review_waits", **waits.params)) from None
+    except Conflict as conflict:
+        raise StillACopy(say("recovery.review_waits", **conflict.params)) from None
     gate.record_review(conn)
-    left = describe_gate(gate.reasons(conn, pruning=config.upkeep.backup_dir is not None))
-    if not reviewed:
-        return join(left, "\n") or say("recovery.nothing_to_review")
-    if gate.RESTORE not in reviewed:
+    remaining_reasons = describe_gate(
+        gate.reasons(conn, pruning=config.upkeep.backup_dir is not None)
+    )
+    if not review_reasons:
+        return join(remaining_reasons, "\n") or say("recovery.nothing_to_review")
+    if gate.RESTORE not in review_reasons:
         write_audit(conn, now, None, "copy.reviewed", "", command=True)
-    lines = [say("gate.clock_accepted", now=hour_vi(now))] if gate.CLOCK in reviewed else []
-    return join([*lines, say("gate.still_shut" if left else "recovery.reviewed"), *left], "\n")
+    lines = [say("gate.clock_accepted", now=hour_vi(now))] if gate.CLOCK in review_reasons else []
+    return join(
+        [
+            *lines,
+            say("gate.still_shut" if remaining_reasons else "recovery.reviewed"),
+            *remaining_reasons,
+        ],
+        "\n",
+    )
 
 
 def _allow_sign_in(conn: Connection, now: datetime) -> str:
@@ -120,42 +130,48 @@ def _skip_numbers(conn: Connection, count: int, now: datetime) -> str:
     """
     if not restores.numbers_wait(conn):
         return say("recovery.not_waiting")
-    waiting = [cell for cell in register.cell_ids(conn) if restores.numbers_wait(conn, cell)]
+    waiting_cell_ids = [
+        cell for cell in register.cell_ids(conn) if restores.numbers_wait(conn, cell)
+    ]
     restores.release_numbers(conn)
     book = RuleBook(conn)
     today = now.astimezone(VIETNAM).date()
-    for cell_id, kind, _ in product(waiting, SYMBOLS, range(count)):
+    for cell_id, kind, _ in product(waiting_cell_ids, SYMBOLS, range(count)):
         years = register_years(book.of_cell(("", cell_id), today), now)
         register.take(conn, "", cell_id, years, kind)
     write_audit(conn, now, None, "copy.skip_numbers", str(count), command=True)
-    notices.tell(conn, now, [say("recovery.skipped", count=count)], waiting)
+    notices.tell(conn, now, [say("recovery.skipped", count=count)], waiting_cell_ids)
     return say("recovery.skipped", count=count)
 
 
 def _take_over(conn: Connection, config: Config, now: datetime) -> str:
     require_current(conn)
     kind = config.installation_kind
-    if (copy := key_values.get(conn, "copy")) is None:
+    if (marker := key_values.get(conn, "copy")) is None:
         if not restore_waits.review_pending(conn):
             return say("copy.original")
-        listed = review.as_text(review.load(conn, kind, now))
-        return join([listed, "\n", say("alarm.restore_unreviewed.todo")], "")
-    if wrong_kind := explain_wrong_kind(config, copy[0].get("kind", "")):
+        review_text = review.as_text(review.load(conn, kind, now))
+        return join([review_text, "\n", say("alarm.restore_unreviewed.todo")], "")
+    details, made_at = marker
+    if wrong_kind := explain_wrong_kind(config, details.get("kind", "")):
         raise StillACopy(wrong_kind)
     require_keys(conn, config)
     key_values.forget(conn, "copy")
     write_audit(conn, now, None, "copy.take_over", "", command=True)
     queries.end_outstanding(conn, now)
-    holders = [p.id for p in peers.peers(conn) if has_announced(conn, p.id, ACCESS_REVOCATIONS)]
+    holders = [
+        peer.id for peer in peers.peers(conn) if has_announced(conn, peer.id, ACCESS_REVOCATIONS)
+    ]
     restore_waits.begin(conn, holders, now)
     revocations.begin_epoch(conn, now)
     outcomes.begin(conn, now)
     # A copy that was restored before 0.3.0 has recorded only when its backup ended.
-    backup_at = own[-1].backup_at if (own := restores.own(conn)) else copy[1]
+    own_restores = restores.own(conn)
+    backup_at = own_restores[-1].backup_at if own_restores else made_at
     restores.append(conn, restores.TAKEOVERS, restores.Restore(backup_at, now))
     notices.send_checklist(conn, now, backup_at, review.declared("review", kind))
-    listed = review.as_text(review.load(conn, kind, now))
-    lines = [join([say("copy.signed_out", made=hour_vi(backup_at)), "\n", listed], "")]
+    review_text = review.as_text(review.load(conn, kind, now))
+    lines = [join([say("copy.signed_out", made=hour_vi(backup_at)), "\n", review_text], "")]
     if titles := sessions.due(conn, now):
         lines.append(say("copy.held_meanwhile", titles="; ".join(titles)))
     if restores.numbers_wait(conn):

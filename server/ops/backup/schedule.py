@@ -24,15 +24,17 @@ from server.store.meeting import sessions
 RETRY_AFTER = timedelta(hours=1)  # after a failed backup
 WEEKS = 5
 MONTHS = 12
-BACKUP_TIMEOUT = timedelta(
-    hours=12
-)  # a backup reads a lot of the disk that a running session writes to
+# The longest that the nightly backup waits for running sessions to end. It waits because it
+# reads heavily from the disk that a session writes to.
+BACKUP_TIMEOUT = timedelta(hours=12)
 INTERIM_EVERY = timedelta(hours=1)
 INTERIM_GAP = timedelta(minutes=15)  # sessions that close within it share a backup
 AFTER_CLOSE = timedelta(minutes=2)  # for the recording to end and the report to be sealed
-CHANGED = "changed"  # a key, of which only the time matters
-INTERIM = "interim_backup"  # likewise
-# An idle server writes these too, when it polls its peers or checks its archive.
+MAX_PROBLEM_LENGTH = 300  # characters that are stored from the end of a failed backup's output
+# Keys in `key_values`. Only the time at which each was stored matters.
+CHANGED = "changed"
+INTERIM = "interim_backup"
+# An idle server writes to these tables too, when it polls its peers or checks its archive.
 _HOUSEKEEPING = {
     *("outbox", "peer_backoff", "peer_health", "changed_subject"),
     *("stored_file", "archive_check", "verdict_summary"),
@@ -47,12 +49,12 @@ def due(now: datetime, at: time, last: BackupStatus | None) -> bool:
         return True
     if last.tried_at > now + RETRY_AFTER:  # recorded while the clock was ahead, perhaps by years
         return True
-    planned = now.astimezone(VIETNAM).replace(
+    planned_at = now.astimezone(VIETNAM).replace(
         hour=at.hour, minute=at.minute, second=0, microsecond=0
     )
-    if planned > now:
-        planned -= timedelta(days=1)
-    return last.tried_at < planned or (bool(last.problem) and now - last.tried_at >= RETRY_AFTER)
+    if planned_at > now:
+        planned_at -= timedelta(days=1)
+    return last.tried_at < planned_at or (bool(last.problem) and now - last.tried_at >= RETRY_AFTER)
 
 
 def interim_due(
@@ -73,22 +75,21 @@ def backups_to_keep(backup_times: Iterable[datetime], days: int) -> set[datetime
     Periods without a backup do not count, so a server that was off for a year loses nothing.
     """
     times = sorted(backup_times)
-    keep: set[datetime] = set()
+    times_to_keep: set[datetime] = set()
     for count, period in ((days, "%Y-%j"), (WEEKS, "%G-%V"), (MONTHS, "%Y-%m")):
-        last = {time.astimezone(VIETNAM).strftime(period): time for time in times}
-        keep |= set(sorted(last.values())[-count:])
-    return keep
+        last_by_period = {time.astimezone(VIETNAM).strftime(period): time for time in times}
+        times_to_keep |= set(sorted(last_by_period.values())[-count:])
+    return times_to_keep
 
 
 def backup_status(conn: Connection) -> BackupStatus:
-    stored = key_values.get(conn, "backup")
-    record = stored[0] if stored else {}
-    good = record.get("good_at")
-    tried = record.get("tried_at")
+    record, _ = key_values.get(conn, "backup") or ({}, None)
+    good_at = record.get("good_at")
+    tried_at = record.get("tried_at")
     return BackupStatus(
-        datetime.fromisoformat(good) if good else None,
+        datetime.fromisoformat(good_at) if good_at else None,
         record.get("problem", ""),
-        datetime.fromisoformat(tried) if tried else None,
+        datetime.fromisoformat(tried_at) if tried_at else None,
     )
 
 
@@ -117,8 +118,8 @@ async def note_change(services: CoreServices) -> None:
 
 
 def _time_of(conn: Connection, key: str) -> datetime | None:
-    stored = key_values.get(conn, key)
-    return stored[1] if stored else None
+    _, stored_at = key_values.get(conn, key) or (None, None)
+    return stored_at
 
 
 def _last_attempts(conn: Connection) -> list[datetime]:
@@ -133,15 +134,19 @@ def due_backup(conn: Connection, now: datetime, at: time) -> Literal["scheduled"
     """
     status = backup_status(conn)
     running = sessions.running(conn)
-    waited = now - BACKUP_TIMEOUT
-    # `due` would mistake an attempt after `waited` for a sign that the clock was ahead.
-    tried_lately = status.tried_at is not None and waited < status.tried_at <= now
-    overdue = due(waited, at, status) and not tried_lately
-    if due(now, at, status) and (overdue or not running):
+    overdue_cutoff = now - BACKUP_TIMEOUT
+    # `due` would mistake an attempt after `overdue_cutoff` for a sign that the clock was ahead.
+    tried_lately = status.tried_at is not None and overdue_cutoff < status.tried_at <= now
+    is_overdue = due(overdue_cutoff, at, status) and not tried_lately
+    if due(now, at, status) and (is_overdue or not running):
         return "scheduled"
-    last = max((tried for tried in _last_attempts(conn) if tried <= now), default=now)
+    last_attempt_at = max(
+        (attempt_at for attempt_at in _last_attempts(conn) if attempt_at <= now), default=now
+    )
     closed_at = None if running else sessions.last_close(conn, now - AFTER_CLOSE)
-    return "interim" if interim_due(now, last, _time_of(conn, CHANGED), closed_at) else ""
+    return (
+        "interim" if interim_due(now, last_attempt_at, _time_of(conn, CHANGED), closed_at) else ""
+    )
 
 
 async def back_up_when_due(services: CoreServices) -> None:
@@ -164,7 +169,8 @@ async def back_up_when_due(services: CoreServices) -> None:
         start_new_session=True,
     )
     try:
-        output = (await process.communicate())[0].decode().strip()
+        stdout, _ = await process.communicate()
+        output = stdout.decode().strip()
     finally:
         if process.returncode is None:
             with suppress(ProcessLookupError):
@@ -175,6 +181,6 @@ async def back_up_when_due(services: CoreServices) -> None:
         if await services.database.read(_last_attempts) == attempts:
             problem = output or f"exit status {process.returncode}"  # the child recorded nothing
             record = record_interim if kind == "interim" else record_outcome
-            await services.database.write(record, problem[-300:], now)
+            await services.database.write(record, problem[-MAX_PROBLEM_LENGTH:], now)
     else:
         log.info("backed_up", result=output)

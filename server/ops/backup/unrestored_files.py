@@ -37,24 +37,27 @@ _KINDS = {
 def record_damage(
     conn: Connection, config: Config, damaged: Mapping[str, str], now: datetime
 ) -> list[str]:
-    """Takes the files' hashes by their names in the backup. Returns a line for each session."""
+    """Records the damaged files, and returns a line for the operator about each session.
+
+    `damaged` maps each file's name in the backup to its hash.
+    """
     owners = file_owners.owners(conn, damaged)
-    groups = defaultdict[Owner | None, dict[str, str]](dict)
+    files_by_owner = defaultdict[Owner | None, dict[str, str]](dict)
     for name, digest in damaged.items():
-        groups[owners.get(name)][name] = digest
+        files_by_owner[owners.get(name)][name] = digest
     lines = []
     for owner in sorted(set(owners.values())):
-        _record(conn, owner.session_id, groups[owner], now)
+        _record(conn, owner.session_id, files_by_owner[owner], now)
         if owner.peer_id:
-            _ask_cell(conn, config, owner, set(map(_folder, groups[owner])), now)
+            _ask_cell(conn, config, owner, set(map(_folder, files_by_owner[owner])), now)
         else:
-            _ask_committee(conn, owner, groups[owner], now)
-        about = {"title": one_line(owner.title), "cell": one_line(owner.cell_name)}
-        files = join(_describe(groups[owner]), "; ")
-        lines.append(say("restore.session", **about, at=hour_vi(owner.starts_at), files=files))
-    if others := groups[None]:
-        _record(conn, archive.WHOLE, others, now)
-        lines.append(say("restore.no_session", files=join(_describe(others), "; ")))
+            _ask_committee(conn, owner, files_by_owner[owner], now)
+        params = {"title": one_line(owner.title), "cell": one_line(owner.cell_name)}
+        files = join(_describe(files_by_owner[owner]), "; ")
+        lines.append(say("restore.session", **params, at=hour_vi(owner.starts_at), files=files))
+    if ownerless_files := files_by_owner[None]:
+        _record(conn, archive.WHOLE, ownerless_files, now)
+        lines.append(say("restore.no_session", files=join(_describe(ownerless_files), "; ")))
     return lines
 
 
@@ -62,7 +65,7 @@ def _folder(name: str) -> str:
     return name.removeprefix("blobs/").partition("/")[0]
 
 
-def _inventoried(files: Mapping[str, str]) -> dict[str, str]:
+def _inventory_files(files: Mapping[str, str]) -> dict[str, str]:
     """Selects the files that belong in the blob inventory, under their blob names."""
     return {
         name.removeprefix("blobs/"): digest
@@ -72,31 +75,33 @@ def _inventoried(files: Mapping[str, str]) -> dict[str, str]:
 
 
 def _describe(names: Collection[str]) -> Iterator[str]:
-    by_kind = defaultdict[str, list[str]](list)
+    names_by_kind = defaultdict[str, list[str]](list)
     for name in names:
-        by_kind[_KINDS.get(_folder(name), "other")].append(name)
-    for kind, files in by_kind.items():
-        named = shorten_list(files, MAX_NAMED)
-        yield say("restore.files", kind=say(f"restore.kind.{kind}"), count=len(files), names=named)
+        names_by_kind[_KINDS.get(_folder(name), "other")].append(name)
+    for kind, files in names_by_kind.items():
+        name_list = shorten_list(files, MAX_NAMED)
+        yield say(
+            "restore.files", kind=say(f"restore.kind.{kind}"), count=len(files), names=name_list
+        )
 
 
 def _record(conn: Connection, session_id: str, files: Mapping[str, str], now: datetime) -> None:
-    for name, digest in _inventoried(files).items():
+    for name, digest in _inventory_files(files).items():
         if session_id:  # early releases kept no inventory
             stored_files.add(conn, name, digest)
         stored_files.mark_lost(conn, name)
     faults = [say("restore.fault", files=text) for text in _describe(files)]
     # Only an ended session is checked again, which ends the alarm.
-    checked = session_id if archive.get_session(conn, session_id) else archive.WHOLE
-    archive.record_fixity_check(conn, checked, len(files), faults, now)
+    checked_id = session_id if archive.get_session(conn, session_id) else archive.WHOLE
+    archive.record_fixity_check(conn, checked_id, len(files), faults, now)
 
 
 def _ask_committee(conn: Connection, owner: Owner, files: Mapping[str, str], now: datetime) -> None:
     key = file_owners.TO_FETCH + owner.session_id
-    wanted, _ = key_values.get(conn, key) or ({"blobs": {}, "recording": False}, now)
-    blobs = wanted["blobs"] | _inventoried(files)
-    recording = wanted["recording"] or "recordings" in map(_folder, files)
-    key_values.put(conn, key, {"blobs": blobs, "recording": recording}, now)
+    fetch_request, _ = key_values.get(conn, key) or ({"blobs": {}, "recording": False}, now)
+    blobs = fetch_request["blobs"] | _inventory_files(files)
+    needs_recording = fetch_request["recording"] or "recordings" in map(_folder, files)
+    key_values.put(conn, key, {"blobs": blobs, "recording": needs_recording}, now)
 
 
 def _ask_cell(
@@ -114,6 +119,6 @@ def _ask_cell(
     if "recording" in folders and (root := local_folder(config.blob_url)):
         copies = root / committee_copies.folder(owner.session_id)
         for file in received_files.list_files(conn, *session):
-            kept = file.kept_at and file.name != MANIFEST
-            if kept and not has_hash(copies / file.sha256, file.sha256):
+            is_stored = file.kept_at and file.name != MANIFEST
+            if is_stored and not has_hash(copies / file.sha256, file.sha256):
                 received_files.mark_lost(conn, *session, file.name, now)

@@ -28,17 +28,19 @@ def write_list(config: Config, hashes: Mapping[str, str]) -> Path:
 async def update_list(services: CoreServices) -> None:
     """Takes the files that are back off the list, whether a peer or the operator brought them."""
     config = services.config
-    listed = await in_long_task_pool(_read_list, config)
-    if not listed:
+    listed_files = await in_long_task_pool(_read_list, config)
+    if not listed_files:
         return
-    missing = await in_long_task_pool(_still_missing, config, listed)
-    if missing != listed:
+    missing_files = await in_long_task_pool(_still_missing, config, listed_files)
+    if missing_files != listed_files:
         await services.database.write(stored_files.note_repair, services.clock())
     if not await services.database.read(count_damaged):
         # A recording may have come back in other files. No fixity check covers certificates.
-        missing = {name: digest for name, digest in missing.items() if name.startswith(TRUST)}
-    if missing != listed:
-        await in_long_task_pool(write_list, config, missing)
+        missing_files = {
+            name: digest for name, digest in missing_files.items() if name.startswith(TRUST)
+        }
+    if missing_files != listed_files:
+        await in_long_task_pool(write_list, config, missing_files)
 
 
 def _read_list(config: Config) -> dict[str, str]:
@@ -47,11 +49,14 @@ def _read_list(config: Config) -> dict[str, str]:
     except FileNotFoundError:
         return {}
     rows = (line.split(maxsplit=1) for line in lines)
-    return {row[1]: row[0] for row in rows if len(row) == 2}
+    complete_rows = (row for row in rows if len(row) == 2)
+    return {name: digest for digest, name in complete_rows}
 
 
-def _still_missing(config: Config, listed: Mapping[str, str]) -> dict[str, str]:
-    return {name: digest for name, digest in listed.items() if not _is_back(config, name, digest)}
+def _still_missing(config: Config, listed_files: Mapping[str, str]) -> dict[str, str]:
+    return {
+        name: digest for name, digest in listed_files.items() if not _is_back(config, name, digest)
+    }
 
 
 def _is_back(config: Config, name: str, digest: str) -> bool:

@@ -41,75 +41,86 @@ from server.store.federation.restores import Restore, RestoreAnswer
 from server.verify.recording.destruction import certificate_fault
 
 PATH = "/api/peer/restores"
+MAX_NAMES_LENGTH = 300  # characters of committees' names in a notice
 log = structlog.get_logger()
 
 
 class Recovery:
+    """Delivers the outbox messages that declare a restore, and applies the answers."""
+
     def __init__(self, services: CoreServices, client: PeerClient) -> None:
         self.services = services
         self.client = client
-        self._told_older: set[str] = set()
+        self._compared_peer_ids: set[str] = set()
 
     def kind(self) -> Kind[list[Restore]]:
-        return Kind("restore", _pending, self._recover, _explain)
+        return Kind("restore", _pending_messages, self._recover, _explain)
 
-    async def _recover(self, to: Peer, restores: list[Restore]) -> None:
+    async def _recover(self, committee: Peer, restores: list[Restore]) -> None:
         services = self.services
-        # The oldest restore sets how far back to list, so the limit drops those in the middle.
-        declared = [restores[0], *restores[1:][1 - MAX_RESTORES :]]
-        body = Restores(restores=[_sign(services.keys, restore) for restore in declared])
+        # The oldest restore decides how far back the committee lists sessions, so it is always
+        # sent. If there are more than MAX_RESTORES, those in the middle are left out.
+        oldest, *later_restores = restores
+        declared_restores = [oldest, *later_restores[-(MAX_RESTORES - 1) :]]
+        body = Restores(restores=[_sign(services.keys, restore) for restore in declared_restores])
         try:
-            held = await self.client.post_model(address(to), PATH, body, HeldSinceBackup)
+            reply = await self.client.post_model(address(committee), PATH, body, HeldSinceBackup)
         except PeerRefused as refusal:
             if not refusal.is_unknown_route:
                 raise
-            await self._compare_with_older(to)
+            await self._compare_with_older(committee)
             raise RetryLater(say("recovery.older")) from None
-        failed = [row.title for row in held.sessions if not await self._fetch(to, row)]
+        failed_titles = [
+            row.title for row in reply.sessions if not await self._fetch(committee, row)
+        ]
 
         def settle(conn: Connection) -> None:
-            for certificate in held.destroyed:
+            for certificate in reply.destroyed:
                 _destroy_again(conn, services, certificate)
-            back = sum(store.is_recovered(conn, row.session_id) for row in held.sessions)
-            answer = RestoreAnswer(True, back, failed, held.unreported)
+            recovered_count = sum(
+                store.is_recovered(conn, row.session_id) for row in reply.sessions
+            )
+            answer = RestoreAnswer(True, recovered_count, failed_titles, reply.unreported)
             now = services.clock()
-            store.record_answer(conn, to.id, answer, now)
-            cells = routing.cells_of_committee(conn, to.id, vietnam_day(now))
-            notices.tell_leaders(conn, now, _outcome([answer]), cells)
-            notices.tell_administrators(conn, now, _outcome_of_all(conn))
+            store.record_answer(conn, committee.id, answer, now)
+            cells = routing.cells_of_committee(conn, committee.id, vietnam_day(now))
+            notices.tell_leaders(conn, now, _describe_answers([answer]), cells)
+            notices.tell_administrators(conn, now, _describe_all_answers(conn))
 
         await services.database.write(settle)
 
-    async def _fetch(self, to: Peer, held: HeldSession) -> bool:
+    async def _fetch(self, committee: Peer, session: HeldSession) -> bool:
         """Recovers one session. Returns False if the committee's copy is permanently unusable."""
 
         async def fetch(sha256: str) -> bytes:
-            return await self.client.fetch(address(to), f"{PATH}/{held.session_id}/{sha256}")
+            return await self.client.fetch(
+                address(committee), f"{PATH}/{session.session_id}/{sha256}"
+            )
 
         try:
-            await recover_report(self.services, to.id, held, fetch)
-            await recover_documents(self.services, held, fetch)
+            await recover_report(self.services, committee.id, session, fetch)
+            await recover_documents(self.services, session, fetch)
         except (NotOurs, PeerRefused) as error:
             if isinstance(error, PeerRefused) and error.status != 404:
                 raise
-            log.error("session_not_recovered", session=held.session_id)
+            log.error("session_not_recovered", session=session.session_id)
             return False
         return True
 
-    async def _compare_with_older(self, to: Peer) -> None:
+    async def _compare_with_older(self, committee: Peer) -> None:
         """Checks if a restore lost data, when the committee's release is too old to return it."""
         database = self.services.database
         now = self.services.clock()
-        if to.id in self._told_older or not await database.read(store.numbers_wait):
+        if committee.id in self._compared_peer_ids or not await database.read(store.numbers_wait):
             return
         try:
-            remote = await self.client.get(address(to), HOLDINGS_PATH, Holdings)
+            remote_holdings = await self.client.get(address(committee), HOLDINGS_PATH, Holdings)
         except PeerRefused as refusal:
             if not refusal.is_unknown_route:
                 raise
-            remote = None
-        await database.write(_after_comparing, now, to, remote)
-        self._told_older.add(to.id)
+            remote_holdings = None
+        await database.write(_record_comparison, now, committee, remote_holdings)
+        self._compared_peer_ids.add(committee.id)
 
 
 def _sign(keys: Keyring, restore: Restore) -> SignedRestore:
@@ -118,20 +129,25 @@ def _sign(keys: Keyring, restore: Restore) -> SignedRestore:
     return SignedRestore(**times, signature=keys.seal.sign(statement))
 
 
-def _after_comparing(conn: Connection, now: datetime, to: Peer, remote: Holdings | None) -> None:
-    sessions = subjects.reported_sessions(conn, to.id)
-    local = {row.sha256 for row in holdings.acknowledged(conn, to.id, sessions)}
-    local |= {row.sha256 for row in issuing.delivered(conn, issuing.OURS, to.id)}
-    cells = routing.cells_of_committee(conn, to.id, vietnam_day(now))
-    if remote is not None and {*remote.reports, *remote.documents} <= local:
-        store.record_answer(conn, to.id, RestoreAnswer(complete=False), now)
+def _record_comparison(
+    conn: Connection, now: datetime, committee: Peer, remote_holdings: Holdings | None
+) -> None:
+    sessions = subjects.reported_sessions(conn, committee.id)
+    local_hashes = {row.sha256 for row in holdings.acknowledged(conn, committee.id, sessions)}
+    local_hashes |= {row.sha256 for row in issuing.delivered(conn, issuing.OURS, committee.id)}
+    cells = routing.cells_of_committee(conn, committee.id, vietnam_day(now))
+    if (
+        remote_holdings is not None
+        and {*remote_holdings.reports, *remote_holdings.documents} <= local_hashes
+    ):
+        store.record_answer(conn, committee.id, RestoreAnswer(complete=False), now)
         notices.tell(conn, now, [say("recovery.nothing_missing")], cells)
     else:
         notices.tell_waiting(conn, now, "older", cells)
 
 
-def _pending(conn: Connection, to: Peer) -> Sequence[Message[list[Restore]]]:
-    restores = store.unsettled_with(conn, to.id)
+def _pending_messages(conn: Connection, committee: Peer) -> Sequence[Message[list[Restore]]]:
+    restores = store.unsettled_with(conn, committee.id)
     return [Message("", restores)] if restores else []
 
 
@@ -147,28 +163,33 @@ def _destroy_again(conn: Connection, services: CoreServices, certificate: dict[s
         mark_destroyed(conn, certificate)
 
 
-def _outcome_of_all(conn: Connection) -> list[str]:
+def _describe_all_answers(conn: Connection) -> list[str]:
     answers = store.answers(conn)
-    silent = [peer.name for peer in peers.committees(conn) if peer.id not in answers]
-    waiting = [say("recovery.silent", names=shorten("; ".join(silent), 300))] if silent else []
-    return [*_outcome(list(answers.values())), *waiting]
+    silent_names = [peer.name for peer in peers.committees(conn) if peer.id not in answers]
+    waiting_sentences = []
+    if silent_names:
+        names = shorten("; ".join(silent_names), MAX_NAMES_LENGTH)
+        waiting_sentences.append(say("recovery.silent", names=names))
+    return [*_describe_answers(list(answers.values())), *waiting_sentences]
 
 
-def _outcome(answers: Sequence[RestoreAnswer]) -> list[str]:
+def _describe_answers(answers: Sequence[RestoreAnswer]) -> list[str]:
     count = sum(answer.recovered for answer in answers)
-    failed = [title for answer in answers for title in answer.failed]
-    unreported = [title for answer in answers for title in answer.unreported]
+    failed_titles = [title for answer in answers for title in answer.failed]
+    unreported_titles = [title for answer in answers for title in answer.unreported]
     sentences = [say("recovery.came_back", count=count) if count else say("recovery.asked")]
-    if failed:
-        sentences.append(say("recovery.failed", titles="; ".join(failed)))
-    if unreported:
-        sentences.append(say("recovery.unreported", titles="; ".join(unreported)))
+    if failed_titles:
+        sentences.append(say("recovery.failed", titles="; ".join(failed_titles)))
+    if unreported_titles:
+        sentences.append(say("recovery.unreported", titles="; ".join(unreported_titles)))
     return sentences
 
 
 def _settled_restores(conn: Connection, scope: Scope) -> Held:
-    unsettled = store.unsettled_with(conn, scope.peer_id)
-    times = (restore.restored_at for restore in store.own(conn) if restore not in unsettled)
+    unsettled_restores = store.unsettled_with(conn, scope.peer_id)
+    times = (
+        restore.restored_at for restore in store.own(conn) if restore not in unsettled_restores
+    )
     return [(subjects.INSTALLATION_ID, to_text(time)) for time in times]
 
 

@@ -49,7 +49,7 @@ log = structlog.get_logger()
 
 
 @dataclass(frozen=True, slots=True)
-class _Verified:
+class _VerifiedStatements:
     """Our recorder's signed checkpoints and end statement for a recovered recording."""
 
     checkpoints: list[RecorderStatement]
@@ -60,74 +60,80 @@ class _Verified:
         return {name: json.loads(self.end.body)[name] for name in END_FIELDS}
 
 
-def _unwanted(conn: Connection, scope: Scope) -> Held:
+def _recordings_not_to_fetch(conn: Connection, scope: Scope) -> Held:
     if not restores.own(conn):
         return [(session_id, EVERYTHING) for session_id in scope.subjects]
-    destroyed = holdings.destroyed_recordings(conn, scope.subjects)
-    finished = holdings.finished_recordings(conn, scope.peer_id, scope.subjects)
-    return [*finished, *((session_id, EVERYTHING) for session_id in destroyed)]
+    destroyed_ids = holdings.destroyed_recordings(conn, scope.subjects)
+    finished_recordings = holdings.finished_recordings(conn, scope.peer_id, scope.subjects)
+    return [*finished_recordings, *((session_id, EVERYTHING) for session_id in destroyed_ids)]
 
 
 async def _fetch(link: Link, session_id: str, _item: str) -> None:
     """Fetches a lost recording from the committee, skipping files that are already here."""
     services = link.services
-    held = await link.get(f"{PATH}/{session_id}", HeldRecording)
-    recorder = await in_thread_pool(enrolled_key, services.config.recorder_spki_file)
-    verified = await in_thread_pool(verify_held, held, session_id, recorder)
-    await deposit(services, link.client, link.peer, session_id)  # which returns the key
+    recording = await link.get(f"{PATH}/{session_id}", HeldRecording)
+    recorder_key = await in_thread_pool(enrolled_key, services.config.recorder_spki_file)
+    statements = await in_thread_pool(verify_held, recording, session_id, recorder_key)
+    await deposit(services, link.client, link.peer, session_id)  # this also gets the key back
     folder = LocalBlobs(services.config.recording_dir)
-    await folder.put(f"{session_id}/{MANIFEST}", held.manifest.encode())
-    missing = await fetch_segments(link, session_id, held)
+    await folder.put(f"{session_id}/{MANIFEST}", recording.manifest.encode())
+    missing_files = await fetch_segments(link, session_id, recording)
     try:
-        await link.append_event(session_id, RecordingFinished(**verified.totals))
+        await link.append_event(session_id, RecordingFinished(**statements.totals))
     except AppUnavailable:
         raise RetryLater(say("outbox.error.app_away")) from None
-    await services.database.write(_finish, link, session_id, verified, missing)
-    log.info("recording_returned", session=session_id, missing=len(missing))
+    await services.database.write(_finish, link, session_id, statements, missing_files)
+    log.info("recording_returned", session=session_id, missing=len(missing_files))
 
 
-async def fetch_segments(link: Link, session_id: str, held: HeldRecording) -> list[str]:
+async def fetch_segments(link: Link, session_id: str, recording: HeldRecording) -> list[str]:
     """Fetches the segments of our manifest that are not intact here. Returns the missing ones."""
     services = link.services
     folder = LocalBlobs(link.services.config.recording_dir)
-    if len(late := held.supplement.encode()) > len(
-        await read_supplement_list(services, session_id)
-    ):
-        await folder.put(f"{session_id}/{supplement.NAME}", late)
-    missing = []
-    available = set(held.files)
+    remote_supplement = recording.supplement.encode()
+    local_supplement = await read_supplement_list(services, session_id)
+    if len(remote_supplement) > len(local_supplement):
+        await folder.put(f"{session_id}/{supplement.NAME}", remote_supplement)
+    missing_files = []
+    available_files = set(recording.files)
     with suppress(NotFound):  # a recording without any segment
         index = await in_thread_pool(load_manifest_index, recording_directory(services, session_id))
         for name, record in index.files.items():
             if await _is_here(link, session_id, record):
                 continue
-            if name in available and (data := await _download(link, session_id, record)):
+            if name in available_files and (data := await _download(link, session_id, record)):
                 await folder.put(f"{session_id}/segments/{name}", data)
             else:
-                missing.append(record["file"])
-    return missing
+                missing_files.append(record["file"])
+    return missing_files
 
 
-def verify_held(held: HeldRecording, session_id: str, recorder: PublicKey | None) -> _Verified:
+def verify_held(
+    recording: HeldRecording, session_id: str, recorder_key: PublicKey | None
+) -> _VerifiedStatements:
     """Verifies a recording that the committee sent back; returns its signed statements.
 
     Raises RetryLater unless our recorder signed its manifest for this session.
     """
-    manifest = read_manifest(lines_of(held.manifest.encode()))
+    manifest = read_manifest(lines_of(recording.manifest.encode()))
     heads = [] if isinstance(manifest, int) else list(manifest.heads)
     checkpoints = []
     end = None
-    for statement in held.statements:
-        if not (recorder and recorder.verify_bytes(statement.body.encode(), statement.signature)):
+    for statement in recording.statements:
+        if not (
+            recorder_key and recorder_key.verify_bytes(statement.body.encode(), statement.signature)
+        ):
             continue
         body = json.loads(statement.body)
-        if body["session_id"] == session_id and "seq" in body:
+        if body["session_id"] != session_id:
+            continue
+        if "seq" in body:
             checkpoints.append(statement)
-        elif body["session_id"] == session_id and heads[-1:] == [body["head"]]:
+        elif heads[-1:] == [body["head"]]:
             end = statement
     if end is None:
         raise RetryLater(say("outbox.error.not_ours"), LONGEST_RETRY_DELAY)
-    return _Verified(checkpoints, end)
+    return _VerifiedStatements(checkpoints, end)
 
 
 async def _is_here(link: Link, session_id: str, record: Record) -> bool:
@@ -137,16 +143,16 @@ async def _is_here(link: Link, session_id: str, record: Record) -> bool:
         return False
 
 
-async def _download(link: Link, session_id: str, record: Record) -> bytes:
-    """Downloads a recording segment. Returns b"" if the committee's copy is gone or altered."""
+async def _download(link: Link, session_id: str, record: Record) -> bytes | None:
+    """Downloads a recording segment. Returns None if the committee's copy is gone or altered."""
     name = quote(segment_basename(record), safe="")
     try:
         data = await link.download(f"{PATH}/{session_id}/{name}")
     except PeerRefused as refusal:
         if refusal.status != 404:
             raise
-        return b""
-    return data if _matches(data, record) else b""
+        return None
+    return data if _matches(data, record) else None
 
 
 def _matches(data: bytes, record: Record) -> bool:
@@ -154,26 +160,34 @@ def _matches(data: bytes, record: Record) -> bool:
 
 
 def _finish(
-    conn: Connection, link: Link, session_id: str, verified: _Verified, missing: list[str]
+    conn: Connection,
+    link: Link,
+    session_id: str,
+    statements: _VerifiedStatements,
+    missing_files: list[str],
 ) -> None:
     now = link.services.clock()
     session = convening.session_by_id(conn, session_id)
     queries.forget_checkpoints(conn, session_id)  # the restored recorder may have added others
-    for statement in verified.checkpoints:
+    for statement in statements.checkpoints:
         body = json.loads(statement.body)
         row = {name: body[name] for name in ("session_id", "seq", "head")}
         sessions.add_checkpoint(conn, row | statement.model_dump() | {"received_at": now})
-    ended = {"end_statement": verified.end.model_dump_json(), "moved_at": None, "wiped_at": None}
-    retention.change(conn, session_id, ended)
+    end_columns = {
+        "end_statement": statements.end.model_dump_json(),
+        "moved_at": None,
+        "wiped_at": None,
+    }
+    retention.change(conn, session_id, end_columns)
     # The retention period runs from the close, not from the return.
-    status.finish(conn, session_id, verified.totals, (session and session.closed_at) or now)
-    restores.mark_recording_returned(conn, session_id, missing, now)
+    status.finish(conn, session_id, statements.totals, (session and session.closed_at) or now)
+    restores.mark_recording_returned(conn, session_id, missing_files, now)
 
 
 LOST_RECORDINGS = Replica(
     "lost_recording",
     "recordings",
-    _unwanted,
+    _recordings_not_to_fetch,
     query(holdings.received_recordings),
     fetch=_fetch,
     bulk=True,

@@ -22,93 +22,108 @@ from server.store.database import Connection
 from server.store.tables.federation import RevocationRow
 from server.store.tables.people import DatedField
 
-_UNASKED = {"asked": None, "approved": None, "waits": ""}
+PHONE_PLACEHOLDER_LENGTH = 20
+_NO_DESTRUCTION_REQUEST = {"asked": None, "approved": None, "waits": ""}
 
 
-def hold(what: Holdable, conn: Connection, lost: RevocationRow, _now: datetime) -> Outcome | None:
+def hold(
+    material: Holdable, conn: Connection, record: RevocationRow, _now: datetime
+) -> Outcome | None:
     """Places or lifts a hold, also for a session that is not back yet."""
-    if (present := _decisions(conn, lost.subject, what)) is None:
+    if (decisions := _decisions(conn, record.subject, material)) is None:
         return None
-    if "reason" in lost.detail:
-        placed = {name: lost.detail[name] for name in ("account", "name", "time", "reason")}
-        return _decide(conn, lost.subject, what, {"hold": placed, **_UNASKED}, "held")
-    if present["hold"]:
-        return _decide(conn, lost.subject, what, {"hold": None}, "released")
+    if "reason" in record.detail:
+        new_hold = {name: record.detail[name] for name in ("account", "name", "time", "reason")}
+        return _decide(
+            conn, record.subject, material, {"hold": new_hold, **_NO_DESTRUCTION_REQUEST}, "held"
+        )
+    if decisions["hold"]:
+        return _decide(conn, record.subject, material, {"hold": None}, "released")
     return None
 
 
-def withdrawal(conn: Connection, lost: RevocationRow, _now: datetime) -> Outcome | None:
+def withdrawal(conn: Connection, record: RevocationRow, _now: datetime) -> Outcome | None:
     """Cancels the one request for destruction that was withdrawn, and no later one."""
-    what = cast(Holdable, lost.detail["what"])
-    present = _decisions(conn, lost.subject, what)
-    if present and present["asked"] and present["asked"]["time"] == lost.detail["asked"]:
-        return _decide(conn, lost.subject, what, _UNASKED, "withdrawn")
+    material = cast(Holdable, record.detail["what"])
+    decisions = _decisions(conn, record.subject, material)
+    if decisions and decisions["asked"] and decisions["asked"]["time"] == record.detail["asked"]:
+        return _decide(conn, record.subject, material, _NO_DESTRUCTION_REQUEST, "withdrawn")
     return None
 
 
-def _decisions(conn: Connection, session_id: str, what: Holdable) -> dict[str, Any] | None:
+def _decisions(conn: Connection, session_id: str, material: Holdable) -> dict[str, Any] | None:
     """Locks and returns the present hold and request, or None after a destruction."""
     recording = retention.lock_row(conn, session_id)
-    if what == "recording":
+    if material == "recording":
         return None if recording.certificate else {"hold": recording.hold, "asked": recording.asked}
-    files = disposals.get_disposal(conn, session_id, what)
+    files = disposals.get_disposal(conn, session_id, material)
     return None if files.destroyed else {"hold": files.hold, "asked": files.asked}
 
 
 def _decide(
-    conn: Connection, session_id: str, what: Holdable, values: Mapping[str, Any], effect: str
+    conn: Connection, session_id: str, material: Holdable, values: Mapping[str, Any], effect: str
 ) -> Outcome:
-    if what == "recording":
+    if material == "recording":
         retention.change(conn, session_id, values)
     else:
-        disposals.change(conn, session_id, what, values)
+        disposals.change(conn, session_id, material, values)
     row = retention.subject(conn, session_id)
-    return Outcome(effect, what, [row.cell_id] if row and not row.peer_id else [], session_id)
+    return Outcome(effect, material, [row.cell_id] if row and not row.peer_id else [], session_id)
 
 
 def suspension(
-    field: DatedField, conn: Connection, lost: RevocationRow, now: datetime
+    field: DatedField, conn: Connection, record: RevocationRow, now: datetime
 ) -> Outcome | None:
     """Sets a member's suspension or detention, with the days of its earlier changes."""
-    if (member := people.member_by_id(conn, lost.subject)) is None:
+    if (member := people.member_by_id(conn, record.subject)) is None:
         return None
-    value = lost.detail["value"]
-    ended = json.loads(lost.detail["ended"])
+    value = record.detail["value"]
+    past_periods = json.loads(record.detail["ended"])
     people.change_member(conn, member.id, {field: value == "yes"}, vietnam_day(now))
-    periods = tuple(Period(was, date.fromisoformat(until)) for was, until in ended)
+    periods = tuple(
+        Period(past_value, date.fromisoformat(until)) for past_value, until in past_periods
+    )
     member_periods.put_timeline(conn, member.id, field, Timeline(periods, value))
     return Outcome(f"{field}_{value}", member.name, [member.cell_id])
 
 
-def assignment(conn: Connection, lost: RevocationRow, now: datetime) -> Outcome:
-    """Assigns a cell's officers. What else the restore lost must not open the cell to everybody."""
-    cell = lost.detail["peer"], lost.detail["cell"]
-    officers: dict[str, str] = json.loads(lost.detail["officers"])
+def assignment(conn: Connection, record: RevocationRow, now: datetime) -> Outcome:
+    """Assigns a cell's officers again.
+
+    An officer's account that the restore lost is replaced by a placeholder, so that the loss does
+    not open the cell to everybody.
+    """
+    cell_id = record.detail["cell"]
+    cell = record.detail["peer"], cell_id
+    officers: dict[str, str] = json.loads(record.detail["officers"])
     for account_id, name in officers.items():
         if accounts.by_id(conn, account_id) is None:  # it counts like that of a former officer
-            people.create_account(conn, account_id, account_id[:20], name, now)
-    day = vietnam_day(lost.at)
+            placeholder_phone = account_id[:PHONE_PLACEHOLDER_LENGTH]
+            people.create_account(conn, account_id, placeholder_phone, name, now)
+    day = vietnam_day(record.at)
     body_id = body_of_cell(conn, cell, day)
-    same_body = body_id == lost.detail["body"]
-    if officers or same_body:
-        assignments.put_assignment(conn, cell, officers, lost.at)
-    usable = same_body and officers.keys() <= assignments.officers_of(conn, body_id, day).keys()
+    is_same_body = body_id == record.detail["body"]
+    if officers or is_same_body:
+        assignments.put_assignment(conn, cell, officers, record.at)
+    is_usable = (
+        is_same_body and officers.keys() <= assignments.officers_of(conn, body_id, day).keys()
+    )
     names = ", ".join(sorted(officers.values())) or say("approval.everybody")
-    named = f"{assignments.cell_name(conn, cell) or cell[1]} ({names})"
-    return Outcome("assigned" if usable else "assign_again", named)
+    description = f"{assignments.cell_name(conn, cell) or cell_id} ({names})"
+    return Outcome("assigned" if is_usable else "assign_again", description)
 
 
-def manager(conn: Connection, lost: RevocationRow, now: datetime) -> Outcome | None:
+def manager(conn: Connection, record: RevocationRow, now: datetime) -> Outcome | None:
     """Takes an account from its former cell, and gives it to the new one if that entry exists."""
-    control.lock(conn, lost.subject)
-    entries = [row for row in control.entries_of(conn, lost.subject) if row.control != "asked"]
+    control.lock(conn, record.subject)
+    entries = [row for row in control.entries_of(conn, record.subject) if row.control != "asked"]
     if not entries:
         return None
     for entry in entries:
-        manages = entry.id == lost.detail["member"]
+        manages = entry.id == record.detail["member"]
         people.change_member(conn, entry.id, {"control": "manages" if manages else "shares"})
-    absent = all(entry.id != lost.detail["member"] for entry in entries)
-    key_values.set_flag(conn, people.MANAGER_LOST + lost.subject, absent, now)
-    name = accounts.name_of(conn, lost.subject)
+    is_manager_lost = all(entry.id != record.detail["member"] for entry in entries)
+    key_values.set_flag(conn, people.MANAGER_LOST + record.subject, is_manager_lost, now)
+    name = accounts.name_of(conn, record.subject)
     cell_ids = [entry.cell_id for entry in entries]
-    return Outcome("manager_lost" if absent else "manager", name, cell_ids)
+    return Outcome("manager_lost" if is_manager_lost else "manager", name, cell_ids)

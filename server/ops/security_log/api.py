@@ -34,8 +34,8 @@ from signaling.shared.connection_limits import network
 
 PAGE = 50
 EXPORT_BATCH = 2000
-MAX_PEOPLE = 30  # whom a typed name may match
-# By the first word of an action.
+MAX_PEOPLE = 30  # the most accounts that a typed name may match
+# For each kind of entry, the first words of the actions that belong to it.
 KINDS: dict[Kind, str] = {
     "sign_in": "sign_in",
     "failed": "failed",
@@ -64,31 +64,31 @@ async def search(call: Call[SecurityLogSearch]) -> SecurityLogPage:
     return await call.services.database.read(read)
 
 
-def _selection(conn: Connection, wanted: SecurityLogFilter) -> Selection:
-    first = wanted.first_day
-    last = wanted.last_day
+def _selection(conn: Connection, log_filter: SecurityLogFilter) -> Selection:
+    first_day = log_filter.first_day
+    last_day = log_filter.last_day
     matches = []
-    if first and last and first > last:
+    if first_day and last_day and first_day > last_day:
         raise BadInput("log_period")
-    if person := wanted.person.strip():
+    if person := log_filter.person.strip():
         matches.append(Match(("account_id", "about_id"), _account_ids(conn, person)))
-    if address := wanted.address.strip():
+    if address := log_filter.address.strip():
         matches.append(Match(("address",), _address_forms(conn, address)))
-    if wanted.kind:
-        actions = [action for action in queries.actions(conn) if _kind(action) == wanted.kind]
+    if log_filter.kind:
+        actions = [action for action in queries.actions(conn) if _kind(action) == log_filter.kind]
         matches.append(Match(("action",), actions))
-    return Selection(matches, _midnight(first), _midnight(last, days_later=1))
+    return Selection(matches, _midnight(first_day), _midnight(last_day, days_later=1))
 
 
 def _account_ids(conn: Connection, person: str) -> list[str]:
-    """Finds accounts by number or name. Typed accents count if some name has them."""
+    """Finds accounts by number or name. Accents are ignored if none are typed or none match."""
     numbers = stored_phone_forms(sign_in_number(person))
     ids = {*queries.find_accounts(conn, numbers, normalise_name(person) or person, MAX_PEOPLE + 1)}
-    folded = fold_for_matching(person)
-    if folded[:1].isalpha() and (person.isascii() or not ids):
+    folded_name = fold_for_matching(person)
+    if folded_name[:1].isalpha() and (person.isascii() or not ids):
         fold = cache(fold_for_matching)  # names share few words
         names = queries.account_names(conn)
-        ids |= {id_ for id_, name in names if folded in " ".join(map(fold, name.split()))}
+        ids |= {id_ for id_, name in names if folded_name in " ".join(map(fold, name.split()))}
     if len(ids) > MAX_PEOPLE:
         raise BadInput("log_many_people")
     if ids:
@@ -98,12 +98,14 @@ def _account_ids(conn: Connection, person: str) -> list[str]:
     raise BadInput("log_unknown_person")
 
 
-def _address_forms(conn: Connection, typed: str) -> list[str]:
+def _address_forms(conn: Connection, typed_address: str) -> list[str]:
     """Returns the forms in which an address may be stored. A proxy can report any text."""
-    if queries.latest(conn, address=typed):
-        return sorted({typed, network(typed)})
+    if queries.latest(conn, address=typed_address):
+        return sorted({typed_address, network(typed_address)})
     try:
-        address = str(ip_address(typed.removesuffix("/64") if ":" in typed else typed))
+        address = str(
+            ip_address(typed_address.removesuffix("/64") if ":" in typed_address else typed_address)
+        )
     except ValueError:
         raise BadInput("log_address") from None
     return sorted({address, network(address)})
@@ -123,9 +125,13 @@ def _kind(action: str) -> Kind:
 
 def _people(conn: Connection, rows: Sequence[AuditRow]) -> dict[str | None, LoggedPerson]:
     ids = {id_ for row in rows for id_ in (row.account_id, row.about_id) if id_}
-    known = dict.fromkeys(ids, (say("security_log.deleted"), ""))
-    known |= {row.id: (row.name, row.phone) for row in queries.accounts(conn, ids)}
-    return {id_: LoggedPerson(name=name, number=n or id_) for id_, (name, n) in known.items()}
+    deleted_name = say("security_log.deleted")
+    people: dict[str | None, LoggedPerson] = {
+        id_: LoggedPerson(name=deleted_name, number=id_) for id_ in ids
+    }
+    for account in queries.accounts(conn, ids):
+        people[account.id] = LoggedPerson(name=account.name, number=account.phone or account.id)
+    return people
 
 
 async def export(call: Call[SecurityLogFilter]) -> Response:
@@ -133,8 +139,10 @@ async def export(call: Call[SecurityLogFilter]) -> Response:
     database = call.services.database
     selection = await database.read(_selection, call.body)
     # Names the filters only: a subject is no place for an address or a telephone number.
-    used = [say(f"security_log.filter.{name}", value=value) for name, value in call.body if value]
-    await database.write(call.actor.audit, "log.export", ", ".join(used))
+    filter_names = [
+        say(f"security_log.filter.{name}", value=value) for name, value in call.body if value
+    ]
+    await database.write(call.actor.audit, "log.export", ", ".join(filter_names))
 
     async def parts() -> AsyncIterator[bytes]:
         yield as_csv([[say(f"security_log.column.{name}") for name in COLUMNS.split()]])
@@ -180,13 +188,16 @@ def status(conn: Connection, keys: Keyring, days: int) -> SecurityLogStatus:
         since = date_vi(from_text(state.started))
         code = "security_log.checked" if fault else "security_log.intact"
         sentences = [say(code, at=at, since=since, first=state.base + 1, last=state.checked)]
-    if not (seen := key_values.get(conn, heads.WITNESSED)):
+    if not (witness_entry := key_values.get(conn, heads.WITNESSED)):
         sentences.append(say("security_log.unwitnessed"))
     elif not fault:
-        sentences.append(say("security_log.witnessed", seq=seen[0]["seq"], at=hour_vi(seen[1])))
-    if restored := queries.latest(conn, action=chain.RESTORED):
-        sentences.append(stored_text(restored.subject, "security_log.restored"))
+        head, witnessed_at = witness_entry
+        sentences.append(say("security_log.witnessed", seq=head["seq"], at=hour_vi(witnessed_at)))
+    if restore_entry := queries.latest(conn, action=chain.RESTORED):
+        sentences.append(stored_text(restore_entry.subject, "security_log.restored"))
     sentences.append(say("security_log.kept", n=days) if days else say("security_log.unlimited"))
-    what = stored_text(fault.subject, "security_log.fault.") if fault else ""
-    found = say("security_log.found", at=hour_vi(fault.at), what=what) if fault else ""
-    return SecurityLogStatus(fault=found, sentences=sentences)
+    fault_text = ""
+    if fault:
+        description = stored_text(fault.subject, "security_log.fault.")
+        fault_text = say("security_log.found", at=hour_vi(fault.at), what=description)
+    return SecurityLogStatus(fault=fault_text, sentences=sentences)

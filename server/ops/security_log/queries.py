@@ -25,12 +25,12 @@ from server.store.tables.accounts import AccountRow, AuditRow, account, audit
 from server.store.tables.ops import upkeep
 
 _NEWEST_FIRST = audit.c.at.desc(), audit.c.n.desc()
-_MANY = 20_000  # rows, at which the count of a filter's matches stops
+_COUNT_LIMIT = 20_000  # rows, at which the count of a filter's matches stops
 
 
 @dataclass(frozen=True, slots=True)
 class Match:
-    """Holds for a row that has any of the values in any of the columns."""
+    """A filter that selects the rows with any of the values in any of the columns."""
 
     columns: Sequence[str]
     values: Sequence[str]
@@ -43,56 +43,72 @@ class Selection:
     until: datetime | None
 
 
-def newest(conn: Connection, wanted: Selection, before: int | None, limit: int) -> list[AuditRow]:
+def newest(
+    conn: Connection, selection: Selection, before: int | None, limit: int
+) -> list[AuditRow]:
     """Returns the newest selected rows that are older than the row `before`.
 
-    Each value of the rarest match is read from its index, in order, so nothing large is sorted.
-    If all are frequent, the first is read: its index also holds the columns of the later ones.
+    The match with the fewest rows leads the query. Each of its values is read from an index in
+    time order, so the database never sorts a large result. If every match reaches the count
+    limit, the first one leads, because its index also holds the columns of the later ones.
     """
-    if not all(match.values for match in wanted.matches):
+    if not all(match.values for match in selection.matches):
         return []
-    where = [audit.c.at >= wanted.since] if wanted.since else []
+    conditions = [audit.c.at >= selection.since] if selection.since else []
     if before:
         at = conn.scalar(select(audit.c.at).filter_by(n=before))
         position = tuple_(literal(at, audit.c.at.type), literal(before))
-        where.append(tuple_(audit.c.at, audit.c.n) < position)
-    if wanted.until:
-        where.append(audit.c.at < wanted.until)
-    query = select(audit).where(*where)
-    if wanted.matches:
-        rarest, *others = sorted(wanted.matches, key=lambda match: _count(conn, match))
-        ordered = select(audit.c.n).where(*where, *map(_unindexed, others)).order_by(*_NEWEST_FIRST)
+        conditions.append(tuple_(audit.c.at, audit.c.n) < position)
+    if selection.until:
+        conditions.append(audit.c.at < selection.until)
+    query = select(audit).where(*conditions)
+    if selection.matches:
+        rarest_match, *other_matches = sorted(
+            selection.matches, key=lambda match: _count_matching_rows(conn, match)
+        )
+        ordered_query = (
+            select(audit.c.n)
+            .where(*conditions, *map(_condition_without_index, other_matches))
+            .order_by(*_NEWEST_FIRST)
+        )
         parts = (
-            ordered.where(audit.c[column] == value).limit(limit).subquery().select()
-            for column in rarest.columns
-            for value in rarest.values
+            ordered_query.where(audit.c[column] == value).limit(limit).subquery().select()
+            for column in rarest_match.columns
+            for value in rarest_match.values
         )
         query = select(audit).where(audit.c.n.in_(union(*parts)))
     return fetch_all(conn, AuditRow, query.order_by(*_NEWEST_FIRST).limit(limit))
 
 
-def _count(conn: Connection, match: Match) -> int:
-    found = (select(audit.c.n).where(audit.c[name].in_(match.values)) for name in match.columns)
-    counts = (select(func.count()).select_from(rows.limit(_MANY).subquery()) for rows in found)
-    return min(_MANY, sum(conn.scalar(count) or 0 for count in counts))
+def _count_matching_rows(conn: Connection, match: Match) -> int:
+    row_queries = (
+        select(audit.c.n).where(audit.c[name].in_(match.values)) for name in match.columns
+    )
+    counts = (
+        select(func.count()).select_from(rows.limit(_COUNT_LIMIT).subquery())
+        for rows in row_queries
+    )
+    return min(_COUNT_LIMIT, sum(conn.scalar(count) or 0 for count in counts))
 
 
-def _unindexed(match: Match) -> ColumnElement[bool]:
-    """The concatenation keeps the planner from choosing this match's index."""
+def _condition_without_index(match: Match) -> ColumnElement[bool]:
+    """Returns a match's condition. Appending "" keeps the query planner from using its index."""
     return or_(*(audit.c[column].concat("").in_(match.values) for column in match.columns))
 
 
 def actions(conn: Connection) -> Iterator[str]:
     """Yields the distinct actions with one index lookup each; DISTINCT would read every row."""
-    following = select(func.min(audit.c.action)).where(audit.c.action > bindparam("last"))
+    next_action_query = select(func.min(audit.c.action)).where(audit.c.action > bindparam("last"))
     action: str | None = ""
-    while action := conn.scalar(following, {"last": action}):
+    while action := conn.scalar(next_action_query, {"last": action}):
         yield action
 
 
 def find_accounts(conn: Connection, numbers: Sequence[str], name: str, limit: int) -> list[str]:
-    named = (account.c.name.contains(form, autoescape=True) for form in (name, name.title()))
-    query = select(account.c.id).where(or_(account.c.phone.in_(numbers), *named))
+    name_conditions = (
+        account.c.name.contains(form, autoescape=True) for form in (name, name.title())
+    )
+    query = select(account.c.id).where(or_(account.c.phone.in_(numbers), *name_conditions))
     return list(conn.scalars(query.limit(limit)))
 
 
@@ -104,8 +120,8 @@ def accounts(conn: Connection, ids: Collection[str]) -> list[AccountRow]:
     return fetch_all(conn, AccountRow, select(account).where(one_of(account.c.id, ids)))
 
 
-def latest(conn: Connection, /, **equal: object) -> AuditRow | None:
-    query = select(audit).filter_by(**equal).order_by(*_NEWEST_FIRST)
+def latest(conn: Connection, /, **column_values: object) -> AuditRow | None:
+    query = select(audit).filter_by(**column_values).order_by(*_NEWEST_FIRST)
     return fetch_first(conn, AuditRow, query.limit(1))
 
 
@@ -118,8 +134,8 @@ def lock_value(conn: Connection, name: str, now: datetime) -> Any:
 def lock_unchained(conn: Connection, now: datetime, limit: int) -> list[AuditRow]:
     """Returns the oldest rows outside the chain, except the counters of the current window."""
     start = window_start(now)
-    final = audit.c.counter.is_(None) | (audit.c.at < start) | (audit.c.at >= start + WINDOW)
-    query = select(audit).where(audit.c.seq.is_(None), final).order_by(audit.c.n)
+    is_final = audit.c.counter.is_(None) | (audit.c.at < start) | (audit.c.at >= start + WINDOW)
+    query = select(audit).where(audit.c.seq.is_(None), is_final).order_by(audit.c.n)
     return fetch_all(conn, AuditRow, query.limit(limit).with_for_update(skip_locked=True))
 
 

@@ -1,6 +1,6 @@
 """The checks of `chibo setup` and `chibo check`.
 
-Each gives one sentence, and a fault includes the next step.
+Each check reports its result in one sentence. A fault also tells the operator what to do next.
 """
 
 import asyncio
@@ -58,31 +58,31 @@ from voting.translatable import join, transform
 CAMERAS = 25  # the session size that the operating manual and DISK_LOW assume
 # Alarms of the running server about what `check_machine` has already checked.
 MACHINE_ALARMS = ("disk_full", "disk_low", "certificate_", "trust_file_bad")
-ANSWERS = 10.0  # seconds; backups are often on another machine's disk
+STORAGE_TIMEOUT = 10.0  # seconds; backups are often on another machine's disk
+SHOW_HOURS_FROM_MINUTES = 180  # a shorter recording time is shown in minutes
 # Folders that are read-only or private for chibo.service, whatever their permissions.
 KEPT_FROM_SERVICE = ("/boot", "/etc", "/home", "/root", "/tmp", "/usr", "/var/tmp")
-TOKEN_GROUP = "chibo-token"  # of install.sh and the polkit rule
+TOKEN_GROUP = "chibo-token"  # the group that install.sh and the polkit rule name
 
 
 def check_machine(config: Config) -> Iterator[CheckResult]:
     """Checks DNS, certificates, clock, disks and signing, whether or not the server runs."""
-    yield _name(config)
+    yield _check_host_name(config)
     user = machine.service_user(config.data_dir)
     for certificate in served_certificates(config):
-        yield from _certificate(certificate, user, datetime.now(UTC))
+        yield from _check_certificate(certificate, user, datetime.now(UTC))
     if not machine.is_clock_synchronised():
         yield note("clock", now=stamp_vi(datetime.now(UTC)))
-    if (
-        config.installation_kind == "cell"
-        and (buffer_bytes := machine.media_buffer()) < SOCKET_BUFFER
-    ):
-        yield note("media_buffer", kilobytes=buffer_bytes >> 10, bytes=SOCKET_BUFFER)
+    if config.installation_kind == "cell":
+        buffer_bytes = machine.media_buffer()
+        if buffer_bytes < SOCKET_BUFFER:
+            yield note("media_buffer", kilobytes=buffer_bytes >> 10, bytes=SOCKET_BUFFER)
     if config.installation_kind == "committee" and not names_a_committee(config.name):
         yield note("committee_unnamed")
     if not receivers(config):
         yield note("no_alarms")
-    yield from _data(config.data_dir)
-    yield from _disks(config)
+    yield from _check_data_folder(config.data_dir)
+    yield from _check_disks(config)
     yield from check_signing(config.signing, datetime.now(UTC))
 
 
@@ -91,8 +91,10 @@ def check_settings_file(file: Path, environ: Mapping[str, str]) -> Iterator[Chec
 
     Systemd reads such a line the same way, so it is not refused.
     """
-    last = {row.name: row for row in parse_entries(decode_text(file.read_bytes(), file), file)}
-    for entry in last.values():
+    last_entries = {
+        row.name: row for row in parse_entries(decode_text(file.read_bytes(), file), file)
+    }
+    for entry in last_entries.values():
         if entry.altered and environ.get(entry.name) == entry.value:
             report = fault if entry.name in SECRETS else note  # secrets must match exactly
             yield report("altered", file=file, line=entry.line + 1, name=entry.name)
@@ -102,7 +104,7 @@ def check_overrides(file: Path, environ: Mapping[str, str]) -> list[CheckResult]
     return [CheckResult(NOTE, sentence) for sentence in override_warnings(file, environ)]
 
 
-def _name(config: Config) -> CheckResult:
+def _check_host_name(config: Config) -> CheckResult:
     addresses = machine.resolve_host(config.hostname)
     if not addresses:
         return CheckResult(FAULT, error_text(Unreachable("no_name", config.public_url)))
@@ -112,7 +114,7 @@ def _name(config: Config) -> CheckResult:
     return note("name_elsewhere", own=local_address(), **params)
 
 
-def _data(folder: Path) -> Iterator[CheckResult]:
+def _check_data_folder(folder: Path) -> Iterator[CheckResult]:
     """Checks that the service can write its data, which an older version left owned by root."""
     user = machine.service_user(folder)
     for path in (folder, folder / "chibo.db"):
@@ -121,63 +123,70 @@ def _data(folder: Path) -> Iterator[CheckResult]:
             return
 
 
-def _certificate(served: ServedCertificate, user: str, now: datetime) -> Iterator[CheckResult]:
+def _check_certificate(
+    certificate_files: ServedCertificate, user: str, now: datetime
+) -> Iterator[CheckResult]:
     """Checks that a TLS certificate and its key are valid and readable by the service's user."""
-    for file in filter(None, (served.cert, served.key)):
+    for file in filter(None, (certificate_files.cert, certificate_files.key)):
         if file.exists() and not machine.has_permission(user, "r", file):
             params = {"file": file, "user": user, "name": file.name}
             yield CheckResult(FAULT, say("answer.not_for_service", **params))
             return
-    report = inspect_certificate(served)
+    report = inspect_certificate(certificate_files)
     faults = list(report.faults(now))
     yield from (CheckResult(FAULT, sentence) for _, sentence in faults)
     if not report.chain:
         return
     leaf = report.chain[0]
-    if not report.issuer_known and not served.host:  # no alarm on loopback, but pairing will fail
-        yield CheckResult(NOTE, say("answer.certificate_unknown_issuer", file=served.cert))
+    if (
+        not report.issuer_known and not certificate_files.host
+    ):  # no alarm on loopback, but pairing will fail
+        yield CheckResult(
+            NOTE, say("answer.certificate_unknown_issuer", file=certificate_files.cert)
+        )
     if len(report.chain) == 1 and leaf.issuer != leaf.subject:
-        yield note("alone", file=served.cert)
+        yield note("alone", file=certificate_files.cert)
     if leaf.not_valid_before_utc <= now < leaf.not_valid_after_utc:
         yield _check_expiry(leaf, now)
 
 
-def _check_expiry(own: x509.Certificate, now: datetime) -> CheckResult:
-    left = certificates.days_left(own, now)
-    until = certificates.last_day(own)
-    if left < CERTIFICATE_SOON.days:
-        return note("ends_soon", days=left, until=until)
-    return good("certificate", days=left, until=until)
+def _check_expiry(certificate: x509.Certificate, now: datetime) -> CheckResult:
+    days_left = certificates.days_left(certificate, now)
+    last_day = certificates.last_day(certificate)
+    if days_left < CERTIFICATE_SOON.days:
+        return note("ends_soon", days=days_left, until=last_day)
+    return good("certificate", days=days_left, until=last_day)
 
 
-def _disks(config: Config) -> Iterator[CheckResult]:
+def _check_disks(config: Config) -> Iterator[CheckResult]:
     """Checks free disk space, and estimates the recording time left on the recordings' disk."""
     data = config.data_dir
     recordings = config.recording_dir
-    records = config.installation_kind == "cell"
-    inside = recordings.is_relative_to(data)
-    yield _disk(data, recorded_on=records and inside)
-    if not inside:
-        yield _disk(recordings, recorded_on=records)
+    makes_recordings = config.installation_kind == "cell"
+    is_inside_data = recordings.is_relative_to(data)
+    yield _check_disk(data, holds_recordings=makes_recordings and is_inside_data)
+    if not is_inside_data:
+        yield _check_disk(recordings, holds_recordings=makes_recordings)
 
 
-def _disk(folder: Path, *, recorded_on: bool) -> CheckResult:
-    free = machine.free_bytes(folder)
+def _check_disk(folder: Path, *, holds_recordings: bool) -> CheckResult:
+    free_bytes = machine.free_bytes(folder)
     params = {
         "folder": folder,
-        "free": format_size(free),
-        "lasts": _lasts(free) if recorded_on else "",
+        "free": format_size(free_bytes),
+        "lasts": _describe_recording_time(free_bytes) if holds_recordings else "",
     }
-    if free < MIN_DISK_FREE:
+    if free_bytes < MIN_DISK_FREE:
         return fault("disk_full", **params)
-    return note("disk_low", **params) if free < DISK_LOW else good("disk", **params)
+    return note("disk_low", **params) if free_bytes < DISK_LOW else good("disk", **params)
 
 
-def _lasts(free: int) -> str:
-    """Formats how many minutes or hours of recording fit into `free` bytes."""
-    minutes = (free - MIN_DISK_FREE) // (CAMERAS * PER_PERSON_MINUTE)
-    unit, count = ("minutes", minutes) if minutes < 180 else ("hours", minutes // 60)
-    return say(f"check.lasts_{unit}", count=count, cameras=CAMERAS)
+def _describe_recording_time(free_bytes: int) -> str:
+    """Formats how many minutes or hours of recording fit into the free space."""
+    minutes = (free_bytes - MIN_DISK_FREE) // (CAMERAS * PER_PERSON_MINUTE)
+    if minutes < SHOW_HOURS_FROM_MINUTES:
+        return say("check.lasts_minutes", count=minutes, cameras=CAMERAS)
+    return say("check.lasts_hours", count=minutes // 60, cameras=CAMERAS)
 
 
 def check_free_ports(plan: Plan) -> Iterator[CheckResult]:
@@ -193,15 +202,16 @@ def check_gateway(config: Config) -> Iterator[CheckResult]:
     settings = config.gateway
     if not settings.enabled:
         return
-    yield from [CheckResult(FAULT, text) for text in gateway_faults(config)] or [good("gateway")]
+    faults = [CheckResult(FAULT, text) for text in gateway_faults(config)]
+    yield from faults or [good("gateway")]
     yield from (CheckResult(NOTE, text) for text in kamailio_warnings())
-    if settings.exchanges and (text := voice_fault(config)):
-        yield CheckResult(FAULT, text)
-    elif settings.exchanges and settings.prompts and (codes := unrecorded_prompts(config)):
-        yield note("gateway_unrecorded", files=", ".join(f"{code}.wav" for code in codes))
+    if settings.exchanges:
+        yield from _check_telephone_prompts(config)
     if settings.tls_cert and settings.tls_cert != Path(config.tls_cert).absolute():
-        served = ServedCertificate(settings.tls_cert, settings.tls_key, "")
-        yield from _certificate(served, machine.service_user(config.data_dir), datetime.now(UTC))
+        certificate_files = ServedCertificate(settings.tls_cert, settings.tls_key, "")
+        yield from _check_certificate(
+            certificate_files, machine.service_user(config.data_dir), datetime.now(UTC)
+        )
     if is_here(settings.host):
         yield note("gateway_loopback")
     if settings.exchanges and not settings.tls_cert:
@@ -210,12 +220,19 @@ def check_gateway(config: Config) -> Iterator[CheckResult]:
         yield note("gateway_no_number")
 
 
+def _check_telephone_prompts(config: Config) -> Iterator[CheckResult]:
+    if text := voice_fault(config):
+        yield CheckResult(FAULT, text)
+    elif config.gateway.prompts and (codes := unrecorded_prompts(config)):
+        yield note("gateway_unrecorded", files=", ".join(f"{code}.wav" for code in codes))
+
+
 def check_components(config: Config, readiness: dict[str, Any]) -> Iterator[CheckResult]:
     """Checks a running installation's alarms, components and served certificate."""
     for mark, codes in ((FAULT, readiness.get("why", [])), (NOTE, readiness.get("warnings", []))):
         for code in codes:
             if not code.startswith(MACHINE_ALARMS):
-                yield CheckResult(mark, _alarm(config, code))
+                yield CheckResult(mark, _describe_alarm_code(config, code))
     takes_telephones = config.gateway.exchanges and readiness["checks"].get("gateway") == "ok"
     if takes_telephones and not prompts_folder(config).is_dir():
         yield fault("gateway_no_prompts")
@@ -225,7 +242,7 @@ def check_components(config: Config, readiness: dict[str, Any]) -> Iterator[Chec
         yield from _check_served_certificate(config)
 
 
-def _alarm(config: Config, code: str) -> str:
+def _describe_alarm_code(config: Config, code: str) -> str:
     """Describes an alarm from its code, which is all that the public /readyz reveals."""
     if code == "backup_none" and config.upkeep.backup_dir:
         return say("check.backup_awaited", folder=config.upkeep.backup_dir)
@@ -239,23 +256,27 @@ def _check_served_certificate(config: Config) -> Iterator[CheckResult]:
     """Checks the certificate at the public URL, and notes a renewed one that is not loaded."""
     parts = urlsplit(config.public_url)
     try:
-        place = (parts.hostname or "", parts.port or 443)
-        pem = ssl.get_server_certificate(place, timeout=5)
+        address = (parts.hostname or "", parts.port or 443)
+        pem = ssl.get_server_certificate(address, timeout=5)
     except OSError:
-        return  # the test client says why
+        return  # the test client of `check_media_room` reports why the URL is unreachable
     now = datetime.now(UTC)
-    own = x509.load_pem_x509_certificate(pem.encode())
+    live_certificate = x509.load_pem_x509_certificate(pem.encode())
     files = served_certificates(config)
     if not files:
-        params = {"file": config.public_url} | certificates.message_params(own, config.hostname)
-        codes = list(certificates.faults(own, config.hostname, now))
+        params = {"file": config.public_url} | certificates.message_params(
+            live_certificate, config.hostname
+        )
+        codes = list(certificates.faults(live_certificate, config.hostname, now))
         yield from (
             CheckResult(FAULT, say(f"answer.certificate_{code}", **params)) for code in codes
         )
         if not codes:
-            yield _check_expiry(own, now)
-    elif own not in [cert for file in files for cert in inspect_certificate(file).chain[:1]]:
-        yield note("renewed", until=certificates.last_day(own))
+            yield _check_expiry(live_certificate, now)
+        return
+    leaves_on_disk = [cert for file in files for cert in inspect_certificate(file).chain[:1]]
+    if live_certificate not in leaves_on_disk:
+        yield note("renewed", until=certificates.last_day(live_certificate))
 
 
 def check_media_room(config: Config, readiness: dict[str, Any]) -> Iterator[CheckResult]:
@@ -276,13 +297,13 @@ def check_backups(config: Config) -> Iterator[CheckResult]:
     user = machine.service_user(config.data_dir)
     upkeep = config.upkeep
     for check_path, path in (
-        (_folder, upkeep.backup_dir),
-        (_passphrase, upkeep.backup_passphrase_file),
+        (_check_backup_folder, upkeep.backup_dir),
+        (_check_passphrase_file, upkeep.backup_passphrase_file),
     ):
         if path is None:
             continue
         try:
-            yield run_with_timeout(ANSWERS, partial(check_path, path, user))
+            yield run_with_timeout(STORAGE_TIMEOUT, partial(check_path, path, user))
         except TimeoutError:
             yield fault("disk_silent", path=path)
     for url, sentence in stores_left_out(config):
@@ -293,46 +314,48 @@ def check_backups(config: Config) -> Iterator[CheckResult]:
 async def _describe_versioning(url: str) -> str:
     try:
         with translate_s3_errors(url):
-            versioned = await S3Blobs(url, ANSWERS).assigns_versions()
+            has_versions = await S3Blobs(url, STORAGE_TIMEOUT).assigns_versions()
     except (Unavailable, BlobMissing):
         return say("left_out.unknown")
-    return say("left_out.versioned" if versioned else "left_out.unversioned")
+    return say("left_out.versioned" if has_versions else "left_out.unversioned")
 
 
-def _folder(folder: Path, user: str) -> CheckResult:
-    nearest = next(path for path in (folder, *folder.parents) if os.path.exists(path))
+def _check_backup_folder(folder: Path, user: str) -> CheckResult:
+    existing_path = next(path for path in (folder, *folder.parents) if os.path.exists(path))
     params = {"folder": folder, "user": user, "quoted": shlex.quote(str(folder))}
-    if not nearest.is_dir():
-        return fault("backup_no_folder", file=nearest)
-    if os.statvfs(nearest).f_flag & os.ST_RDONLY:
+    if not existing_path.is_dir():
+        return fault("backup_no_folder", file=existing_path)
+    if os.statvfs(existing_path).f_flag & os.ST_RDONLY:
         return fault("backup_read_only", **params)
-    if closed := _inaccessible_parent(folder, user):
-        return fault("closed_above", name="CHIBO_BACKUP_DIR", path=folder, above=closed, user=user)
-    if not all(machine.has_permission(user, right, nearest) for right in "wx"):
-        return fault("backup_unwritable" if nearest == folder else "backup_unmakable", **params)
+    if closed_parent := _inaccessible_parent(folder, user):
+        return fault(
+            "closed_above", name="CHIBO_BACKUP_DIR", path=folder, above=closed_parent, user=user
+        )
+    if not all(machine.has_permission(user, right, existing_path) for right in "wx"):
+        return fault(
+            "backup_unwritable" if existing_path == folder else "backup_unmakable", **params
+        )
     if machine.has_service() and any(map(folder.is_relative_to, KEPT_FROM_SERVICE)):
         return note("backup_kept_from_service", **params)  # unless somebody changed the unit
     return good("backup_folder", **params)
 
 
-def _passphrase(file: Path, user: str) -> CheckResult:
+def _check_passphrase_file(file: Path, user: str) -> CheckResult:
     params = {"file": file, "user": user, "quoted": shlex.quote(str(file)), "least": MIN_LENGTH}
-    if closed := _inaccessible_parent(file, user):
+    if closed_parent := _inaccessible_parent(file, user):
         name = "CHIBO_BACKUP_PASSPHRASE_FILE"
-        return fault("closed_above", name=name, path=file, above=closed, user=user)
+        return fault("closed_above", name=name, path=file, above=closed_parent, user=user)
     if not os.path.isfile(file):
         return fault("passphrase_missing", **params)
     if not machine.has_permission(user, "r", file):
         return fault("passphrase_unreadable", **params)
     try:
-        typed = decode_text(file.read_bytes(), file).strip()
+        passphrase = decode_text(file.read_bytes(), file).strip()
     except BadSettings as error:
         return CheckResult(FAULT, error_text(error))
-    return (
-        fault("passphrase_short", **params)
-        if len(typed) < MIN_LENGTH
-        else good("passphrase", **params)
-    )
+    if len(passphrase) < MIN_LENGTH:
+        return fault("passphrase_short", **params)
+    return good("passphrase", **params)
 
 
 def _inaccessible_parent(path: Path, user: str) -> Path | None:
@@ -370,7 +393,7 @@ def check_signing(settings: SigningSettings, now: datetime) -> Iterator[CheckRes
     if settings.stamp_url:
         yield from _check_timestamps(settings, now)
     if settings.module and machine.has_service() and not _may_use_tokens():
-        yield _result(NOTE, "token_group", group=TOKEN_GROUP)
+        yield _signing_result(NOTE, "token_group", group=TOKEN_GROUP)
 
 
 def _check_trust_folder(settings: SigningSettings, now: datetime) -> list[CheckResult]:
@@ -378,21 +401,25 @@ def _check_trust_folder(settings: SigningSettings, now: datetime) -> list[CheckR
 
     folder = settings.trust_dir
     report = trust_report.inspect_trust_folder(folder, now)
-    results = [_result(FAULT, "bad_file", file=folder / name) for name in report.bad_files]
+    results = [_signing_result(FAULT, "bad_file", file=folder / name) for name in report.bad_files]
     for issuer in report.authorities:
-        about = {"name": issuer.name, "folder": folder}
+        params = {"name": issuer.name, "folder": folder}
         if not issuer.has_root:
-            results.append(_result(NOTE, "no_root", **about))
+            results.append(_signing_result(NOTE, "no_root", **params))
         if issuer.sha1:
             code = "sha1_allowed" if issuer.sha1_allowed else "sha1_refused"
-            results.append(_result(NOTE, code, prefix=ALLOW_SHA1, **about))
+            results.append(_signing_result(NOTE, code, prefix=ALLOW_SHA1, **params))
         if settings.revocation_cache:
             continue
         if not issuer.has_list:
-            results.append(_result(NOTE, "no_list", **about))
+            results.append(_signing_result(NOTE, "no_list", **params))
         elif issuer.list_ends and issuer.list_ends < now:
-            results.append(_result(NOTE, "list_expired", at=stamp_vi(issuer.list_ends), **about))
-    return results or [_result(GOOD, "folder", folder=folder, count=len(report.authorities))]
+            results.append(
+                _signing_result(NOTE, "list_expired", at=stamp_vi(issuer.list_ends), **params)
+            )
+    return results or [
+        _signing_result(GOOD, "folder", folder=folder, count=len(report.authorities))
+    ]
 
 
 def _check_timestamps(settings: SigningSettings, now: datetime) -> Iterator[CheckResult]:
@@ -403,14 +430,14 @@ def _check_timestamps(settings: SigningSettings, now: datetime) -> Iterator[Chec
         trust_report.try_timestamps(settings.stamp_url, settings.trust_dir, now, fetch=fetch)
     )
     if roots:
-        yield _result(GOOD, "stamps", roots=", ".join(roots))
+        yield _signing_result(GOOD, "stamps", roots=", ".join(roots))
     for reason in faults:
-        yield _result(NOTE if roots else FAULT, "stamp_fault", fault=reason)
+        yield _signing_result(NOTE if roots else FAULT, "stamp_fault", fault=reason)
 
 
 def _may_use_tokens() -> bool:
     return any(row.gr_name == TOKEN_GROUP and "chibo" in row.gr_mem for row in grp.getgrall())
 
 
-def _result(mark: str, code: str, **params: object) -> CheckResult:
+def _signing_result(mark: str, code: str, **params: object) -> CheckResult:
     return CheckResult(mark, say(f"signatures.check.{code}", **params))

@@ -33,7 +33,8 @@ from voting.translatable import join
 
 TIMEOUT_SECONDS = 20.0  # a first start on a busy machine is slow
 RETRY_SECONDS = 3.0
-CLOCK = 48_000
+REQUEST_TIMEOUT_SECONDS = 5
+CLOCK = 48_000  # Hz, the RTP clock of Opus
 FRAME = 960  # samples of Opus in 20 ms
 FRAMES = 50
 OPUS_FRAME = 0xF8  # RFC 6716 §3.1: one frame of 20 ms; what follows decodes to noise
@@ -57,10 +58,10 @@ async def retry_until_success(config: Config) -> None:
         try:
             probe_result = await probe_installation(config)
             answer = await asyncio.to_thread(fetch_readiness, config.app_url, TIMEOUT_SECONDS) or {}
-            if not (why := answer.get("why")):
+            if not (alarm_codes := answer.get("why")):
                 show(ready_message(config, probe_result), flush=True)
                 return
-            reason = join(map(describe_code, why))
+            reason = join(map(describe_code, alarm_codes))
         except Unreachable as problem:
             reason = error_text(problem)
         if reason != last_reason:
@@ -69,18 +70,18 @@ async def retry_until_success(config: Config) -> None:
         await asyncio.sleep(RETRY_SECONDS)
 
 
-def ready_message(config: Config, heard: EchoTestResult) -> str:
+def ready_message(config: Config, result: EchoTestResult) -> str:
     """Returns the start-up message with the public URL and how it was tested."""
-    return join([say("serve.ready", url=config.public_url), describe_test(config, heard)], "\n")
+    return join([say("serve.ready", url=config.public_url), describe_test(config, result)], "\n")
 
 
-def describe_test(config: Config, heard: EchoTestResult) -> str:
-    if heard.unguarded:
-        return say("serve.tried_unguarded", url=heard.url)
-    if heard.instead_of:
-        return say("serve.tried_inside", url=heard.url, reason=heard.instead_of)
+def describe_test(config: Config, result: EchoTestResult) -> str:
+    if result.unguarded:
+        return say("serve.tried_unguarded", url=result.url)
+    if result.instead_of:
+        return say("serve.tried_inside", url=result.url, reason=result.instead_of)
     code = "tried" if config.installation_kind == "cell" else "tried_pages"
-    return say(f"serve.{code}", url=heard.url)
+    return say(f"serve.{code}", url=result.url)
 
 
 async def probe_installation(config: Config) -> EchoTestResult:
@@ -89,27 +90,27 @@ async def probe_installation(config: Config) -> EchoTestResult:
     From behind a router a machine often cannot reach its own public address. Then the inner one is
     tried, and `instead_of` says so.
     """
-    here = config.app_url
-    instead = ""
+    inner_url = config.app_url
+    public_failure = ""
     try:
-        await _pages(config.public_url)
+        await _check_pages(config.public_url)
     except Unreachable as problem:
         if not problem.only_here:
             raise
-        instead = error_text(problem)
-        await _pages(here)
+        public_failure = error_text(problem)
+        await _check_pages(inner_url)
     if config.installation_kind != "cell":
-        return EchoTestResult(here if instead else config.public_url, instead)
+        return EchoTestResult(inner_url if public_failure else config.public_url, public_failure)
     try:
-        joined = await run_echo_test(config, config.livekit_url)
-        unguarded = not config.own_engine and await accepts_refused_token(config)
-        return EchoTestResult(config.livekit_url, instead, unguarded, joined)
+        join_response = await run_echo_test(config, config.livekit_url)
+        is_unguarded = not config.own_engine and await accepts_refused_token(config)
+        return EchoTestResult(config.livekit_url, public_failure, is_unguarded, join_response)
     except Unreachable as problem:
         if not problem.only_here:
             raise
-        instead = error_text(problem)
-    joined = await run_echo_test(config, config.livekit_internal_url)
-    return EchoTestResult(config.livekit_internal_url, instead, joined=joined)
+        public_failure = error_text(problem)
+    join_response = await run_echo_test(config, config.livekit_internal_url)
+    return EchoTestResult(config.livekit_internal_url, public_failure, joined=join_response)
 
 
 async def accepts_refused_token(config: Config) -> bool:
@@ -123,12 +124,12 @@ async def _get(url: str, path: str, **headers: str) -> httpx.Response:
     try:
         verify = tls_context(url) if url.startswith("https") else True
         async with httpx.AsyncClient(verify=verify, trust_env=False) as http:
-            return await http.get(url + path, headers=headers, timeout=5)
+            return await http.get(url + path, headers=headers, timeout=REQUEST_TIMEOUT_SECONDS)
     except (httpx.TransportError, OSError) as error:
         raise explain(error, url) from error
 
 
-async def _pages(url: str) -> None:
+async def _check_pages(url: str) -> None:
     answer = await _get(url, "/healthz")
     try:
         is_chibo = answer.json() == {"status": "ok"}
@@ -138,8 +139,8 @@ async def _pages(url: str) -> None:
         raise _unexpected_page_error(answer.status_code, url)
 
 
-def _unexpected_page_error(number: int, url: str) -> Unreachable:
-    problem = explain_status(number, url)
+def _unexpected_page_error(status: int, url: str) -> Unreachable:
+    problem = explain_status(status, url)
     return problem if problem.code == "proxy_alone" else Unreachable("other_pages", url)
 
 
@@ -166,17 +167,19 @@ async def run_echo_test(config: Config, url: str) -> JoinResponse:
     )
     listener = Connection(receiver, [], now_ns(), auto_subscribe=True)
     audio_received = spawn(receiver.heard.wait())
-    joined = [
+    client_tasks = [
         spawn(client.run(url, member_token(config, room, name)), handled=(ClientError,))
         for name, client in (("speaker", speaker), ("listener", listener))
     ]
     try:
-        done, _ = await asyncio.wait(
-            [audio_received, *joined], timeout=TIMEOUT_SECONDS, return_when=asyncio.FIRST_COMPLETED
+        finished_tasks, _ = await asyncio.wait(
+            [audio_received, *client_tasks],
+            timeout=TIMEOUT_SECONDS,
+            return_when=asyncio.FIRST_COMPLETED,
         )
-        if audio_received in done:
+        if audio_received in finished_tasks:
             return listener.join_response
-        for task in done:
+        for task in finished_tasks:
             await task
         raise Unreachable("no_sound", url)
     except ClientError as error:
@@ -184,20 +187,20 @@ async def run_echo_test(config: Config, url: str) -> JoinResponse:
             raise Unreachable("no_sound", url) from error
         raise explain(error, url) from error
     finally:
-        for unfinished in (audio_received, *joined):
-            unfinished.cancel()
-        await asyncio.gather(audio_received, *joined, return_exceptions=True)
+        for task in (audio_received, *client_tasks):
+            task.cancel()
+        await asyncio.gather(audio_received, *client_tasks, return_exceptions=True)
 
 
 class _EchoReceiver(QuietHandler):
-    def __init__(self, expected: set[bytes]) -> None:
+    def __init__(self, sent_frames: set[bytes]) -> None:
         self.heard = asyncio.Event()
         # A busy engine joins frames, which keeps all but their first byte.
-        self._endings = tuple(frame[1:] for frame in expected)
+        self._endings = tuple(frame[1:] for frame in sent_frames)
 
     def on_rtp(self, track: RemoteTrack, packet: bytes, arrival_ns: int) -> None:
-        parsed = parse(packet)
-        if parsed is not None and parsed.payload.endswith(self._endings):
+        rtp_packet = parse(packet)
+        if rtp_packet is not None and rtp_packet.payload.endswith(self._endings):
             self.heard.set()
 
 

@@ -24,10 +24,11 @@ Ask = Callable[[str, str], str]  # takes a question and its default; returns the
 DATA = "/var/lib/chibo"
 NONE = ("-", "không", "khong", "no", "n")
 YES = ("có", "co", "yes", "y")
-BESIDE = "127.0.0.1"  # a proxy on the same machine
+LOCAL_PROXY = "127.0.0.1"  # a proxy on the same machine
 LOOPBACK = "127.0.0.1"
+MAX_PORT = 65535
 LETSENCRYPT = Path("/etc/letsencrypt/live")
-OF_HTTPS = ("CHIBO_HOST", "CHIBO_PORT", "CHIBO_TLS_CERT", "CHIBO_TLS_KEY")
+HTTPS_SETTINGS = ("CHIBO_HOST", "CHIBO_PORT", "CHIBO_TLS_CERT", "CHIBO_TLS_KEY")
 
 
 class BadAnswer(Exception):
@@ -39,7 +40,11 @@ class BadAnswer(Exception):
 
 @dataclass(frozen=True, slots=True)
 class Question:
-    """One question of `chibo setup`. `flag` names both its command-line option and its text."""
+    """One question of `chibo setup`. `flag` names both its command-line option and its text.
+
+    `read` validates an answer and returns the setting's value. `usual` returns the default, and
+    `asked` says whether the question applies. A `needed` answer must never be empty.
+    """
 
     flag: str
     setting: str
@@ -51,13 +56,13 @@ class Question:
 
 
 def collect_answers(
-    before: Settings, flags: Mapping[str, str | None], ask: Ask | None
+    old_settings: Settings, flags: Mapping[str, str | None], ask: Ask | None
 ) -> dict[str, str]:
     """Returns the settings with each question answered by a flag, by `ask` or by its default.
 
     Raises BadAnswer for an invalid flag or a missing required answer.
     """
-    settings = dict(before)
+    settings = dict(old_settings)
     for question in QUESTIONS:
         flag = flags.get(question.flag)
         if flag is None and not question.asked(settings):
@@ -66,7 +71,7 @@ def collect_answers(
         if flag is None and ask is not None:
             value = _ask_until_valid(question, settings, default, ask)
         else:
-            value = _read(question, default if flag is None else flag, settings)
+            value = _parse_answer(question, default if flag is None else flag, settings)
         settings = _with_answer(settings, question.setting, value)
     return settings
 
@@ -75,14 +80,14 @@ def _ask_until_valid(question: Question, settings: Settings, default: str, ask: 
     while True:
         text = ask(say(f"ask.{question.flag}"), default).strip() or default
         try:
-            if (value := _read(question, text, settings)) or not question.wanted(settings):
+            if (value := _parse_answer(question, text, settings)) or not question.wanted(settings):
                 return value
             raise BadAnswer(f"wanted_{question.flag}")
         except BadAnswer as problem:
             show(error_text(problem))
 
 
-def _read(question: Question, text: str, settings: Settings) -> str:
+def _parse_answer(question: Question, text: str, settings: Settings) -> str:
     text = text.strip()
     if text.lower() in NONE:
         text = ""
@@ -97,31 +102,35 @@ def _read(question: Question, text: str, settings: Settings) -> str:
 
 def _with_answer(settings: Settings, name: str, value: str) -> dict[str, str]:
     """The settings with this answer, and with the listen addresses that follow from it."""
-    outdated = _outdated_by(settings, name, value)
-    new = {key: old for key, old in settings.items() if key not in outdated} | {name: value}
-    if name == "CHIBO_TRUSTED_PROXIES" and value != BESIDE:
-        new.setdefault("CHIBO_HOST", LOOPBACK if not value and is_here(host_of(new)) else "0.0.0.0")
-    if name == "CHIBO_PUBLIC_URL" and not _uses_https(new):
-        new.setdefault("CHIBO_HOST", LOOPBACK)
-        new.setdefault("CHIBO_MEDIA_HOST", LOOPBACK)
+    outdated_names = _outdated_by(settings, name, value)
+    new_settings = {
+        key: old_value for key, old_value in settings.items() if key not in outdated_names
+    } | {name: value}
+    if name == "CHIBO_TRUSTED_PROXIES" and value != LOCAL_PROXY:
+        is_local = not value and is_here(host_of(new_settings))
+        new_settings.setdefault("CHIBO_HOST", LOOPBACK if is_local else "0.0.0.0")
+    if name == "CHIBO_PUBLIC_URL" and not _uses_https(new_settings):
+        new_settings.setdefault("CHIBO_HOST", LOOPBACK)
+        new_settings.setdefault("CHIBO_MEDIA_HOST", LOOPBACK)
     was_closed = is_loopback_only(settings)
-    is_closed = is_loopback_only(new)
+    is_closed = is_loopback_only(new_settings)
     if name == "CHIBO_HOST" and is_closed and not was_closed:
-        new["CHIBO_MEDIA_HOST"] = value
-    elif was_closed and not is_closed and is_here(new.get("CHIBO_MEDIA_HOST", "")):
-        del new["CHIBO_MEDIA_HOST"]
-    return new
+        new_settings["CHIBO_MEDIA_HOST"] = value
+    elif was_closed and not is_closed and is_here(new_settings.get("CHIBO_MEDIA_HOST", "")):
+        del new_settings["CHIBO_MEDIA_HOST"]
+    return new_settings
 
 
 def _outdated_by(settings: Settings, name: str, value: str) -> tuple[str, ...]:
+    """Returns the names of the settings that this answer makes obsolete."""
     if name == "CHIBO_TRUSTED_PROXIES" and bool(value) != bool(settings.get(name)):
-        return OF_HTTPS  # somebody else terminates TLS
+        return HTTPS_SETTINGS  # TLS moves to a proxy or back from one
     if (
         name == "CHIBO_PUBLIC_URL"
         and name in settings
         and _uses_https(settings) != _uses_https({name: value})
     ):
-        return (*OF_HTTPS, "CHIBO_TRUSTED_PROXIES")
+        return (*HTTPS_SETTINGS, "CHIBO_TRUSTED_PROXIES")
     if name == "CHIBO_PUBLIC_URL" and name in settings and is_loopback_only(settings):
         goes_public = is_here(host_of(settings)) and not is_here(host_of({name: value}))
         return ("CHIBO_HOST",) if goes_public else ()
@@ -133,7 +142,7 @@ def is_loopback_only(settings: Settings) -> bool:
     return _is_direct(settings) and is_here(settings.get("CHIBO_HOST", ""))
 
 
-def _listen_address(text: str, settings: Settings) -> str:
+def _parse_listen_address(text: str, settings: Settings) -> str:
     if text == settings.get("CHIBO_HOST"):
         return text
     try:
@@ -142,38 +151,38 @@ def _listen_address(text: str, settings: Settings) -> str:
         raise BadAnswer("listen", text=text) from None
 
 
-def _kind(text: str, _: Settings) -> str:
+def _parse_kind(text: str, _: Settings) -> str:
     if text.lower() not in KINDS:
         raise BadAnswer("kind")
     return text.lower()
 
 
-def _address(text: str, _: Settings) -> str:
+def _parse_public_url(text: str, _: Settings) -> str:
     """Validates the public URL. A bare host name gets `https://`."""
     url = text if "://" in text else f"https://{text}"
     try:
-        public = Config.load({"CHIBO_PUBLIC_URL": url}, at_work=False).public_url
+        public_url = Config.load({"CHIBO_PUBLIC_URL": url}, at_work=False).public_url
     except ConfigError:
         raise BadAnswer("address", text=text) from None
-    host = urlsplit(public).hostname or ""
-    named = host == "localhost" or bool(set(host) & set(".:"))
-    if not named or not (public.startswith("https") or is_here(host)):
+    host = urlsplit(public_url).hostname or ""
+    is_complete_name = host == "localhost" or bool(set(host) & set(".:"))
+    if not is_complete_name or not (public_url.startswith("https") or is_here(host)):
         raise BadAnswer("address", text=text)
-    return public
+    return public_url
 
 
-def _proxies(text: str, _: Settings) -> str:
-    return BESIDE if text.lower() in YES else _ips(text, {})
+def _parse_proxies(text: str, _: Settings) -> str:
+    return LOCAL_PROXY if text.lower() in YES else _parse_ips(text, {})
 
 
-def _ips(text: str, _: Settings) -> str:
+def _parse_ips(text: str, _: Settings) -> str:
     try:
         return ",".join(str(ip_address(word.strip())) for word in text.split(","))
     except ValueError:
         raise BadAnswer("ip", text=text) from None
 
 
-def _readable(text: str, settings: Settings) -> bytes:
+def _read_service_file(text: str, settings: Settings) -> bytes:
     """Returns a file's content. Raises BadAnswer unless the server's user can read it too."""
     path = Path(text)
     try:
@@ -188,36 +197,38 @@ def _readable(text: str, settings: Settings) -> bytes:
     return data
 
 
-def _certificate(text: str, settings: Settings) -> str:
+def _parse_certificate_path(text: str, settings: Settings) -> str:
     try:
-        own = certificates.read_chain(_readable(text, settings))[0]
+        certificate = certificates.read_chain(_read_service_file(text, settings))[0]
     except ValueError:
         raise BadAnswer("no_certificate", file=text) from None
     host = host_of(settings)
-    for fault in certificates.faults(own, host, datetime.now(UTC)):
-        raise BadAnswer(f"certificate_{fault}", file=text, **certificates.message_params(own, host))
+    for fault in certificates.faults(certificate, host, datetime.now(UTC)):
+        raise BadAnswer(
+            f"certificate_{fault}", file=text, **certificates.message_params(certificate, host)
+        )
     return os.path.abspath(text)
 
 
-def _key(text: str, settings: Settings) -> str:
-    data = _readable(text, settings)
-    own = certificates.read_chain(Path(settings["CHIBO_TLS_CERT"]).read_bytes())[0]
+def _parse_key_path(text: str, settings: Settings) -> str:
+    data = _read_service_file(text, settings)
+    certificate = certificates.read_chain(Path(settings["CHIBO_TLS_CERT"]).read_bytes())[0]
     try:
-        fits = certificates.matches_key(own, data)
+        is_matching_key = certificates.matches_key(certificate, data)
     except ValueError:
         raise BadAnswer("no_key", file=text) from None
-    if not fits:
+    if not is_matching_key:
         raise BadAnswer("other_key", file=text, certificate=settings["CHIBO_TLS_CERT"])
     return os.path.abspath(text)
 
 
-def _port(text: str, _: Settings) -> str:
-    if not text.isdecimal() or not 0 < int(text) < 65536:
+def _parse_port(text: str, _: Settings) -> str:
+    if not text.isdecimal() or not 0 < int(text) <= MAX_PORT:
         raise BadAnswer("port", text=text)
     return text
 
 
-def _outside(settings: Settings) -> str:
+def _outside_addresses(settings: Settings) -> str:
     """Returns the public host name's addresses if they are not local, as behind a NAT router."""
     addresses = machine.resolve_host(host_of(settings))
     return "" if machine.has_local_address(addresses) else ",".join(addresses)
@@ -241,7 +252,7 @@ def _uses_https(settings: Settings) -> bool:
     return not settings["CHIBO_PUBLIC_URL"].startswith("http://")
 
 
-def _own_tls(settings: Settings) -> bool:
+def _serves_own_tls(settings: Settings) -> bool:
     return _is_direct(settings) and _uses_https(settings)
 
 
@@ -259,32 +270,39 @@ def data_folder(settings: Settings) -> Path:
 
 
 QUESTIONS = (
-    Question("kind", "CHIBO_KIND", _kind, lambda _: "cell", needed=True),
-    Question("address", "CHIBO_PUBLIC_URL", _address, needed=True),
+    Question("kind", "CHIBO_KIND", _parse_kind, lambda _: "cell", needed=True),
+    Question("address", "CHIBO_PUBLIC_URL", _parse_public_url, needed=True),
     Question(
         "data", "CHIBO_DATA", lambda text, _: os.path.abspath(text), lambda _: DATA, needed=True
     ),
-    Question("proxy", "CHIBO_TRUSTED_PROXIES", _proxies, asked=_uses_https),
+    Question("proxy", "CHIBO_TRUSTED_PROXIES", _parse_proxies, asked=_uses_https),
     Question(
         "cert",
         "CHIBO_TLS_CERT",
-        _certificate,
+        _parse_certificate_path,
         _letsencrypt_default("fullchain.pem"),
-        _own_tls,
+        _serves_own_tls,
         needed=True,
     ),
     Question(
-        "key", "CHIBO_TLS_KEY", _key, _letsencrypt_default("privkey.pem"), _own_tls, needed=True
+        "key",
+        "CHIBO_TLS_KEY",
+        _parse_key_path,
+        _letsencrypt_default("privkey.pem"),
+        _serves_own_tls,
+        needed=True,
     ),
-    Question("listen", "CHIBO_HOST", _listen_address, asked=_own_tls, needed=True),
-    Question("port", "CHIBO_PORT", _port, _usual_port, needed=True),
+    Question("listen", "CHIBO_HOST", _parse_listen_address, asked=_serves_own_tls, needed=True),
+    Question("port", "CHIBO_PORT", _parse_port, _usual_port, needed=True),
     Question(
         "seen-at",
         "CHIBO_MEDIA_NODE_IP",
-        _ips,
-        _outside,
+        _parse_ips,
+        _outside_addresses,
         lambda env: (
-            env["CHIBO_KIND"] == "cell" and not is_loopback_only(env) and bool(_outside(env))
+            env["CHIBO_KIND"] == "cell"
+            and not is_loopback_only(env)
+            and bool(_outside_addresses(env))
         ),
     ),
     Question("backups", "CHIBO_BACKUP_DIR", lambda text, _: os.path.abspath(text)),

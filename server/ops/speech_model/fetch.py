@@ -36,19 +36,19 @@ _NAME = re.compile(r"\w[\w.-]*/\w[\w.-]*", re.ASCII)
 
 def fetch_command(name: str | None, environ: Mapping[str, str]) -> None:
     """Downloads the speech model and reports the next steps. Raises FetchFailed or ConfigError."""
-    before = Config.load(environ, at_work=False)
+    old_config = Config.load(environ, at_work=False)
     if name and (not _NAME.fullmatch(name) or Path(name).is_dir()):
         raise FetchFailed(say("model.bad_name", name=name, example=DEFAULT_MODEL))
     if not has_sherpa():
         raise FetchFailed(say("words.setting.sherpa"))
-    link = fetched_model_folder(before.data_dir)
+    link = fetched_model_folder(old_config.data_dir)
     fetch_model(Hub(name or DEFAULT_MODEL, environ), link)
-    after = Config.load(environ, at_work=False).words
-    if not after.recognises:
+    new_settings = Config.load(environ, at_work=False).words
+    if not new_settings.recognises:
         show(say("model.switched_off"))
-    elif after.folder != link:
-        show(say("model.overridden", folder=after.folder))
-    elif before.words.folder == link:
+    elif new_settings.folder != link:
+        show(say("model.overridden", folder=new_settings.folder))
+    elif old_config.words.folder == link:
         show(say("model.replaced"))
     else:
         show(say("model.restart_service" if machine.has_service() else "model.restart"))
@@ -56,12 +56,14 @@ def fetch_command(name: str | None, environ: Mapping[str, str]) -> None:
 
 def fetch_model(hub: Hub, link: Path, trial: Callable[[Path], str] = trial_error) -> None:
     """Downloads and tests the model's newest revision, then points the symlink `link` at it."""
-    model, listed = hub.describe()
+    model, files_by_name = hub.describe()
     try:
-        needed = choose_transducer_files(listed).values()
-    except ModelUnavailable as lacking:
-        raise FetchFailed(say("model.other_kind", name=hub.name, file=lacking)) from None
-    files = [listed[name] for name in (*needed, *EXTRA_FILES) if name in listed]
+        required_names = choose_transducer_files(files_by_name).values()
+    except ModelUnavailable as missing_file:
+        raise FetchFailed(say("model.other_kind", name=hub.name, file=missing_file)) from None
+    files = [
+        files_by_name[name] for name in (*required_names, *EXTRA_FILES) if name in files_by_name
+    ]
     record = ModelRecord(hub.name, model.sha, model.licence or say("model.no_licence"))
 
     def require_running(folder: Path) -> None:
@@ -102,11 +104,11 @@ def install(
 
 def _download(hub: Hub, revision: str, files: list[HubFile], folder: Path) -> None:
     progress = _Progress(sum(file.size for file in files))
-    done = 0
+    downloaded_bytes = 0
     try:
         for file in files:
-            hub.download(revision, file, folder, partial(progress.show, done))
-            done += file.size
+            hub.download(revision, file, folder, partial(progress.show, downloaded_bytes))
+            downloaded_bytes += file.size
     finally:
         progress.close()
 
@@ -117,13 +119,13 @@ def _activate(link: Path, folder: Path, record: ModelRecord) -> None:
     for file in folder.iterdir():
         with file.open("rb") as data:
             os.fsync(data.fileno())
-    new = link.with_suffix(".new")
-    new.unlink(missing_ok=True)
-    new.symlink_to(folder.name)
-    new.replace(link)
-    for other in link.parent.iterdir():
-        if other.is_dir() and other not in (link, folder):
-            shutil.rmtree(other, ignore_errors=True)
+    new_link = link.with_suffix(".new")
+    new_link.unlink(missing_ok=True)
+    new_link.symlink_to(folder.name)
+    new_link.replace(link)
+    for path in link.parent.iterdir():
+        if path.is_dir() and path not in (link, folder):
+            shutil.rmtree(path, ignore_errors=True)
 
 
 class _Progress:
@@ -131,21 +133,20 @@ class _Progress:
 
     def __init__(self, total: int) -> None:
         self._total = max(1, total)
-        self._terminal = sys.stdout.isatty()
-        self._last = -1
+        self._is_terminal = sys.stdout.isatty()
+        self._last_step: int | None = None
 
     def show(self, earlier_files: int, this_file: int) -> None:
-        done = earlier_files + this_file
-        step = done * (100 if self._terminal else 10) // self._total
-        if step != self._last:
-            self._last = step
-            line = (
-                f"  {100 * done // self._total} %  {_megabytes(done)}/{_megabytes(self._total)} MB"
-            )
-            show(line, end="\r" if self._terminal else "\n", flush=True)
+        downloaded_bytes = earlier_files + this_file
+        step = downloaded_bytes * (100 if self._is_terminal else 10) // self._total
+        if step != self._last_step:
+            self._last_step = step
+            percent = 100 * downloaded_bytes // self._total
+            line = f"  {percent} %  {_megabytes(downloaded_bytes)}/{_megabytes(self._total)} MB"
+            show(line, end="\r" if self._is_terminal else "\n", flush=True)
 
     def close(self) -> None:
-        if self._terminal and self._last >= 0:
+        if self._is_terminal and self._last_step is not None:
             print()
 
 

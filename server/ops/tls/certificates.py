@@ -37,13 +37,13 @@ class ServedCertificate:
 
 
 def served_certificates(config: Config) -> list[ServedCertificate]:
-    served = []
+    certificates = []
     for files in config.upkeep.certificates:
         url = config.livekit_url if files.media else config.public_url
         host = urlsplit(url).hostname or ""
-        required = "" if config.demo or is_here(host) else host
-        served.append(ServedCertificate(files.cert, files.key, required))
-    return list(dict.fromkeys(served))
+        required_host = "" if config.demo or is_here(host) else host
+        certificates.append(ServedCertificate(files.cert, files.key, required_host))
+    return list(dict.fromkeys(certificates))
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,7 +52,7 @@ class CertificateReport:
 
     served: ServedCertificate
     chain: tuple[x509.Certificate, ...] = ()
-    unusable: str = ""  # why, as a sentence
+    unusable: str = ""  # a sentence that says why the files cannot be used; empty if they can
     issuer_known: bool = True
 
     @property
@@ -64,47 +64,48 @@ class CertificateReport:
         if self.unusable:
             yield UNUSABLE, self.unusable
             return
-        own = self.chain[0]
+        leaf = self.chain[0]
         host = self.served.host
-        codes = list(faults(own, host, now))
+        codes = list(faults(leaf, host, now))
         if host and not self.issuer_known:
             codes.append("unknown_issuer")
-        params = {"file": self.served.cert} | message_params(own, host)
+        params = {"file": self.served.cert} | message_params(leaf, host)
         for code in codes:
             yield f"certificate_{code}", say(f"answer.certificate_{code}", **params)
 
 
-def inspect_certificate(served: ServedCertificate) -> CertificateReport:
+def inspect_certificate(files: ServedCertificate) -> CertificateReport:
     """Loads a certificate and key as a starting server would, and reports. Never raises."""
     try:
-        chain = tuple(read_chain(served.cert.read_bytes()))
-        key = served.key.read_bytes() if served.key else None
+        chain = tuple(read_chain(files.cert.read_bytes()))
+        key = files.key.read_bytes() if files.key else None
     except OSError as error:
-        return CertificateReport(served, unusable=explain_error(error) or error_text(error))
+        return CertificateReport(files, unusable=explain_error(error) or error_text(error))
     except ValueError:
-        return CertificateReport(served, unusable=say("answer.no_certificate", file=served.cert))
-    if served.key is None or key is None:
-        return CertificateReport(served, chain)
+        return CertificateReport(files, unusable=say("answer.no_certificate", file=files.cert))
+    if files.key is None or key is None:
+        return CertificateReport(files, chain)
     try:
         if not matches_key(chain[0], key):
-            message = say("answer.other_key", file=served.key, certificate=served.cert)
-            return CertificateReport(served, unusable=message)
-        return CertificateReport(served, chain, issuer_known=_issuer_known(served.cert, served.key))
+            message = say("answer.other_key", file=files.key, certificate=files.cert)
+            return CertificateReport(files, unusable=message)
+        return CertificateReport(files, chain, issuer_known=_is_issuer_known(files.cert, files.key))
     except (ValueError, ssl.SSLError):
-        return CertificateReport(served, unusable=say("answer.no_key", file=served.key))
+        return CertificateReport(files, unusable=say("answer.no_key", file=files.key))
 
 
-def _issuer_known(cert: Path, key: Path) -> bool:
+def _is_issuer_known(cert: Path, key: Path) -> bool:
     """Whether this machine trusts the issuer, tested by a TLS handshake in memory."""
-    host = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-    peer = client_context()
-    host.load_cert_chain(cert, key)
-    peer.check_hostname = False
-    peer.verify_flags |= ANY_TIME
-    up = ssl.MemoryBIO()
-    down = ssl.MemoryBIO()
-    server = host.wrap_bio(up, down, server_side=True)
-    client = peer.wrap_bio(down, up)
+    server_context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    client_side_context = client_context()
+    server_context.load_cert_chain(cert, key)
+    client_side_context.check_hostname = False
+    client_side_context.verify_flags |= ANY_TIME
+    to_server = ssl.MemoryBIO()
+    to_client = ssl.MemoryBIO()
+    server = server_context.wrap_bio(to_server, to_client, server_side=True)
+    client = client_side_context.wrap_bio(to_client, to_server)
+    # The client says hello, the server sends its certificate, and the client verifies it.
     for side in (client, server, client):
         try:
             side.do_handshake()
@@ -128,19 +129,19 @@ def covers_host(certificate: x509.Certificate, host: str) -> bool:
         return False
     if host in map(str, names.get_values_for_type(x509.IPAddress)):
         return True
-    above = host.partition(".")[2]
-    known = {name.lower() for name in names.get_values_for_type(x509.DNSName)}
-    return host in known or (bool(above) and f"*.{above}" in known)
+    _, _, parent_domain = host.partition(".")
+    dns_names = {name.lower() for name in names.get_values_for_type(x509.DNSName)}
+    return host in dns_names or (bool(parent_domain) and f"*.{parent_domain}" in dns_names)
 
 
 def matches_key(certificate: x509.Certificate, key: bytes) -> bool:
     """Whether this is the certificate's key. Raises ValueError if it is no key that we can read."""
     try:
-        public = load_pem_private_key(key, None).public_key()
+        public_key = load_pem_private_key(key, None).public_key()
     except (TypeError, UnsupportedAlgorithm) as error:  # it has a passphrase, or is too old
         raise ValueError(str(error)) from None
     form = Encoding.DER, PublicFormat.SubjectPublicKeyInfo
-    return public.public_bytes(*form) == certificate.public_key().public_bytes(*form)
+    return public_key.public_bytes(*form) == certificate.public_key().public_bytes(*form)
 
 
 def faults(certificate: x509.Certificate, host: str, now: datetime) -> Iterator[str]:

@@ -71,7 +71,7 @@ def test_setup_check_times_out_on_hung_backup_disk(
     admin: Administrator, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     back = threading.Event()
-    monkeypatch.setattr(checks, "ANSWERS", 0.05)
+    monkeypatch.setattr(checks, "STORAGE_TIMEOUT", 0.05)
     monkeypatch.setattr(checks.os, "statvfs", lambda _: back.wait(30))
     monkeypatch.setattr(machine, "free_bytes", lambda _: 1 << 40)
     assert "không trả lời" in faults(admin, f"CHIBO_BACKUP_DIR={tmp_path}")
