@@ -1,21 +1,15 @@
-"""Start-up of an installation: its processes, their settings and readiness probes."""
+"""Start-up of an installation: its processes, their settings and their ports."""
 
 import asyncio
 import errno
-import json
 import os
 import socket
-import ssl
 import time
-import urllib.error
-import urllib.request
 from collections.abc import Awaitable, Callable, Mapping
 from contextlib import closing, suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime
-from functools import cache
 from getpass import getuser
-from http.client import HTTPException
 from pathlib import Path
 from typing import Any, BinaryIO, NamedTuple, TypeVar
 from urllib.parse import urlsplit
@@ -34,10 +28,15 @@ from server.config import Config, is_here, names_own_engine, settings_reader
 from server.ops.backup.contents import warn_of_other_backups
 from server.ops.backup.restored_copy import require_original
 from server.ops.forking import Forker
+from server.ops.process_probes import (
+    lost_heartbeat_probe,
+    missing_heartbeat_probe,
+    readiness_probe,
+    unresponsive_probe,
+)
 from server.ops.supervisor import (
     CHIBO,
     NotHealthy,
-    Probe,
     Program,
     Supervisor,
     bind_errno,
@@ -58,7 +57,6 @@ from voting.translatable import join
 T = TypeVar("T")
 log = structlog.get_logger()
 REPORT_EVERY = 30.0  # seconds between progress messages during start-up
-PROBE_SECONDS = 10.0  # for the answer to a probe, also on a busy machine
 FORBIDDEN = (errno.EACCES, errno.EPERM)  # the errors of binding a port below 1024 without rights
 
 
@@ -147,7 +145,7 @@ def programs(plan: Plan) -> list[Program]:
     if config.words.recognises:
         children.append(Program(f"{kind}/scribe", ("scribe",), env, _always_ready))
     if config.gateway.enabled:  # sessions do not wait for it, and start without it
-        hangs = _lost_heartbeat_probe(app_url, "gateway")
+        hangs = lost_heartbeat_probe(app_url, "gateway")
         children.append(Program(f"{kind}/gateway", ("gateway",), env, _always_ready, hangs=hangs))
     return children
 
@@ -168,89 +166,6 @@ def _media_program(plan: Plan, kind: str, env: dict[str, str]) -> Program:
 
 async def _always_ready() -> bool:
     return True
-
-
-@cache
-def _opener() -> urllib.request.OpenerDirector:
-    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)  # only for local probes
-    context.check_hostname = False
-    context.verify_mode = ssl.CERT_NONE
-    no_proxy = urllib.request.ProxyHandler({})
-    return urllib.request.build_opener(no_proxy, urllib.request.HTTPSHandler(context=context))
-
-
-def _fetch(url: str, timeout: float) -> bytes | None:
-    """Fetches a URL and returns the response body for any status, or None without a response."""
-    try:
-        try:
-            answer = _opener().open(url, timeout=timeout)
-        except urllib.error.HTTPError as error:
-            answer = error
-        with answer:
-            return bytes(answer.read())
-    except (OSError, ValueError, HTTPException):
-        return None
-
-
-def fetch_readiness(url: str, timeout: float, query: str = "") -> dict[str, Any] | None:
-    """The application's /readyz response, or None if chibo does not answer there."""
-    body = _fetch(f"{url}/readyz{query}", timeout) or b""
-    try:
-        readiness = json.loads(body)
-    except ValueError:
-        return None
-    if isinstance(readiness, dict) and isinstance(readiness.get("checks"), dict):
-        return readiness
-    return None
-
-
-def readiness_probe(url: str, checks: tuple[str, ...]) -> Probe:
-    """Returns a probe that passes when /readyz reports "ok" for all the given checks."""
-
-    def ask() -> bool:
-        readiness = fetch_readiness(url, PROBE_SECONDS)
-        return readiness is not None and all(
-            readiness["checks"].get(check) == "ok" for check in checks
-        )
-
-    async def ready() -> bool:
-        return await asyncio.to_thread(ask)
-
-    return ready
-
-
-def unresponsive_probe(url: str) -> Probe:
-    """A probe that is true when the process does not answer /healthz at all."""
-
-    async def hangs() -> bool:
-        return await asyncio.to_thread(_fetch, f"{url}/healthz", PROBE_SECONDS) is None
-
-    return hangs
-
-
-def missing_heartbeat_probe(url: str, check: str) -> Probe:
-    """Returns a probe that is true when /readyz shows the database up but this process down."""
-
-    async def hangs() -> bool:
-        readiness = await asyncio.to_thread(fetch_readiness, url, PROBE_SECONDS, "?processes=1")
-        checks = readiness["checks"] if readiness else {}
-        return checks.get("database") == "ok" and checks.get(check) == "away"
-
-    return hangs
-
-
-def _lost_heartbeat_probe(url: str, check: str) -> Probe:
-    """Like `missing_heartbeat_probe`, but false until the process has been ready once."""
-    ready = readiness_probe(url, (check,))
-    missing = missing_heartbeat_probe(url, check)
-    was_ready = False
-
-    async def hangs() -> bool:
-        nonlocal was_ready
-        was_ready = was_ready or await ready()
-        return was_ready and await missing()
-
-    return hangs
 
 
 def prepare_database(config: Config) -> str | None:

@@ -18,7 +18,7 @@ from server.config import Config
 from server.meeting.live.media import member_token
 from server.meeting.live.media_admission import REFUSED_ROOM
 from server.ops.alarm_texts import describe_code
-from server.ops.launch import fetch_readiness
+from server.ops.process_probes import fetch_readiness
 from server.ops.tls.connection_errors import Unreachable, explain, explain_status
 from signaling.client.assets import Asset, Frame
 from signaling.client.connection import Connection

@@ -14,7 +14,7 @@ from pathlib import Path
 
 import pytest
 
-from server.ops import launch
+from server.ops import process_probes
 from server.ops.supervisor import (
     STOP_SECONDS,
     NotHealthy,
@@ -88,13 +88,13 @@ async def test_supervisor_restarts_hung_child(
     monkeypatch.setattr("server.ops.supervisor.HUNG", 2)
     child = supervisor.children[0]
     url = f"http://127.0.0.1:{child.program.env['CHIBO_MEDIA_PORT']}"
-    child.program = replace(child.program, hangs=launch.unresponsive_probe(url))
+    child.program = replace(child.program, hangs=process_probes.unresponsive_probe(url))
     while await child.program.hangs():  # its port opens before it answers
         pass
     first, watching = child.process, asyncio.create_task(supervisor.kill_hung_children())
     await asyncio.sleep(1)
     assert first.returncode is None
-    monkeypatch.setattr(launch, "PROBE_SECONDS", 0.1)
+    monkeypatch.setattr(process_probes, "PROBE_SECONDS", 0.1)
     first.send_signal(signal.SIGSTOP)
     assert await asyncio.wait_for(first.wait(), 30) == -signal.SIGKILL
     watching.cancel()
@@ -114,8 +114,8 @@ async def test_supervisor_restarts_hung_child(
 async def test_missing_heartbeat_means_hung_only_if_database_is_healthy(
     readiness: dict | None, hangs: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(launch, "fetch_readiness", lambda url, timeout, query: readiness)
-    assert await launch.missing_heartbeat_probe("", "worker")() == hangs
+    monkeypatch.setattr(process_probes, "fetch_readiness", lambda url, timeout, query: readiness)
+    assert await process_probes.missing_heartbeat_probe("", "worker")() == hangs
 
 
 async def test_supervisor_gives_up_at_once_on_missing_executable(

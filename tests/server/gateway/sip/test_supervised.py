@@ -6,7 +6,7 @@ from contextlib import ExitStack
 
 import pytest
 
-from server.ops.launch import fetch_readiness
+from server.ops.process_probes import fetch_readiness
 from tests.server.gateway.sip.sipp import CALL, CALLER, HUNG_UP, keys, pause, sipp
 from tests.support.gateway import gateway_settings, short_prompts
 from tests.support.stack import started
