@@ -133,10 +133,8 @@ class _Printout:
 
     def _surroundings(self, index: int) -> _Surroundings:
         span = self._comparison.tokens_of(index)
-        start, end = (
-            bisect_left(self._matched_tokens, span.start),
-            bisect_left(self._matched_tokens, span.stop),
-        )
+        start = bisect_left(self._matched_tokens, span.start)
+        end = bisect_left(self._matched_tokens, span.stop)
         preceding_words, block_words, following_words = (
             [self._word_by_token[token] for token in self._matched_tokens[max(0, low) : high]]
             for low, high in ((start - 1, start), (start, end), (end, end + 1))
