@@ -29,7 +29,7 @@ from server.session.law.requests import (
 )
 from server.session.law.showing import opening_paper
 from server.session.log import events
-from server.session.log.decided import item_decided, pending_election_round
+from server.session.log.decided import is_item_decided, pending_election_round
 from server.session.log.state import Item, ItemStage, MotionStage, State
 from voting.matter import ON_PAPER
 
@@ -89,7 +89,7 @@ def finish_item(context: CommandContext[FinishItem]) -> Events:
     state = context.state
     item = _current(state, body.item)
     require_no_pending_vote(state)
-    if item.line.kind == "vote" and not item_decided(state, body.item):
+    if item.line.kind == "vote" and not is_item_decided(state, body.item):
         raise Unlawful("item_not_voted", number=item.label)
     if owed := pending_election_round(state, body.item):
         raise Unlawful("round_owed", text=owed.text)

@@ -5,25 +5,31 @@ from server.session.law.leaderless import entitled_to_chair
 from server.session.law.secrets import secret_item_of
 from server.session.log.state import ItemStage, Motion, MotionStage, Place
 
+# From this law version on, anybody's hand may be lowered. Earlier versions allow it only for a
+# member who is not present.
+_LOWER_ANY_HAND_LAW = 3
+
 
 def is_checked_in(context: CommandContext) -> bool:
     return context.state.members[context.actor].checked_in
 
 
-def not_remote(context: CommandContext) -> bool:
-    return (
-        _elsewhere(context, Place.REMOTE)
-        or context.state.members[context.actor].checked_in_by_telephone
-    )
+def may_check_in_remotely(context: CommandContext) -> bool:
+    """Whether a check-in from the actor's own device would change their attendance.
+
+    A member who checked in by telephone is remote already, but their browser does not count as
+    attendance until they check in from it too.
+    """
+    member = context.state.members[context.actor]
+    return not _is_checked_in_at(context, Place.REMOTE) or member.checked_in_by_telephone
 
 
-def not_in_room(context: CommandContext) -> bool:
-    return _elsewhere(context, Place.IN_ROOM)
+def may_check_in_to_room(context: CommandContext) -> bool:
+    return not _is_checked_in_at(context, Place.IN_ROOM)
 
 
-def _elsewhere(context: CommandContext, place: Place) -> bool:
-    """Whether the actor is not checked in at this place (in the room or remote)."""
-    return not is_checked_in(context) or context.state.members[context.actor].place is not place
+def _is_checked_in_at(context: CommandContext, place: Place) -> bool:
+    return is_checked_in(context) and context.state.members[context.actor].place is place
 
 
 def may_leave(context: CommandContext) -> bool:
@@ -39,47 +45,51 @@ def may_chat(context: CommandContext) -> bool:
     return is_checked_in(context) and state.chat_allowed and not secret_item_of(state, None)
 
 
-def items_to_start(context: CommandContext) -> bool:
+def has_item_to_start(context: CommandContext) -> bool:
     stages = (ItemStage.WAITING, ItemStage.POSTPONED)
     return any(item.stage in stages for item in context.state.items.values())
 
 
-def at_item(context: CommandContext) -> bool:
+def is_at_item(context: CommandContext) -> bool:
+    """Whether an agenda item is under way and no vote is pending."""
     return context.state.current is not None and context.state.pending is None
 
 
 def may_ask_floor(context: CommandContext) -> bool:
-    return is_checked_in(context) and not has_floor(context) and not in_queue(context)
+    return is_checked_in(context) and not has_floor(context) and not is_in_queue(context)
 
 
-def in_queue(context: CommandContext) -> bool:
+def is_in_queue(context: CommandContext) -> bool:
     return context.actor in context.state.queue
 
 
-def hand_to_lower(context: CommandContext) -> bool:
+def has_hand_to_lower(context: CommandContext) -> bool:
+    """Whether the speakers' queue holds somebody whose hand may be lowered for them."""
     state = context.state
-    any_hand = context.state.convened.under_law(3)
-    return any(any_hand or not state.members[person].present for person in state.queue)
+    if state.convened.under_law(_LOWER_ANY_HAND_LAW):
+        return bool(state.queue)
+    return any(not state.members[person].present for person in state.queue)
 
 
 def has_floor(context: CommandContext) -> bool:
     return context.state.floor is not None and context.state.floor.person == context.actor
 
 
-def motion_proposed(context: CommandContext) -> bool:
-    return at_item(context) and _on_current(context, MotionStage.PROPOSED)
+def has_proposed_motion(context: CommandContext) -> bool:
+    return is_at_item(context) and _current_item_has_motion(context, MotionStage.PROPOSED)
 
 
-def vote_to_repeat(context: CommandContext) -> bool:
-    return at_item(context) and _on_current(context, MotionStage.VOID)
+def has_vote_to_repeat(context: CommandContext) -> bool:
+    return is_at_item(context) and _current_item_has_motion(context, MotionStage.VOID)
 
 
-def _on_current(context: CommandContext, stage: MotionStage) -> bool:
+def _current_item_has_motion(context: CommandContext, stage: MotionStage) -> bool:
+    """Whether the current item has a motion at this stage that has not been repeated."""
     motions = context.state.motions_on(context.state.current or "")
     return any(m.stage is stage and m.repeated_by is None for m in motions)
 
 
-def vote_open(context: CommandContext) -> bool:
+def is_vote_open(context: CommandContext) -> bool:
     return _open_motion(context) is not None
 
 
@@ -91,29 +101,30 @@ def _open_motion(context: CommandContext) -> Motion | None:
 
 def may_cast(context: CommandContext) -> bool:
     motion = _open_motion(context)
-    counted = motion is not None and motion.base is not None and context.actor in motion.base
-    return is_checked_in(context) and counted and _by_name(context)
+    is_in_base = motion is not None and motion.base is not None and context.actor in motion.base
+    return is_checked_in(context) and is_in_base and _is_vote_by_name_open(context)
 
 
-def hands_to_enter(context: CommandContext) -> bool:
-    return context.state.convened.has_room and _by_name(context)
+def may_enter_hands(context: CommandContext) -> bool:
+    return context.state.convened.has_room and _is_vote_by_name_open(context)
 
 
-def _by_name(context: CommandContext) -> bool:
+def _is_vote_by_name_open(context: CommandContext) -> bool:
+    """Whether a vote is open and is not a secret ballot, which would have a ballot slip."""
     motion = _open_motion(context)
     return motion is not None and motion.slip is None
 
 
-def vote_pending(context: CommandContext) -> bool:
+def is_vote_pending(context: CommandContext) -> bool:
     return context.state.pending is not None
 
 
 def may_object(context: CommandContext) -> bool:
-    return is_checked_in(context) and vote_pending(context)
+    return is_checked_in(context) and is_vote_pending(context)
 
 
-def to_announce(context: CommandContext) -> bool:
-    return vote_pending(context) and not vote_open(context)
+def has_result_to_announce(context: CommandContext) -> bool:
+    return is_vote_pending(context) and not is_vote_open(context)
 
 
 def may_ask_chair(context: CommandContext) -> bool:
@@ -123,9 +134,9 @@ def may_ask_chair(context: CommandContext) -> bool:
     return state.question is None and any(state.members[p].connected for p in others)
 
 
-def chair_asked(context: CommandContext) -> bool:
+def is_chair_asked(context: CommandContext) -> bool:
     return context.state.question is not None
 
 
-def minutes_to_agree(context: CommandContext) -> bool:
+def has_minutes_to_agree(context: CommandContext) -> bool:
     return not context.state.minutes_agreed

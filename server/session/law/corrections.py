@@ -39,7 +39,7 @@ class AddItem(Command):
     contents: list[events.Declared] | None = Field(default=None, max_length=4)
 
 
-def any_removed(context: CommandContext) -> bool:
+def is_anybody_removed(context: CommandContext) -> bool:
     return any(member.attendance is Attendance.REMOVED for member in context.state.members.values())
 
 
@@ -56,7 +56,7 @@ def previous_item(state: State) -> Item | None:
     return max(reversed(list(held)), key=lambda item: item.spans[-1].start, default=None)
 
 
-def any_item_over(context: CommandContext) -> bool:
+def is_any_item_over(context: CommandContext) -> bool:
     return any(item.stage in _OVER for item in context.state.items.values())
 
 

@@ -18,9 +18,9 @@ from server.session.law.draft_requests import (
 from server.session.law.draft_text import require_fit_text
 from server.session.law.drafts import (
     amendment_of,
-    any_changeable,
     changeable_draft,
     checked_revision,
+    has_changeable_draft,
     require_open,
     require_version,
 )
@@ -229,21 +229,21 @@ def _answerable_fate(draft: Draft, comment: str) -> CommentFate:
     return fate
 
 
-def any_comment(context: CommandContext) -> bool:
+def has_comment_to_handle(context: CommandContext) -> bool:
     has_comments = any(draft.comments for draft in context.state.drafts.values())
-    return has_comments and any_changeable(context)
+    return has_comments and has_changeable_draft(context)
 
 
 def may_amend(context: CommandContext) -> bool:
-    return context.state.members[context.actor].checked_in and any_changeable(context)
+    return context.state.members[context.actor].checked_in and has_changeable_draft(context)
 
 
-def any_amendment(context: CommandContext) -> bool:
+def has_amendment_to_handle(context: CommandContext) -> bool:
     has_amendments = any(draft.amendments for draft in context.state.drafts.values())
-    return has_amendments and any_changeable(context)
+    return has_amendments and has_changeable_draft(context)
 
 
-def any_of_mine(context: CommandContext) -> bool:
+def has_own_open_amendment(context: CommandContext) -> bool:
     open_amendments = (
         amendment for draft in context.state.drafts.values() for amendment in draft.open_amendments
     )

@@ -183,7 +183,7 @@ def amendment_motion(state: State, draft: Draft, amendment: DraftAmendment) -> M
     return proposed_motion(state, _amendment_proposal(state, draft, amendment))
 
 
-def draft_to_put(context: CommandContext) -> bool:
+def has_draft_to_put(context: CommandContext) -> bool:
     """Whether the current item has a draft that is not yet adopted, and no vote is pending."""
     draft = context.state.draft_of(context.state.current)
     return draft is not None and draft.adopted_by is None and context.state.pending is None

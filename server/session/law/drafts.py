@@ -63,7 +63,9 @@ def edit_draft(context: CommandContext[EditDraft]) -> Events:
         require_version(state, changeable_draft(state, body.item), body.version)
     existing_tasks = draft.current.text.tasks if draft else ()
     require_summoned(state, [task for task in text.tasks if task not in existing_tasks])
-    asked_by = body.asked_by and member_of(state, body.asked_by).line.id
+    asked_by = body.asked_by
+    if asked_by:
+        asked_by = member_of(state, asked_by).line.id
     if body.amendment is not None:
         amended_draft, amendment = amendment_of(state, body.amendment)
         require_open(amendment)
@@ -91,7 +93,7 @@ def require_draftable(state: State, item: str) -> None:
     require_competent(state, draft_decision(state))
 
 
-def any_draftable(context: CommandContext) -> bool:
+def has_draftable_item(context: CommandContext) -> bool:
     for item in context.state.items:
         with suppress(Unlawful):
             require_draftable(context.state, item)
@@ -111,7 +113,7 @@ def changeable_draft(state: State, item: str) -> Draft:
     return draft
 
 
-def any_changeable(context: CommandContext) -> bool:
+def has_changeable_draft(context: CommandContext) -> bool:
     state = context.state
     pending = context.state.pending
     item_under_vote = pending.item if pending and pending.draft else None

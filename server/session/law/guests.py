@@ -145,7 +145,7 @@ def is_there(guest: Guest) -> bool:
     return guest.stage != "out" or (guest.in_room and not guest.withdrawn)
 
 
-def any_guest_there(context: CommandContext) -> bool:
+def is_any_guest_there(context: CommandContext) -> bool:
     return any(map(is_there, context.state.guests.values()))
 
 

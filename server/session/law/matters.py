@@ -27,7 +27,7 @@ from server.session.log.decided import (
     classified_members,
     elected,
     in_room,
-    overtaken_by_draft,
+    is_overtaken_by_draft,
     standing_matters,
     with_device,
 )
@@ -109,7 +109,7 @@ def _replaced_proposal(state: State, matter: Matter) -> Motion | None:
         if motion.result is None and is_same_subject and old_matter.of == matter.of:
             remaining_names = set(old_matter.names) & set(nameable_members(state, old_matter))
             if (
-                _list_voted_on(state, motion)
+                _was_list_voted_on(state, motion)
                 and remaining_names
                 and remaining_names != set(matter.names)
             ):
@@ -118,7 +118,7 @@ def _replaced_proposal(state: State, matter: Matter) -> Motion | None:
     return None
 
 
-def _list_voted_on(state: State, election: Motion) -> bool:
+def _was_list_voted_on(state: State, election: Motion) -> bool:
     """Whether a vote has decided on this election's candidate list, or an earlier proposal's."""
     changes = standing_matters(state, Purpose.NOMINATE, Purpose.WITHDRAW)
     if any(motion.result and change.of == election.id for motion, change in changes):
@@ -128,7 +128,7 @@ def _list_voted_on(state: State, election: Motion) -> bool:
         for motion_before in state.motions.values()
         if motion_before.repeated_by == election.id
     )
-    return any(_list_voted_on(state, motion_before) for motion_before in replaced_motions)
+    return any(_was_list_voted_on(state, motion_before) for motion_before in replaced_motions)
 
 
 def _proposal(state: State, item: str, matter: Matter, replaces: str | None) -> MotionProposed:
@@ -202,7 +202,7 @@ def _require_undecided(state: State, matter: Matter) -> None:
     """Raises Unlawful if this agenda item has already decided such a case about these people."""
     rivals = SANCTIONS if matter.purpose in SANCTIONS else (matter.purpose,)
     for motion, old_matter in standing_matters(state, *rivals):
-        has_passed = motion.result and motion.result.passed
+        has_passed = motion.result is not None and motion.result.passed
         if has_passed and (motion.item, old_matter.names) == (state.current, matter.names):
             raise Unlawful("decided_already", text=motion.text)
 
@@ -322,7 +322,7 @@ def waiting_motions(state: State) -> list[Motion]:
         if motion.stage in (MotionStage.PROPOSED, MotionStage.VOID)
         and not motion.repeated_by
         and not _is_overtaken(state, motion.matter)
-        and not overtaken_by_draft(state, motion)
+        and not is_overtaken_by_draft(state, motion)
     ]
 
 

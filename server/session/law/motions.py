@@ -53,8 +53,8 @@ def wording_warning(state: State, item: str, text: str, kind: DecisionKind) -> U
     match = read(text, (member.line.name for member in state.members.values()))
     plain = kind in PLAIN
     if match.kind is not None and (match.kind in ON_PAPER or plain):
-        grave = match.kind in ON_PAPER and match.person
-        code = "wording_sanctions" if grave else "wording_other_kind"
+        is_grave = match.kind in ON_PAPER and bool(match.person)
+        code = "wording_sanctions" if is_grave else "wording_other_kind"
         label = say(f"ballots.kind.{match.kind}")
         return Unlawful(code, words=match.words, person=match.person, kind=label)
     convened = state.items[item].line.decision

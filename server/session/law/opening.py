@@ -87,7 +87,10 @@ def open_session(context: CommandContext) -> Events:
     arrived: Events = [events.WaitingOpened()] if context.state.stage is Stage.CONVENED else []
     arrived += received_comments(context)
     if recorder_status is None:
-        return [*arrived, events.Opened("", 0, "", version)]
+        return [
+            *arrived,
+            events.Opened(recorder="", tracks=0, confirmed_at="", rule_version=version),
+        ]
     confirmed = events.Opened(
         "recording", len(recorder_status.tracks), to_text(recorder_status.at), version
     )

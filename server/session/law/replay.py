@@ -396,8 +396,9 @@ def box_events_due(state: State, entry: LoggedEvent) -> Events | None:
     by_system = entry.actor == log_events.SYSTEM
     match entry.event:
         case log_events.BoxBallot(_, statement, signature, _, credential):
-            ballot_fields = (statement, signature, credential)
-            return box_entries.ballot_events(state, entry.actor, *ballot_fields, entry.time)
+            return box_entries.ballot_events(
+                state, entry.actor, statement, signature, credential, entry.time
+            )
         case log_events.BoxShare(trustee=trustee) as share:
             author = trustee if trustee in state.members else log_events.SYSTEM
             return box_entries.share_events(state, share) if entry.actor == author else []

@@ -141,11 +141,11 @@ def claim_score(context: CommandContext[ClaimScore]) -> Events:
     return [claim]
 
 
-def score_to_agree(context: CommandContext) -> bool:
+def has_score_to_agree(context: CommandContext) -> bool:
     return context.state.work.score is not None and not context.state.work.score_agreed
 
 
-def score_outdated(context: CommandContext) -> bool:
+def is_score_outdated(context: CommandContext) -> bool:
     """Whether the session's measured quality points changed since its score was proposed.
 
     The time that passes after its approval does not count.
@@ -169,6 +169,6 @@ def agree_score(context: CommandContext[AgreeScore]) -> Events:
         raise Unlawful("score_changed")
     if work.score_agreed:
         return []
-    if score_outdated(context):
+    if is_score_outdated(context):
         raise Unlawful("score_changed")
     return [ScoreAgreed(body.total)]

@@ -38,10 +38,12 @@ def method_for(state: State, motion: Motion) -> SecretMethod:
         return "devices" if motion.box else "paper"
     if not devices_allowed(state, motion.kind, motion.item):
         return "paper"
-    return "either" if not motion.boxes_requested and paper_possible(state, motion) else "devices"
+    return (
+        "either" if not motion.boxes_requested and is_paper_possible(state, motion) else "devices"
+    )
 
 
-def paper_possible(state: State, motion: Motion) -> bool:
+def is_paper_possible(state: State, motion: Motion) -> bool:
     """Whether enough voters are in the meeting room to decide the motion on paper."""
     in_room = voters_now(state, replace(motion, box=None))
     needed = motion.rule.threshold.needed(_base(state, motion).size)

@@ -106,7 +106,7 @@ def pending_election_round(state: State, item: str) -> Motion | None:
     )
 
 
-def overtaken_by_draft(state: State, motion: Motion) -> bool:
+def is_overtaken_by_draft(state: State, motion: Motion) -> bool:
     """Whether an undecided motion is obsolete because the draft changed or replaced it."""
     if motion.stage not in (MotionStage.PROPOSED, MotionStage.VOID):
         return False
@@ -116,7 +116,7 @@ def overtaken_by_draft(state: State, motion: Motion) -> bool:
     return draft is not None and motion.id in draft.replaces
 
 
-def item_decided(state: State, item: str) -> bool:
+def is_item_decided(state: State, item: str) -> bool:
     """Whether an agenda item has an announced vote on its substance, not just on procedure."""
     of_offices = state.items[item].line.decision == DecisionKind.ELECT_PRESIDIUM
     serving = PROCEDURE if of_offices else (*PROCEDURE, *OFFICES)

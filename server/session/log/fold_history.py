@@ -50,39 +50,80 @@ def _new_status(member: Member, now: datetime) -> Status | None:
         on_hold=is_on_hold,
         barred=member.barred is not None,
     )
-    is_unchanged = member.statuses and replace(member.statuses[-1], at=now) == status
-    return None if is_unchanged else status
+    if member.statuses and replace(member.statuses[-1], at=now) == status:
+        return None
+    return status
 
 
 def history_after(before: State, after: State, logged: LoggedEvent) -> History:
+    """Returns the history with this entry added. The history of an ended session is final."""
     history = before.history
-    event = logged.event
-    now = logged.time
     if before.stage in ENDED:
         return history
-    media = event.media if isinstance(event, events.Checkpointed) else None
-    if media is not None and media != history.media_now:
-        history = replace(history, media=(*history.media, (now, media)))
+    event = logged.event
+    history = _with_media(history, logged)
     if isinstance(event, events.ServerRestarted):
-        history = _with_outage(history, from_text(event.since), now)
-    needs_recount = after.members is not before.members or not history.counts
-    if after.stage in CALLED and (needs_recount or media is not None):
-        count = _recount(after, logged)
-        if not history.counts or replace(history.counts[-1], at=now) != count:
-            history = replace(history, counts=(*history.counts, count))
-        if _hall_is_cut_off(after, history) != history.hall_cut_off:
-            history = replace(history, hall_link=(*history.hall_link, now))
-    if isinstance(event, _NO_STEP):
+        history = _with_outage(history, from_text(event.since), logged.time)
+    if _needs_recount(before, after, event):
+        history = _with_headcount(history, after, logged)
+        history = _with_hall_link(history, after, logged.time)
+    if not isinstance(event, _NO_STEP):
+        history = _with_step(history, after, logged)
+    return history
+
+
+def _reported_media(event: events.Event) -> tuple[str, ...] | None:
+    """Returns the media that a recorder's checkpoint confirms, or None if it reports nothing."""
+    return event.media if isinstance(event, events.Checkpointed) else None
+
+
+def _with_media(history: History, logged: LoggedEvent) -> History:
+    """Adds the media that the recorder confirms, if they differ from its previous report."""
+    media = _reported_media(logged.event)
+    if media is None or media == history.media_now:
         return history
+    return replace(history, media=(*history.media, (logged.time, media)))
+
+
+def _needs_recount(before: State, after: State, event: events.Event) -> bool:
+    """Whether the event may have changed the headcount or the link to the hall."""
+    if after.stage not in CALLED:
+        return False
+    is_first_count = not before.history.counts
+    have_members_changed = after.members is not before.members
+    return is_first_count or have_members_changed or _reported_media(event) is not None
+
+
+def _with_headcount(history: History, state: State, logged: LoggedEvent) -> History:
+    """Adds the current headcount, unless only its time differs from the previous one."""
+    count = _recount(state, logged)
+    if history.counts and replace(history.counts[-1], at=logged.time) == count:
+        return history
+    return replace(history, counts=(*history.counts, count))
+
+
+def _with_hall_link(history: History, state: State, now: datetime) -> History:
+    """Notes the time if the link to the hall has just been lost or restored.
+
+    `hall_link` lists the times of loss and restoration alternately, and `hall_cut_off` is true
+    while their number is odd. Appending a time therefore switches `hall_cut_off`.
+    """
+    if _hall_is_cut_off(state, history) == history.hall_cut_off:
+        return history
+    return replace(history, hall_link=(*history.hall_link, now))
+
+
+def _with_step(history: History, state: State, logged: LoggedEvent) -> History:
+    """Adds the entry together with the item, chair, secretary and headcount that follow it."""
     last_count = history.counts[-1] if history.counts else None
     step = Step(
         seq=logged.seq,
-        at=now,
+        at=logged.time,
         actor=logged.actor,
-        event=event,
-        item=after.current,
-        chair=after.chair,
-        secretary=after.secretary,
+        event=logged.event,
+        item=state.current,
+        chair=state.chair,
+        secretary=state.secretary,
         count=last_count,
     )
     return replace(history, steps=(*history.steps, step))
@@ -122,6 +163,7 @@ def _hall_is_cut_off(state: State, history: History) -> bool:
         or any(member.connected for member in members_in_room)
     ):
         return False
-    if state.recorder.stage is not RecorderStage.RECORDING:  # nothing new is known
+    if state.recorder.stage is not RecorderStage.RECORDING:
+        # Without a running recorder nothing new is known, so the previous answer stands.
         return history.hall_cut_off
     return "hall" not in history.media_now

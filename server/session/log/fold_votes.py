@@ -168,7 +168,7 @@ def proposed_motion(state: State, event: events.MotionProposed) -> Motion:
     )
     # A question that was to be decided by secret ballot stays secret when it is put again.
     was_secret = any(
-        earlier_motion.slip and _same_question(earlier_motion, event)
+        earlier_motion.slip and _is_same_question(earlier_motion, event)
         for earlier_motion in state.motions_on(event.item)
     )
     slip = None
@@ -178,7 +178,7 @@ def proposed_motion(state: State, event: events.MotionProposed) -> Motion:
     return replace(motion, slip=slip, why_ordinary=event.why_ordinary)
 
 
-def _same_question(earlier_motion: Motion, event: events.MotionProposed) -> bool:
+def _is_same_question(earlier_motion: Motion, event: events.MotionProposed) -> bool:
     """Whether two motions ask the same question, ignoring the draft's version."""
     if earlier_motion.draft and event.draft:
         return (

@@ -213,7 +213,7 @@ def _place_item(stack: list[Node], node: Node, later_nodes: Sequence[Node]) -> i
 def _recurs(node: Node, later_nodes: Sequence[Node]) -> bool:
     """Whether the number comes again before its list restarts, and so continues the outer list."""
     number = _parse(node.label).number
-    numbers = (_parse(other.label).number for other in later_nodes if _same_list(node, other))
+    numbers = (_parse(other.label).number for other in later_nodes if _is_same_list(node, other))
     return next((later_number for later_number in numbers if later_number <= number), 0) == number
 
 
@@ -238,7 +238,7 @@ def _continued_positions(stack: list[Node], node: Node) -> list[int]:
     ]
 
 
-def _same_list(open_node: Node, node: Node) -> bool:
+def _is_same_list(open_node: Node, node: Node) -> bool:
     if open_node.style is None or not node.label:
         return False
     usual_reading = [
@@ -271,7 +271,7 @@ def _sibling_position(stack: list[Node], node: Node) -> int | None:
     """Returns the place in the stack of the previous item of a node's list, if it has one."""
     continued_positions = _continued_positions(stack, node)
     places = continued_positions or [
-        position for position, open_node in enumerate(stack) if _same_list(open_node, node)
+        position for position, open_node in enumerate(stack) if _is_same_list(open_node, node)
     ]
     if not places:
         return None
@@ -340,7 +340,7 @@ def _introduces_new_list(node: Node, later_nodes: Sequence[Node]) -> bool:
 
 def _close_previous_list(stack: list[Node], first_item: Node) -> list[Node]:
     """Returns the stack without the open list that a new list of the same style replaces."""
-    positions = (index for index, item in enumerate(stack) if _same_list(item, first_item))
+    positions = (index for index, item in enumerate(stack) if _is_same_list(item, first_item))
     position = max(positions, default=None)
     if position is None or not _are_alike(stack[position], first_item):
         return stack

@@ -64,12 +64,12 @@ def references(words: str) -> tuple[Reference, ...]:
     for typed_line in words.splitlines():
         line = _BRACKETED_ITEM.sub(r"\1", _LIST_SEPARATOR.sub(", ", " ".join(typed_line.split())))
         for phrase in _PHRASE.finditer(line):
-            if not phrase["compound"] and not _of_other_document(line, phrase.end()):
+            if not phrase["compound"] and not _refers_to_other_document(line, phrase.end()):
                 all_references += _phrase_references(phrase[0])
     return tuple(all_references)
 
 
-def _of_other_document(words: str, end: int) -> bool:
+def _refers_to_other_document(words: str, end: int) -> bool:
     """Many names of documents are verbs too: "điểm 3, báo cáo chi ủy" cites no report."""
     if not (match := _OTHER_DOCUMENT.match(words, end)):
         return False

@@ -295,11 +295,11 @@ class SessionRecord:
         """The attendees who missed a vote, or more than a moment of work before the approval."""
         work = within(self.working, [Period(self.opened_at, self.business_ended_at)])
 
-        def missed_much(person: Person) -> bool:
+        def has_missed_much(person: Person) -> bool:
             lost_time = duration(within((absence.period for absence in person.absences), work))
             return lost_time >= BRIEF or any(absence.missed for absence in person.absences)
 
-        return [person for person in self.attendees if person.reconnects or missed_much(person)]
+        return [person for person in self.attendees if person.reconnects or has_missed_much(person)]
 
     def before_approval(self, absence: Absence) -> bool:
         return self.approval is None or absence.period.start <= self.approval.at
@@ -337,7 +337,7 @@ class SessionRecord:
         )
 
     def _absences(self, member: Member) -> Iterator[Absence]:
-        def missed_vote(vote: Vote, absence_period: Period) -> bool:
+        def has_missed_vote(vote: Vote, absence_period: Period) -> bool:
             gets_ballot = not vote.motion.on_paper or member.place is Place.IN_ROOM
             was_mostly_away = 2 * duration(within([absence_period], [vote.period])) > duration(
                 [vote.period]
@@ -351,7 +351,7 @@ class SessionRecord:
                 vote for vote in self.votes_during(absence.period) if vote.motion.result
             )
             missed_motions = tuple(
-                vote.motion.id for vote in decided_votes if missed_vote(vote, absence.period)
+                vote.motion.id for vote in decided_votes if has_missed_vote(vote, absence.period)
             )
             stated_absence = replace(absence, missed=missed_motions)
             explanation = member.explanations.get(to_text(absence.period.start))

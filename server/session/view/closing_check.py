@@ -14,8 +14,8 @@ from server.session.record.periods import duration
 from server.session.record.record import SessionRecord
 from server.session.view.closing_items import (
     is_only_minutes,
+    is_time_to_score,
     score_item,
-    time_to_score,
 )
 
 
@@ -62,7 +62,7 @@ def _is_due(state: State) -> bool:
         return state.stage in (Stage.CONCLUDING, Stage.MINUTES) and not state.minutes_agreed
     waiting_lines = (item.line for item in state.items.values() if item.stage is ItemStage.WAITING)
     return state.pending is None and (
-        time_to_score(state) or all(map(is_only_minutes, waiting_lines))
+        is_time_to_score(state) or all(map(is_only_minutes, waiting_lines))
     )
 
 

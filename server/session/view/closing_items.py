@@ -39,20 +39,20 @@ def score_item(state: State) -> AgendaLine | None:
     return next(named, None) or minutes_item(state)
 
 
-def time_to_review(state: State) -> bool:
+def is_time_to_review(state: State) -> bool:
     """Whether earlier tasks are due: under their own item, and again before the score uses them."""
     if state.work.score is not None or secret_item_of(state, None):
         return False
     named = state.current is not None and _names(state.items[state.current].line, "review")
-    return named or time_to_score(state)
+    return named or is_time_to_score(state)
 
 
 def tasks_to_review(state: State) -> list[TaskLine]:
     waiting = [task for task in state.convened.tasks if task.id not in state.work.reviews]
-    return waiting if time_to_review(state) else []
+    return waiting if is_time_to_review(state) else []
 
 
-def time_to_score(state: State) -> bool:
+def is_time_to_score(state: State) -> bool:
     """Whether a monthly session has reached its scoring item or its conclusion."""
     if state.convened.kind not in MONTHLY:
         return False

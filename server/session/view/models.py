@@ -60,20 +60,23 @@ class Person(Model):
     id: str
     name: str
     title: InterfaceText  # "Bí thư", "Thư ký", ""
-    honour: str
+    honour: str  # An honour that the member holds, such as "Huy hiệu 50 năm tuổi Đảng".
     official: bool
-    votes: bool  # in the voting base
+    votes: bool  # The member belongs to the voting base.
     attendance: Attendance
     place: Place | None
     connected: bool
     devices: int
-    since: datetime | None  # present or dropped since
+    since: datetime | None  # When the member became present or dropped out.
     checked_in: bool
-    barred: bool = False  # noted since the convening as suspended, prosecuted or detained
-    entered: bool = False  # in the meeting room by chair or secretary: strike-check-in undoes it
-    vouched_by: list[str]  # ids; chair and secretary both needed
+    # The member was noted as suspended, prosecuted or detained after the convening.
+    barred: bool = False
+    # The chair or secretary checked the member in to the meeting room. The command
+    # `strike-check-in` undoes that.
+    entered: bool = False
+    vouched_by: list[str]  # The ids of those who vouched. Both chair and secretary must do so.
     reason: InterfaceText
-    line: Literal["good", "fair", "poor", "none"]
+    line: Literal["good", "fair", "poor", "none"]  # The quality of the member's connection.
     key_id: str | None  # device key certified for this session
     microphone: bool
     camera: bool
@@ -89,14 +92,14 @@ class Quorum(Model):
     two_thirds_met: bool
     attendance_floor: int | None
     floor_met: bool
-    needed_now: int  # for what the item at hand decides
+    needed_now: int  # The number needed for the decision of the current item.
 
 
 class ItemState(Model):
     item: LabelledItem
     state: Literal["waiting", "current", "done", "postponed"]
     started_at: datetime | None
-    seconds: int  # spent so far, or until `current_since`
+    seconds: int  # The time spent on the item, counted up to `current_since` if that is set.
     current_since: datetime | None = None
     expected_at: datetime
     conclusion: str
@@ -127,7 +130,7 @@ class Motion(Model):
     opened_at: datetime | None
     closes_at: datetime | None  # the time shown; the chair closes
     announced_at: datetime | None = None
-    attempt: int
+    attempt: int  # Starts at 1, and goes up each time a void vote is repeated.
     approve: int | None  # None while the viewer may not know
     disapprove: int | None
     abstain: int | None
@@ -135,7 +138,9 @@ class Motion(Model):
     cast: int
     passed: bool | None
     arithmetic: InterfaceText  # "12/20, cần 11: thông qua"
-    ballots: list[BallotShown]  # by name: to all once closed; to chair and secretary while open
+    # The ballots by name. Chair and secretary see them while the vote is open, and everybody once
+    # it is closed.
+    ballots: list[BallotShown]
     disconnected: list[str]  # persons in the base who have not voted and are not connected
     objections: list[str]
     void_reason: str
@@ -144,9 +149,10 @@ class Motion(Model):
     my_ballot_seq: int | None
     my_ballot_at: datetime | None
     my_by_telephone: bool = False
-    paper: PaperVote | None = None  # it is voted in secret: the four counts above say nothing
-    box: BoxVote | None = None  # and on devices
-    draft: DraftQuestion | None = None  # it is about that version of its item's draft
+    # Set for a secret ballot. The four counts above then have no meaning.
+    paper: PaperVote | None = None
+    box: BoxVote | None = None  # Set if the secret ballot is cast on devices.
+    draft: DraftQuestion | None = None  # Set if the motion is about a version of its item's draft.
 
 
 class Speaking(Model):
@@ -195,8 +201,8 @@ class Note(Model):
     at: datetime
     kind: NoteKind
     revision: str
-    own: bool = False  # the member's own words, which nobody corrects
-    said_at: datetime | None = None  # the turn at the floor that it is about
+    own: bool = False  # The note is the member's own words, which nobody else corrects.
+    said_at: datetime | None = None  # The start of the speaking turn that the note is about.
     said_until: datetime | None = None
 
 
@@ -207,7 +213,8 @@ class Act(Model):
     command: str  # name of the command's route, e.g. "open-vote"
     body: dict[str, Any]
     params: dict[str, InterfaceText | int | None]
-    then: list["Act"] = Field(default_factory=list)  # the same press gives these next, in order
+    # Further commands that the same press sends, in order.
+    then: list["Act"] = Field(default_factory=list)
 
 
 class Refusal(Model):
@@ -225,7 +232,8 @@ class NextStep(Model):
     act: Act | None
     blocked: Refusal | None
     others: list[Act]  # lawful alternatives, drawn as second buttons
-    first: Act | None = None  # due before `act`: the own ballot, the next speaker, the score
+    # A step that is due before `act`: the viewer's own ballot, the next speaker or the score.
+    first: Act | None = None
 
 
 class Receipt(Model):
@@ -244,11 +252,11 @@ class Delivery(Model):
     next_try_at: datetime | None
     error: OutboxError
     receipt: Receipt | None
-    documents: list[str]  # kinds ready: minutes, report
+    documents: list[str]  # The kinds of document that are ready: minutes, report.
     minutes_due_at: datetime | None
     review: Review | None
     corrections: list[CorrectionShown]  # oldest first
-    numbers: dict[str, int]  # of the documents, by kind
+    numbers: dict[str, int]  # The documents' numbers, by kind of document.
 
 
 class GuestShown(Model):
@@ -284,8 +292,9 @@ class SessionView(Model):
     secretary: str | None
     planned_secretary: str | None = None
     chair_away_since: datetime | None
-    chair_asked_until: datetime | None = None  # asked whether still here, and has not answered
-    # Nobody entitled to the chair is here: how and when the session ends.
+    # Set while the chair has been asked whether they are still here and has not answered.
+    chair_asked_until: datetime | None = None
+    # Says how and when the session will end while nobody entitled to the chair is present.
     leaderless: InterfaceText = ""
     people: list[Person]
     quorum: Quorum
@@ -293,9 +302,9 @@ class SessionView(Model):
     current_item: str | None
     floor: Speaking | None
     queue: list[str]  # persons who asked for the floor, in order
-    spoke_on_item: int
+    spoke_on_item: int  # How many different people have had the floor on the current item.
     contributions: list[Contribution] = Field(default_factory=list)  # oldest first
-    motion: Motion | None  # under vote, or else the current item's latest
+    motion: Motion | None  # The motion under vote, or else the current item's latest motion.
     motions: list[Motion]
     drafts: list[DraftShown] = Field(default_factory=list)
     recorder: RecorderState
@@ -310,21 +319,25 @@ class SessionView(Model):
     shown: ShownPlace | None = None
     shown_at: datetime | None = None  # when the chair last chose that place
     all_muted: MuteOrder | None = None
-    # By source: the entry of the chair's last `mute` of me. The engine cannot mute what is paused.
+    # For each media source, the log entry in which the chair last muted the viewer. The device
+    # needs it because the media engine cannot mute a paused track.
     my_mutes: dict[str, int] = Field(default_factory=dict)
     room_code: str | None  # rotating check-in code, only to the room's screen, chair and secretary
     minutes_draft: str  # plain text shown and read out
-    wording: int = 0  # of that text
+    wording: int = 0  # The version of the wording in which `minutes_draft` is written.
     minutes_hash: str
     minutes_agreed: bool
-    check: ClosingCheck | None = None  # for chair and secretary, from the last item on
-    conclusion: str = ""  # the chair's, once given
+    check: ClosingCheck | None = None  # Chair and secretary get this check from the last item on.
+    conclusion: str = ""  # The chair's conclusion, once it is given.
     final: list[str] = Field(default_factory=list)  # commands that cannot be corrected
     next: NextStep
     may: list[str]  # commands that this viewer may give now
-    my_counter: int = 0  # of my last accepted statement in this session, on any device
-    my_last_ballot: str | None = None  # its hash: the `previous` of my next ballot
-    reminded_at: datetime | None = None  # chair or secretary ask me to vote, and I have not
+    # The counter of the viewer's last accepted statement in this session, on any device.
+    my_counter: int = 0
+    # The hash of the viewer's last ballot, which their next ballot names as `previous`.
+    my_last_ballot: str | None = None
+    # When the chair or secretary reminded the viewer to vote. None once the viewer has voted.
+    reminded_at: datetime | None = None
     delivery: Delivery
     head: Head
     witnessed_seq: int  # last head countersigned by the upper committee
@@ -410,10 +423,10 @@ class RoomDevice(Model):
     cell_name: str
     title: str
     stage: Stage
-    code: str | None  # of this half minute; None before the roll call
+    code: str | None  # The check-in code of this half minute; None before the roll call.
     code_seconds_left: int
     qr_svg: str  # leads a phone to the check-in with the code filled in
-    names: dict[str, str]  # of the members, by the pseudonym they have in the media room
+    names: dict[str, str]  # The members' names, by their pseudonym in the media room.
     media_down: bool = False  # the media engine does not answer
 
 

@@ -5,7 +5,7 @@ from enum import Enum, auto
 
 from server.session.law.context import CommandContext
 from server.session.log.attendance import base_now, not_voted_and_dropped, tally_of
-from server.session.log.decided import overtaken_by_draft
+from server.session.log.decided import is_overtaken_by_draft
 from server.session.log.state import Motion, MotionStage, State
 from server.session.view import models
 from server.session.view.paper_ballots import may_see_count, paper_vote_view, rule_text
@@ -45,7 +45,7 @@ def current_motion_id(state: State) -> str | None:
     if state.current is None:
         return None
     motions = [
-        vote for vote in state.motions_on(state.current) if not overtaken_by_draft(state, vote)
+        vote for vote in state.motions_on(state.current) if not is_overtaken_by_draft(state, vote)
     ]
     if not motions:
         return None

@@ -41,7 +41,7 @@ from server.session.law.refusal import Unlawful
 from server.session.log.attendance import headcount
 from server.session.log.decided import (
     elected,
-    item_decided,
+    is_item_decided,
     pending_election_round,
     standing_matters,
 )
@@ -204,7 +204,7 @@ def _start_item_act(item: Item) -> Act:
 def _current_step(context: CommandContext, item: Item) -> NextStep:
     state = context.state
     line = item.line
-    is_vote_due = line.kind == "vote" and not item_decided(state, line.id)
+    is_vote_due = line.kind == "vote" and not is_item_decided(state, line.id)
     postpone_act = make_act("postpone_item", "postpone-item", {"item": line.id}, number=item.label)
     other_acts = [*_floor_acts(state), postpone_act]
     finish_act = make_act("finish_item", "finish-item", {"item": line.id}, number=item.label)
@@ -394,20 +394,20 @@ def draft_offers(state: State) -> list[Offer]:
 
 def _secret_acts(state: State, motion: Motion, put_act: Act) -> list[Act]:
     """Offers a secret vote on the draft, as the usual action opens a public vote at once."""
-    if motion.slip or not _secret_possible(state, motion):
+    if motion.slip or not _is_secret_ballot_possible(state, motion):
         return []
     act = make_act("secret_draft", "put-draft", {**put_act.body, "open": False}, **put_act.params)
     act.then.append(matter_act(state, Purpose.SECRET, of=motion.id))
     return [act]
 
 
-def _secret_possible(state: State, motion: Motion) -> bool:
+def _is_secret_ballot_possible(state: State, motion: Motion) -> bool:
     """Whether this motion could be voted in secret, on devices or on paper."""
     try:
         matters.require_in_order(state, Matter(Purpose.BOARD))
     except Unlawful:
         return False
-    on_paper = secret_ballots.paper_possible(state, replace(motion, slip=Slip("question")))
+    on_paper = secret_ballots.is_paper_possible(state, replace(motion, slip=Slip("question")))
     return on_paper or motions.devices_allowed(state, motion.kind, motion.item)
 
 

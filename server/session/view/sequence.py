@@ -13,16 +13,16 @@ from server.session.law.commands import LAWS, allowed_commands
 from server.session.law.context import CommandContext, check_preconditions
 from server.session.law.corrections import previous_item
 from server.session.law.refusal import Unlawful
-from server.session.law.scoring import score_outdated
+from server.session.law.scoring import is_score_outdated
 from server.session.law.secrets import secret_item_of
 from server.session.log.stages import COUNTED
 from server.session.log.state import ItemStage, Motion, State
 from server.session.view.acts import make_act
 from server.session.view.closing_items import (
     is_only_minutes,
+    is_time_to_score,
     minutes_item,
     tasks_to_review,
-    time_to_score,
 )
 from server.session.view.missing_draft import with_resolution_stated
 from server.session.view.models import Act, NextStep
@@ -171,11 +171,11 @@ def _task_review(context: CommandContext) -> Act | None:
 def _scoring_act(context: CommandContext) -> Act | None:
     state = context.state
     score = context.state.work.score
-    if not (time_to_score(state) and allowed_commands(context, ["claim-score"])):
+    if not (is_time_to_score(state) and allowed_commands(context, ["claim-score"])):
         return None
     if state.work.score_agreed and state.minutes_agreed:
         return None
-    if score is None or score_outdated(context):
+    if score is None or is_score_outdated(context):
         return make_act("claim_score" if score is None else "claim_score_again", "claim-score")
     if state.work.score_agreed:
         return None

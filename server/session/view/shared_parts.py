@@ -32,7 +32,7 @@ from server.session.view.telephone import telephones_view
 from voting.electorate import may_vote
 from voting.translatable import join
 
-_NOT_LIVE = PersonConnection(0, "none", False, False)
+_NOT_LIVE = PersonConnection(devices=0, line="none", microphone=False, camera=False)
 _CHAT_SHOWN = 200
 _RECENT_REPORT_AGE = timedelta(seconds=15)
 _DISK_STEP = 100 * 1024 * 1024  # rounded down to this, or every checkpoint would change the view

@@ -23,10 +23,10 @@ from server.session.log.stages import Stage
 from server.session.log.state import State
 from server.session.minutes import course_facts
 from server.session.view.closing_items import (
+    is_time_to_review,
+    is_time_to_score,
     minutes_item,
     tasks_to_review,
-    time_to_review,
-    time_to_score,
 )
 from voting.kinds import least_minutes
 from voting.rules_english import rule_words
@@ -96,7 +96,7 @@ def work_view(state: State) -> WorkShown:
         petitions=[PetitionFacts.from_row(row, text=row.text.raw) for row in facts.petitions],
         score=_translatable(facts.score) if facts.score else None,
         score_revision=score_revision(state),
-        sheet=list(score_sheet(state, state.time, {})) if time_to_score(state) else [],
+        sheet=list(score_sheet(state, state.time, {})) if is_time_to_score(state) else [],
         minutes_item=reading.id if reading else None,
         least_minutes=least_minutes(kind, state.rules),
         counted_from=duration_counted_from(state, state.time),
@@ -118,7 +118,7 @@ def _under_review(state: State) -> list[TaskUnderReview]:
     last = next((step.event for step in here if isinstance(step.event, kinds)), None)
     tasks = [task for task in state.convened.tasks if task.id == getattr(last, "task", None)]
     if not isinstance(last, TaskShown):
-        tasks = tasks_to_review(state)[:1] + tasks if time_to_review(state) else []
+        tasks = tasks_to_review(state)[:1] + tasks if is_time_to_review(state) else []
     people = {member.line.member_id: person for person, member in state.members.items()}
     return [TaskUnderReview(id=task.id, person=people.get(task.member_id)) for task in tasks]
 

@@ -100,7 +100,7 @@ def vote_step(context: CommandContext, motion: Motion, other_acts: list[Act]) ->
     state = context.state
     if motion.slip is None or not motions.devices_allowed(state, motion.kind, motion.item):
         return _opening_step(context, motion, other_acts)
-    if not secret_ballots.paper_possible(state, motion):
+    if not secret_ballots.is_paper_possible(state, motion):
         return _box_step(context, motion, other_acts)
     method = secret_ballots.method_for(state, motion)
     has_remote_voters = any(

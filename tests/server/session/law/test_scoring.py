@@ -8,7 +8,12 @@ import pytest
 
 from server.base.errors import Conflict
 from server.session.law.context import CommandContext
-from server.session.law.scoring import measured_tasks, score_outdated, score_revision, score_sheet
+from server.session.law.scoring import (
+    is_score_outdated,
+    measured_tasks,
+    score_revision,
+    score_sheet,
+)
 from server.session.log.events import ScoreAgreed
 from tests.server.session.law.drafted import logged, offered, suspended
 from tests.server.session.showing import REPORT
@@ -128,7 +133,7 @@ def test_claimed_total_is_agreed_once():
 
 def test_claim_is_outdated_once_the_length_earns_another_point():
     m = at_report()
-    assert not score_outdated(CommandContext(m.state, None, "p01", m.now))
+    assert not is_score_outdated(CommandContext(m.state, None, "p01", m.now))
     m.give("p03", "claim-score", points=zeros(m)).wait(44 * 60)
-    assert not score_outdated(CommandContext(m.state, None, "p01", m.now))
+    assert not is_score_outdated(CommandContext(m.state, None, "p01", m.now))
     assert m.wait(60).refused("p01", "agree-score", total=14).code == "score_changed"
