@@ -80,7 +80,7 @@ def _read_until_invalid(lines: Sequence[bytes], findings: Findings) -> list[Veri
             findings.add("chain.time_reversed", seq=number)
             return log
         field = malformed_field(entry.type, entry.data)
-        if field is not None and not _of_later_law(log[0] if log else entry):
+        if field is not None and not _is_of_later_law(log[0] if log else entry):
             findings.add("chain.malformed", number, seq=number, type=entry.type, field=field)
             return log
         log.append(entry)
@@ -111,7 +111,7 @@ def _altered(raw: bytes, number: int, fault: str, log: Sequence[VerifiedEntry]) 
     return finding("chain.altered", seq=number, why=fault)
 
 
-def _of_later_law(first: VerifiedEntry) -> bool:
+def _is_of_later_law(first: VerifiedEntry) -> bool:
     law = (first.data or {}).get("law")
     return type(law) is int and law > LATEST_LAW
 

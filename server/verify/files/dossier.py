@@ -219,7 +219,7 @@ def _check_contents(
     known_codes = ["".join(code.split()).lower() for code in means.known]
     key = PublicKey.from_text(seal["spki"])
     cell = list(evidence.cell)
-    if _key_replaced(export, key, findings):
+    if _was_key_replaced(export, key, findings):
         cell.append(key)
     elif _check_signing_key(seal, evidence, EXPORT in export.names(), known_codes, findings):
         verdict.sealed_by = seal["record"]["keeper"]
@@ -303,7 +303,7 @@ def _committee_signers(
     return list({key.spki: key for key in keys}.values())
 
 
-def _key_replaced(export: Source, key: PublicKey, findings: Findings) -> bool:
+def _was_key_replaced(export: Source, key: PublicKey, findings: Findings) -> bool:
     """Downgrades a key mismatch to "unchecked" if the cell may have replaced a lost key."""
     key_fault = finding("export.other_key")
     if key_fault not in findings.found:

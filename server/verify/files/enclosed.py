@@ -234,7 +234,7 @@ class EnclosureChecker:
         )
         for receipt in read_json(self.data, RECEIPTS) or ():
             review = receipt["record"]
-            if not _signed_by(self.evidence.committee, receipt):
+            if not _is_signed_by(self.evidence.committee, receipt):
                 self._report_unknown_signer()
             elif (review["session"], review["sha256"]) != (self.log[0].session, digest):
                 self.findings.add("enclosed.other_receipt")
@@ -352,7 +352,7 @@ class EnclosureChecker:
             else None
         )
         has_unknown_key = self._has_unknown_key(signed_json)
-        accepts_seal = has_unknown_key or _signed_by(self.evidence.cell, signed_json)
+        accepts_seal = has_unknown_key or _is_signed_by(self.evidence.cell, signed_json)
         fault = self._record_fault(part, record, accepts_seal)
         if not fault and pdf is not None:
             fault = _pdf_fault(record, pdf, report)
@@ -384,7 +384,7 @@ class EnclosureChecker:
         """Whether the record was signed by an unknown key, as after a cell lost its own."""
         keys = (*self.evidence.cell, *self.evidence.committee)
         is_known_id = any(key.key_id == sealed.get("key_id") for key in keys)
-        return not is_known_id and not _signed_by(keys, sealed)
+        return not is_known_id and not _is_signed_by(keys, sealed)
 
     def _record_fault(self, part: str, record: Mapping[str, Any], sealed: bool) -> str:
         if not sealed or record["purpose"] != "issued-document":
@@ -407,7 +407,7 @@ def _title(record: Mapping[str, Any]) -> str:
     return translatable_title(record["title"])
 
 
-def _signed_by(keys: Iterable[PublicKey], sealed: Mapping[str, Any]) -> bool:
+def _is_signed_by(keys: Iterable[PublicKey], sealed: Mapping[str, Any]) -> bool:
     return any(key.verify(sealed["record"], sealed["signature"]) for key in keys)
 
 

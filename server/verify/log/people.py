@@ -1,5 +1,6 @@
 """The verifier's independent check of attendance and device keys."""
 
+from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
@@ -29,27 +30,34 @@ _FACTORS = {
 
 @dataclass(slots=True)
 class Person:
-    """A member's attendance and device keys after the log entries read so far."""
+    """A member's attendance and device keys after the log entries read so far.
+
+    A check-in makes the member `here`. Losing the connection or call that they attend through
+    makes them `dropped` instead, and its return makes them `here` again. Leaving, removal or a
+    bar makes them `gone`. At most one of these three is true at a time.
+    """
 
     standing: MemberStanding
     name: str
-    connected: bool = False
-    cut_off: datetime | None = None
-    call_lost: int = 0  # the last entry at which their call failed; not by the chair
-    here: bool = False  # checked in, and neither dropped nor gone
+    connected: bool = False  # A browser of theirs is online, whether checked in or not.
+    disconnected_at: datetime | None = None  # When their browser last went offline.
+    call_lost: int = 0  # The last entry at which the system ended their call; 0 if it never did.
+    here: bool = False
     dropped: bool = False
-    in_room: bool = False
-    by_telephone: bool = False  # the last check-in, so that a browser alone does not count
-    attended: bool = False
-    excused: bool = False
-    gone: bool = False  # marked absent, left or removed
-    removed: bool = False
-    was_checked_in: bool = False  # when they left or were removed
-    barred: bool = False  # by what was noted of their standing
-    keys: dict[str, PublicKey] = field(default_factory=dict)
-    revoked: dict[str, int] = field(default_factory=dict)  # seq of the revocation, by key
-    check_ins: dict[str, int] = field(default_factory=dict)  # last counter by key
-    unmarked: "Person | None" = None  # before the secretary entered them in the meeting room
+    gone: bool = False
+    in_room: bool = False  # Their last check-in was in the meeting room, so they cannot drop.
+    by_telephone: bool = False  # Their last check-in was by telephone; a browser does not count.
+    attended: bool = False  # They checked in at some time. Leaving does not reset this.
+    excused: bool = False  # They were last marked absent with a reason.
+    removed: bool = False  # They were removed from the session and have not been readmitted.
+    # They were `here` or `dropped` when they left or were removed. Readmission depends on it.
+    was_checked_in: bool = False
+    barred: bool = False  # They were noted as suspended or prosecuted after the convening.
+    keys: dict[str, PublicKey] = field(default_factory=dict)  # The valid device keys, by key id.
+    revoked: dict[str, int] = field(default_factory=dict)  # The revoking entry's seq, by key id.
+    check_ins: dict[str, int] = field(default_factory=dict)  # The last counter used, by key id.
+    # Their state before the secretary checked them in, kept so that this can be undone.
+    unmarked: "Person | None" = None
 
     def as_attendee(self, rules: RuleSet) -> Attendee:
         barred = self.barred or barred_from_attending(self.standing, rules) is not None
@@ -57,6 +65,7 @@ class Person:
 
     @property
     def needs_call(self) -> bool:
+        """Whether only a telephone call can make the member count as present."""
         return not self.in_room and (self.by_telephone or not self.connected)
 
 
@@ -68,7 +77,7 @@ class AttendanceChecker:
             raise Malformed("a roster that lists somebody twice")
         self.installation = str(first["installation"])
         self.people: dict[str, Person] = Known({row["id"]: _person(row) for row in first["roster"]})
-        self.convened = {name: person.standing for name, person in self.people.items()}
+        self.convened = {person_id: person.standing for person_id, person in self.people.items()}
         self.member_ids = {row["id"]: row["member_id"] for row in first["roster"]}
         self.former: dict[str, Person] = {}  # whom an amendment took off the roster
         self.faults: list[Finding] = []
@@ -80,13 +89,13 @@ class AttendanceChecker:
 
     @property
     def present(self) -> list[str]:
-        return [name for name, person in self.people.items() if person.here]
+        return [person_id for person_id, person in self.people.items() if person.here]
 
     @property
     def excused(self) -> list[str]:
         return [
-            name
-            for name, person in self.people.items()
+            person_id
+            for person_id, person in self.people.items()
             if person.excused and not (person.attended or person.removed)
         ]
 
@@ -94,27 +103,33 @@ class AttendanceChecker:
     def came(self) -> list[str]:
         """The members who checked in and have since been disconnected or removed."""
         return [
-            name
-            for name, person in self.people.items()
+            person_id
+            for person_id, person in self.people.items()
             if person.attended and (person.dropped or person.removed)
         ]
 
     @property
     def callers(self) -> frozenset[str]:
         """The members who are present only through a telephone call."""
-        return frozenset(name for name in self.telephones.counted if self.people[name].needs_call)
+        return frozenset(
+            person_id for person_id in self.telephones.counted if self.people[person_id].needs_call
+        )
 
     def read(self, entry: VerifiedEntry, heads: list[str]) -> None:
         self._read_attendance(entry, heads)
+        self._read_calls(entry)
+
+    def _read_calls(self, entry: VerifiedEntry) -> None:
+        """Updates the attendance of members whose call began or ceased to count at this entry."""
         previous_callers = self.telephones.counted
         if fault := self.telephones.read(entry):
             self._add_fault("check_ins.call_invalid", entry, why=fault)
-        for name in previous_callers ^ self.telephones.counted:
-            person = self.people[name]
-            if name not in previous_callers and person.dropped:
+        for person_id in previous_callers ^ self.telephones.counted:
+            person = self.people[person_id]
+            if person_id not in previous_callers and person.dropped:
                 person.here = True
                 person.dropped = False
-            elif name in previous_callers and person.here and person.needs_call:
+            elif person_id in previous_callers and person.here and person.needs_call:
                 person.here = False
                 person.dropped = True
                 if entry.actor == "system":
@@ -144,7 +159,7 @@ class AttendanceChecker:
                     person.dropped = False
             case "disconnected" if person:
                 person.connected = False
-                person.cut_off = entry.time
+                person.disconnected_at = entry.time
                 is_calling = data["person"] in self.telephones.counted
                 if person.here and not person.in_room and not is_calling:
                     person.here = False
@@ -180,40 +195,41 @@ class AttendanceChecker:
     def _read_amendment(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
         rows = data["roster"]
         roster_ids = {row["id"]: row["member_id"] for row in rows}
-        # Each row must be a different member, and an id must go on meaning the same member.
-        ids = roster_ids | self.member_ids
-        has_no_duplicates = len(roster_ids) == len(rows) and len(set(ids.values())) == len(ids)
-        if not has_no_duplicates or not roster_ids.items() <= ids.items():
+        ids = roster_ids | self.member_ids  # For an id in both, the earlier member is kept.
+        repeats_id = len(roster_ids) < len(rows)
+        gives_member_two_ids = len(set(ids.values())) < len(ids)
+        reassigns_id = any(ids[person_id] != member for person_id, member in roster_ids.items())
+        if repeats_id or gives_member_two_ids or reassigns_id:
             self._add_fault("check_ins.roster_invalid", entry)
-        previous_people = self.former | self.people
         self.member_ids = ids
+        self._replace_roster(rows)
+
+    def _replace_roster(self, rows: Sequence[Mapping[str, Any]]) -> None:
+        """Adopts an amended roster. Anybody who was listed before keeps attendance and keys."""
+        unlisted_people = self.former | self.people
         self.people = Known()
         for row in rows:
+            person_id = row["id"]
             roster_person = _person(row)
-            person = self.people[row["id"]] = previous_people.pop(row["id"], roster_person)
-            noted_standing = person.standing
-            self.convened[row["id"]] = roster_person.standing
+            person = unlisted_people.pop(person_id, roster_person)
             person.name = roster_person.name
-            person.standing = roster_person.standing
-            if person.barred:
-                person.standing = replace(
-                    roster_person.standing,
-                    suspended=noted_standing.suspended,
-                    prosecuted=noted_standing.prosecuted,
-                )
+            person.standing = _amended_standing(person, roster_person.standing)
+            self.people[person_id] = person
+            self.convened[person_id] = roster_person.standing
         self.former = {
-            name: replace(person, connected=False) for name, person in previous_people.items()
+            person_id: replace(person, connected=False)
+            for person_id, person in unlisted_people.items()
         }
 
     def _read_standing(self, person: Person, data: Mapping[str, Any]) -> None:
         person.standing = self.convened[data["person"]]
         person.barred = data["standing"] != "as_convened"
         if person.barred:
-            suspended = data["standing"] == "suspended"
+            is_suspended = data["standing"] == "suspended"
             person.standing = replace(
                 person.standing,
-                suspended=person.standing.suspended or suspended,
-                prosecuted=person.standing.prosecuted or not suspended,
+                suspended=person.standing.suspended or is_suspended,
+                prosecuted=person.standing.prosecuted or not is_suspended,
             )
             person.here = person.dropped = person.connected = False
             person.gone = True
@@ -239,9 +255,10 @@ class AttendanceChecker:
         self, entry: VerifiedEntry, person: Person, data: Mapping[str, Any]
     ) -> None:
         expected_actor = data["person"] if data["by"] == "member" else "system"
-        if entry.actor != expected_actor or person.keys.pop(data["key_id"], None) is None:
+        if entry.actor != expected_actor or data["key_id"] not in person.keys:
             self._add_fault("check_ins.revocation_invalid", entry)
             return
+        del person.keys[data["key_id"]]
         person.revoked[data["key_id"]] = entry.seq
         self.revocations += 1
 
@@ -256,6 +273,9 @@ class AttendanceChecker:
             if fault:
                 self._add_fault("check_ins.invalid", entry, why=fault)
                 return
+            # Remember the counter, so that the same statement is refused if it is replayed.
+            statement = data["statement"]
+            person.check_ins[statement["device"]] = statement["counter"]
             self.signed_check_ins += 1
         person.unmarked = replace(person, unmarked=None) if data["how"] == "secretary" else None
         person.here = person.attended = True
@@ -269,10 +289,11 @@ class AttendanceChecker:
         if previous_state is None or not person.here:
             self._add_fault("check_ins.struck", entry)
             return
-        cut_off = previous_state.dropped and (previous_state.by_telephone or not person.connected)
+        # A member who had dropped out is present again if their browser has reconnected since.
+        is_back_online = person.connected and not previous_state.by_telephone
         person.by_telephone = previous_state.by_telephone
-        person.here = previous_state.dropped and not cut_off
-        person.dropped = cut_off
+        person.here = previous_state.dropped and is_back_online
+        person.dropped = previous_state.dropped and not is_back_online
         person.in_room = previous_state.in_room
         person.attended = previous_state.attended
         person.gone = previous_state.gone
@@ -280,8 +301,8 @@ class AttendanceChecker:
 
     def _check_in_fault(
         self, entry: VerifiedEntry, person: Person, data: Mapping[str, Any], heads: list[str]
-    ) -> str:
-        """Verifies a check-in that a device signed. Returns the fault, or "" if it is valid."""
+    ) -> str | None:
+        """Verifies a check-in that a device signed. Returns the fault, or None if it is valid."""
         statement = data["statement"] or {}
         key = person.keys.get(statement.get("device", ""))
         if statement.get("device") in person.revoked:
@@ -302,8 +323,18 @@ class AttendanceChecker:
             return phrase("check_ins.other_log")
         if statement["counter"] <= person.check_ins.get(key.key_id, 0):
             return phrase("check_ins.replayed")
-        person.check_ins[key.key_id] = statement["counter"]
-        return ""
+        return None
+
+
+def _amended_standing(person: Person, roster_standing: MemberStanding) -> MemberStanding:
+    """Returns the standing from an amended roster, keeping a bar that was noted in the session."""
+    if not person.barred:
+        return roster_standing
+    return replace(
+        roster_standing,
+        suspended=person.standing.suspended,
+        prosecuted=person.standing.prosecuted,
+    )
 
 
 def _person(row: Mapping[str, Any]) -> Person:
@@ -319,20 +350,31 @@ def _person(row: Mapping[str, Any]) -> Person:
     return Person(standing, row["name"])
 
 
+def _may_record_sign_in(
+    log: Sequence[VerifiedEntry], check_in: Mapping[str, Any], first_law: int
+) -> bool:
+    """Whether a check-in may record a way of signing in that exists from `first_law` on.
+
+    Only a check-in that the member made, with a device key or the room's code, may do so.
+    """
+    convening = log[0].data or {}
+    law = convening.get("law", _SSO_LAW)
+    return law >= first_law and check_in["how"] in ("device", "code")
+
+
 def report_single_sign_on(log: Sequence[VerifiedEntry], findings: Findings) -> None:
     """Reports who checked in after single sign-on, and who checked their second factor."""
-    people_by_provider: dict[tuple[str, str], dict[str, None]] = {}
+    # The keys are (issuer, factor). Each inner dict is an ordered set of person ids.
+    people_by_provider = defaultdict[tuple[str, str], dict[str, None]](dict)
     for entry in log:
         data = entry.data or {}
         if entry.type != "checked-in" or (sso := data.get("sso")) is None:
             continue
-        is_allowed = (log[0].data or {}).get("law", _SSO_LAW) >= _SSO_LAW and data["how"] in (
-            "device",
-            "code",
-        )
+        is_allowed = _may_record_sign_in(log, data, first_law=_SSO_LAW)
         if is_allowed and isinstance(sso, dict) and str(sso.get("factor")) in _FACTORS:
             issuer = str(sso.get("issuer"))[:LONGEST_ISSUER]
-            people_by_provider.setdefault((issuer, sso["factor"]), {})[str(data["person"])] = None
+            people = people_by_provider[issuer, sso["factor"]]
+            people[str(data["person"])] = None
         else:
             findings.add("check_ins.sign_in_invalid", entry.seq, seq=entry.seq)
     names = names_of(log) if people_by_provider else {}
@@ -347,15 +389,12 @@ def report_single_sign_on(log: Sequence[VerifiedEntry], findings: Findings) -> N
 
 def report_passkey_alone(log: Sequence[VerifiedEntry], findings: Findings) -> None:
     """Reports who checked in after signing in with a passkey and no password."""
-    people: dict[str, None] = {}
+    people: dict[str, None] = {}  # An ordered set of person ids.
     for entry in log:
         data = entry.data or {}
         if entry.type != "checked-in" or "passkey_alone" not in data:
             continue
-        is_allowed = (log[0].data or {}).get("law", _SSO_LAW) >= _PASSKEY_LAW and data["how"] in (
-            "device",
-            "code",
-        )
+        is_allowed = _may_record_sign_in(log, data, first_law=_PASSKEY_LAW)
         if is_allowed and data["passkey_alone"] is True and "sso" not in data:
             people[str(data["person"])] = None
         else:

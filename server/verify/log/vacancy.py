@@ -79,7 +79,7 @@ class ChairVacancyChecker:
         chair = self.roll.people[self.chair]
         if chair.connected or self.waiting_at is None:
             return None
-        times = [time for time in (chair.cut_off, self.passed_at) if time is not None]
+        times = [time for time in (chair.disconnected_at, self.passed_at) if time is not None]
         return max(times or (self.waiting_at, self.starts_at))
 
     def may_take_chair(self, entry: VerifiedEntry, stage: str) -> bool:
@@ -108,7 +108,9 @@ class ChairVacancyChecker:
             return None
         planned_start = self.starts_at if stage in BEFORE_OPENING else None
         disconnection_times = [
-            person.cut_off for name, person in people.items() if name not in connected_leaders
+            person.disconnected_at
+            for name, person in people.items()
+            if name not in connected_leaders
         ]
         times = [
             absent_since,

@@ -373,7 +373,8 @@ def _disconnected_members(vote: HeldVote, history: History) -> set[str]:
     members = {
         name
         for name, person in people
-        if person.dropped or (person.cut_off and person.cut_off >= vote.opening.time)
+        if person.dropped
+        or (person.disconnected_at and person.disconnected_at >= vote.opening.time)
     }
     members -= vote.callers_kept_out | vote.callers_barred  # their connection did not fail
     members |= {name for name, person in people if person.call_lost > vote.opening.seq}

@@ -199,7 +199,7 @@ def _track_findings(timeline: SessionTimeline, segments: Iterable[Record]) -> It
         overlap_starts = [
             start for (_, end), (start, _) in pairwise(spans) if end - start > OVERLAP
         ]
-        if overlap_starts and _longer_than_it_ran(records):
+        if overlap_starts and _is_longer_than_it_ran(records):
             yield finding(
                 "contradictions.track_too_long",
                 moment_at(overlap_starts[0]),
@@ -212,7 +212,7 @@ def _track_findings(timeline: SessionTimeline, segments: Iterable[Record]) -> It
         yield finding("contradictions.overlaps", count=overlap_count)
 
 
-def _longer_than_it_ran(track: Sequence[Record]) -> bool:
+def _is_longer_than_it_ran(track: Sequence[Record]) -> bool:
     """Whether a track's media is longer than the time spent recording it, a sign of forgery.
 
     A segment's start is an estimate, which delay and the sender's clock move either way. But the

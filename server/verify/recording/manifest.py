@@ -407,9 +407,10 @@ def _check_files(
                 findings.found.append(_altered_file_finding(form, record, log))
                 return
         checked_count += 1
-        attested_files += (
-            record["valid"] if supplement.is_late(record) else record["seq"] < attested_count
-        )
+        if supplement.is_late(record):
+            attested_files += record["valid"]
+        elif record["seq"] < attested_count:
+            attested_files += 1
     if is_destroyed or not missing_names:
         if attested_files or not seen_names:
             findings.add("manifest.files_intact", count=attested_files)

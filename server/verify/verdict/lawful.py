@@ -181,7 +181,8 @@ def _ending_grounds(history: History, rules: RuleSet) -> Iterator[Ground]:
     elif end.type != "closed":
         reason = str((end.data or {}).get("reason", "")).rstrip(". ")
         ending = end.type if history.first("opened") or end.type == "adjourned" else "cancelled"
-        yield ground(f"session.{ending}", end.seq, reason=reason and f": “{reason}”")
+        reason_suffix = f": “{reason}”" if reason else ""
+        yield ground(f"session.{ending}", end.seq, reason=reason_suffix)
     elif (length := working_time(history)) is not None:
         if (end.data or {}).get("leaderless_since"):
             yield ground("session.closed_leaderless", end.seq)

@@ -100,7 +100,7 @@ def _voided_vote_ground(vote: HeldVote, repeat: HeldVote | None) -> Ground:
 
 def _turned_by_other_choices(void: HeldVote, repeat: HeldVote) -> bool:
     """Whether a repeated vote's outcome is due to members changing their earlier choices."""
-    if void.secret or repeat.secret or not _same_question(void, repeat):
+    if void.secret or repeat.secret or not _is_same_question(void, repeat):
         return False
     earlier_ballots = {
         who: cast for who, cast in void.counted.items() if who in repeat.base.members
@@ -117,7 +117,7 @@ def _is_plain(vote: HeldVote) -> bool:
     return not (vote.proposal.get("draft") or vote.proposal.get("matter"))
 
 
-def _same_question(vote: HeldVote, other: HeldVote) -> bool:
+def _is_same_question(vote: HeldVote, other: HeldVote) -> bool:
     if vote.proposal["item"] == other.proposal["item"] and _is_plain(vote) and _is_plain(other):
         return _words(vote) == _words(other)
     return vote.proposal["hash"] == other.proposal["hash"] and _subject(vote) == _subject(other)
@@ -134,7 +134,7 @@ def _repeated_question_grounds(vote: HeldVote, later_votes: Sequence[HeldVote]) 
     if vote.proposal.get("matter"):
         return
     first = {"title": vote.title, "first": _result(vote.result)}
-    if repeat := next((other for other in later_votes if _same_question(vote, other)), None):
+    if repeat := next((other for other in later_votes if _is_same_question(vote, other)), None):
         has_same_outcome = repeat.result["passed"] == vote.result["passed"]
         key = "votes.twice" if has_same_outcome else "votes.twice_reversed"
         yield ground(key, repeat.last.seq, **first, again=_result(repeat.result))
@@ -245,9 +245,8 @@ def _marked_away_ground(history: History, vote: HeldVote, people: list[str]) -> 
         reasons = "; ".join(
             dict.fromkeys(filter(None, (vote.why_gone[person] for person in departed_members)))
         )
-        parts.append(
-            phrase("votes.just_gone", **who(departed_members), reasons=reasons and f": “{reasons}”")
-        )
+        reasons_suffix = f": “{reasons}”" if reasons else ""
+        parts.append(phrase("votes.just_gone", **who(departed_members), reasons=reasons_suffix))
     if connected_members := [person for person in people if person not in departed_members]:
         parts.append(phrase("votes.not_checked_in", **who(connected_members)))
     key = "votes.marked_away" if are_several else "votes.one_marked_away"
