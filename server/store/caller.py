@@ -75,5 +75,13 @@ class Actor:
         self, conn: Connection, action: str, subject: str = "", about: str | None = None
     ) -> None:
         """Writes to the security log. `about` is the account concerned, if it is another one."""
-        entry = self.now, self.account_id, action, subject
-        write_audit(conn, *entry, about=about, address=self.address, command=self.command)
+        write_audit(
+            conn,
+            self.now,
+            self.account_id,
+            action,
+            subject,
+            about=about,
+            address=self.address,
+            command=self.command,
+        )

@@ -49,8 +49,11 @@ def complete_by_provider(
     conn: Connection, sign_in_id: str, factor_at: datetime, now: datetime
 ) -> None:
     """Completes a sign-in with the SSO provider's second factor, without granting step-up."""
-    values = {"factor_at": factor_at, "provider_factor": True, "expires_at": now + IDLE}
-    conn.execute(update(sign_in).where(sign_in.c.id == sign_in_id).values(**values))
+    conn.execute(
+        update(sign_in)
+        .where(sign_in.c.id == sign_in_id)
+        .values(factor_at=factor_at, provider_factor=True, expires_at=now + IDLE)
+    )
 
 
 def touch(conn: Connection, sign_in_id: str, now: datetime) -> None:
@@ -117,8 +120,11 @@ def unlock(conn: Connection, sign_in_id: str, now: datetime) -> bool:
 
 def set_challenge(conn: Connection, sign_in_id: str, challenge: str, until: datetime) -> None:
     """Stores a passkey challenge, replacing an earlier one."""
-    values = {"challenge": challenge, "challenge_until": until}
-    conn.execute(update(sign_in).where(sign_in.c.id == sign_in_id).values(**values))
+    conn.execute(
+        update(sign_in)
+        .where(sign_in.c.id == sign_in_id)
+        .values(challenge=challenge, challenge_until=until)
+    )
 
 
 def consume_challenge(conn: Connection, sign_in_id: str, now: datetime) -> str | None:

@@ -21,10 +21,14 @@ REVIEW = "restore_review"
 PATIENCE = timedelta(minutes=10)
 
 
-def begin(conn: Connection, holders: Iterable[str], now: datetime) -> None:
-    allow_sign_in(conn)
+def begin(conn: Connection, peers_with_revocations: Iterable[str], now: datetime) -> None:
+    """Starts all waits after a restore: for sign-ins, for the review and for roster uploads.
+
+    `peers_with_revocations` are the ids of the peers that can resend access revocations.
+    """
+    _clear_sign_in_wait(conn)  # The restored database may contain the wait of an earlier restore.
     set_review_pending(conn, True, now)  # an earlier release may have made the restore
-    for peer_id in holders:
+    for peer_id in peers_with_revocations:
         key_values.put(conn, AWAITED + peer_id, {}, now)
     for committee in peers.committees(conn):
         key_values.put(conn, ROSTERS_WAIT + committee.id, {}, now)
@@ -41,6 +45,11 @@ def record_answer(conn: Connection, peer_id: str, now: datetime) -> None:
 
 
 def allow_sign_in(conn: Connection) -> None:
+    """Ends the wait for revocations, even if some peers have not answered."""
+    _clear_sign_in_wait(conn)
+
+
+def _clear_sign_in_wait(conn: Connection) -> None:
     key_values.forget(conn, FIRST_ANSWER)
     for peer_id in key_values.with_prefix(conn, AWAITED):
         key_values.forget(conn, AWAITED + peer_id)
@@ -48,11 +57,19 @@ def allow_sign_in(conn: Connection) -> None:
 
 def sign_in_waits(conn: Connection, now: datetime) -> bool:
     """Whether sign-in is blocked after a restore, until peers resend lost access revocations."""
-    if not (silent := key_values.with_prefix(conn, AWAITED)):
+    silent_peer_ids = key_values.with_prefix(conn, AWAITED)
+    if not silent_peer_ids or _has_patience_run_out(conn, now):
         return False
-    if (first := key_values.get(conn, FIRST_ANSWER)) and now - first[1] >= PATIENCE:
+    return any(peer.confirmed_at and peer.id in silent_peer_ids for peer in peers.peers(conn))
+
+
+def _has_patience_run_out(conn: Connection, now: datetime) -> bool:
+    """Whether `PATIENCE` has passed since the first answer. It never runs out without an answer."""
+    first_answer = key_values.get(conn, FIRST_ANSWER)
+    if first_answer is None:
         return False
-    return any(peer.confirmed_at and peer.id in silent for peer in peers.peers(conn))
+    _, answered_at = first_answer
+    return now - answered_at >= PATIENCE
 
 
 def require_sign_in_allowed(conn: Connection, now: datetime) -> None:
