@@ -109,9 +109,13 @@ class AppClient:
         quality was last reduced. With `wait`, an idle application answers only when a session
         begins, or after some seconds (long polling).
         """
-        query = {"recorder": self._name} | ({"problem": problem} if problem else {})
-        query |= {} if overloaded is None else {"overloaded": str(overloaded)}
-        query |= {"wait": "1"} if wait else {}
+        query = {"recorder": self._name}
+        if problem:
+            query["problem"] = problem
+        if overloaded is not None:
+            query["overloaded"] = str(overloaded)
+        if wait:
+            query["wait"] = "1"
         timeout = aiohttp.ClientTimeout(total=LONG_POLL_TIMEOUT if wait else TIMEOUT)
         try:
             body = await self._request("GET", "/api/recorder/jobs", params=query, timeout=timeout)

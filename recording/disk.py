@@ -149,7 +149,7 @@ class SessionDisk:
                 recipient=self._recipient,
                 format=1,
             )
-            return Resumed(0, 0, {}, 0)
+            return Resumed(last_ms=0, started_ms=0, next_index={}, gaps=0)
         records, self._chain = manifest.read(self.directory)
         with path.open("r+b") as file:
             file.truncate(file.read().rfind(b"\n") + 1)

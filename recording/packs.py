@@ -178,5 +178,9 @@ def scan(path: Path, file: BinaryIO) -> Iterator[tuple[str, Member]]:
             at = start + size
         else:
             signature_offset = block.find(_SIGNATURE, 1)
-            at += signature_offset if signature_offset > 0 else len(block) - len(_SIGNATURE)
+            if signature_offset > 0:
+                at += signature_offset
+            else:
+                # The next block overlaps this one, in case a signature straddles the two.
+                at += len(block) - len(_SIGNATURE)
         file.seek(at)

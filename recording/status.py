@@ -8,9 +8,11 @@ State = Literal["recording", "waiting", "stopped"]
 
 @dataclass(frozen=True, slots=True)
 class TrackStatus:
-    """A published track; `last_written_ms` is the capture time of its newest media that is on disk
-    and decodable, 0 if there is none. `fresh` says that this time is recent and the track is not
-    muted; a muted screen share is merely static and can be fresh."""
+    """The recording status of a published track.
+
+    `last_written_ms` is the capture time of its newest media that is on disk and decodable, or 0
+    if there is none. `fresh` is the result of `is_fresh`. `muted` is what the client reports.
+    """
 
     track_sid: str
     participant: str
@@ -59,10 +61,26 @@ class RecorderStatus:
 
 
 def is_fresh(last_written_ms: int, muted: bool, now_ms: int, confirm_seconds: int) -> bool:
-    """Returns whether a track is unmuted and was written within `confirm_seconds`."""
+    """Returns whether a track is unmuted and was written within `confirm_seconds`.
+
+    The caller passes `muted=False` for every screen share, because clients report a static
+    screen as muted although it is still visible.
+    """
     return not muted and now_ms - last_written_ms <= 1000 * confirm_seconds
 
 
 def not_recording(session_id: str, problem: str, now_ms: int) -> RecorderStatus:
     """Returns the status of a session whose recording could not be started."""
-    return RecorderStatus(session_id, 0, "", (), (), 0, 0, 0, "waiting", problem, now_ms)
+    return RecorderStatus(
+        session_id=session_id,
+        seq=0,
+        head="",
+        tracks=(),
+        gaps=(),
+        segments=0,
+        bytes=0,
+        disk_free=0,
+        state="waiting",
+        problem=problem,
+        time_ms=now_ms,
+    )

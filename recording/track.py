@@ -432,7 +432,7 @@ class TrackRecorder:
         else:
             recent = [segment.last]
             if segment.previous_ticks is not None:
-                recent.insert(0, Unit(segment.previous_ticks, 0, False, b""))
+                recent.insert(0, Unit(segment.previous_ticks, arrival_ns=0, key=False, data=b""))
             last_ticks = last_unit_ticks(segment.head, recent)
             if self.track.source == "screen_share":
                 stood = self._covered_ns - self._clock.utc_ns(segment.last.ticks)

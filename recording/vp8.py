@@ -26,7 +26,7 @@ class FrameHeader:
     height: int
 
 
-FOLLOWING = FrameHeader(False, 0, 0)
+FOLLOWING = FrameHeader(key=False, width=0, height=0)
 
 
 @dataclass(slots=True)
@@ -54,7 +54,8 @@ def descriptor(payload: bytes) -> tuple[int, bool] | None:
         if extension & 0x80:  # I: a picture id follows, of two bytes if its top bit is set
             if len(payload) < 3:
                 return None
-            length += 2 if payload[2] & 0x80 else 1
+            picture_id_length = 2 if payload[2] & 0x80 else 1
+            length += picture_id_length
         if extension & 0x40:  # L: a TL0PICIDX byte follows
             length += 1
         if extension & 0x30:  # T or K: a byte with the layer and key index follows
