@@ -46,8 +46,8 @@ class CompactAudio:
         self.thin = limit is not None and limit < (WIDE if self.thin else THIN)
         if not self.on:
             return
-        room = MAX_VOICES if limit is None else int(limit // VOICE_RATE)
-        self.loudest.limit = max(1, min(MAX_VOICES, room))
+        voice_capacity = MAX_VOICES if limit is None else int(limit // VOICE_RATE)
+        self.loudest.limit = max(1, min(MAX_VOICES, voice_capacity))
         if loss > red.LOSSY:
             self._lost_at = now
         self.duration = SHORT if now - self._lost_at < LOSS_MEMORY else LONG
@@ -62,12 +62,12 @@ class CompactStream:
     """
 
     def __init__(self, source: UpTrack, link: CompactAudio, redundant: bool) -> None:
-        self.layer = Layer(source, "", 0)
+        self.layer = Layer(source, rid="", index=0)
         self.redundant = redundant
         self._source = source
         self._link = link
         self.voice = Voice()
-        self._held: deque[tuple[float, Packet]] = deque(maxlen=MAX_HELD)
+        self._backlog: deque[tuple[float, Packet]] = deque(maxlen=MAX_HELD)
         self._frames: list[Packet] = []
         self._added_at = 0.0
         self._previous: Packet | None = None
@@ -80,26 +80,30 @@ class CompactStream:
         """This stream's bitrate on the link, in bit/s; 0 unless its voice is selected."""
         if self.voice not in self._link.loudest:
             return 0.0
-        payload = self._source.layers[0].bitrate * (2 if self.redundant else 1)
-        return payload + min(payload, (HEAD + OVERHEAD) * 8 / self._link.duration)
+        copies_per_frame = 2 if self.redundant else 1
+        payload_rate = self._source.layers[0].bitrate * copies_per_frame
+        header_rate = (HEAD + OVERHEAD) * 8 / self._link.duration
+        # `header_rate` assumes that packets are sent without a pause. It is capped at the payload
+        # rate, so that a source that sends little or nothing is not charged for all those headers.
+        return payload_rate + min(payload_rate, header_rate)
 
     def receive(self, packet: Packet, now: float) -> None:
         if packet.ssrc != self.layer.ssrc:
             self._flush(now)
-            self._held.clear()
+            self._backlog.clear()
             self._previous = None
             self.layer.reset(packet.ssrc)
         self.voice.add(self._level(packet), now)
-        held = self._held
+        backlog = self._backlog
         oldest = self.voice.needed_from(now)
-        while held and held[0][0] < oldest:
-            held.popleft()
-        held.append((now, packet))
+        while backlog and backlog[0][0] < oldest:
+            backlog.popleft()
+        backlog.append((now, packet))
         if not self._link.loudest.admits(self.voice, now):
             self._flush(now)
             return
-        while held:
-            self._add(held.popleft()[1], now)
+        while backlog:
+            self._add(backlog.popleft()[1], now)
 
     def on_sender_report(self, report: rtcp.SenderReport, now: float) -> None:
         if self.layer.alive(now):
@@ -117,9 +121,9 @@ class CompactStream:
 
     def _level(self, packet: Packet) -> int:
         """Returns a packet's audio level; if none is stated, anything but DTX counts as speech."""
-        stated = packet.extensions.get(self._source.extension_ids.get(rtp.AUDIO_LEVEL, 0))
-        if stated:
-            return stated[0] & 0x7F
+        level_extension = packet.extensions.get(self._source.extension_ids.get(rtp.AUDIO_LEVEL, 0))
+        if level_extension:
+            return level_extension[0] & 0x7F
         return SPEECH if len(packet.payload) > opus.DTX_SIZE else rtp.SILENT
 
     def _add(self, packet: Packet, now: float) -> None:
@@ -127,8 +131,10 @@ class CompactStream:
             self._flush(now)
         self._frames.append(packet)
         self._added_at = now
-        with_next = (len(self._frames) + 1) * opus.frame_samples(packet.payload)
-        if not opus.joinable(packet.payload) or with_next > round(self._link.duration * opus.RATE):
+        samples_with_next_frame = (len(self._frames) + 1) * opus.frame_samples(packet.payload)
+        if not opus.joinable(packet.payload) or samples_with_next_frame > round(
+            self._link.duration * opus.RATE
+        ):
             self._flush(now)
 
     def _continues(self, packet: Packet) -> bool:
@@ -136,20 +142,25 @@ class CompactStream:
         return follows(self._frames[-1], packet) and size <= MAX_JOINED
 
     def _flush(self, now: float) -> None:
+        """Joins the collected frames into one packet, and forwards it."""
         frames = self._frames
         self._frames = []
         if not frames or self._source.muted:
             return
-        self._seq = self._seq + 1 & 0xFFFF
+        self._seq = (self._seq + 1) & 0xFFFF
         payload = opus.join([frame.payload for frame in frames])
         packet = replace(frames[0], seq=self._seq, payload=payload)
         previous = self._previous
         self._previous = packet
         if self.redundant and self._source.red is not None:
-            block = None
-            if previous is not None and len(previous.payload) + len(payload) <= red.MAX_SIZE:
-                block = red.Block(
-                    packet.timestamp - previous.timestamp & 0xFFFFFFFF, previous.payload
-                )
-            packet = replace(packet, payload=red.pack(self._source.red.inner, payload, block))
+            packet = _as_red_packet(packet, previous, self._source.red.inner)
         self.layer.receive(packet, now)
+
+
+def _as_red_packet(packet: Packet, previous: Packet | None, opus_payload_type: int) -> Packet:
+    """Wraps a packet in RED, with a copy of the previous packet's payload if both fit."""
+    block = None
+    if previous is not None and len(previous.payload) + len(packet.payload) <= red.MAX_SIZE:
+        timestamp_offset = (packet.timestamp - previous.timestamp) & 0xFFFFFFFF
+        block = red.Block(timestamp_offset, previous.payload)
+    return replace(packet, payload=red.pack(opus_payload_type, packet.payload, block))

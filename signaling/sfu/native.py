@@ -13,16 +13,20 @@ from weakref import WeakValueDictionary
 from signaling.sfu import openssl, packet_errors, srtp_encrypt, stun
 from signaling.wire.rtp import Packet
 
-Plain = Callable[[bytes, float], None]
+PacketHandler = Callable[[bytes, float], None]  # takes a decrypted packet and the current time
 
 
 class KnownStream(NamedTuple):
-    """An incoming RTP stream with its C forwarder; redundant audio (RED) has a second one."""
+    """An incoming RTP stream with the objects that forward it in C.
+
+    Redundant audio (RED) goes to `red_fanout` unchanged, and to `fanout` without its redundant
+    blocks. Both are `NativeFanout` objects, whose module imports this one.
+    """
 
     ssrc: int
     payload_type: int
     fanout: Any
-    whole: Any = None
+    red_fanout: Any = None
 
 
 class NativeMedia:
@@ -37,9 +41,10 @@ class NativeMedia:
         self.transports: WeakValueDictionary[int, NativeTransport] = WeakValueDictionary()
         self.batching = False
         self.deltas = self.ffi.new("uint8_t[]", self.lib.ARRIVALS)
-        self._next = 0
+        self._last_transport_id = 0
+        # The C functions write their results to these three.
         self._item = self.ffi.new("item_t *")
-        self._count = self.ffi.new("int *")
+        self._transport_id = self.ffi.new("int *")
         self._data = self.ffi.new("uint8_t **")
 
     def use_srtp(self, protect: int, unprotect: int, unprotect_rtcp: int) -> None:
@@ -52,10 +57,11 @@ class NativeMedia:
         """The number of datagrams sent so far."""
         return int(self.lib.media_sent(self.handle))
 
-    def number(self, transport: NativeTransport) -> int:
-        self._next += 1
-        self.transports[self._next] = transport
-        return self._next
+    def register(self, transport: NativeTransport) -> int:
+        """Registers a transport, and returns the id by which the C code refers to it."""
+        self._last_transport_id += 1
+        self.transports[self._last_transport_id] = transport
+        return self._last_transport_id
 
     def __enter__(self) -> None:
         """Begins a batch, whose packets are sent together when it ends."""
@@ -65,7 +71,7 @@ class NativeMedia:
         self.batching = False
         self.flush()
 
-    def settle(self) -> None:
+    def flush_unless_batching(self) -> None:
         """Sends what is queued, unless a batch is in progress."""
         if not self.batching:
             self.flush()
@@ -73,22 +79,23 @@ class NativeMedia:
     def flush(self) -> None:
         """Sends the queued packets; those without a UDP route go to a Python callback."""
         while self.lib.media_flush(self.handle):
-            pending = list(self._handed())
+            pending = list(self._packets_for_python())
             self.lib.media_handed_clear(self.handle)
             for transport, data in pending:
                 if transport is not None:
                     try:
-                        transport.hand(data)
+                        transport.send_protected(data)
                     except Exception as error:
                         packet_errors.report(error)
 
-    def _handed(self) -> Iterator[tuple[NativeTransport | None, bytes]]:
+    def _packets_for_python(self) -> Iterator[tuple[NativeTransport | None, bytes]]:
+        """Yields the packets that C cannot send, each with its transport if that still exists."""
         index = 0
         while True:
-            size = self.lib.media_handed(self.handle, index, self._count, self._data)
+            size = self.lib.media_handed(self.handle, index, self._transport_id, self._data)
             if size < 0:
                 return
-            transport = self.transports.get(self._count[0])
+            transport = self.transports.get(self._transport_id[0])
             yield transport, bytes(self.ffi.buffer(self._data[0], size))
             index += 1
 
@@ -113,38 +120,39 @@ class NativeMedia:
             len(payload),
             now,
         )
-        self.settle()
+        self.flush_unless_batching()
 
     def ingest(self, transport: NativeTransport, data: bytes, now: float) -> None:
         item = self._item
         if self.lib.media_ingest(self.handle, transport.state, data, len(data), now, item):
-            transport.take(item, bytes(self.ffi.buffer(item.data, item.size)), now)
-        self.settle()
+            transport.dispatch_incoming(item, bytes(self.ffi.buffer(item.data, item.size)), now)
+        self.flush_unless_batching()
 
 
 class NativeTransport:
     """One client's transport: calling it sends one packet made by Python.
 
-    `hand` sends what C cannot, already protected; `on_rtp` and `on_rtcp` get plain text. Until
-    `open` it takes and sends nothing. A plain one has no encryption and is for tests.
+    `send_protected` sends the packets that the C code has encrypted but cannot send itself.
+    `on_rtp` and `on_rtcp` receive decrypted packets. The transport neither receives nor sends
+    until `open` is called, except that an `unencrypted` one, as tests use, is open at once.
     """
 
     def __init__(
         self,
         media: NativeMedia,
         send: Callable[[bytes], None],
-        hand: Callable[[bytes], None],
-        plain: bool = False,
+        send_protected: Callable[[bytes], None],
+        unencrypted: bool = False,
     ) -> None:
         self.media = media
         self.send = send
-        self.hand = hand
+        self.send_protected = send_protected
         self.state = media.ffi.new("transport_t *")
-        self.state.id = media.number(self)
-        self.state.plain = self.state.open = int(plain)
+        self.state.id = media.register(self)
+        self.state.plain = self.state.open = int(unencrypted)
         self.state.socket = -1
-        self.on_rtp: Plain = lambda data, now: None
-        self.on_rtcp: Plain = lambda data, now: None
+        self.on_rtp: PacketHandler = lambda data, now: None
+        self.on_rtcp: PacketHandler = lambda data, now: None
         self.waited = 0.0  # seconds that the packet given to `on_rtp` lay in the kernel
         self.feedback: object = None  # what `state.stable` points into
         self._cipher: object = None  # what `state.cipher` points into
@@ -171,8 +179,8 @@ class NativeTransport:
 
     def open_feed(self, room: int) -> None:
         """Begins to collect a recorder's packets for `take_feed`, up to `room` bytes."""
-        untouched = self.media.ffi.new_allocator(should_clear_after_alloc=False)
-        self.state.feed = self._feed = untouched("uint8_t[]", room)
+        allocate_uncleared = self.media.ffi.new_allocator(should_clear_after_alloc=False)
+        self.state.feed = self._feed = allocate_uncleared("uint8_t[]", room)
         self.state.feed_room = room
         self.state.open = self.state.records = 1
 
@@ -224,33 +232,38 @@ class NativeTransport:
         check = stun.parse(self.media.ffi.buffer(consent.request, consent.request_size)[:])
         return None if check is None else (check, consent.heard)
 
-    def take(self, item: Any, data: bytes, now: float) -> None:
+    def dispatch_incoming(self, item: Any, data: bytes, now: float) -> None:
+        """Passes a packet that the C code left to Python on to `on_rtcp` or `on_rtp`."""
         if item.kind == self.media.lib.RTCP:
             self.on_rtcp(data, now)
         else:
             self.waited = item.waited
             self.on_rtp(data, now)
 
-    def expect(self, streams: list[KnownStream], transport_cc: int, level: int) -> None:
-        """Registers the incoming streams that the C code may forward without Python."""
+    def expect(self, streams: list[KnownStream], transport_cc_id: int, audio_level_id: int) -> None:
+        """Registers the incoming streams that the C code may forward without Python.
+
+        The two ids are those of the RTP header extensions that carry the transport-wide sequence
+        number and the audio level.
+        """
         self._expected = streams
         self.state.stream_count = 0
         self._streams = self.media.ffi.new("stream_t[]", len(streams) or 1)
-        for index, (ssrc, payload_type, fanout, whole) in enumerate(streams):
+        for index, (ssrc, payload_type, fanout, red_fanout) in enumerate(streams):
             stream = self._streams[index]
             stream.ssrc = ssrc
             stream.payload_type = payload_type
             stream.fanout = fanout.state
-            if whole is not None:
-                stream.whole = whole.state
+            if red_fanout is not None:
+                stream.whole = red_fanout.state
         self.state.streams = self._streams
         self.state.stream_count = len(streams)
-        self.state.transport_cc = transport_cc & 0xFF
-        self.state.level = level & 0xFF
+        self.state.transport_cc = transport_cc_id & 0xFF
+        self.state.level = audio_level_id & 0xFF
 
-    def is_steady(self, silent: float, now: float) -> bool:
-        """Whether no stream has started, paused for `silent` seconds, or is needed by Python."""
-        return bool(self.media.lib.streams_steady(self.state, silent, now))
+    def is_steady(self, pause_seconds: float, now: float) -> bool:
+        """Whether no stream has started, paused for `pause_seconds`, or is needed by Python."""
+        return bool(self.media.lib.streams_steady(self.state, pause_seconds, now))
 
     def take_run(self, first: int) -> tuple[int, bytes] | None:
         """Takes the packet arrival times noted in C, as (reference time, deltas).
@@ -314,10 +327,10 @@ class NativePort:
                 if item.kind == self._lib.DATAGRAM:
                     datagram(data, self._ffi.buffer(item.address, item.address_size)[:])
                 elif (transport := media.transports.get(item.transport)) is not None:
-                    transport.take(item, data, now)
+                    transport.dispatch_incoming(item, data, now)
             except Exception as error:
                 packet_errors.report(error)
-        media.settle()
+        media.flush_unless_batching()
         return int(self._count[0])
 
 

@@ -69,7 +69,7 @@ class NativeFanout:
     def release(self, now: float) -> None:
         if self.state.held:
             self._lib.media_release(self._media.handle, self.state, now)
-            self._media.settle()
+            self._media.flush_unless_batching()
 
     def take_levels(self) -> list[int]:
         """Returns the audio levels that the C code has collected since the last call."""
@@ -134,7 +134,11 @@ class NativeOutlet:
         self._fanouts: list[NativeFanout] = []
         ffi = media.ffi
         # Anything but a transport of ours takes plain packets.
-        to = send if isinstance(send, NativeTransport) else NativeTransport(media, send, send, True)
+        to = (
+            send
+            if isinstance(send, NativeTransport)
+            else NativeTransport(media, send, send, unencrypted=True)
+        )
         self._to = to
         self._ring = ffi.new("sent_t[]", size)
         self._log = shared(ffi, log)
@@ -200,7 +204,7 @@ class NativeOutlet:
 
     def pad(self, now: float) -> bool:
         sent = self._lib.media_pad(self._media.handle, self.state, now)
-        self._media.settle()
+        self._media.flush_unless_batching()
         return bool(sent)
 
     def number(self, wire: int) -> int | None:
@@ -212,5 +216,5 @@ class NativeOutlet:
 
     def resend(self, wire: int, now: float) -> int | None:
         number = self._lib.media_resend(self._media.handle, self.state, wire, now)
-        self._media.settle()
+        self._media.flush_unless_batching()
         return int(number) if number >= -1 else None

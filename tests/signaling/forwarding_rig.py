@@ -114,7 +114,7 @@ class Engine:
         media = media_path.media()
         if path == "ingest":
             assert media is not None
-            self.native = NativeTransport(media, self._never, self._never, plain=True)
+            self.native = NativeTransport(media, self._never, self._never, unencrypted=True)
         self.uplink = Uplink(7, self.feedback.append, self.native)
         if self.native is not None:
             self.native.on_rtp = self.uplink.on_rtp

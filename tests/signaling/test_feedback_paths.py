@@ -133,7 +133,7 @@ def test_native_feedback_saves_python_work_and_detects_congestion_equally(monkey
 @pytest.mark.usefixtures("native_library", "setting_kept")
 def test_native_rtcp_filter_never_withholds_requests_or_loss_reports() -> None:
     chance, seen = random.Random(4), []
-    transport = NativeTransport(media_path.media(), seen.append, seen.append, plain=True)
+    transport = NativeTransport(media_path.media(), seen.append, seen.append, unencrypted=True)
     transport.on_rtcp = lambda data, now: seen.append(data)
     media_path.feedback(_log(chance, 1 << 16, 500), transport).gather(1.0, None)
     well, lossy = (

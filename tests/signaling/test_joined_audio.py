@@ -44,7 +44,7 @@ class Room:
 
     def __init__(self, level: int) -> None:
         media = media_path.media()
-        self.native = media and NativeTransport(media, print, print, plain=True)
+        self.native = media and NativeTransport(media, print, print, unencrypted=True)
         self.uplink = Uplink(1, lambda _: None, self.native)
         if self.native:
             self.native.on_rtp = self.uplink.on_rtp

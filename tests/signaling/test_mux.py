@@ -64,7 +64,7 @@ def media_of(agent: IceLite) -> list[bytes]:
     agent.on_media = lambda data, now: got.append(data)
     media = media_path.media()
     if media is not None:
-        agent.native = NativeTransport(media, got.append, got.append, plain=True)
+        agent.native = NativeTransport(media, got.append, got.append, unencrypted=True)
         agent.native.on_rtp = agent.on_media
     return got
 

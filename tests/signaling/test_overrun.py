@@ -21,7 +21,7 @@ STALE = 0.25  # seconds, by the kernel's clock
 
 @pytest.fixture
 def client(native_library: None, setting_kept: None) -> NativeTransport:
-    return NativeTransport(media_path.media(), pytest.fail, pytest.fail, plain=True)
+    return NativeTransport(media_path.media(), pytest.fail, pytest.fail, unencrypted=True)
 
 
 def read_late(client: NativeTransport, *datagrams: bytes) -> int:
@@ -46,7 +46,7 @@ def test_nearly_full_receive_buffer_drops_old_audio_except_for_recorder(client, 
     uplink.configure([Source("0", track, 96, None, [7])], {})
     heard, recorded = [], []
     for got in (heard, recorded):
-        taker = NativeTransport(client.media, pytest.fail, got.append, plain=True)
+        taker = NativeTransport(client.media, pytest.fail, got.append, unencrypted=True)
         taker.state.records = got is recorded
         down = DownTrack(track, 8, taker, SendHistory())
         down.bind(96, {})

@@ -100,7 +100,7 @@ def test_decode_returns_none_for_truncated_feedback(seed: int, cut: int) -> None
 
 def test_native_and_python_arrival_feedback_agree(native_library, setting_kept) -> None:
     chance, python_arrivals, sent = random.Random(3), Arrivals(), []
-    client = NativeTransport(media_path.media(), pytest.fail, pytest.fail, plain=True)
+    client = NativeTransport(media_path.media(), pytest.fail, pytest.fail, unencrypted=True)
     track, uplink = UpTrack("TR_1", "audio", "opus", "", 48000, []), Uplink(1, sent.append, client)
     client.on_rtp = uplink.on_rtp
     uplink.configure([Source("0", track, 96, None, [7])], {rtp.TRANSPORT_CC: 3})
