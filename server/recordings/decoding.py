@@ -12,41 +12,81 @@ from server.base.confined.frames import pack, unpack
 from server.base.confined.runner import MB, Job, Limits, decode_blocking
 
 LIMITS = Limits(memory=2048 * MB)  # for a few segments, however long the recording is
+BYTES_PER_SAMPLE = 2
 
 
 def samples_of_each(files: Sequence[bytes]) -> list[bytes | None]:
     """Decodes audio files to mono 16-bit samples, with None for each undecodable file."""
     try:
-        return [None if len(sound) % 2 else sound for sound in _run("samples", files, len(files))]
+        return _decode_samples(files)
     except BadSegment:
-        return [None] if len(files) == 1 else [samples_of_each([file])[0] for file in files]
+        if len(files) == 1:
+            return [None]
+    # One bad file fails the whole batch, so each file is decoded alone to keep the good ones.
+    return [_samples_or_none(file) for file in files]
+
+
+def _samples_or_none(file: bytes) -> bytes | None:
+    try:
+        return _decode_samples([file])[0]
+    except BadSegment:
+        return None
+
+
+def _decode_samples(files: Sequence[bytes]) -> list[bytes | None]:
+    """Decodes the files in one subprocess.
+
+    A result with an odd number of bytes cannot be 16-bit samples, so it counts as a failure.
+    """
+    results = _run("samples", files, result_count=len(files))
+    return [samples if len(samples) % BYTES_PER_SAMPLE == 0 else None for samples in results]
 
 
 def excerpt(segments: Sequence[tuple[int, bytes]], from_ms: int, to_ms: int) -> bytes:
     """Returns a WAV excerpt of a time range, from (start time, segment) pairs."""
     starts = [start for start, _ in segments]
     files = [file for _, file in segments]
-    return _run("excerpt", files, 1, starts=starts, from_ms=from_ms, to_ms=to_ms)[0]
+    return _run("excerpt", files, result_count=1, starts=starts, from_ms=from_ms, to_ms=to_ms)[0]
 
 
 def thumbnail(file: bytes, seek: float) -> bytes:
     """Returns a JPEG of a video segment's frame at `seek` seconds."""
-    return _run("thumbnail", [file], 1, seek=seek)[0]
+    return _run("thumbnail", [file], result_count=1, seek=seek)[0]
 
 
-def check_late_piece(file: bytes, form: str, duration_ms: int) -> None:
-    _run("late_check", [file], 1, form=form, duration_ms=duration_ms)
+def check_late_piece(file: bytes, container_format: str, duration_ms: int) -> None:
+    """Raises BadSegment unless an audio clip uploaded late has the stated format and length.
+
+    `container_format` is one of the upload formats in `recording.audio.DECODERS`, such as "ogg".
+    """
+    _run("late_check", [file], result_count=1, form=container_format, duration_ms=duration_ms)
 
 
 def late_piece_as_webm(
-    file: bytes, form: str, duration_ms: int, silenced: Sequence[tuple[int, int]]
+    file: bytes,
+    container_format: str,
+    duration_ms: int,
+    silenced_spans_ms: Sequence[tuple[int, int]],
 ) -> bytes:
-    return _run("late_webm", [file], 1, form=form, duration_ms=duration_ms, silenced=silenced)[0]
+    """Converts an audio clip uploaded late to WebM, and mutes the given spans.
+
+    Each span is a (start, end) pair in milliseconds from the beginning of the clip.
+    """
+    results = _run(
+        "late_webm",
+        [file],
+        result_count=1,
+        form=container_format,
+        duration_ms=duration_ms,
+        silenced=silenced_spans_ms,
+    )
+    return results[0]
 
 
-def _run(task: str, files: Sequence[bytes], expected: int, **params: object) -> list[bytes]:
+def _run(task: str, files: Sequence[bytes], result_count: int, **params: object) -> list[bytes]:
+    """Runs a task of `decoding_subprocess`, which must return `result_count` results."""
     command = ["server.recordings.decoding_subprocess", task, json.dumps(params)]
     results = unpack(decode_blocking(Job(command, LIMITS, pack(files), background=False)))
-    if len(results) != expected:
+    if len(results) != result_count:
         raise BadSegment(f"not decoded: {task}")
     return results
