@@ -34,7 +34,7 @@ from server.http.problems import problem_response
 from server.http.rate_limits import ANONYMOUS_RATE, WAITING_RATE, require_capacity
 from server.http.route_index import RouteIndex
 from server.http.routing import PEERS, Route, Who
-from server.http.security_events import concerns, log_refusal
+from server.http.security_events import log_refusal, set_logged_account
 from server.http.services import Services
 from server.store.caller import Principal
 from signaling.shared.metrics_auth import may_scrape
@@ -103,7 +103,7 @@ class HttpEndpoint:
             services.probes.peers_seen[principal.peer_id] = now
         check_origin(services.config, services.keys, route, request, principal)
         if route.who is not Who.ANYONE:
-            concerns(request, principal.account_id)
+            set_logged_account(request, principal.account_id)
         self._require_rate(request, principal)
         sender = principal.sign_in_id or principal.peer_id
         with ExitStack() as stack:
@@ -164,7 +164,7 @@ class SocketEndpoint:
         try:
             principal = await authenticate(services, socket, now)
             check_origin(services.config, services.keys, route, socket, principal)
-            concerns(socket, principal.account_id)
+            set_logged_account(socket, principal.account_id)
             if sign_in_id := principal.sign_in_id:
                 services.rate_limiter.require(sign_in_id, route.rate)
                 services.revocations.require_capacity(sign_in_id)

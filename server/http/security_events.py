@@ -47,7 +47,7 @@ _ACCOUNT = "chibo.account"
 log = structlog.get_logger()
 
 
-def concerns(request: HTTPConnection, account_id: str | None) -> None:
+def set_logged_account(request: HTTPConnection, account_id: str | None) -> None:
     """Names the existing account, if any, that a refusal of this request is logged about."""
     request.scope[_ACCOUNT] = account_id
 

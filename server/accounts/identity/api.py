@@ -18,7 +18,7 @@ from server.accounts.identity.factor_steps import (
     account_of,
     complete_sign_in,
     complete_step_up,
-    require_may_add_factor,
+    require_may_change_factors,
     throttle_keys,
 )
 from server.accounts.identity.installation import countersigner_of, describe_installation
@@ -34,7 +34,7 @@ from server.base.user_text import one_line
 from server.http.authorise import require_step_up
 from server.http.call import Call
 from server.http.client_addresses import client_address
-from server.http.security_events import concerns
+from server.http.security_events import set_logged_account
 from server.store.accounts import accounts, people, rulings, sign_ins
 from server.store.database import Connection
 
@@ -45,18 +45,21 @@ async def installation(call: Call) -> models.Installation:
     """Describes this installation, with the committee of `?session=` or of the caller's cell."""
     session_id = call.request.query_params.get("session", "")
     is_id = session_id.isascii() and session_id.isalnum()
-    arguments = call.actor.today, call.principal.cell_id, session_id if is_id else ""
-    witness = await call.services.database.read(countersigner_of, *arguments)
+    if not is_id:
+        session_id = ""
+    committee = await call.services.database.read(
+        countersigner_of, call.actor.today, call.principal.cell_id, session_id
+    )
     allows_passkey_alone = await call.services.database.read(
         rulings.is_allowed_anywhere, sign_in.PASSKEY_ALONE
     )
-    description = describe_installation(call.services, witness, allows_passkey_alone)
+    description = describe_installation(call.services, committee, allows_passkey_alone)
     if allows_passkey_alone or call.principal.complete:
         return description
-    lacking = await call.services.database.read(
+    has_accounts_without_password = await call.services.database.read(
         accounts.any_with_password_hash, passwords.NO_PASSWORD
     )
-    return description.model_copy(update={"passwords_to_choose": lacking})
+    return description.model_copy(update={"passwords_to_choose": has_accounts_without_password})
 
 
 async def give_password(call: Call[models.PasswordBody]) -> Annotated[Response, models.FactorStep]:
@@ -66,19 +69,19 @@ async def give_password(call: Call[models.PasswordBody]) -> Annotated[Response, 
     keys = call.services.keys
     phone = sign_in_number(body.phone)
     source = client_address(call.request)
-    tries = [
+    attempt_keys = [
         throttling.key(keys, throttling.SOURCE, source),
         throttling.key(keys, throttling.SOURCE_ACCOUNT, source, phone),
     ]
     account = await database.read(people.account_by_phone, phone)
-    concerns(call.request, account.id if account else None)
-    await database.write(throttling.count_attempt, tries, call.now)
-    valid = await passwords.verify_password(
+    set_logged_account(call.request, account.id if account else None)
+    await database.write(throttling.count_attempt, attempt_keys, call.now)
+    is_valid = await passwords.verify_password(
         account.password_hash if account else None, body.password
     )
-    if account is None or not valid or account.disabled:
+    if account is None or not is_valid or account.disabled:
         raise NotSignedIn("wrong_password")
-    await database.write(throttling.record_success, tries, call.now)
+    await database.write(throttling.record_success, attempt_keys, call.now)
     token = keys.token()
     new_sign_in = sign_in.NewSignIn(
         new_id(), account.id, token_hash(token), describe_device(call.request)
@@ -95,9 +98,9 @@ async def give_password(call: Call[models.PasswordBody]) -> Annotated[Response, 
 
 async def show_step(call: Call) -> models.FactorStep:
     """Lists the second factors again, as a card may have been issued since the password."""
-    by_provider = bool(call.principal.sso_issuer)
+    is_single_sign_on = bool(call.principal.sso_issuer)
     read = call.services.database.read
-    return await read(sign_in.next_step, account_of(call), by_provider=by_provider)
+    return await read(sign_in.next_step, account_of(call), by_provider=is_single_sign_on)
 
 
 async def give_factor(call: Call[models.CodeBody]) -> Annotated[Response, models.Me]:
@@ -111,7 +114,7 @@ async def begin_totp(call: Call) -> models.TotpSecret:
     keys = call.services.keys
     config = call.services.config
     account_id = account_of(call)
-    await require_may_add_factor(call)
+    await require_may_change_factors(call)
     account = await database.read(accounts.by_id, account_id)
     assert account is not None
     secret = codes.new_secret()
@@ -130,7 +133,7 @@ async def confirm_totp(call: Call[models.CodeBody]) -> Annotated[Response, model
     database = call.services.database
     keys = call.services.keys
     account_id = account_of(call)
-    await require_may_add_factor(call)
+    await require_may_change_factors(call)
     await database.write(throttling.count_attempt, throttle_keys(call), call.now)
     factor_id = await database.write(
         sign_in.confirm_totp, keys, account_id, call.body.code, call.now
@@ -195,8 +198,8 @@ async def change_password(call: Call[models.NewPasswordBody]) -> Done:
     body = call.body
     database = call.services.database
     account_id = account_of(call)
-    tries = [throttling.key(call.services.keys, throttling.SIGN_IN, call.sign_in_id)]
-    await database.write(throttling.count_attempt, tries, call.now)
+    attempt_keys = [throttling.key(call.services.keys, throttling.SIGN_IN, call.sign_in_id)]
+    await database.write(throttling.count_attempt, attempt_keys, call.now)
     account = await database.read(accounts.by_id, account_id)
     assert account is not None
     if account.password_hash == passwords.NO_PASSWORD:
@@ -206,7 +209,7 @@ async def change_password(call: Call[models.NewPasswordBody]) -> Done:
     passwords.check_password_policy(body.new_password, account.phone)
     new_hash = await passwords.hash_password(body.new_password)
     await database.write(accounts.change_password, account_id, new_hash, call.now)
-    await database.write(throttling.record_success, tries, call.now)
+    await database.write(throttling.record_success, attempt_keys, call.now)
     await _end_other_devices(call)
     await database.write(call.actor.audit, "password.change")
     return Done()
@@ -246,8 +249,9 @@ async def revoke_sign_in(call: Call) -> Done:
         call.actor.audit(conn, "sign_in.revoke")
 
     await call.services.database.write(write)
-    sign_in_fields = {"sign_in_id": call.path["sign_in_id"]}
-    await revoke_device_keys(call.services, account_of(call), "member", call.now, **sign_in_fields)
+    await revoke_device_keys(
+        call.services, account_of(call), "member", call.now, sign_in_id=call.path["sign_in_id"]
+    )
     return Done()
 
 
@@ -256,33 +260,33 @@ async def _check_code(call: Call[models.CodeBody]) -> None:
     body = call.body
     database = call.services.database
     keys = call.services.keys
-    tries = throttle_keys(call)
-    await database.write(throttling.count_attempt, tries, call.now)
-    valid = await database.write(
+    attempt_keys = throttle_keys(call)
+    await database.write(throttling.count_attempt, attempt_keys, call.now)
+    is_valid = await database.write(
         sign_in.use_code, keys, account_of(call), body.kind, body.code, call.now
     )
-    if not valid:
+    if not is_valid:
         # A failed step-up does not end the sign-in.
-        refusal = (Forbidden if call.principal.complete else NotSignedIn)("wrong_code")
-        raise refusal.with_message(await _wrong_code_reason(call))
-    await database.write(throttling.record_success, tries, call.now)
+        refusal_type = Forbidden if call.principal.complete else NotSignedIn
+        raise refusal_type("wrong_code").with_message(await _wrong_code_reason(call))
+    await database.write(throttling.record_success, attempt_keys, call.now)
 
 
 async def _wrong_code_reason(call: Call[models.CodeBody]) -> str:
     body = call.body
     if body.kind == "recovery":
         return "wrong_recovery_code"
-    off = body.kind == "totp" and await call.services.database.read(
+    is_clock_off = body.kind == "totp" and await call.services.database.read(
         sign_in.clock_is_off, call.services.keys, account_of(call), body.code, call.now
     )
-    return "clock_is_off" if off else "wrong_code"
+    return "clock_is_off" if is_clock_off else "wrong_code"
 
 
 async def list_factors(call: Call) -> models.Factors:
-    return await call.services.database.read(_factors_held, account_of(call))
+    return await call.services.database.read(_read_factors, account_of(call))
 
 
-def _factors_held(conn: Connection, account_id: str) -> models.Factors:
+def _read_factors(conn: Connection, account_id: str) -> models.Factors:
     factor_views = []
     for row in factors.confirmed(conn, account_id):
         codes_left = factors.recovery_codes_left(conn, row.id) if row.kind == "recovery" else None
@@ -307,7 +311,7 @@ async def remove_factor(call: Call) -> Done:
 
     Removing a passkey, app or card also ends the caller's other sign-ins.
     """
-    await require_may_add_factor(call)
+    await require_may_change_factors(call)
     removed_kind = await call.services.database.write(_remove, call)
     if removed_kind != "recovery":
         await _end_other_devices(call)
@@ -323,9 +327,10 @@ def _remove(conn: Connection, call: Call) -> str:
     if row is None:
         raise NotFound
     other_kinds = {
-        one.kind for one in sign_in.usable_factors(conn, account_id) if one.id != factor_id
+        factor.kind for factor in sign_in.usable_factors(conn, account_id) if factor.id != factor_id
     }
-    if row.kind != "recovery" and not other_kinds - {"recovery"}:
+    has_other_main_factor = any(kind != "recovery" for kind in other_kinds)
+    if row.kind != "recovery" and not has_other_main_factor:
         raise Conflict("last_way_in")
     account = accounts.by_id(conn, account_id)
     if account and account.password_hash == passwords.NO_PASSWORD and "passkey" not in other_kinds:

@@ -38,7 +38,7 @@ def throttle_keys(call: Call) -> list[throttling.Key]:
     ]
 
 
-async def require_may_add_factor(call: Call) -> None:
+async def require_may_change_factors(call: Call) -> None:
     """Raises Forbidden without a recent step-up. Only the first factor needs just the password."""
     confirmed_factors = await call.services.database.read(factors.confirmed, account_of(call))
     if not confirmed_factors and not call.principal.sso_issuer:

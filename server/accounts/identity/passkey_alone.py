@@ -25,7 +25,7 @@ from server.base.keys import new_id, token_hash
 from server.base.model import Done, Model
 from server.http.call import Call
 from server.http.client_addresses import client_address
-from server.http.security_events import concerns
+from server.http.security_events import set_logged_account
 from server.store.accounts import accounts, sign_ins
 from server.store.caller import Actor
 from server.store.database import Connection
@@ -77,7 +77,7 @@ async def enter(call: Call[PasskeyAloneAnswer]) -> Annotated[Response, Done]:
     row = await database.read(_usable_passkey, str(body.credential.get("id")))
     if row is None:
         raise NotSignedIn("passkey_wrong").with_message("passkey_removed")
-    concerns(call.request, row.account_id)
+    set_logged_account(call.request, row.account_id)
     counter = passkey_checks.check_assertion(
         body.credential, body.challenge.encode(), page_origin(call), row.host, row.public_key
     )

@@ -15,7 +15,7 @@ from server.accounts.identity.factor_steps import (
     account_of,
     complete_sign_in,
     complete_step_up,
-    require_may_add_factor,
+    require_may_change_factors,
     throttle_keys,
 )
 from server.accounts.identity.me import describe_device
@@ -35,7 +35,7 @@ MAX_PASSKEYS = 10  # of one account
 
 async def registration_options(call: Call) -> models.PasskeyQuestion:
     """Returns the WebAuthn options with which the browser creates a passkey."""
-    await require_may_add_factor(call)
+    await require_may_change_factors(call)
     account_id = account_of(call)
     challenge = await _challenge(call)
     account = await call.services.database.read(accounts.by_id, account_id)
@@ -55,7 +55,7 @@ async def registration_options(call: Call) -> models.PasskeyQuestion:
 
 async def register_passkey(call: Call[models.PasskeyAnswer]) -> Annotated[Response, models.Me]:
     """Stores a new passkey, which also completes this sign-in."""
-    await require_may_add_factor(call)
+    await require_may_change_factors(call)
     passkey = checked_creation(call, call.body.credential, await _consume_challenge(call))
     label = describe_device(call.request)
 

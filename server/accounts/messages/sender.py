@@ -138,7 +138,7 @@ def _member_mail(config: Config, message: AddressedMessage) -> Mail:
         subject=wording.subject_line(kind, starts_at),
         text=wording.email_body(kind, starts_at, link),
         message_id=f"<{message.id}@{config.mail.domain}>",
-        calendar=calendar(appointment) if kind in messages.NEWS else None,
+        calendar=calendar(appointment) if kind in messages.SESSION_NOTIFICATION_KINDS else None,
     )
 
 
@@ -156,9 +156,9 @@ def _page_of(message: MessageRow) -> str:
 def claim(conn: Connection, message_id: str, now: datetime) -> MessageRow | None:
     """Claims a queued message for sending. Returns None if it is skipped or deferred."""
     message = (
-        messages.get_message(conn, message_id)
-        or messages.get_direct(conn, message_id)
-        or messages.get_news(conn, message_id)
+        messages.lock_session_message(conn, message_id)
+        or messages.lock_direct_message(conn, message_id)
+        or messages.lock_news_message(conn, message_id)
     )
     pending = message is not None and message.state in ("waiting", "sending")
     if message is None or not pending or message.next_try_at > now:
@@ -210,7 +210,9 @@ def _needed_by(conn: Connection, message: AddressedMessage, now: datetime) -> da
     """
     starts_at: datetime = message.starts_at
     notified_start = (
-        messages.last_notified_start(conn, message) if message.kind in messages.NEWS else None
+        messages.last_notified_start(conn, message)
+        if message.kind in messages.SESSION_NOTIFICATION_KINDS
+        else None
     )
     if notified_start is not None and now < notified_start < starts_at:
         return notified_start
@@ -227,7 +229,7 @@ def _is_obsolete(conn: Connection, message: AddressedMessage) -> bool:
         return False
     if message.stage not in messages.AHEAD:
         return True
-    if message.kind in messages.NEWS:
+    if message.kind in messages.SESSION_NOTIFICATION_KINDS:
         return False
     devices = presence.devices(conn, [message.session_id]) if message.kind == "soon" else []
     return message.reply == "absent" or message.person in {device.person for device in devices}

@@ -16,7 +16,8 @@ from server.store.tables.messages import MessageRow, cell_notice, message, notic
 from server.store.tables.people import member
 
 AHEAD = tuple(map(str, GATHERING))  # session stages in which members can still be summoned
-NEWS = ("summons", "moved", "relocated", "moved_both", "cancelled")  # the others are reminders
+# The kinds that announce a session or a change to it, as opposed to reminders.
+SESSION_NOTIFICATION_KINDS = ("summons", "moved", "relocated", "moved_both", "cancelled")
 _MAY_HAVE_ARRIVED = message.c.state.in_(("sent", "unknown"))
 
 
@@ -49,7 +50,7 @@ def drop_unsent(conn: Connection, session_id: str) -> None:
     conn.execute(delete(message).where(message.c.session_id == session_id, ~_MAY_HAVE_ARRIVED))
 
 
-def due(conn: Connection, way: str, now: datetime, most: int) -> Sequence[str]:
+def due(conn: Connection, way: str, now: datetime, limit: int) -> Sequence[str]:
     """Returns the ids of a channel's due messages, longest waiting first and invitations last.
 
     This includes messages that a worker claimed and never finished.
@@ -57,7 +58,7 @@ def due(conn: Connection, way: str, now: datetime, most: int) -> Sequence[str]:
     query = (
         select(message.c.id).where(*_due_conditions(way, now)).order_by(message.c.kind == "invite")
     )
-    return conn.execute(query.order_by(message.c.next_try_at).limit(most)).scalars().all()
+    return conn.execute(query.order_by(message.c.next_try_at).limit(limit)).scalars().all()
 
 
 def next_due_at(conn: Connection, way: str) -> datetime | None:
@@ -80,7 +81,7 @@ def _due_conditions(way: str, now: datetime) -> tuple[Any, ...]:
     return (pending, message.c.way == way, message.c.next_try_at <= now)
 
 
-def get_direct(conn: Connection, message_id: str) -> MessageRow | None:
+def lock_direct_message(conn: Connection, message_id: str) -> MessageRow | None:
     """Locks and returns a message that is addressed directly rather than to a member."""
     query = select(message).filter_by(id=message_id, member_id=None).with_for_update()
     return fetch_first(conn, MessageRow, query)
@@ -96,7 +97,7 @@ class NewsMessage(MessageRow):
     has_unread: bool  # a notice that is not withdrawn
 
 
-def get_news(conn: Connection, message_id: str) -> NewsMessage | None:
+def lock_news_message(conn: Connection, message_id: str) -> NewsMessage | None:
     """Locks and returns a message to a member that is not about a session."""
     unread_notices = select(notice_recipient).filter_by(member_id=message.c.member_id, read_at=None)
     unread = unread_notices.join(cell_notice).where(cell_notice.c.withdrawn_at.is_(None)).exists()
@@ -111,8 +112,13 @@ def get_news(conn: Connection, message_id: str) -> NewsMessage | None:
 
 def drop_news(conn: Connection, kind: str, member_ids: Collection[str]) -> None:
     """Deletes these members' messages of that kind, except any being sent."""
-    matching = message.c.kind == kind, message.c.member_id.in_(member_ids)
-    conn.execute(delete(message).where(*matching, message.c.state != "sending"))
+    conn.execute(
+        delete(message).where(
+            message.c.kind == kind,
+            message.c.member_id.in_(member_ids),
+            message.c.state != "sending",
+        )
+    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -136,7 +142,7 @@ class AddressedMessage(MemberMessage):
     minutes: int
 
 
-def get_message(conn: Connection, message_id: str) -> AddressedMessage | None:
+def lock_session_message(conn: Connection, message_id: str) -> AddressedMessage | None:
     """Locks and returns a session message, with its recipient's contact details and reply."""
     minutes = select(func.sum(agenda_item.c.minutes)).where(
         agenda_item.c.session_id == session.c.id
@@ -166,16 +172,16 @@ def get_message(conn: Connection, message_id: str) -> AddressedMessage | None:
     return fetch_first(conn, AddressedMessage, query)
 
 
-def already_sent_to(conn: Connection, like: MessageRow, email: str) -> bool:
+def already_sent_to(conn: Connection, outgoing: MessageRow, email: str) -> bool:
     """Returns whether the same message was already sent to this shared e-mail address."""
     query = (
         select(message.c.id)
         .join(member, member.c.id == message.c.member_id)
         .where(
-            message.c.session_id == like.session_id,
-            message.c.kind == like.kind,
-            message.c.way == like.way,
-            message.c.due_at == like.due_at,
+            message.c.session_id == outgoing.session_id,
+            message.c.kind == outgoing.kind,
+            message.c.way == outgoing.way,
+            message.c.due_at == outgoing.due_at,
             message.c.state == "sent",
             member.c.email == email,
         )
@@ -183,12 +189,12 @@ def already_sent_to(conn: Connection, like: MessageRow, email: str) -> bool:
     return conn.execute(query.limit(1)).first() is not None
 
 
-def last_notified_start(conn: Connection, like: MessageRow) -> datetime | None:
+def last_notified_start(conn: Connection, outgoing: MessageRow) -> datetime | None:
     """Returns the session start time last announced to this member on this channel."""
     query = select(message.c.starts_at).where(
-        message.c.session_id == like.session_id,
-        message.c.member_id == like.member_id,
-        message.c.way == like.way,
+        message.c.session_id == outgoing.session_id,
+        message.c.member_id == outgoing.member_id,
+        message.c.way == outgoing.way,
         _MAY_HAVE_ARRIVED,
     )
     return conn.execute(query.order_by(message.c.due_at.desc()).limit(1)).scalar()
@@ -210,7 +216,8 @@ def drop_for_members(
 ) -> None:
     """Deletes these members' notifications about a session, on these channels or on all."""
     matching = [message.c.session_id == session_id, message.c.member_id.in_(member_ids)]
-    matching += [message.c.way.in_(ways)] if ways else []
+    if ways:
+        matching.append(message.c.way.in_(ways))
     conn.execute(delete(message).where(*matching, message.c.kind != "sign"))
 
 
@@ -231,13 +238,21 @@ def latest_notifications(conn: Connection, session_id: str) -> Sequence[MemberMe
 
     A push does not count: its service accepts it even for a phone that will never show it.
     """
-    news = message.c.session_id == session_id, message.c.kind.in_(NEWS), message.c.way != PUSH
-    rows = fetch_all(conn, MemberMessage, select(message).where(*news).order_by(message.c.due_at))
-    return list({(row.member_id, row.way): row for row in rows}.values())
+    query = select(message).where(
+        message.c.session_id == session_id,
+        message.c.kind.in_(SESSION_NOTIFICATION_KINDS),
+        message.c.way != PUSH,
+    )
+    rows = fetch_all(conn, MemberMessage, query.order_by(message.c.due_at))
+    latest_by_recipient = {(row.member_id, row.way): row for row in rows}
+    return list(latest_by_recipient.values())
 
 
 def sent_lately(conn: Connection, phone: str) -> Sequence[MessageRow]:
-    """Returns the last session e-mail and SMS sent to the member with this phone number."""
+    """Returns the last session e-mail and SMS sent to the member with this phone number.
+
+    There is no time limit: the newest message of each channel is returned, however old it is.
+    """
     query = (
         select(message)
         .join(member, member.c.id == message.c.member_id)

@@ -211,7 +211,7 @@ async def test_signers_get_reminders_and_committee_detects_forged_document_recor
         await send_due_reminders(services)
     assert (await scribe.notices()).count("ký biên bản, nghị quyết. Hạn") == 1
     due = await services.database.read(messages.due, "sms", services.clock(), 9)
-    rows = [await services.database.read(messages.get_message, id_) for id_ in due]
+    rows = [await services.database.read(messages.lock_session_message, id_) for id_ in due]
     assert sorted(map(address, rows)) == ["0900000101", "0900000103"]
     assert link_to("", rows[0]) == f"/phien/{SESSION}/ky"
     await send_due_reminders(later(cell, days=3))
