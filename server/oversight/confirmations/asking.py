@@ -191,7 +191,7 @@ def _send_links(
     for request in requests:
         _hold_devices(conn, request, now)
         addresses = list(contact_of(conn, request).addresses(channels).values())
-        if (addresses or request.person_id in asked_before) and _within_limits(
+        if (addresses or request.person_id in asked_before) and _is_within_limits(
             message_counts, addresses
         ):
             message_counts.update(addresses)
@@ -206,7 +206,7 @@ def _hold_devices(conn: Connection, request: ConfirmationRow, now: datetime) -> 
         hold_after_recovery(conn, request.member_id, min(from_text(recovered_at), now))
 
 
-def _within_limits(message_counts: Counter[str], addresses: Sequence[str]) -> bool:
+def _is_within_limits(message_counts: Counter[str], addresses: Sequence[str]) -> bool:
     """Checks the daily message limits. Beyond them, only an officer's reminder sends the link."""
     is_within_cell_limit = message_counts.total() + len(addresses) <= DAILY_PER_CELL
     return is_within_cell_limit and all(

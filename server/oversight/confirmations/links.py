@@ -38,7 +38,7 @@ def contact_of(conn: Connection, asked: ConfirmationRow) -> Contact:
     """Returns a member's officer-verified contact, or else the one that the cell supplied."""
     member = register.member(conn, asked.member_id) if asked.member_id else None
     if member is None:
-        return Contact("cell_contact", "", "")
+        return Contact("cell_contact", email="", phone="")
     if (verified := verified_contact(conn, member.id)) and not is_of_earlier_holder(asked, member):
         return Contact("verified_contact", verified.email, verified.phone)
     phone = "" if is_generated_number(member.phone) else member.phone

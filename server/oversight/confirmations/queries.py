@@ -141,8 +141,9 @@ def end_links(conn: Connection, confirmation_id: str, way: LinkWay, now: datetim
 
 def note_contact_changed(conn: Connection, confirmation_id: str, now: datetime) -> bool:
     """Flags answers given through a verified contact that has changed. True if there were any."""
-    key = {"confirmation_id": confirmation_id, "way": "verified_contact"}
-    query = update(answer).filter_by(**key, contact_changed_at=None)
+    query = update(answer).filter_by(
+        confirmation_id=confirmation_id, way="verified_contact", contact_changed_at=None
+    )
     return conn.execute(query.values(contact_changed_at=now)).rowcount > 0
 
 

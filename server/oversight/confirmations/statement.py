@@ -224,7 +224,7 @@ def _attendance_fields(
     visible_motions = (
         motion
         for motion in motions
-        if not member.is_excluded or motion.has_voted(person) or _opened_before(motion, left_at)
+        if not member.is_excluded or motion.has_voted(person) or _was_opened_before(motion, left_at)
     )
     return {
         "part": "put_out" if member.is_excluded else "attended",
@@ -236,7 +236,7 @@ def _attendance_fields(
     }
 
 
-def _opened_before(motion: Motion, time: datetime) -> bool:
+def _was_opened_before(motion: Motion, time: datetime) -> bool:
     return motion.opened_at is not None and motion.opened_at < time
 
 

@@ -117,8 +117,13 @@ def _attendance_grounds(
 def _proceedings_grounds(stats: StoredFigures, limits: AnomalyThresholds) -> Iterator[Ground]:
     figures = stats.figures
     if (missing_minutes := stats.least_minutes - figures.minutes) > 0:
-        params = {"minutes": figures.minutes, "least": stats.least_minutes}
-        yield ground("figures.short", stats.ended_at, **params, short=missing_minutes)
+        yield ground(
+            "figures.short",
+            stats.ended_at,
+            minutes=figures.minutes,
+            least=stats.least_minutes,
+            short=missing_minutes,
+        )
     if figures.speakers * 100 < limits.speakers * figures.attended:
         share = _share(figures.speakers, figures.attended)
         yield ground(

@@ -6,4 +6,12 @@ from server.store.core import CoreServices
 
 
 def jobs(services: CoreServices) -> list[Job]:
-    return [Job("search_index", Indexer(services).run, ["session", "inbox"], 300, 2)]
+    return [
+        Job(
+            "search_index",
+            Indexer(services).run,
+            woken_by=["session", "inbox"],
+            max_interval=300,
+            min_interval=2,
+        )
+    ]

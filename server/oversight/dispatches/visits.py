@@ -45,7 +45,8 @@ from server.store.federation import dispatch_envelopes, peers
 from server.store.federation import dispatches as store
 from server.store.meeting import guest_links
 
-HAND_RATE = RateLimit("guest_hand", 10, 0.1)  # each raised hand is a log entry
+# Each raised hand is a log entry.
+HAND_RATE = RateLimit("guest_hand", burst=10, per_second=0.1)
 
 
 class VisitBody(Model):

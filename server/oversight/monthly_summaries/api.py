@@ -36,31 +36,40 @@ from server.store.bodies.tree import tree_on
 
 
 async def list_own_bodies(call: Call) -> OwnBodies:
-    args = call.account_id, call.actor.today
-    return OwnBodies(bodies=await call.services.database.read(views.own_bodies, *args))
+    bodies = await call.services.database.read(views.own_bodies, call.account_id, call.actor.today)
+    return OwnBodies(bodies=bodies)
 
 
 async def list_due(call: Call) -> DueSummaries:
-    args = call.account_id, call.actor.today
-    return DueSummaries(due=await call.services.database.read(views.due_summaries, *args))
+    due = await call.services.database.read(views.due_summaries, call.account_id, call.actor.today)
+    return DueSummaries(due=due)
 
 
 async def show_month(call: Call) -> BodyMonth:
-    args = call.account_id, call.path["body_id"], _month(call), call.actor.today
-    return await call.services.database.read(views.body_month, *args)
+    return await call.services.database.read(
+        views.body_month, call.account_id, call.path["body_id"], _month(call), call.actor.today
+    )
 
 
 async def show_earlier(call: Call) -> EarlierMonths:
-    args = call.path["body_id"], _month(call), call.actor.today
-    return await call.services.database.read(views.earlier_months, *args)
+    return await call.services.database.read(
+        views.earlier_months, call.path["body_id"], _month(call), call.actor.today
+    )
 
 
 async def show_cells(call: Call) -> ShownCells:
     """Lists the cells and sessions that make up one of a month's statistics."""
     if (figure := call.path["figure"]) not in FIGURES:
         raise NotFound
-    args = call.account_id, call.path["body_id"], _month(call), call.actor.today
-    return ShownCells(cells=await call.services.database.read(views.cells_behind, *args, figure))
+    cells = await call.services.database.read(
+        views.cells_behind,
+        call.account_id,
+        call.path["body_id"],
+        _month(call),
+        call.actor.today,
+        figure,
+    )
+    return ShownCells(cells=cells)
 
 
 async def show_draft(call: Call) -> SummaryDraft:
@@ -134,8 +143,9 @@ async def list_topics(call: Call) -> PetitionTopics:
 async def choose_topic(call: Call[TopicChoice]) -> PetitionTopics:
     if call.body.petition not in {row.id for row in (await list_topics(call)).petitions}:
         raise NotFound
-    chosen = call.path["session_id"], call.body.petition, call.body.topic
-    await call.services.database.write(queries.choose_topic, *chosen)
+    await call.services.database.write(
+        queries.choose_topic, call.path["session_id"], call.body.petition, call.body.topic
+    )
     return await list_topics(call)
 
 

@@ -154,15 +154,17 @@ def summary_sheets(content: SummaryContent) -> list[Sheet]:
     about: list[Value] = [content.body_name, month_vi(month), text.number, content.version]
     about += [content.day, content.signer, text.assessment, text.proposals]
     return [
-        _sheet("bodies", bodies, 36, 16),
-        _sheet("sessions", [row for cell in figures.cells for row in _rows(cell)], 30, 30, 26),
-        _sheet("months", [[month_vi(trend.month), *_trend(trend)] for trend in months]),
-        _sheet("topics", [[say(f"monthly.topic.{topic}"), n] for topic, n in topics], 36),
-        _sheet("about", [about], 36, 13, 16, 8, 13, 26, 80, 80),
+        _sheet("bodies", bodies, widths=[36, 16]),
+        _sheet(
+            "sessions", [row for cell in figures.cells for row in _rows(cell)], widths=[30, 30, 26]
+        ),
+        _sheet("months", [[month_vi(trend.month), *_trend(trend)] for trend in months], widths=[]),
+        _sheet("topics", [[say(f"monthly.topic.{topic}"), n] for topic, n in topics], widths=[36]),
+        _sheet("about", [about], widths=[36, 13, 16, 8, 13, 26, 80, 80]),
     ]
 
 
-def _sheet(name: str, rows: list[list[Value]], *widths: int) -> Sheet:
+def _sheet(name: str, rows: list[list[Value]], widths: list[int]) -> Sheet:
     title, *head = say(f"monthly.sheet.{name}").split("|")
     return Sheet(title, [head, *rows], [*widths, *[14] * (len(head) - len(widths))])
 

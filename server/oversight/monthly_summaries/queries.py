@@ -106,8 +106,11 @@ def cells_of(conn: Connection, summary_id: str) -> list[dict[str, Any]]:
 def put_receipt(
     conn: Connection, summary_id: str, by: str, received_at: datetime, receipt: str
 ) -> None:
-    values = {"received_by": by, "received_at": received_at, "receipt": receipt}
-    conn.execute(update(_table).filter_by(id=summary_id).values(**values))
+    conn.execute(
+        update(_table)
+        .filter_by(id=summary_id)
+        .values(received_by=by, received_at=received_at, receipt=receipt)
+    )
 
 
 SUBJECTS = Subjects(

@@ -49,8 +49,9 @@ async def board_socket(call: Call, socket: WebSocket) -> None:
 
 async def show_dossier(call: Call) -> Dossier:
     dossier = await dossiers.load_dossier(call.services, await dossiers.access_dossier(call))
-    args = call.account_id, dossier.session_id, call.actor.today
-    access = await call.services.database.read(session_access, *args)
+    access = await call.services.database.read(
+        session_access, call.account_id, dossier.session_id, call.actor.today
+    )
     return dossier.model_copy(update={"read_only": not (access and access.in_own_body)})
 
 
@@ -160,6 +161,12 @@ async def receive_recording_offer(call: Call) -> WantedFiles:
 
 async def receive_recording_file(call: Call) -> Done:
     assert isinstance(call.request, Request)
-    key = call.peer_id, call.path["session_id"], call.path["file"]
-    await handover.accept_recording_file(call.services, *key, await call.request.body(), call.now)
+    await handover.accept_recording_file(
+        call.services,
+        call.peer_id,
+        call.path["session_id"],
+        call.path["file"],
+        await call.request.body(),
+        call.now,
+    )
     return Done()

@@ -88,7 +88,10 @@ async def take_issued(call: Call) -> Done:
         raise Conflict("issued_too_many")
     await services.blobs.put(record.blob_name(), pdf)
     values = record.columns(peer_id, signed_json.decode()) | {"findings": [], "look_at": call.now}
-    values |= {"attempts": old.attempts + 1} if old else {"attempts": 1, "received_at": call.now}
+    if old:
+        values["attempts"] = old.attempts + 1
+    else:
+        values |= {"attempts": 1, "received_at": call.now}
     history = None  # the document is stored even if the log cannot be read
     with suppress(Refused):
         history = await received_history(call, report)
@@ -163,8 +166,9 @@ def _among(rows: Sequence[IssuedDocumentRow], name: str, version: str) -> Issued
 
 async def _received_versions(call: Call) -> tuple[ReceivedReport, Sequence[IssuedDocumentRow]]:
     report = await dossiers.access_dossier(call)
-    key = report.peer_id, report.session_id
-    return report, await call.services.database.read(issuing.versions, *key)
+    return report, await call.services.database.read(
+        issuing.versions, report.peer_id, report.session_id
+    )
 
 
 async def list_received(call: Call) -> IssuedDocuments:

@@ -41,8 +41,9 @@ class LeadersAnswers(FirstAnswers):
 
 async def answer_peer(call: Call) -> FirstAnswers:
     """Tells a cell if its session was found lawful and unaltered. Raises NotFound until checked."""
-    session = (call.peer_id, call.path["session_id"])
-    answers = await call.services.database.read(verdicts.cell_answers, *session)
+    answers = await call.services.database.read(
+        verdicts.cell_answers, call.peer_id, call.path["session_id"]
+    )
     if answers is None:
         raise NotFound
     return FirstAnswers(lawful=answers.lawful, intact=answers.intact)

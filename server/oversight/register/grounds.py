@@ -101,7 +101,8 @@ def _compare(
     grounds += ruling_grounds(session.rules, rules)
     cell_permits = permits.permits_of(conn, *cell)
     grounds += permit_grounds(session, cell_permits, has_announced(conn, row.peer_id, REVOCATION))
-    grounds += contact_grounds(session, steps, recent_period) if steps else ()
+    if steps:
+        grounds += contact_grounds(session, steps, recent_period)
     grounds += length_grounds(session, rules)
     return Outside(grounds=grounds)
 
@@ -145,8 +146,12 @@ def length_grounds(session: SessionClaims, rules: RuleSet) -> Iterator[Ground]:
     minimum_minutes = least_minutes(session.kind, rules)
     shortest_credible = minimum_minutes * MINUTE * rules.number("desk.length_percent") / 100
     if session.length is not None and session.length < shortest_credible:
-        params = {"minutes": session.length // MINUTE, "least": minimum_minutes}
-        yield ground("committee_register.far_too_short", session.closed_seq, **params)
+        yield ground(
+            "committee_register.far_too_short",
+            session.closed_seq,
+            minutes=session.length // MINUTE,
+            least=minimum_minutes,
+        )
 
 
 def permit_grounds(

@@ -227,14 +227,20 @@ def check_arrival_times(groups: Arrivals) -> Iterable[Finding]:
     total = sum(len(getattr(groups, kind)) for kind in KINDS)
     if groups.live:
         times = [groups.times[entry.seq] for entry in groups.live]
-        params = {"first": stamp_vi(min(times)), "last": stamp_vi(max(times))}
-        yield finding("committee_arrivals.live", count=len(groups.live), lines=total, **params)
+        yield finding(
+            "committee_arrivals.live",
+            count=len(groups.live),
+            lines=total,
+            first=stamp_vi(min(times)),
+            last=stamp_vi(max(times)),
+        )
     if groups.closing:
         arrival_stamp = _last_arrival(groups, groups.closing)
         yield finding("committee_arrivals.closing", count=len(groups.closing), at=arrival_stamp)
     for outage in groups.downtimes[:MAX_LISTED_SPANS]:
-        span = {"begin": stamp_vi(outage.begin), "end": stamp_vi(outage.end)}
-        yield finding("committee_arrivals.off", **span)
+        yield finding(
+            "committee_arrivals.off", begin=stamp_vi(outage.begin), end=stamp_vi(outage.end)
+        )
     if groups.missed:
         arrival_stamp = _last_arrival(groups, groups.missed)
         yield finding(
@@ -284,8 +290,14 @@ def _late_findings(
             runs.append([entry])
     for run in runs[:MAX_LISTED_SPANS]:
         first, last = run[0], run[-1]
-        params = {"first": first.seq, "last": last.seq, "at": stamp_vi(times[first.seq])}
-        yield finding("committee_arrivals.late", first.seq, **params, end=stamp_vi(last.time))
+        yield finding(
+            "committee_arrivals.late",
+            first.seq,
+            first=first.seq,
+            last=last.seq,
+            at=stamp_vi(times[first.seq]),
+            end=stamp_vi(last.time),
+        )
     if len(runs) > MAX_LISTED_SPANS:
         count = sum(map(len, runs[MAX_LISTED_SPANS:]))
         yield finding("committee_arrivals.more_late", count=count)

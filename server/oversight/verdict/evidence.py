@@ -188,7 +188,8 @@ async def _earlier_logs(
     for blob in await read(store.reported_before, peer_id, session_id, MAX_EARLIER_REPORTS):
         with suppress(BlobMissing):
             log = await in_long_task_pool(log_of_package, await services.blobs.get(blob))
-            logs += [log] if log and log[0].data else []
+            if log and log[0].data:
+                logs.append(log)
         if sum(other_sessions.session_kind(earlier) in REGULAR for earlier in logs) == 2:
             break
     return logs

@@ -47,5 +47,12 @@ def _notify_administrators(conn: Connection, now: datetime) -> None:
 def jobs(services: CoreServices) -> list[Job]:
     return [
         Job("document_checks", partial(recheck_next_document, services), ["issued_document"]),
-        Job("verdicts", VerdictChecker(services).run, ["inbox", STALE], 300, 0.02, shared=True),
+        Job(
+            "verdicts",
+            VerdictChecker(services).run,
+            woken_by=["inbox", STALE],
+            max_interval=300,
+            min_interval=0.02,
+            shared=True,
+        ),
     ]

@@ -189,12 +189,12 @@ def _check_document_numbers(log: Log, previous_log: Log) -> Iterator[Finding]:
         previous_number = previous_numbers.get((year, kind))
         if previous_number is None or number == previous_number + 1:
             continue
-        params = {
-            "kind": phrase(f"committee_sessions.{kind}"),
-            "number": number,
-            "last": previous_number,
-        }
-        label = phrase("committee_sessions.number", **params)
+        label = phrase(
+            "committee_sessions.number",
+            kind=phrase(f"committee_sessions.{kind}"),
+            number=number,
+            last=previous_number,
+        )
         problems[_numbering_problem(number, previous_number)].append(label)
     if _time_of(log, "documents-numbered") < _time_of(previous_log, "documents-numbered"):
         del problems["back"]  # this session was numbered first, so lower numbers are expected

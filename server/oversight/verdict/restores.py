@@ -61,8 +61,13 @@ def _grounds(restores: Sequence[Restore], received_at: datetime) -> Outside:
     if not near:
         return Outside()
     last = near[-1]
-    times = {"backup": stamp_vi(last.backup_at), "restored": stamp_vi(last.restored_at)}
-    grounds = [ground("committee_database.restored", **times)]
+    grounds = [
+        ground(
+            "committee_database.restored",
+            backup=stamp_vi(last.backup_at),
+            restored=stamp_vi(last.restored_at),
+        )
+    ]
     count = sum(abs(last.restored_at - row.restored_at) <= COUNTED_WITHIN for row in restores)
     if count > 1:
         key = "restored_often" if count >= OFTEN else "restored_again"

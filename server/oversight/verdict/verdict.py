@@ -185,14 +185,14 @@ def _fold(data: bytes) -> SessionHistory:
     return fold_history(entries_of(unpack_report(data)))
 
 
-def _erased(levels: set[Level]) -> bool:
+def _is_erased_but_unbroken(levels: set[Level]) -> bool:
     return "erased" in levels and "broken" not in levels
 
 
 def build_verdict(checks: list[Finding], answers: Answers, now: datetime) -> Verdict:
     return Verdict(
         intact=all(check.level in ("ok", "note") for check in checks),
-        erased=_erased({check.level for check in checks}),
+        erased=_is_erased_but_unbroken({check.level for check in checks}),
         unchecked=sum(check.level == "unchecked" for check in checks),
         notes=sum(check.level == "note" for check in checks),
         checks=[

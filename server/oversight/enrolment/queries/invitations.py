@@ -54,5 +54,13 @@ def revoke(conn: Connection, invitation_id: str, now: datetime) -> None:
 
 def revoke_earlier(conn: Connection, member_id: str, kept_id: str, now: datetime) -> None:
     """Revokes a member's other invitations issued up to `now`, so a concurrent one survives."""
-    earlier = table.c.member_id == member_id, table.c.id != kept_id, table.c.issued_at <= now
-    conn.execute(update(table).where(*earlier, _is_open(now)).values(revoked_at=now))
+    conn.execute(
+        update(table)
+        .where(
+            table.c.member_id == member_id,
+            table.c.id != kept_id,
+            table.c.issued_at <= now,
+            _is_open(now),
+        )
+        .values(revoked_at=now)
+    )
