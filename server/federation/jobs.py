@@ -16,7 +16,13 @@ TREE = ("body", "body_parent", "cell_body")  # tables that say which committee a
 def jobs(services: CoreServices, reports: ReportPreparer, log_heads: LogHeadSender) -> list[Job]:
     committees = partial(services.database.read, routing.committee_ids)
     return [
-        Job("reports", reports.advance_all, ["session", "outbox", "peer", *TREE], 60, 0.2),
+        Job(
+            "reports",
+            reports.advance_all,
+            woken_by=["session", "outbox", "peer", *TREE],
+            max_interval=60,
+            min_interval=0.2,
+        ),
         Job(
             name="witness",
             run=log_heads.send_due,

@@ -350,8 +350,15 @@ class Outbox:
         now = self.services.clock()
         row = store.get(conn, entry.id)
         if row is None:
-            about = entry.id, entry.peer.id, kind.name, entry.message.session_id
-            store.queue(conn, *about, now, sha256=entry.message.key)
+            store.queue(
+                conn,
+                entry.id,
+                entry.peer.id,
+                kind.name,
+                entry.message.session_id,
+                now,
+                sha256=entry.message.key,
+            )
         if again is None:
             delay = timedelta(seconds=backoff_delay(row.attempts if row else 0, self.random()))
             again = now + min(delay, kind.every or delay)

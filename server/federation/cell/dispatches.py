@@ -223,8 +223,16 @@ def accept_dispatch(conn: Connection, keys: Keyring, envelope: Envelope, now: da
 def apply_to_members(conn: Connection, dispatch: Dispatch, now: datetime) -> None:
     """Publishes, withdraws or repeats a notice to members, as the committee's message says."""
     if dispatch.kind == "notice":
-        content = dispatch.issuer, dispatch.by, dispatch.title, dispatch.text, dispatch.at
-        row = CellNoticeRow(dispatch.id, dispatch.cell_id, dispatch.sender, *content)
+        row = CellNoticeRow(
+            dispatch.id,
+            dispatch.cell_id,
+            dispatch.sender,
+            dispatch.issuer,
+            dispatch.by,
+            dispatch.title,
+            dispatch.text,
+            dispatch.at,
+        )
         members = [member.id for member in people.current_members(conn, dispatch.cell_id)]
         member_notices.publish(conn, row, members, now)
         if dispatch.file:
@@ -264,8 +272,15 @@ async def answer_finding(call: Call[DispatchAnswerBody]) -> Threads:
             raise NotFound
         require_reply_quota(conn, about, "answer")
         by = access_log.name_of(conn, call.account_id)
-        fields = {"kind": "answer", "text": call.body.text, "issuer": cell.name, "by": by}
-        reply = dispatch_envelopes.sign_reply(call.services.keys, call.now, rows[0], **fields)
+        reply = dispatch_envelopes.sign_reply(
+            call.services.keys,
+            call.now,
+            rows[0],
+            kind="answer",
+            text=call.body.text,
+            issuer=cell.name,
+            by=by,
+        )
         store.put(conn, dispatch_envelopes.parse_dispatch(reply).receiver, reply, call.now)
         return _threads(conn, cell_id)
 

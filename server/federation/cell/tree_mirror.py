@@ -201,9 +201,16 @@ class TreeMirror:
                 "tree.cell_moved", cells=placements[cell].name, source=source.name, target=target
             )
             peer_id, cell_id = cell
-            ids = {"other_id": source.id, "peer_id": peer_id, "cell_id": cell_id}
             rules.record(
-                conn, self.actor, "cell_moved", self._decision(day), body_id, subject, **ids
+                conn,
+                self.actor,
+                "cell_moved",
+                self._decision(day),
+                body_id,
+                subject,
+                other_id=source.id,
+                peer_id=peer_id,
+                cell_id=cell_id,
             )
             self.changes.append(subject)
             if not peer_id:  # a cell of this installation

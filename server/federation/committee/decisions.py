@@ -53,8 +53,14 @@ def sign_decision(conn: Connection, keys: Keyring, report: InboxRow) -> None:
         "account": row.reviewed_by,
         "name": access_log.name_of(conn, row.reviewed_by or ""),
     }
-    signed = json.dumps(statement), keys.seal.key_id, keys.seal.sign(statement)
-    own_records.put_decision(conn, SignedDecision(row.session_id, row.sha256, *signed))
+    signed_decision = SignedDecision(
+        row.session_id,
+        row.sha256,
+        json.dumps(statement),
+        keys.seal.key_id,
+        keys.seal.sign(statement),
+    )
+    own_records.put_decision(conn, signed_decision)
 
 
 def signed_decision(conn: Connection, keys: Keyring, row: InboxRow) -> Decision | None:

@@ -165,6 +165,7 @@ def _has_subject(conn: Connection, peer_id: str, reply: Dispatch) -> bool:
     if reply.kind == "explanation":
         session = peers.followed_row(conn, peer_id, reply.session_id)
         return bool(session and (session.cell_id, reply.session_id) == (reply.cell_id, reply.about))
-    same = {"peer_id": peer_id, "cell_id": reply.cell_id, "session_id": reply.session_id}
-    sent = store.find(conn, id=reply.about, **same)
+    sent = store.find(
+        conn, id=reply.about, peer_id=peer_id, cell_id=reply.cell_id, session_id=reply.session_id
+    )
     return bool(sent) and dispatch_envelopes.parse_dispatch(sent[0]).kind not in REPLIES

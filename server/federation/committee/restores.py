@@ -59,8 +59,10 @@ async def receive_restores(call: Call[Restores]) -> HeldSinceBackup:
         }
         reports = store.reports_changed_since(conn, peer_id, since)
         for notice in new_notices.values():
-            fields = notice.restored, notice.backup, notice.signature
-            store.add_declared(conn, DeclaredRestore(peer_id, *fields, call.now))
+            declared_restore = DeclaredRestore(
+                peer_id, notice.restored, notice.backup, notice.signature, call.now
+            )
+            store.add_declared(conn, declared_restore)
         verdicts.forget_cell_responses(conn, peer_id)
         if new_notices:
             for row in reports:

@@ -171,8 +171,9 @@ def _place_new_cells(
         store.place_cell(conn, (peer_id, cell_id), body_id, since)
         cells_by_body[body_id].append(cell_id)
     for body_id, cells in cells_by_body.items():
-        words = {"count": len(cells), "peer": peer.name, "body": tree.bodies[body_id].name}
-        subject = say("tree_sync.placed", **words)
+        subject = say(
+            "tree_sync.placed", count=len(cells), peer=peer.name, body=tree.bodies[body_id].name
+        )
         actor.audit(conn, "tree.claimed", subject)
         if cells_that_met.intersection(cells):
             staff = staff_of(conn, STAFF, [body_id, peer.body_id or tree.root])

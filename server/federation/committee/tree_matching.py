@@ -167,9 +167,10 @@ def remember(conn: Connection, peer_id: str, claim: Claim, matches: Matches, now
 
 async def list_unmatched(call: Call) -> UnmatchedBodies:
     """Lists peers' Party bodies that match none of ours, with their cells not yet reassigned."""
-    arguments = call.principal.account_id, call.actor.today
     return UnmatchedBodies(
-        bodies=await call.services.database.read(_read_unmatched_bodies, *arguments)
+        bodies=await call.services.database.read(
+            _read_unmatched_bodies, call.principal.account_id, call.actor.today
+        )
     )
 
 

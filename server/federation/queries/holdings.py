@@ -72,8 +72,11 @@ def report_states(conn: Connection, peer_id: str) -> dict[str, str]:
 
 
 def restore(conn: Connection, row: InboxRow, values: Mapping[str, Any]) -> None:
-    report_key = {"peer_id": row.peer_id, "session_id": row.session_id, "sha256": row.sha256}
-    conn.execute(update(inbox).filter_by(**report_key).values(**values))
+    conn.execute(
+        update(inbox)
+        .filter_by(peer_id=row.peer_id, session_id=row.session_id, sha256=row.sha256)
+        .values(**values)
+    )
 
 
 def sent_reports(conn: Connection, peer_id: str, sessions: Ids) -> Held:
@@ -210,8 +213,11 @@ def held_access_heads(conn: Connection, _peer_id: str, sessions: Ids) -> Held:
 def last_access_entries(conn: Connection, peer_id: str, sessions: Ids) -> Held:
     entries = select(access_line.c.hash).where(access_line.c.session_id == inbox.c.session_id)
     last_hash = entries.order_by(access_line.c.seq.desc()).limit(1).scalar_subquery()
-    conditions = inbox.c.peer_id == peer_id, one_of(inbox.c.session_id, sessions)
-    rows = conn.execute(select(inbox.c.session_id, last_hash).where(*conditions))
+    rows = conn.execute(
+        select(inbox.c.session_id, last_hash).where(
+            inbox.c.peer_id == peer_id, one_of(inbox.c.session_id, sessions)
+        )
+    )
     return [(session_id, digest) for session_id, digest in rows if digest]
 
 

@@ -61,8 +61,10 @@ def find_member(
     conn: Connection, peer_id: str, cell_id: str, person_id: str
 ) -> RegisteredMember | None:
     """Returns a registered member, current or former, by the id that their cell uses."""
-    same = {"peer_id": peer_id, "cell_id": cell_id, "person_id": person_id}
-    return fetch_first(conn, RegisteredMember, select(registered_member).filter_by(**same))
+    query = select(registered_member).filter_by(
+        peer_id=peer_id, cell_id=cell_id, person_id=person_id
+    )
+    return fetch_first(conn, RegisteredMember, query)
 
 
 def put_member(conn: Connection, row: RegisteredMember) -> None:
