@@ -24,7 +24,7 @@ from server.notebook.checklist import replies
 from server.notebook.checklist.preparing import last_texts
 from server.notebook.checklist.schedule import was_held
 from server.notebook.checklist.tasks import Progress, Signatures
-from server.notebook.score.queries import score_prepared
+from server.notebook.score.queries import is_score_prepared
 from server.session.log.resolution import ResolutionText
 from server.session.log.stages import GATHERING
 from server.session.log.state import State
@@ -62,7 +62,7 @@ async def load_progress(call: Call, session: SessionRow, previous: SessionRow | 
         progress,
         resolution=resolution,
         papers=[row.name for row in await read(store.documents, session.id, None)],
-        score_prepared=await read(score_prepared, session.id),
+        score_prepared=await read(is_score_prepared, session.id),
     )
 
 

@@ -192,8 +192,9 @@ def _prepare_task(upcoming: Upcoming, key: TaskKey) -> MonthTask:
 
 def _agenda_task(progress: Progress) -> MonthTask:
     case = "with_tasks" if progress.carried_tasks else "ready"
-    words = {"items": progress.items, "tasks": progress.carried_tasks}
-    task = _task("prepare", "done", case, _page(progress), **words)
+    task = _task(
+        "prepare", "done", case, _page(progress), items=progress.items, tasks=progress.carried_tasks
+    )
     return task.model_copy(update={"title": say("month.prepare.agenda")})
 
 

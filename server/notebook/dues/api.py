@@ -122,6 +122,13 @@ def _sentence(conn: Connection, session_id: str) -> str:
         count = paid_count(conn, session.cell_id, month_of(when))
         if (count.paid or count.exempt) and (count.unpaid or not parts):
             exempt = say("dues.exempt", n=count.exempt) if count.exempt else ""
-            figures = {"paid": count.paid, "owing": count.owing, "exempt": exempt}
-            parts.insert(0, say("dues.reading", month=when.month, year=when.year, **figures))
+            dues_sentence = say(
+                "dues.reading",
+                month=when.month,
+                year=when.year,
+                paid=count.paid,
+                owing=count.owing,
+                exempt=exempt,
+            )
+            parts.insert(0, dues_sentence)
     return " ".join(parts)

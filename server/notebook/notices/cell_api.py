@@ -95,8 +95,9 @@ async def send(call: Call[models.NoticeBody]) -> models.SentNotices:
         cell = people.cell_by_id(conn, cell_id)
         assert cell is not None
         author = access_log.name_of(conn, call.account_id)
-        fields = cell.name, author, body.title, body.text, call.now
-        row = CellNoticeRow(call.services.new_id(), cell_id, "", *fields)
+        row = CellNoticeRow(
+            call.services.new_id(), cell_id, "", cell.name, author, body.title, body.text, call.now
+        )
         file_names = files.chosen_names(conn, call)
         member_notices.publish(conn, row, recipient_ids, call.now)
         notices.enclose(conn, row.id, file_names)

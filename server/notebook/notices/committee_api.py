@@ -40,8 +40,14 @@ def _sent_notices(conn: Connection, call: Call) -> models.CommitteeNotices:
     for copy in queries.latest_dispatched(conn, sender.scope, MAX_LISTED):
         dispatch = _dispatch(conn, copy)
         origin = {"id": copy.about, "author": dispatch.by, "sent_at": dispatch.at}
-        state = {"withdrawn": copy.withdrawn, "from_above": _is_from_above(sender, copy)}
-        notices.append(models.CommitteeNotice.from_row(dispatch, **origin, **state))
+        notices.append(
+            models.CommitteeNotice.from_row(
+                dispatch,
+                **origin,
+                withdrawn=copy.withdrawn,
+                from_above=_is_from_above(sender, copy),
+            )
+        )
     return models.CommitteeNotices(notices=notices)
 
 

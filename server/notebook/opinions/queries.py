@@ -82,8 +82,10 @@ def lock_registered_member(conn: Connection, member_id: str) -> None:
 
 def members_with_contact(conn: Connection, email: str, phone: str) -> Sequence[str]:
     """Returns the ids of the members with this verified e-mail or phone. Pass the other as ""."""
-    same = func.lower(verified_contact.c.email) == email.lower(), verified_contact.c.phone == phone
-    return conn.scalars(select(verified_contact.c.member_id).where(*same)).all()
+    query = select(verified_contact.c.member_id).where(
+        func.lower(verified_contact.c.email) == email.lower(), verified_contact.c.phone == phone
+    )
+    return conn.scalars(query).all()
 
 
 def put_link(conn: Connection, row: OpinionLinkRow) -> None:
@@ -95,8 +97,10 @@ def link_by_token(conn: Connection, token_hash: str) -> OpinionLinkRow | None:
 
 
 def links_since(conn: Connection, member_id: str, since: datetime) -> int:
-    recent = opinion_link.c.member_id == member_id, opinion_link.c.sent_at > since
-    return conn.scalar(select(func.count()).where(*recent)) or 0
+    query = select(func.count()).where(
+        opinion_link.c.member_id == member_id, opinion_link.c.sent_at > since
+    )
+    return conn.scalar(query) or 0
 
 
 def erase(conn: Connection, answered_before: datetime, linked_before: datetime) -> None:

@@ -23,15 +23,25 @@ class Copied:
 
 
 COPIED = (
-    Copied("account", "account", "name phone created_at"),
-    Copied("role", "account", "granted_at role ended_at"),
-    Copied("factor", "account", "created_at kind label revoked_at", "confirmed_at"),
-    Copied("outside_identity", "account", "linked_at issuer"),
-    Copied("sign_in", "account", "created_at device last_seen_at revoked_at", "factor_at"),
-    Copied("summons", "session", "sent_at seen_at reply reason answer"),
-    Copied("draft_comment", "session", "at text"),
-    Copied("task_report", "present", "reported_at state text"),
-    Copied("cell_opinion", "present", "sent_at text answer answered_by answered_at"),
+    Copied("account", scope="account", columns="name phone created_at"),
+    Copied("role", scope="account", columns="granted_at role ended_at"),
+    Copied(
+        "factor",
+        scope="account",
+        columns="created_at kind label revoked_at",
+        completed_at="confirmed_at",
+    ),
+    Copied("outside_identity", scope="account", columns="linked_at issuer"),
+    Copied(
+        "sign_in",
+        scope="account",
+        columns="created_at device last_seen_at revoked_at",
+        completed_at="factor_at",
+    ),
+    Copied("summons", scope="session", columns="sent_at seen_at reply reason answer"),
+    Copied("draft_comment", scope="session", columns="at text"),
+    Copied("task_report", scope="present", columns="reported_at state text"),
+    Copied("cell_opinion", scope="present", columns="sent_at text answer answered_by answered_at"),
 )
 
 # Read through the code that serves them to the member, in `own_data.py`.

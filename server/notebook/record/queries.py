@@ -102,8 +102,9 @@ def waiting_members(conn: Connection, cell_id: str) -> dict[str, str]:
 
 
 def log_reading(conn: Connection, member_id: str, account_id: str, now: dt.datetime) -> None:
-    reading = {"member_id": member_id, "account_id": account_id, "read_at": now}
-    conn.execute(insert(record_reading).values(**reading))
+    conn.execute(
+        insert(record_reading).values(member_id=member_id, account_id=account_id, read_at=now)
+    )
 
 
 def readers(conn: Connection, member_id: str) -> list[Reader]:

@@ -8,4 +8,12 @@ from server.store.core import CoreServices
 
 
 def jobs(services: CoreServices) -> list[Job]:
-    return [Job("rehearsals", partial(end_and_remove_rehearsals, services), ["session"], 300, 5)]
+    return [
+        Job(
+            "rehearsals",
+            partial(end_and_remove_rehearsals, services),
+            woken_by=["session"],
+            max_interval=300,
+            min_interval=5,
+        )
+    ]

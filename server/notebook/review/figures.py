@@ -125,8 +125,16 @@ def _held_session(
             score = claim
     day = vietnam_day(row.meets_at)
     month_of_year = row.month % 12 + 1
-    attendance = stored.figures.expected, stored.figures.attended, stored.excused or 0
-    return HeldSession(day, month_of_year, row.kind, *attendance, score, row.part)
+    return HeldSession(
+        day,
+        month_of_year,
+        row.kind,
+        stored.figures.expected,
+        stored.figures.attended,
+        stored.excused or 0,
+        score,
+        row.part,
+    )
 
 
 def _count_resolutions(log: Sequence[EndedSessionEntry]) -> int:

@@ -74,16 +74,13 @@ def _attendance_sentences(figures: YearFigures) -> Iterator[str]:
     if expected_count:
         excused_count = sum(row.excused for row in counted_sessions)
         share = percent_vi(attended_count, expected_count)
-        absence_counts = {
-            "excused": excused_count,
-            "unexcused": expected_count - attended_count - excused_count,
-        }
         yield text(
             "attendance",
             attended=attended_count,
             members=expected_count,
             share=share,
-            **absence_counts,
+            excused=excused_count,
+            unexcused=expected_count - attended_count - excused_count,
         )
 
 

@@ -9,5 +9,11 @@ from server.store.core import CoreServices
 
 def jobs(services: CoreServices) -> list[Job]:
     return [
-        Job("probation_reminders", partial(remind_of_probations, services), ["member"], 3600, 5)
+        Job(
+            "probation_reminders",
+            partial(remind_of_probations, services),
+            woken_by=["member"],
+            max_interval=3600,
+            min_interval=5,
+        )
     ]

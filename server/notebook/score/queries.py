@@ -11,7 +11,7 @@ def prepared_points(conn: Connection, session_id: str) -> dict[str, int] | None:
     return conn.scalar(select(prepared_score.c.points).filter_by(session_id=session_id))
 
 
-def score_prepared(conn: Connection, session_id: str) -> bool:
+def is_score_prepared(conn: Connection, session_id: str) -> bool:
     return prepared_points(conn, session_id) is not None
 
 

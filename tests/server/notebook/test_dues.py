@@ -9,7 +9,7 @@ import pytest
 from server.base.errors import BadInput, Conflict
 from server.notebook.dues.ledger import DuesCount, paid_count
 from server.notebook.dues.queries import paid_months
-from server.notebook.score.queries import score_prepared
+from server.notebook.score.queries import is_score_prepared
 from server.session.law.refusal import Unlawful
 from server.store.accounts import people
 from server.store.meeting import convening, events
@@ -122,7 +122,7 @@ async def test_draft_session_score_accepts_only_manually_judged_criteria(desk: D
     for unfit in ({}, points | {"length": 5}, points | {"closing.1": 3}, points | {"tasks": -1}):
         with pytest.raises(BadInput):
             await desk("PUT", SCORE, {"points": unfit}, session_id="s")
-    assert not await database.read(score_prepared, "s")
+    assert not await database.read(is_score_prepared, "s")
     body = {"points": points, "revision": sheet.revision}
     saved = await desk("PUT", SCORE, body, session_id="s")
     assert {row.key: row.points for row in saved.lines if row.points is not None} == points
