@@ -180,7 +180,9 @@ class VideoEncoder:
         ):
             shift, black = (1, 128) if index else (0, 16)
             target[first >> shift : last >> shift] = black
-            target[y >> shift : y + height >> shift, x >> shift : x + width >> shift] = source
+            rows = slice(y >> shift, (y + height) >> shift)
+            columns = slice(x >> shift, (x + width) >> shift)
+            target[rows, columns] = source
 
     def encode(self, keyframe: bool) -> bytes:
         self._picture.pts = self._count

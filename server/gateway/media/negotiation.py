@@ -31,12 +31,12 @@ _LEVEL_2 = 20  # from this level on, the level's own bitrate limit is above MAX_
 _LEVEL_LIMITS = ";max-fs=3600;max-mbps=108000"
 _OUR_CODECS = {
     "audio": (
-        Codec(111, "opus", 48000, 2),
-        Codec(9, "g722", 8000),
-        Codec(8, "pcma", 8000),
-        Codec(0, "pcmu", 8000),
-        Codec(101, EVENTS, 8000, fmtp="0-15"),
-        Codec(102, EVENTS, 48000, fmtp="0-15"),
+        Codec(payload_type=111, name="opus", clock=48000, channels=2),
+        Codec(payload_type=9, name="g722", clock=8000),
+        Codec(payload_type=8, name="pcma", clock=8000),
+        Codec(payload_type=0, name="pcmu", clock=8000),
+        Codec(payload_type=101, name=EVENTS, clock=8000, fmtp="0-15"),
+        Codec(payload_type=102, name=EVENTS, clock=48000, fmtp="0-15"),
     ),
     "video": (
         Codec(

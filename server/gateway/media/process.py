@@ -128,7 +128,10 @@ class CallMedia:
 
     def _from_caller(self, last: int, count: int) -> None:
         # A new microphone for each turn, so that nothing from before it is heard.
-        self._microphone = (self._microphone or Microphone()) if self._room.microphone_on else None
+        if self._room.is_microphone_on:
+            self._microphone = self._microphone or Microphone()
+        else:
+            self._microphone = None
         microphone = self._microphone
         for codec, packet in self._audio.receive():
             if microphone:
@@ -144,7 +147,7 @@ class CallMedia:
     def _to_caller(self, first: int, count: int) -> None:
         if not self._audio.stream or not self._audio.stream.listens:
             return  # a prompt waits until the caller is back
-        if self._saying is not None and not self._mixer.prompting:
+        if self._saying is not None and not self._mixer.is_prompting:
             _report(Said(id=self._saying))
             self._saying = None
         packets = self._encoder.encode([self._mixer.pull() for _ in range(count)])
@@ -171,7 +174,7 @@ class CallMedia:
         if (failure := self._room.failure) and failure != self._failure:
             self._failure = failure
             _report(messages.JoinFailed(reason=failure))
-        if self._ending and not (listens and self._mixer.prompting):
+        if self._ending and not (listens and self._mixer.is_prompting):
             return False
         return silent < (HANG_UP_AFTER if listens else HANG_UP_ON_HOLD_AFTER)
 

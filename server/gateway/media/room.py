@@ -38,7 +38,7 @@ class Room(QuietHandler):
         return self._client.failure if self._token and not self._client.connected else ""
 
     @property
-    def microphone_on(self) -> bool:
+    def is_microphone_on(self) -> bool:
         return self.joined and not self._microphone.muted
 
     @property

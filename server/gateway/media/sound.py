@@ -70,7 +70,7 @@ class Mixer:
         self._prompt = _SILENCE[:0]
 
     @property
-    def prompting(self) -> bool:
+    def is_prompting(self) -> bool:
         return len(self._prompt) > 0
 
     def play(self, prompts: list[Samples]) -> None:
@@ -101,7 +101,7 @@ class Mixer:
             voice.level += LEVEL_DECAY
             if (frame := voice.buffer.pull()) is not None:
                 frames.append(frame)
-        if self.prompting:
+        if self.is_prompting:
             frames = [self._prompt[:FRAME], *(frame >> 3 for frame in frames)]
             self._prompt = self._prompt[FRAME:]
         if len(frames) > 1:

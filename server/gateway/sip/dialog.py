@@ -227,8 +227,9 @@ class SipDialog:
                 self._peer_allows_update = False
                 self._set_timer(timer, RETRY_REFRESH_IN if status == 491 else timer.due_in / 4)
 
-        headers = (*CAPABILITIES, timer.header("uac"))
-        self._agent.send(method, body(offer), *headers, on_response=on_response)
+        self._agent.send(
+            method, body(offer), *CAPABILITIES, timer.header("uac"), on_response=on_response
+        )
 
 
 def _cause(error: Unsupported) -> RefusalCause:
