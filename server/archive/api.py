@@ -154,14 +154,16 @@ async def dispose(call: Call[disposal.DisposalBody]) -> disposal.Disposal:
     cancels their disposal.
     """
     await _received_dossier(call)
-    arguments = call.path["session_id"], call.body, call.actor, False
-    return await call.services.database.write(disposal.apply_disposal_action, *arguments)
+    return await call.services.database.write(
+        disposal.apply_disposal_action, call.path["session_id"], call.body, call.actor, admin=False
+    )
 
 
 async def decide_disposal_as_admin(call: Call[disposal.DisposalBody]) -> disposal.Disposal:
     """Applies an administrator's decision on a disposal, as the second approver."""
-    arguments = call.path["session_id"], call.body, call.actor, True
-    return await call.services.database.write(disposal.apply_disposal_action, *arguments)
+    return await call.services.database.write(
+        disposal.apply_disposal_action, call.path["session_id"], call.body, call.actor, admin=True
+    )
 
 
 async def download_transfer_list(call: Call) -> Response:

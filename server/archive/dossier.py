@@ -131,8 +131,9 @@ class DossierSource:
             return []
         blobs_by_hash = {}
         if self.row:
-            key = self.row.peer_id, self.session
-            rows = await self.services.database.read(peers.returned_reports, *key)
+            rows = await self.services.database.read(
+                peers.returned_reports, self.row.peer_id, self.session
+            )
             blobs_by_hash = {row.sha256: row.blob for row in rows}
         for correction in parts.payloads_of(self.log, "report-corrected"):
             version = correction["version"] - 1

@@ -190,8 +190,13 @@ def _mark_destroyed(
         raise obstacle
     if not (state.asked and state.approved) or state.destroyed:
         raise Conflict("keeping_changed")
-    names = {"asked": state.asked["name"], "approved": state.approved["name"]}
-    rule = say("archive.disposal.rule", source=state.kept.source, words=state.kept.words, **names)
+    rule = say(
+        "archive.disposal.rule",
+        source=state.kept.source,
+        words=state.kept.words,
+        asked=state.asked["name"],
+        approved=state.approved["name"],
+    )
     decision = {
         "time": to_text(at),
         "rule": rule,

@@ -98,8 +98,11 @@ def record_fixity_check(
     conn: Connection, session_id: str, files: int, faults: list[str], at: datetime
 ) -> None:
     conn.execute(delete(archive_check).where(_c.session_id == session_id))
-    values = {"files": files, "faults": faults, "damaged": bool(faults)}
-    conn.execute(insert(archive_check).values(session_id=session_id, checked_at=at, **values))
+    conn.execute(
+        insert(archive_check).values(
+            session_id=session_id, checked_at=at, files=files, faults=faults, damaged=bool(faults)
+        )
+    )
 
 
 def last_full_fixity_check(conn: Connection) -> ArchiveCheckRow | None:
