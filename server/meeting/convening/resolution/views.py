@@ -24,6 +24,10 @@ from server.store.tables.meeting import AgendaItemRow, CellSession
 from voting.electorate import barred_from_attending
 from voting.kinds import PARTIAL
 
+# A session convened under this version of the rules of procedure, or a later one, lets its leaders
+# edit the drafts until it opens. Under earlier versions, editing ends at the convening.
+FIRST_LAW_WITH_EDITS_UNTIL_OPENING = 2
+
 
 def draft_revision(text: ResolutionText | None) -> str:
     return revision_of(text_data(text)) if text else ""
@@ -71,19 +75,13 @@ def _numbered_people(
 def prepared_drafts(
     conn: Connection, session_id: str, viewer: Principal, state: State | None
 ) -> models.PreparedDrafts:
-    """Returns a session's draft resolutions with the comments that the viewer may see.
-
-    Leaders, chair and session secretary see all comments; others see their own.
-    """
+    """Returns a session's draft resolutions with the comments that the viewer may see."""
     session = find_session(conn, session_id)
     items = convening.agenda(conn, session_id)
     texts = logged_texts(state) if state else drafts.texts(conn, session_id)
-    person = state.person_of(viewer.member_id) if state and viewer.member_id else None
     is_leader = leads(viewer, session.cell_id)
-    sees_all = is_leader or bool(state and person and person in (state.chair, state.secretary))
-    comments = drafts.comments(conn, session_id)
-    visible_comments = [row for row in comments if sees_all or row.member_id == viewer.member_id]
-    draft_views = _draft_views(items, texts, visible_comments, viewer, state)
+    comments = _visible_comments(conn, session, viewer, state)
+    draft_views = _draft_views(items, texts, comments, viewer, state)
     assignee_ids = {task.person for text in texts.values() for task in text.tasks}
     is_gathering = state is not None and state.stage in GATHERING
     return models.PreparedDrafts(
@@ -95,14 +93,36 @@ def prepared_drafts(
         ],
         free_items=[item_id for item_id in resolution_items(items) if item_id not in texts],
         may_edit=is_leader and _are_drafts_editable(session, state),
-        may_comment=is_gathering and person is not None,
+        may_comment=is_gathering and _pseudonym_of(viewer.member_id, state) is not None,
     )
 
 
+def _pseudonym_of(member_id: str | None, state: State | None) -> str | None:
+    """Returns a member's pseudonym; None before the convening, or if not on the roster."""
+    if state is None or not member_id:
+        return None
+    return state.person_of(member_id)
+
+
+def _visible_comments(
+    conn: Connection, session: CellSession, viewer: Principal, state: State | None
+) -> Sequence[NamedComment]:
+    """Returns all comments to leaders, chair and session secretary, and to others their own."""
+    comments = drafts.comments(conn, session.id)
+    if leads(viewer, session.cell_id):
+        return comments
+    person = _pseudonym_of(viewer.member_id, state)
+    if state and person and person in (state.chair, state.secretary):
+        return comments
+    return [row for row in comments if row.member_id == viewer.member_id]
+
+
 def _are_drafts_editable(session: CellSession, state: State | None) -> bool:
-    is_before_opening = state is None or (state.stage in GATHERING and state.convened.under_law(2))
+    is_editing_period = state is None or (
+        state.stage in GATHERING and state.convened.under_law(FIRST_LAW_WITH_EDITS_UNTIL_OPENING)
+    )
     is_round_draft = session.is_round_draft or bool(session.round and state and state.drafts)
-    return is_before_opening and (is_round_draft or session.kind not in PARTIAL)
+    return is_editing_period and (is_round_draft or session.kind not in PARTIAL)
 
 
 def _draft_views(
@@ -161,8 +181,12 @@ def _comment(
     else:
         quote_status = "changed"
     is_own_comment = row.member_id == viewer.member_id
-    person = state and state.person_of(row.member_id)
-    return models.DraftComment.from_row(row, mine=is_own_comment, since=quote_status, person=person)
+    return models.DraftComment.from_row(
+        row,
+        mine=is_own_comment,
+        since=quote_status,  # not a time: what has become of the quoted part since the comment
+        person=_pseudonym_of(row.member_id, state),
+    )
 
 
 def comment_facts(conn: Connection, state: State) -> dict[str, CommentFact]:
