@@ -36,8 +36,9 @@ def view_of(parts: SharedViewParts, viewer: Viewer) -> models.SessionView:
     me = viewer.person if viewer.person in state.members else None
     presides = me is not None and me in (state.chair, state.secretary)
     minutes_text = _minutes(parts, presides)
+    # From law 4 on, members who share a name are told apart by their roster numbers.
     named_state = parts.named if state.convened.under_law(4) else state
-    context = CommandContext(
+    command_context = CommandContext(
         state=named_state,
         body=None,
         actor=me or "",
@@ -45,22 +46,19 @@ def view_of(parts: SharedViewParts, viewer: Viewer) -> models.SessionView:
         facts=view_context.facts(viewer.factor_at),
     )
     motion_views = [
-        with_own_ballot(context, motion, parts.motion(motion, visibility_for(motion, me, presides)))
+        with_own_ballot(
+            command_context, motion, parts.motion(motion, visibility_for(motion, me, presides))
+        )
         for motion in state.motions.values()
     ]
+    current_id = current_motion_id(state)
+    current_motion = next((motion for motion in motion_views if motion.id == current_id), None)
     no_step = models.NextStep(act=None, blocked=None, others=[])
     return models.SessionView(
         **parts.shared_fields,
         me=me,
         my_roles=_roles(state, me),
-        motion=next(
-            (
-                motion_view
-                for motion_view in motion_views
-                if motion_view.id == current_motion_id(state)
-            ),
-            None,
-        ),
+        motion=current_motion,
         motions=motion_views,
         notes=[_note(state, n) for n in state.notes if presides or (me and n.person == me)],
         documents=_documents(view_context, state.members[me].line.member_id if me else None),
@@ -68,8 +66,8 @@ def view_of(parts: SharedViewParts, viewer: Viewer) -> models.SessionView:
         check=parts.check if presides else None,
         minutes_draft=minutes_text,
         minutes_hash=text_hash(minutes_text) if minutes_text else "",
-        next=step_in_sequence(context) if me else no_step,
-        may=allowed_commands(context) if me else [],
+        next=step_in_sequence(command_context) if me else no_step,
+        may=allowed_commands(command_context) if me else [],
         my_mutes={source: seq for (person, source), seq in state.muted.items() if person == me},
         my_counter=_my_counter(state, me),
         my_last_ballot=_my_last_ballot(state, me),
@@ -156,11 +154,9 @@ def _reminded_at(state: State, me: str | None, context: ViewContext) -> datetime
     reminder_time = context.reminded.get(me or "")
     if reminder_time is None or motion is None or me not in still_to_vote(motion):
         return None
-    return (
-        reminder_time
-        if motion.opened_at is not None and reminder_time >= motion.opened_at
-        else None
-    )
+    if motion.opened_at is None or reminder_time < motion.opened_at:
+        return None
+    return reminder_time
 
 
 def _fresh_until(state: State, viewer: Viewer) -> datetime | None:
@@ -173,14 +169,16 @@ def _is_device_certified(
     state: State, me: str | None, viewer: Viewer, context: ViewContext
 ) -> bool:
     member = state.member(me or "")
-    keys = member.certificates if member else ()
-    valid_key_ids = (c.key_id for c in keys if c.revoked_at is None)
+    certificates = member.certificates if member else ()
+    valid_key_ids = (c.key_id for c in certificates if c.revoked_at is None)
     return any((viewer.sign_in_id, key_id) in context.certified for key_id in valid_key_ids)
 
 
 def _my_keys(state: State, me: str | None) -> list[DeviceKeyShown]:
     member = state.member(me or "")
+    if member is None:
+        return []
     return [
         DeviceKeyShown(key_id=c.key_id, label=c.label, certified_at=c.at, revoked_at=c.revoked_at)
-        for c in (member.certificates if member else ())
+        for c in member.certificates
     ]
