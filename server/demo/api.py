@@ -10,7 +10,7 @@ from server.base.errors import NotFound
 from server.base.keys import new_id, token_hash
 from server.base.model import Done
 from server.base.threads import in_long_task_pool
-from server.demo import models, tours
+from server.demo import models, subtitles, tours
 from server.demo.alterations import alterations_of
 from server.demo.people import PEOPLE, VISITORS, demo_people_now
 from server.demo.verification import verdict_on
@@ -62,6 +62,12 @@ async def show_tour(call: Call) -> models.DemoTour:
     if (tour := await call.services.database.read(tours.current)) is None:
         raise NotFound
     return tour
+
+
+async def show_script(call: Call) -> models.DemoScript:
+    """Returns subtitles and glosses for the demo's short sessions. Neither is in their record."""
+    _require_demo(call.services)
+    return await call.services.database.read(subtitles.current)
 
 
 async def list_changes(call: Call) -> models.DemoChanges:

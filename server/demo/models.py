@@ -1,5 +1,6 @@
 """Request and response models of the demo's routes."""
 
+from datetime import datetime
 from typing import Literal
 
 from pydantic import Field
@@ -48,6 +49,31 @@ class DemoTour(Model):
     vote_at: str = ""  # when the vote opened; the officer's playback starts there
     error: str = ""
     own: bool = False  # the officer audits a session that the visitor has held
+    # Set while the officer's tour waits for the sample session, which is being held.
+    watch_session_id: str = ""
+    watch_url: str = ""  # the officer's link to attend that session as a guest
+
+
+class DemoWords(Model):
+    vi: str
+    en: str
+
+
+class DemoLine(Model):
+    """A line of the demo's script that was, or is being, spoken in a session."""
+
+    session_id: str
+    speaker: str
+    vi: str
+    en: str
+    starts_at: datetime
+    ends_at: datetime
+
+
+class DemoScript(Model):
+    glosses: dict[str, str]  # English, by Vietnamese text
+    lines: list[DemoLine]  # of the recent sessions, oldest first
+    speaking_soon: bool  # a line of the running session is due or sounding
 
 
 class DemoChange(Model):
@@ -57,15 +83,11 @@ class DemoChange(Model):
     name: str  # whose ballot or speech it is
     before: str
     after: str
+    quote: DemoWords | None = None  # the line of the script that is cut
 
 
 class DemoChanges(Model):
     changes: list[DemoChange]
-
-
-class DemoWords(Model):
-    vi: str
-    en: str
 
 
 class DemoFinding(Model):

@@ -50,8 +50,8 @@ ALLOWED = {
     "demo data": {
         "recording": "synthetic",
         "server/demo": (
-            "chair history lan media neighbours once people run seed short_session simulation "
-            "sip year"
+            "chair history lan media neighbours once people run script seed short_session "
+            "simulation sip year"
         ),
     },
     "catalogue of a library that reads no file": {"voting": "rules_english texts"},
