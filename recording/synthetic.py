@@ -4,7 +4,8 @@ import io
 import math
 import subprocess
 from array import array
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
 from fractions import Fraction
 from pathlib import Path
 from typing import TypeAlias
@@ -25,6 +26,9 @@ FLASH_EVERY = 2.0  # seconds
 FLASH_LENGTH = 0.2  # seconds
 BEEP_HZ = 1000
 HAIR = ("#231c18", "#3a2c24", "#8d8781")
+SKIN = "#d29565"
+SHADED_SKIN = "#bb7f50"
+LIPS = "#7c3428"
 SPOKEN = "Kính thưa các đồng chí, tôi xin phát biểu ý kiến về nội dung này."
 
 
@@ -32,14 +36,33 @@ Samples: TypeAlias = "array[int]"
 Offset = tuple[float, float]  # from the centre of the picture
 
 
+@dataclass(frozen=True, slots=True)
+class Figure:
+    """The looks of a drawn person."""
+
+    has_long_hair: bool
+    hue: int  # of the wall behind them
+    hair: str
+    shirt: str
+
+
+def is_womans_name(name: str) -> bool:
+    return " Thị " in name
+
+
+def figure_of(name: str, hue: int) -> Figure:
+    return Figure(is_womans_name(name), hue, HAIR[hue % len(HAIR)], f"hsl({hue}, 30%, 24%)")
+
+
 def portrait(path: Path, name: str, hue: int, seconds: int = 8) -> None:
     """Writes a video loop of a drawn person who sways slightly."""
+    figure = figure_of(name, hue)
     angles = (2 * math.pi * n / (seconds * FPS) for n in range(seconds * FPS))
     offsets = ((14 * math.sin(angle), 5 * math.cos(2 * angle)) for angle in angles)
-    write(path, _encode_video(list(_sitting(name, hue, offsets)), 90_000))
+    write(path, _encode_video([sitting(figure, offset) for offset in offsets], 90_000))
 
 
-def movements(name: str, hue: int, moves: Iterable[tuple[Offset, Offset]]) -> Asset:
+def movements(figure: Figure, moves: Iterable[tuple[Offset, Offset]]) -> Asset:
     """Encodes a clip for each move of a drawn person. Each begins with a keyframe."""
     shares = [n / KEYFRAME_EVERY for n in range(KEYFRAME_EVERY)]
     offsets = (
@@ -47,17 +70,29 @@ def movements(name: str, hue: int, moves: Iterable[tuple[Offset, Offset]]) -> As
         for (x, y), (to_x, to_y) in moves
         for share in shares
     )
-    return _encode_video(list(_sitting(name, hue, offsets)), 90_000)
+    return _encode_video([sitting(figure, offset) for offset in offsets], 90_000)
+
+
+def stills(figure: Figure, postures: Iterable[tuple[Offset, float]]) -> Asset:
+    """Encodes a keyframe of a drawn person for each position and opening of the mouth."""
+    images = [sitting(figure, offset, mouth) for offset, mouth in postures]
+    return _encode_video(images, 200_000, keyframe_every=1)
+
+
+def utterance(text: str, espeak_options: Sequence[str]) -> Asset:
+    """Encodes `text`, spoken once by espeak-ng, at a low bit rate."""
+    samples = _resample(_espeak(text, ["-z", *espeak_options]))  # -z: no pause at the end
+    return _encode_audio(samples, len(samples) / AUDIO_CLOCK, 14_000)
 
 
 def speech(path: Path, text: str = SPOKEN, seconds: int = 8) -> None:
     """Writes an audio loop of `text` spoken by espeak-ng. Raises OSError if it is missing."""
-    speech_wav = subprocess.run(
-        ["espeak-ng", "-v", "vi", "-s", "150", "--stdout", text],
-        check=True,
-        capture_output=True,
-    ).stdout
-    voice(path, speech_wav, seconds)
+    voice(path, _espeak(text, ["-v", "vi", "-s", "150"]), seconds)
+
+
+def _espeak(text: str, options: Sequence[str]) -> bytes:
+    command = ["espeak-ng", *options, "--stdout", text]
+    return subprocess.run(command, check=True, capture_output=True).stdout
 
 
 def voice(path: Path, wav: bytes, seconds: int = 8) -> None:
@@ -91,28 +126,40 @@ def flash_and_beep(video: Path, audio: Path, seconds: int = 10) -> None:
     write(audio, _encode_audio(samples, seconds, 32_000))
 
 
-def _sitting(name: str, hue: int, offsets: Iterable[Offset]) -> Iterator[Image.Image]:
-    """Yields the frames of a seated person, drawn at double size to smooth the edges."""
-    hair = HAIR[hue % len(HAIR)]
-    for sideways, y in offsets:
-        image = Image.new("RGB", (2 * WIDTH, 2 * HEIGHT), f"hsl({hue}, 16%, 44%)")
-        draw = ImageDraw.Draw(image)
-        x = WIDTH + sideways
-        if " Thị " in name:  # a common part of women's names
-            draw.rounded_rectangle((x - 80, y + 60, x + 80, y + 300), 76, fill=hair)
-        draw.rounded_rectangle(
-            (x - 150, y + 262, x + 150, y + 460), 80, fill=f"hsl({hue}, 30%, 24%)"
-        )
-        draw.rounded_rectangle((x - 26, y + 190, x + 26, y + 286), 24, fill="#b57a50")
-        draw.ellipse((x - 62, y + 66, x + 62, y + 228), fill="#c98d62")
-        draw.chord((x - 68, y + 46, x + 68, y + 182), 180, 360, fill=hair)
-        for eye in (x - 24, x + 24):
-            draw.ellipse((eye - 5, y + 138, eye + 5, y + 148), fill="#2a211b")
-        draw.arc((x - 20, y + 168, x + 20, y + 194), 25, 155, fill="#7c4630", width=5)
-        yield image.reduce(2)
+def sitting(figure: Figure, offset: Offset, mouth: float = 0.0) -> Image.Image:
+    """Draws a seated person, whose mouth is shut at 0 and wide open at 1."""
+    # The picture is drawn at double size, to smooth the edges.
+    image = Image.new("RGB", (2 * WIDTH, 2 * HEIGHT), f"hsl({figure.hue}, 17%, 45%)")
+    draw = ImageDraw.Draw(image)
+    x = WIDTH + offset[0]
+    y = offset[1]
+    if figure.has_long_hair:
+        draw.ellipse((x - 78, y + 40, x + 78, y + 200), fill=figure.hair)
+        hair_ends = [(x + 88, y + 300), (x - 88, y + 300)]
+        draw.polygon([(x - 78, y + 120), (x + 78, y + 120), *hair_ends], fill=figure.hair)
+    draw.ellipse((x - 150, y + 254, x + 150, y + 440), fill=figure.shirt)
+    draw.rounded_rectangle((x - 26, y + 190, x + 26, y + 284), 24, fill=SHADED_SKIN)
+    draw.ellipse((x - 64, y + 70, x + 64, y + 236), fill=SKIN)
+    if figure.has_long_hair:
+        for side in (-1, 1):  # the hair is parted in the middle
+            corners = [(0, 60), (0, 96), (18, 118), (40, 131), (68, 140), (68, 100), (40, 60)]
+            fringe = [(x + side * across, y + down) for across, down in corners]
+            draw.polygon(fringe, fill=figure.hair)
+    else:
+        draw.chord((x - 68, y + 48, x + 68, y + 192), 180, 360, fill=figure.hair)
+    for eye in (x - 25, x + 25):
+        draw.ellipse((eye - 6, y + 138, eye + 6, y + 150), fill="#2a211b")
+    draw.line((x, y + 154, x, y + 174), fill=SHADED_SKIN, width=4)
+    if mouth:
+        draw.ellipse((x - 16, y + 194 - 6 * mouth, x + 16, y + 198 + 18 * mouth), fill=LIPS)
+    else:
+        draw.arc((x - 20, y + 178, x + 20, y + 200), 25, 155, fill=LIPS, width=5)
+    return image.reduce(2)
 
 
-def _encode_video(images: list[Image.Image], bit_rate: int) -> Asset:
+def _encode_video(
+    images: list[Image.Image], bit_rate: int, keyframe_every: int = KEYFRAME_EVERY
+) -> Asset:
     context = av.CodecContext.create("libvpx", "w")
     context.width = WIDTH
     context.height = HEIGHT
@@ -126,8 +173,8 @@ def _encode_video(images: list[Image.Image], bit_rate: int) -> Asset:
         "cpu-used": "4",
         "lag-in-frames": "0",
         "auto-alt-ref": "0",
-        "g": str(KEYFRAME_EVERY),
-        "keyint_min": str(KEYFRAME_EVERY),
+        "g": str(keyframe_every),
+        "keyint_min": str(keyframe_every),
         "error-resilient": "1",
     }
     frames = []
@@ -151,8 +198,9 @@ def _picture(image: Image.Image) -> av.VideoFrame:
     return frame.reformat(format="yuv420p")
 
 
-def _encode_audio(samples: Samples, seconds: int, bit_rate: int) -> Asset:
-    padded_samples = samples + array("h", bytes(2 * (seconds * AUDIO_CLOCK - len(samples))))
+def _encode_audio(samples: Samples, seconds: float, bit_rate: int) -> Asset:
+    length = OPUS_SAMPLES * math.ceil(seconds * AUDIO_CLOCK / OPUS_SAMPLES)
+    padded_samples = samples + array("h", [0] * (length - len(samples)))
     context = av.CodecContext.create("libopus", "w")
     context.sample_rate = AUDIO_CLOCK
     context.layout = "mono"

@@ -2,12 +2,13 @@
 
 import asyncio
 import time
-from collections.abc import Iterable
-from itertools import chain, repeat
+from collections import deque
+from collections.abc import AsyncIterator, Iterable, Iterator, Sequence
+from contextlib import asynccontextmanager
 from random import Random
 
-from server.demo.media import moving, next_speech
-from server.demo.people import FictionalPerson
+from server.demo.portraits import FRAME_SECONDS, moving
+from server.demo.speech import LEAD_PACKETS, PACKET_SECONDS, TAIL_PACKETS, mouth_for
 from signaling.client.assets import Asset, Frame
 from signaling.client.client import HeadlessClient, Token
 from signaling.client.interface import QuietHandler
@@ -15,25 +16,26 @@ from signaling.client.publication import OPUS_SILENCE, Publication
 from signaling.shared.tasks import spawn
 from signaling.wire.rtp import SILENT
 
-OPUS_SECONDS = 0.02
 SILENCE = Frame(0, True, SILENT, OPUS_SILENCE)
-MAX_PAUSE = 25  # packets before a speech
 
 
 class Devices:
-    def __init__(self, url: str, token: Token, person: FictionalPerson) -> None:
-        self._person = person
-        self._random = Random()
+    def __init__(self, url: str, token: Token, portrait: Asset) -> None:
+        self._portrait = portrait
         self._client = HeadlessClient(url, token, QuietHandler(), auto_subscribe=False)
         self._microphone = self._client.publish_live("microphone", muted=True)
+        self._camera = self._client.publish_live("camera", (portrait.width, portrait.height))
+        self._unsent_sound = deque[Frame]()
+        self._stays_unmuted = False
         self._sending: dict[Publication, asyncio.Task[None]] = {}
 
-    async def start(self, portrait: Asset | None) -> None:
-        if portrait:
-            camera = self._client.publish_live("camera", (portrait.width, portrait.height))
-            interval = portrait.duration / portrait.clock_rate / len(portrait.frames)
-            frames = moving(portrait, self._random)
-            self._sending[camera] = spawn(self._send(camera, frames, interval))
+    @property
+    def is_unmuted(self) -> bool:
+        return self._stays_unmuted or bool(self._unsent_sound)
+
+    async def start(self) -> None:
+        frames = moving(self._portrait, Random(), lambda: mouth_for(self._unsent_sound))
+        self._sending[self._camera] = spawn(self._send(self._camera, frames, FRAME_SECONDS))
         await self._client.start()
 
     async def stop(self) -> None:
@@ -41,24 +43,44 @@ class Devices:
             task.cancel()
         await self._client.stop()
 
-    def set_speaking(self, speaks: bool) -> None:
-        """Switches the microphone. Each time it is switched on, the person says one sentence."""
-        microphone = self._microphone
-        if speaks == (microphone in self._sending):
-            return
-        self._client.set_muted(microphone, not speaks)
-        if speaks:
-            pause = repeat(SILENCE, self._random.randrange(MAX_PAUSE))
-            frames = chain(pause, next_speech(self._person), repeat(SILENCE))
-            self._sending[microphone] = spawn(self._send(microphone, frames, OPUS_SECONDS))
-        else:
-            self._sending.pop(microphone).cancel()
+    @asynccontextmanager
+    async def disconnected(self) -> AsyncIterator[None]:
+        await self.stop()
+        yield
+        await self.start()
+
+    def say(self, sound: Sequence[Frame]) -> None:
+        """Starts sending the sound, with the microphone on for a moment before and after it."""
+        self._unsent_sound += [SILENCE] * LEAD_PACKETS
+        self._unsent_sound += sound
+        self._unsent_sound += [SILENCE] * TAIL_PACKETS
+        self._unmute()
+
+    def keep_unmuted(self, stays_unmuted: bool) -> None:
+        """Sets whether the microphone stays on while there is nothing to say."""
+        self._stays_unmuted = stays_unmuted
+        if stays_unmuted:
+            self._unmute()
+
+    def _unmute(self) -> None:
+        task = self._sending.get(self._microphone)
+        if task is None or task.done():
+            self._sending[self._microphone] = spawn(self._send_sound())
+
+    async def _send_sound(self) -> None:
+        self._client.set_muted(self._microphone, False)
+        await self._send(self._microphone, self._sound(), PACKET_SECONDS)
+        self._client.set_muted(self._microphone, True)
+
+    def _sound(self) -> Iterator[Frame]:
+        while self.is_unmuted:
+            yield self._unsent_sound.popleft() if self._unsent_sound else SILENCE
 
     async def _send(self, track: Publication, frames: Iterable[Frame], interval: float) -> None:
-        start = time.monotonic()
-        for number, frame in enumerate(frames):
-            due = start + number * interval
-            if (wait := due - time.monotonic()) > 0:
-                await asyncio.sleep(wait)
+        due = time.monotonic()
+        for frame in frames:
             if frame.key or track.packets:  # each connection begins with a keyframe
                 self._client.send(track, frame.data, due, frame.level)
+            due += interval
+            if (wait := due - time.monotonic()) > 0:
+                await asyncio.sleep(wait)

@@ -6,14 +6,17 @@ It runs in the process of `chibo demo`. It watches the two databases, and acts o
 import asyncio
 from collections import defaultdict
 from collections.abc import AsyncIterator, Callable, Collection, Coroutine, Sequence
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, suppress
 from datetime import UTC, datetime, timedelta
 from typing import Any, TypeVar
 
 from server.config import Config
-from server.demo import follow_up, short_session, terminal, tours
+from server.demo import follow_up, portraits, short_session, subtitles, terminal, tours
+from server.demo.cast import scripted_member
 from server.demo.chair import SimulatedChair
 from server.demo.client import acting_as
+from server.demo.dialogue import Dialogue
+from server.demo.headless import ServerRefused
 from server.demo.members import SimulatedMember
 from server.demo.models import DemoTour
 from server.demo.people import CHAIR, EXTRAS, OFFICER, TOUR_CAST, VISITORS, FictionalPerson
@@ -31,8 +34,7 @@ from server.store.meeting import convening, events
 from signaling.shared.tasks import spawn
 
 SAMPLE_KEY = "demo/sample"  # the id of the session that was held without a visitor
-STUCK_MINUTES = 20  # twenty times what the sample session takes: by then it is stuck, not slow
-DISSENTER = TOUR_CAST[-1]
+STUCK_MINUTES = 20  # ten times what the sample session takes: by then it is stuck, not slow
 T = TypeVar("T")
 POLL_SECONDS = 0.5
 IDLE_LIMIT = timedelta(minutes=10)  # connected, but pressing nothing
@@ -96,6 +98,9 @@ class Director:
         self._one_follow_up = defaultdict[str, asyncio.Lock](asyncio.Lock)  # by session
         self._tours: list[asyncio.Task[None]] = []  # the last one, of either installation
         self._sample: asyncio.Task[SessionWatch] | None = None
+        self._holding_sample: list[asyncio.Task[SessionWatch]] = []  # a visitor's tour cancels it
+        self._running_sample_id = ""
+        self._one_drawing = asyncio.Lock()
 
     def start(self, work: Coroutine[Any, Any, Any]) -> asyncio.Task[Any]:
         """Runs a coroutine in the background until `stop`, and logs its failure."""
@@ -109,8 +114,12 @@ class Director:
 
     async def recover(self) -> None:
         """Ends a guided tour's session that a visitor, or the demo's last run, left open."""
-        if short_session.TITLE in (await self.cell.database.read(_open_sessions)).values():
-            async with self._one_short_session:
+        if self._one_short_session.locked():  # its holder has done that
+            return
+        async with self._one_short_session:
+            for installation in (self.cell, self.committee):
+                await installation.database.write(subtitles.set_speaking, is_speaking=False)
+            if short_session.TITLE in (await self.cell.database.read(_open_sessions)).values():
                 await self._end_unfinished()
 
     async def _end_unfinished(self) -> None:
@@ -157,7 +166,8 @@ class Director:
             await session.is_open()
             await asyncio.shield(self.start(_unless_stuck(self._deliver(session, lambda _: None))))
         else:
-            session = await self.sample_session()
+            async with self._running(self._offer_watching(tour)):
+                session = await self.sample_session()
         async with acting_as(config, OFFICER) as officer:
             path = f"/api/officer/sessions/{session.id}/dossier?recording=1"
             await follow_up.download(officer, path, tours.dossier_file(config))
@@ -168,13 +178,30 @@ class Director:
             session_id=session.id,
             vote_at=session.first_vote_at,
             own=bool(own),
+            watch_session_id="",
+            watch_url="",
         )
+
+    async def _offer_watching(self, tour: DemoTour) -> None:
+        """Gives the officer's tour a guest's link to the sample session for as long as it runs."""
+        offered_id = ""
+        while True:
+            if self._running_sample_id != offered_id:
+                offered_id = self._running_sample_id
+                url = ""
+                if offered_id:
+                    with suppress(ServerRefused):  # the session is about to close
+                        url = await short_session.invite_officer(self.cell.config, offered_id)
+                offer = {"watch_session_id": offered_id if url else "", "watch_url": url}
+                await self.committee.database.write(tours.update, tour.id, **offer)
+            await asyncio.sleep(POLL_SECONDS)
 
     async def _hold_with_visitor(self, tour: DemoTour) -> None:
         config = self.cell.config
         visitor = VISITORS[tour.role]
-        cast = [person for person in TOUR_CAST if person != visitor]
-        async with self._short_session(cast, SimulatedChair(config, visitor)) as session:
+        cast = _cast_without(visitor)
+        await _cancel(self._holding_sample)
+        async with self._short_session(visitor, lambda _: None) as session:
             if visitor == CHAIR:
                 await _unless_stuck(short_session.open_for_visitor(config, session.id))
             ready = {"state": "ready", "session_id": session.id}
@@ -185,28 +212,36 @@ class Director:
 
     @asynccontextmanager
     async def _short_session(
-        self, cast: Sequence[FictionalPerson], chair: SimulatedChair
+        self, visitor: FictionalPerson | None, report: Callable[[str], None]
     ) -> AsyncIterator[SessionWatch]:
         """Convenes a demo session with simulated members; ends it after the block if needed."""
         config = self.cell.config
+        cast = _cast_without(visitor)
+        dialogue = Dialogue([self.cell.database, self.committee.database], visitor)
         members = [
-            chair
+            SimulatedChair(config, dialogue, report)
             if person == CHAIR
-            else SimulatedMember(config, person, "disapprove" if person == DISSENTER else "approve")
+            else scripted_member(config, person, dialogue)
             for person in cast
         ]
+        drawing = self.start(self._draw_portraits(TOUR_CAST))
         async with self._one_short_session:
             await self._end_unfinished()
-            session_id = await short_session.convene(config)
-            async with self._attending(session_id, members):
+            session_id = await short_session.convene(self.cell)
+            await asyncio.shield(drawing)
+            attendances = (member.attend(session_id) for member in members)
+            async with self._running(dialogue.run(), *attendances):
                 yield SessionWatch(self.cell.database, session_id, cast)
                 await self._end_unfinished()
 
+    async def _draw_portraits(self, people: Sequence[FictionalPerson]) -> None:
+        async with self._one_drawing:
+            await portraits.draw_missing(self.cell.config, people)
+
     @asynccontextmanager
-    async def _attending(
-        self, session_id: str, members: Sequence[SimulatedMember]
-    ) -> AsyncIterator[None]:
-        tasks = [self.start(member.attend(session_id)) for member in members]
+    async def _running(self, *works: Coroutine[Any, Any, None]) -> AsyncIterator[None]:
+        """Runs the coroutines in the background until the end of the block."""
+        tasks = [self.start(work) for work in works]
         try:
             yield
         finally:
@@ -219,16 +254,42 @@ class Director:
                 await follow_up.confirm(self.committee.config, session.id, cast)
 
     async def sample_session(self) -> SessionWatch:
-        """Holds the fully simulated sample session once; returns it after the committee's check."""
+        """Holds the fully simulated sample session once; returns it after the committee's check.
+
+        A visitor's tour ends a running sample. If the visitor then closes their own session, that
+        one is returned instead, as it is.
+        """
         if self._sample is None or (self._sample.done() and self._sample.exception()):
-            self._sample = self.start(_unless_stuck(self._complete_sample()))
+            self._sample = self.start(self._complete_sample())
         return await asyncio.shield(self._sample)
 
     async def _complete_sample(self) -> SessionWatch:
         """Runs the demo's sample session up to the committee's verdict, skipping done steps."""
-        session = await self._closed_sample() or await self._hold_sample()
-        terminal.show_verdict(await self._deliver(session, terminal.step))
+        session = await self._closed_sample()
+        while session is None:
+            await self._wait_for_visitor_to_finish()
+            if own := await self.cell.database.read(_last_visited):
+                return SessionWatch(self.cell.database, own, TOUR_CAST)
+            session = await self._hold_sample_unless_interrupted()
+        terminal.show_verdict(await _unless_stuck(self._deliver(session, terminal.step)))
         return session
+
+    async def _wait_for_visitor_to_finish(self) -> None:
+        while True:
+            tour = await self.cell.database.read(tours.current)
+            is_starting = tour is not None and tour.state in ("requested", "preparing")
+            if not is_starting and not self._one_short_session.locked():
+                return
+            await asyncio.sleep(POLL_SECONDS)
+
+    async def _hold_sample_unless_interrupted(self) -> SessionWatch | None:
+        holding = self.start(_unless_stuck(self._hold_sample()))
+        self._holding_sample = [holding]
+        await asyncio.wait([holding])
+        if holding.cancelled():
+            terminal.step("Ended early: a visitor holds this session in a tour.")
+            return None
+        return holding.result()
 
     async def _deliver(self, session: SessionWatch, report: Callable[[str], None]) -> Any:
         """Completes a closed session's signatures and confirmations; returns its verdict."""
@@ -251,12 +312,15 @@ class Director:
         return None
 
     async def _hold_sample(self) -> SessionWatch:
-        terminal.say("Simulated people now hold a short online session (about a minute):")
-        chair = SimulatedChair(self.cell.config, None, terminal.step)
-        async with self._short_session(TOUR_CAST, chair) as session:
+        terminal.say("Simulated people now hold a short online session (about two minutes):")
+        async with self._short_session(None, terminal.step) as session:
             now = datetime.now(UTC)
             await self.cell.database.write(key_values.put, SAMPLE_KEY, session.id, now)
-            await session.wait_for_end(or_unattended=False)
+            self._running_sample_id = session.id
+            try:
+                await session.wait_for_end(or_unattended=False)
+            finally:
+                self._running_sample_id = ""
         if session.stage is not Stage.CLOSED:
             raise DemoFailed("Somebody ended the sample session before its close.")
         return session
@@ -276,7 +340,8 @@ class Director:
         members = [SimulatedMember(self.cell.config, person) for person in cast]
         while await session.is_open():
             if always or session.is_attended():
-                async with self._attending(session_id, members):
+                await self._draw_portraits(cast)
+                async with self._running(*(member.attend(session_id) for member in members)):
                     await session.wait_for_end(or_unattended=not always)
             await asyncio.sleep(2 * POLL_SECONDS)
         await self._follow_up(session, cast)
@@ -290,6 +355,10 @@ async def directing(cell: Config, committee: Config) -> AsyncIterator[Director]:
             yield director
         finally:
             await director.stop()
+
+
+def _cast_without(visitor: FictionalPerson | None) -> list[FictionalPerson]:
+    return [person for person in TOUR_CAST if person != visitor]
 
 
 def _open_sessions(conn: Connection) -> dict[str, str]:

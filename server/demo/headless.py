@@ -97,6 +97,7 @@ class HeadlessMember:
         self.watch = LogVerifier.for_session(session_id, account.me["installation"])
         self.broken: HistoryChanged | None = None  # once set, further commands and waits fail
         self.microphone = self.camera = False
+        self._beat_wanted = asyncio.Event()
         self._counter = 0
         self._previous: str | None = None
         self._changed = asyncio.Condition()
@@ -117,6 +118,12 @@ class HeadlessMember:
     async def certify(self) -> None:
         spki = to_base64url(self.key.public.spki)
         await self.account.post(f"{self.path}/device-keys", spki=spki, label="headless")
+
+    def show_microphone(self, is_on: bool) -> None:
+        """Sets `microphone`, and tells the server of a change without waiting for the next beat."""
+        if is_on != self.microphone:
+            self.microphone = is_on
+            self._beat_wanted.set()
 
     async def leave(self) -> None:
         """Closes the socket abruptly, as a phone that loses its connection does."""
@@ -263,9 +270,12 @@ class HeadlessMember:
     async def _beat(self, socket: ClientConnection) -> None:
         with contextlib.suppress(ConnectionClosed):
             while True:
+                self._beat_wanted.clear()
                 shown = {"microphone": self.microphone, "camera": self.camera}
                 await socket.send(json.dumps({"kind": "beat", "line": "good", **shown}))
-                await asyncio.sleep(BEAT_SECONDS)
+                with contextlib.suppress(TimeoutError):
+                    async with asyncio.timeout(BEAT_SECONDS):
+                        await self._beat_wanted.wait()
 
     async def _take(self, message: dict[str, Any]) -> None:
         async with self._changed:

@@ -2,10 +2,11 @@
 
 import asyncio
 import random
-from collections.abc import Awaitable, Callable
-from concurrent.futures import ThreadPoolExecutor
+from collections.abc import Awaitable, Callable, Sequence
 from contextlib import AsyncExitStack
 from datetime import UTC, datetime
+from itertools import cycle
+from typing import TYPE_CHECKING, Any
 
 import httpx
 import structlog
@@ -14,15 +15,21 @@ from server.config import Config
 from server.demo.box_phone import BoxPhone, agreed_marks
 from server.demo.client import acting_as
 from server.demo.headless import HeadlessMember, ServerRefused
-from server.demo.media import VOICE_SECONDS, portrait_of
-from server.demo.people import EXTRAS, MINUTE_TAKER, FictionalPerson
+from server.demo.people import FictionalPerson
+from server.demo.portraits import portrait_file
+from server.demo.script import COMMENTER, OPINIONS
+from server.demo.speech import sound_of
 from server.session.log.stages import ENDED
+from signaling.client import assets
+from signaling.client.assets import Frame
 from signaling.client.errors import ConnectionLost
 
+if TYPE_CHECKING:
+    from server.demo.devices import Devices
+
 RETRY_SECONDS = 2.0
-SPEAKER = EXTRAS[0]  # asks for the floor in every discussion
-LISTENERS = (EXTRAS[5], EXTRAS[7])  # have no camera
-_portraits = ThreadPoolExecutor(1)  # one at a time, to leave processor time for the servers
+TURN_SECONDS = 6
+_opinions = cycle(OPINIONS)
 log = structlog.get_logger()
 
 
@@ -33,8 +40,15 @@ class SimulatedMember:
         self.config = config
         self.person = person
         self.choice = choice
+        self.devices: Devices | None = None  # while they attend
+        self._member: HeadlessMember | None = None
         self._random = random.Random(person.slug)
         self._discussed: set[str] = set()
+        self._last_turn_began_at = ""
+
+    @property
+    def view(self) -> dict[str, Any]:
+        return self._member.view if self._member else {}
 
     async def attend(self, session_id: str) -> None:
         """Takes part until the session ends, and signs in again after a failure."""
@@ -43,28 +57,30 @@ class SimulatedMember:
                 return await self._attend(session_id)
             except (ServerRefused, httpx.HTTPError, ConnectionLost, OSError) as error:
                 log.info("simulated_member_retries", person=self.person.slug, why=repr(error))
-                await asyncio.sleep(RETRY_SECONDS)
+            finally:
+                self.devices = None
+                self._member = None
+            await asyncio.sleep(RETRY_SECONDS)
 
     async def _attend(self, session_id: str) -> None:
-        video = None
-        if self.person not in LISTENERS:
-            drawn = _portraits.submit(portrait_of, self.person)
-            video = await asyncio.wrap_future(drawn)
         from server.demo.devices import Devices  # large, and unused until a session
 
+        portrait = assets.read(portrait_file(self.config, self.person))
         async with acting_as(self.config, self.person) as account, AsyncExitStack() as cleanup:
             member = HeadlessMember(account, session_id)
-            member.camera = video is not None
+            member.camera = True
             cleanup.push_async_callback(member.leave)
             url = (await account.post(f"{member.path}/media-token"))["url"]
-            media = Devices(url, fresh_token(member), self.person)
-            cleanup.push_async_callback(media.stop)
-            await media.start(video)
+            devices = Devices(url, fresh_token(member), portrait)
+            cleanup.push_async_callback(devices.stop)
+            await devices.start()
             await member.join()
+            self._member = member
+            self.devices = devices
             phone = BoxPhone(member)
             while member.view["stage"] not in ENDED:
-                member.microphone = self.speaks(member)
-                media.set_speaking(member.microphone)
+                devices.keep_unmuted("leave-floor" in member.view["may"])
+                member.show_microphone(devices.is_unmuted)
                 try:
                     await self.act(phone)
                 except ServerRefused as refusal:
@@ -73,44 +89,53 @@ class SimulatedMember:
                     log.info("simulated_member_refused", code=refusal.code)
                 await asyncio.sleep(self.reaction_seconds())
 
+    def say(self, sound: Sequence[Frame]) -> None:
+        if self.devices:
+            self.devices.say(sound)
+
     def reaction_seconds(self) -> float:
         return self._random.uniform(0.4, 1.2)
 
-    def speaks(self, member: HeadlessMember) -> bool:
-        """Returns whether this member has the floor or, as minute-taker, presents a report."""
-        view = member.view
-        if view["floor"]:
-            return bool(view["floor"]["person"] == view["me"])
-        kind, seconds = current_item(member)
-        return self.person == MINUTE_TAKER and kind == "report" and seconds < VOICE_SECONDS + 1
+    def is_ready_to_check_in(self) -> bool:
+        return True
+
+    def is_ready_to_vote(self) -> bool:
+        return True
 
     async def act(self, phone: BoxPhone) -> None:
-        """Takes the member's next action: checks in, votes, or asks for or leaves the floor."""
+        """Takes the member's next action: checks in, votes, or uses the floor."""
         await phone.serve()
         member = phone.member
         view = member.view
         match (view["next"].get("act") or {}).get("code"):
-            case "check_in":
+            case "check_in" if self.is_ready_to_check_in():
                 await member.check_in()
-            case "cast_ballot":
+            case "cast_ballot" if self.is_ready_to_vote():
                 await member.vote(self.choice)
             case "mark_slip":
                 election = await phone.election(view["motion"])
                 await phone.vote(agreed_marks(election.slip), view["motion"])
-        if "leave-floor" in view["may"] and seconds_since(view["floor"]["since"]) > VOICE_SECONDS:
-            await member.command("leave-floor")
+        await self.use_floor(member)
+
+    async def use_floor(self, member: HeadlessMember) -> None:
+        """Says one opinion in each turn. One member asks for the floor in every discussion."""
+        view = member.view
+        if "leave-floor" in view["may"]:
+            began_at = view["floor"]["since"]
+            if began_at != self._last_turn_began_at:
+                self._last_turn_began_at = began_at
+                self.say(sound_of(COMMENTER, next(_opinions)))
+            elif seconds_since(began_at) > TURN_SECONDS:
+                await member.command("leave-floor")
         is_new = view["current_item"] not in self._discussed
-        if self.person == SPEAKER and is_new and current_item(member)[0] == "discussion":
+        if self.person == COMMENTER and is_new and _current_kind(view) == "discussion":
             self._discussed.add(view["current_item"])
             await member.command("ask-floor")
 
 
-def current_item(member: HeadlessMember) -> tuple[str, float]:
-    """Returns the current agenda item's kind and the seconds since it began."""
-    for item in member.view["items"]:
-        if item["state"] == "current":
-            return item["item"]["kind"], seconds_since(item["started_at"])
-    return "", 0.0
+def _current_kind(view: dict[str, Any]) -> str:
+    kinds = (row["item"]["kind"] for row in view["items"] if row["state"] == "current")
+    return next(kinds, "")
 
 
 def seconds_since(time: str) -> float:

@@ -13,6 +13,7 @@ Cue = Literal[
     "item",
     "own_turn",
     "amended",
+    "returned",
     "vote",
     "eleven_to_three",
     "adopted",
@@ -48,7 +49,6 @@ AMENDED_POINT = "Mỗi đảng viên góp 500.000 đồng, hoặc 2 ngày công 
 
 @dataclass(frozen=True, slots=True)
 class Line:
-    name: str
     cue: Cue
     speaker: FictionalPerson
     vi: str
@@ -57,25 +57,22 @@ class Line:
 
 
 OPENING = Line(
-    "opening",
     "roll_call",
     CHAIR,
     "Hội nghị bắt đầu. Mời các đồng chí điểm danh.",
     "The session is open. Comrades, please answer the roll call.",
 )
 ANSWERS = (
-    Line("present", "roll_call", BY_SLUG["ngoc"], "Tôi có mặt, nghe rõ.", "Present. I hear you."),
+    Line("roll_call", BY_SLUG["ngoc"], "Tôi có mặt, nghe rõ.", "Present. I hear you."),
     Line(
-        "weak-signal",
         "roll_call",
         RANGER,
         "Có mặt. Ở trạm kiểm lâm sóng hơi yếu.",
         "Present. The signal is weak at the ranger station.",
     ),
-    Line("also-present", "roll_call", BY_SLUG["duyen"], "Tôi cũng có mặt.", "I am here too."),
+    Line("roll_call", BY_SLUG["duyen"], "Tôi cũng có mặt.", "I am here too."),
 )
 REPORT = Line(
-    "report",
     "item",
     MINUTE_TAKER,
     "Khu trên chưa có nước sạch. Đường ống hết mười một triệu đồng. "
@@ -85,7 +82,6 @@ REPORT = Line(
     is_noted=True,
 )
 SUPPORT = Line(
-    "support",
     "own_turn",
     SUPPORTER,
     "Tôi ủng hộ dự thảo. Không có tiền thì không mua được ống. Ai cũng phải góp như nhau.",
@@ -93,7 +89,6 @@ SUPPORT = Line(
     is_noted=True,
 )
 OBJECTION = Line(
-    "objection",
     "own_turn",
     OBJECTOR,
     "Tôi không đồng ý. Nhiều đồng chí còn nghèo, không có năm trăm nghìn. "
@@ -103,14 +98,12 @@ OBJECTION = Line(
     is_noted=True,
 )
 CALL_TO_VOTE = Line(
-    "call-to-vote",
     "vote",
     CHAIR,
     "Mời các đồng chí biểu quyết nghị quyết về đường ống nước.",
     "Comrades, please vote on the resolution about the water pipe.",
 )
 CONCLUSION = Line(
-    "conclusion",
     "concluding",
     CHAIR,
     "Chi bộ thực hiện đúng kết quả biểu quyết và báo cáo Đảng ủy xã.",
@@ -121,7 +114,6 @@ LINES = (
     *ANSWERS,
     Line(
         "agenda",
-        "agenda",
         CHAIR,
         "Hôm nay ta bàn một việc: đường ống nước.",
         "We have one matter today: the water pipe.",
@@ -131,22 +123,25 @@ LINES = (
     OBJECTION,
     Line(
         "amended",
-        "amended",
         CHAIR,
         "Dự thảo đã sửa: góp tiền hoặc góp ngày công.",
         "The draft is amended: members give money or work.",
     ),
+    Line(
+        "returned",
+        RANGER,
+        "Tôi vừa mất sóng, nay đã vào lại.",
+        "I lost the signal, but I am back.",
+    ),
     CALL_TO_VOTE,
     Line(
-        "count",
         "eleven_to_three",
         CHAIR,
         "Mười một phiếu tán thành, ba phiếu không tán thành.",
         "Eleven votes for, three against.",
     ),
-    Line("adopted", "adopted", CHAIR, "Nghị quyết được thông qua.", "The resolution is adopted."),
+    Line("adopted", CHAIR, "Nghị quyết được thông qua.", "The resolution is adopted."),
     Line(
-        "rejected",
         "rejected",
         CHAIR,
         "Không đủ phiếu. Nghị quyết không được thông qua.",
@@ -155,13 +150,22 @@ LINES = (
     CONCLUSION,
     Line(
         "minutes",
-        "minutes",
         MINUTE_TAKER,
         "Tôi đọc biên bản: chi bộ đã họp về đường ống nước. Có đồng chí nào đề nghị sửa không?",
         "I read the minutes: the cell has met about the water pipe. Does anybody want a change?",
     ),
 )
 
+# The deputy says these for a visitor who chairs. That visitor writes their own conclusion.
+READ_OUT_LINES = tuple(line for line in LINES if line.speaker == CHAIR and line is not CONCLUSION)
+
+# In any other session, this member asks for the floor in each discussion.
+COMMENTER = BY_SLUG["thinh"]
+OPINIONS = (
+    "Tôi nhất trí và đề nghị làm ngay trong tháng.",
+    "Nên đào rãnh trước mùa mưa, và nhờ thanh niên giúp.",
+    "Mọi khoản thu chi cần công khai với bà con.",
+)
 
 GLOSSES = {
     TITLE: "Special session on the water pipe",

@@ -50,7 +50,7 @@ ALLOWED = {
     "demo data": {
         "recording": "synthetic",
         "server/demo": (
-            "chair history lan media neighbours once people run script seed short_session "
+            "chair history lan neighbours once people run script seed short_session "
             "simulation sip year"
         ),
     },

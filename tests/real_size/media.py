@@ -9,7 +9,7 @@ import av
 import numpy as np
 
 from recording.journal import Unit
-from recording.synthetic import FPS, HEIGHT, OPUS_SAMPLES, VIDEO_CLOCK, WIDTH, _sitting
+from recording.synthetic import FPS, HEIGHT, OPUS_SAMPLES, VIDEO_CLOCK, WIDTH, figure_of, sitting
 from signaling.client import assets
 
 CAMERA_BITS = 75_000  # a second; what the recorder stores of one of the demo's cameras
@@ -43,7 +43,7 @@ def _spoken() -> list[bytes]:
 def _movements(name: str) -> list[list[bytes]]:
     """Encodes movements that each begin with a keyframe and end where they began."""
     chance = Random(name)
-    portrait = np.asarray(next(_sitting(name, chance.randrange(360), [(0, 5)])))
+    portrait = np.asarray(sitting(figure_of(name, chance.randrange(360)), (0, 5)))
     encoder = av.CodecContext.create("libvpx", "w")
     encoder.width, encoder.height, encoder.pix_fmt = WIDTH, HEIGHT, "yuv420p"
     encoder.time_base, encoder.framerate = Fraction(1, FPS), Fraction(FPS)

@@ -115,7 +115,7 @@ def test_demo_once_holds_and_verifies_a_session_from_a_wheel(python: Path, tmp_p
     assert done.returncode == 0, done.stdout + done.stderr
     printed = dict(re.findall(r"^ *([\w ]+): +(.+)$", done.stdout, re.MULTILINE))
     assert printed["Quorum"].startswith("14 of 20")
-    assert "adopted; 13 for" in printed["Result"]
+    assert "adopted; 11 for, 3 against" in printed["Result"]
     for question in ("Procedure followed", "Record unchanged", "Members confirm"):
         assert printed[question].startswith("yes"), done.stdout
     assert printed["Verifier"].startswith("Altered")

@@ -5,14 +5,14 @@ from random import Random
 import numpy as np
 import pytest
 
+from server.demo import script
+from server.demo.speech import sound_of
 from server.gateway.media.codecs import AUDIO, MIX_RATE, AudioDecoder, AudioEncoder
 from server.gateway.media.dtmf import COLUMNS, ROWS, KeyEvents, ToneFilter
 from server.gateway.media.jitter import JitterBuffer
 from server.gateway.media.sound import FRAME, Mixer
-from signaling.client import assets
 from signaling.wire import rtp
 from tests.support.call_signals import share_of, sound_loop, tone
-from tests.support.stack import ROOT
 
 
 def played(arrivals):
@@ -108,9 +108,9 @@ def test_no_part_of_any_keys_tone_passes(rate):
             assert not filtered(sound, rate).any()
 
 
-@pytest.mark.parametrize("voice", ["chair", "member", "report"])
-def test_speech_over_a_telephone_line_passes_the_tone_filter(voice):
-    frames = assets.read(ROOT / f"server/demo/voices/{voice}.audio").frames
+@pytest.mark.parametrize("line", [script.CALL_TO_VOTE, script.SUPPORT, script.REPORT])
+def test_speech_over_a_telephone_line_passes_the_tone_filter(line):
+    frames = sound_of(line.speaker, line.vi)
     decoder = AudioDecoder("opus")
     spectrum = np.fft.rfft(np.concatenate([decoder.decode(frame.data) for frame in frames]))
     spectrum = spectrum[: len(spectrum) // 6 + 1] / 6
