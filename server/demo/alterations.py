@@ -3,13 +3,13 @@
 import io
 import json
 import zipfile
+from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import dataclass
-from datetime import datetime
 from typing import Any
 
-from server.base.times import VIETNAM
-from server.demo.models import DemoChange
+from server.demo.models import DemoChange, DemoWords
+from server.demo.script import OBJECTION
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.files.bag import PAYLOAD, find_bags
 from server.verify.files.dossier import export_in
@@ -22,19 +22,20 @@ from server.verify.source import LOG, Source, read_lines
 from voting.signing import canonical_bytes
 
 MINUTES = "minutes.html"
+WEBM_CLUSTER = bytes.fromhex("1f43b675")  # the element with which a WebM file's sound begins
 
 
 @dataclass(frozen=True, slots=True)
 class Alteration:
-    """New content for one file of a dossier's evidence."""
+    """New contents for files of a dossier's evidence."""
 
     change: DemoChange
-    file: str
-    content: bytes
+    contents: dict[str, bytes]  # by file name
 
     def applied_to(self, dossier: bytes) -> bytes:
         (bag,) = find_bags(unzipped(dossier))
-        return _replaced(dossier, bag + PAYLOAD + EVIDENCE + self.file, self.content)
+        folder = bag + PAYLOAD + EVIDENCE
+        return _replaced(dossier, {folder + file: data for file, data in self.contents.items()})
 
 
 def alterations_of(dossier: bytes) -> dict[str, Alteration]:
@@ -57,22 +58,47 @@ def _ballots(export: Source, log: list[VerifiedEntry]) -> Iterator[Alteration]:
         lines[seq - 1] = canonical_bytes(entry)
         name = names_of(log)[ballot["member"]]
         change = DemoChange(kind="ballot", name=name, before=before, after=after)
-        yield Alteration(change, LOG, b"\n".join([*lines, b""]))
+        yield Alteration(change, {LOG: b"\n".join([*lines, b""])})
 
 
 def _speeches(export: Source, log: list[VerifiedEntry]) -> Iterator[Alteration]:
-    """Cuts off the second half of a sound file, beginning with the largest."""
+    """Empties the sound files of the script's objector, or else of whoever spoke most."""
+    sounds_by_person = _sound_files(export)
+    notes = payloads_of(log, "note-added")
+    objectors = {note["person"] for note in notes if note["text"] == OBJECTION.vi}
+    sizes = {person: _kilobytes(sounds) for person, sounds in sounds_by_person.items()}
+    for person in sorted(sizes, key=lambda person: (person not in objectors, -sizes[person])):
+        sounds = sounds_by_person[person]
+        emptied = {file: _without_sound(data) for file, data in sounds.items()}
+        change = DemoChange(
+            kind="speech",
+            name=names_of(log).get(person, ""),
+            before=f"{sizes[person]} kB",
+            after=f"{_kilobytes(emptied)} kB",
+            quote=DemoWords(vi=OBJECTION.vi, en=OBJECTION.en) if person in objectors else None,
+        )
+        yield Alteration(change, emptied)
+
+
+def _sound_files(export: Source) -> dict[str, dict[str, bytes]]:
+    """Returns the enclosed sound files, by person and file name."""
+    files = defaultdict[str, dict[str, bytes]](dict)
     records: Iterator[dict[str, Any]] = map(json.loads, read_lines(export, MANIFEST))
-    sounds = [row for row in records if row["type"] == "segment" and row["kind"] == "audio"]
-    for sound in sorted(sounds, key=lambda row: -row["bytes"]):
-        for file in {FOLDER + name for name in hashes_by_name(sound)}.intersection(export.names()):
-            whole = export.read(file)
-            half = whole[: len(whole) // 2]
-            before, after = (f"{len(data) // 1000} kB" for data in (whole, half))
-            start = datetime.fromtimestamp(sound["start_utc_ms"] / 1000, VIETNAM)
-            name = f"{names_of(log).get(person_of(sound), '')} ({start:%T})"
-            change = DemoChange(kind="speech", name=name, before=before, after=after)
-            yield Alteration(change, file, half)
+    enclosed_names = set(export.names())
+    for record in records:
+        if record["type"] == "segment" and record["kind"] == "audio":
+            for file in enclosed_names & {FOLDER + name for name in hashes_by_name(record)}:
+                files[person_of(record)][file] = export.read(file)
+    return files
+
+
+def _without_sound(webm: bytes) -> bytes:
+    header, cluster, _ = webm.partition(WEBM_CLUSTER)
+    return header if cluster else b""
+
+
+def _kilobytes(files: dict[str, bytes]) -> int:
+    return sum(map(len, files.values())) // 1000
 
 
 def _results(export: Source, log: list[VerifiedEntry]) -> Iterator[Alteration]:
@@ -83,12 +109,12 @@ def _results(export: Source, log: list[VerifiedEntry]) -> Iterator[Alteration]:
         before, after = (f"{result[count]}/{result['base']}" for count in ("approve", "base"))
         if (edited := minutes.replace(before.encode(), after.encode())) != minutes:
             change = DemoChange(kind="minutes", name="", before=before, after=after)
-            yield Alteration(change, PACKAGE, _replaced(report, MINUTES, edited))
+            yield Alteration(change, {PACKAGE: _replaced(report, {MINUTES: edited})})
 
 
-def _replaced(archive: bytes, name: str, content: bytes) -> bytes:
+def _replaced(archive: bytes, contents: dict[str, bytes]) -> bytes:
     copy = io.BytesIO()
     with zipfile.ZipFile(io.BytesIO(archive)) as old, zipfile.ZipFile(copy, "w") as new:
         for file in old.infolist():
-            new.writestr(file, content if file.filename == name else old.read(file))
+            new.writestr(file, contents.get(file.filename, old.read(file)))
     return copy.getvalue()
