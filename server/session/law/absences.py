@@ -26,6 +26,7 @@ class ExplainAbsence(PersonCommand):
 
 
 def may_explain(context: CommandContext) -> bool:
+    # Law 4 added the command that explains an absence.
     return context.state.convened.under_law(4)
 
 

@@ -114,6 +114,7 @@ def postpone_item(context: CommandContext[PostponeItem]) -> Events:
         raise Unlawful("item_not_waiting", number=number)
     if not body.reason.strip():
         raise Unlawful("reason_missing")
+    # From law 4 on, an item that has been adopted cannot be postponed.
     if state.convened.under_law(4) and _is_adopted(state, item):
         raise Unlawful("item_adopted", number=number)
     if state.current == body.item:
@@ -159,6 +160,7 @@ def lower_hand(context: CommandContext[PersonCommand]) -> Events:
     )
     if body.person not in context.state.queue:
         return []
+    # Before law 3, only the hand of a member who is not present could be lowered.
     if member and member.present and not context.state.convened.under_law(3):
         raise Unlawful("hand_of_present_member", name=member.line.name)
     return [events.HandLowered(body.person)]
@@ -166,6 +168,7 @@ def lower_hand(context: CommandContext[PersonCommand]) -> Events:
 
 def ready_to_give_floor(context: CommandContext) -> None:
     motion = context.state.pending
+    # Before law 3, the floor could not be given during a vote.
     if motion and motion.stage is MotionStage.OPEN and not context.state.convened.under_law(3):
         raise Unlawful("vote_still_open", number=context.state.items[motion.item].label)
 
@@ -232,6 +235,7 @@ def add_note(context: CommandContext[AddNote]) -> Events:
     state = context.state
     if not body.text.strip():
         raise Unlawful("text_missing")
+    # Law 2 added notes of the kind "information".
     if body.kind == "information" and not state.convened.under_law(2):
         raise Unlawful("note_kind_too_new")
     if body.item is not None:
@@ -275,6 +279,7 @@ def say_message(context: CommandContext[Say]) -> Events:
     if not context.state.chat_allowed:
         raise Unlawful("chat_not_allowed")
     present_member(context.state, context.actor)
+    # From law 2 on, a message keeps the invisible characters that join emoji or letters.
     text = body.text if context.state.convened.under_law(2) else paragraphs(body.text)
     if not text.strip():
         raise Unlawful("text_missing")

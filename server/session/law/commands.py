@@ -724,7 +724,7 @@ LAWS = law_table(
             RUNNING,
             requests.Reason,
             leaderless.end_leaderless,
-            ready=leaderless.ready_to_end_leaderless,
+            ready=leaderless.require_leaderless_long_enough,
             undo=Undo.FINAL,
         ),
         "ask-chair": Law(
@@ -786,6 +786,7 @@ def decide(command: str, context: CommandContext[requests.Command]) -> Events:
     check_preconditions(law, context)
     with in_wording(context.state.convened.wording):
         decided = law.decide(secrets.redact_secret_text(command, context))
+    # From law 4 on, every vote needs the session's quorum.
     if law.needs is Needs.VOTERS and decided and context.state.convened.under_law(4):
         require_quorum(context.state)
     if context.body.warn:

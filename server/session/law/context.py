@@ -192,6 +192,7 @@ def check_preconditions(law: Law[Any], context: CommandContext) -> None:
         raise Unlawful("wrong_stage", stage=say(f"session.stage.{state.stage}"))
     if law.ready is not None:
         law.ready(context)
+    # Law 4 extended the need for a quorum to all of these commands.
     if law.needs is Needs.QUORUM and (state.convened.under_law(4) or law.makes in _QUORATE_EARLIER):
         require_quorum(state)
 

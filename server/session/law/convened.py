@@ -75,8 +75,10 @@ def reschedule(state: State, actor: str, to: events.Rescheduled, now: datetime) 
     if from_text(to.starts_at) <= now:
         raise Unlawful("rescheduled_to_the_past")
     is_unmoved = (from_text(to.starts_at), to.place) == (state.starts_at, state.place)
+    # From law 4 on, rescheduling may also change the month or the title.
     if (to.month or to.title) and not state.convened.under_law(4):
         raise Unlawful("heading_fixed")
+    # Before law 4, a session could not be moved to rules that a later document has changed.
     if to.rules and not state.convened.under_law(4) and replaced_keys(rules_of_log(to.rules)):
         raise Unlawful("guidance_changed")
     if to.month and state.convened.round:

@@ -84,6 +84,7 @@ def add_item(context: CommandContext[AddItem]) -> Events:
     title = body.title.strip()
     if not title:
         raise Unlawful("text_missing")
+    # From law 4 on, a number typed before the title is dropped.
     if context.state.convened.under_law(4) and len(bare := without_number(title)) >= SHORTEST_TITLE:
         title = bare
     if not body.agreed:
@@ -111,6 +112,7 @@ def _declared(state: State, contents: list[events.Declared]) -> tuple[events.Dec
     if bars := content_bars(state.convened.mode, contents, state.rules):
         raise Unlawful("barred_online", why=bars[0].text_vi)
     # The title of a secret item would stand in the log.
+    # Before law 4, an added item could not declare any contents.
     if "state_secret" in contents or (contents and not state.convened.under_law(4)):
         raise Unlawful("contents_need_summons")
     return tuple(sorted(set(contents))) or None

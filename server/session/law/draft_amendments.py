@@ -120,7 +120,8 @@ def _place_by_mark(text: ResolutionText, event: AmendmentProposed) -> AmendmentP
     if label is None or split_label(words)[0]:
         return event
     children = [part for part in text.parts if part.parent == event.part][::-1]
-    for part in children if event.inside else (*lineage[:1], *children, *lineage[1:]):
+    candidate_parts = children if event.inside else (*lineage[:1], *children, *lineage[1:])
+    for part in candidate_parts:
         has_same_style = any(
             reading.style.level == label.style.level for reading in readings(part.label or "")
         )

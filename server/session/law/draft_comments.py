@@ -15,6 +15,7 @@ def received_comments(context: CommandContext) -> Events:
     """Returns the opening's entry for each draft that has comments."""
     by_item: dict[str, list[str]] = {}
     for key, comment in context.facts.comments.items():
+        # Law 3 added the `comments-received` entry.
         if context.state.convened.under_law(3) and context.state.draft_of(comment.item):
             by_item.setdefault(comment.item, []).append(key)
     return [CommentsReceived(item, tuple(keys)) for item, keys in by_item.items()]

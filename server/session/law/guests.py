@@ -26,6 +26,7 @@ def stage_of(state: State, guest: str) -> str:
 
 def guest_id(state: State, digest: str) -> str:
     """Makes a guest's pseudonym from a hex digest. No member's begins with "g"."""
+    # From law 4 on, a guest's pseudonym begins with "g".
     return f"g{digest[:11]}" if state.convened.under_law(4) else digest[:32]
 
 
@@ -33,6 +34,7 @@ def media_identity(state: State, guest: str) -> str | None:
     """Returns the identity of a guest who may be in the media room. Each admission has its own."""
     if stage_of(state, guest) != "in" or state.guests[guest].in_room:
         return None
+    # Before law 4, a guest had one identity for all admissions.
     if state.convened.under_law(4):
         return f"{guest}.{state.guests[guest].admission}"
     return f"{GUEST}.{guest}"
@@ -46,6 +48,7 @@ def has_voice(state: State, person: str) -> bool:
 
 def invite(state: State, invitation: events.GuestInvited) -> Events:
     invited_guests = [guest for guest in state.guests.values() if guest.invitation]
+    # Invitations of guests exist from law 4 on.
     if not state.convened.under_law(4):
         raise Unlawful("guest_earlier_law")
     if state.stage in ENDED or state.minutes_agreed or len(invited_guests) >= MAX_INVITATIONS:

@@ -50,18 +50,17 @@ def leaderless_since(state: State) -> datetime | None:
     active_ids = state.question.heard if state.question else frozenset[str]()
     unanswered_since = answer_due(state)
     members = [state.members[person] for person in entitled_to_chair(state)]
-    idle_leaders = [m for m in members if m.connected]
+    connected_leaders = [m for m in members if m.connected]
     absent_since = chair_away_since(state) or unanswered_since
     if state.stage in ENDED or absent_since is None:
         return None
-    if idle_leaders and (
-        unanswered_since is None or any(m.line.id in active_ids for m in idle_leaders)
-    ):
+    has_active_leader = any(m.line.id in active_ids for m in connected_leaders)
+    if connected_leaders and (unanswered_since is None or has_active_leader):
         return None
     disconnection_times = [
         m.cut_off_at for m in members if not m.connected and m.cut_off_at is not None
     ]
-    question_times = [unanswered_since] if idle_leaders and unanswered_since else []
+    question_times = [unanswered_since] if connected_leaders and unanswered_since else []
     # Nobody is missing before the time for which the session was convened.
     start_times = [state.starts_at] if state.stage in GATHERING else []
     return max([absent_since, *disconnection_times, *question_times, *start_times])
@@ -75,11 +74,18 @@ def leaderless_deadlines(
     if since is None:
         return None
     timeout_start = max(since, reachable_since or since)
-    recess_prefix = "recess_" if state.stage is Stage.RECESS else ""
-    stage_prefix = "waiting_" if state.stage in GATHERING else recess_prefix
+    if state.stage is Stage.RECESS:
+        secretary_rule = "leaderless.secretary_recess_minutes"
+        timeout_rule = "leaderless.end_recess_minutes"
+    elif state.stage in GATHERING:
+        secretary_rule = "leaderless.secretary_minutes"
+        timeout_rule = "leaderless.end_waiting_minutes"
+    else:
+        secretary_rule = "leaderless.secretary_minutes"
+        timeout_rule = "leaderless.end_minutes"
     try:
-        secretary_minutes = state.rules.number(f"leaderless.secretary_{recess_prefix}minutes")
-        timeout_minutes = state.rules.number(f"leaderless.end_{stage_prefix}minutes")
+        secretary_minutes = state.rules.number(secretary_rule)
+        timeout_minutes = state.rules.number(timeout_rule)
     except RuleMissing:
         return None
     return LeaderlessDeadlines(
@@ -89,7 +95,8 @@ def leaderless_deadlines(
     )
 
 
-def ready_to_end_leaderless(context: CommandContext) -> None:
+def require_leaderless_long_enough(context: CommandContext) -> None:
+    """Raises Unlawful unless the session has long enough had no chair, and the actor is here."""
     state = context.state
     deadlines = leaderless_deadlines(state)
     if deadlines is None:
@@ -106,7 +113,7 @@ def ready_to_end_leaderless(context: CommandContext) -> None:
 def end_leaderless(context: CommandContext[Reason]) -> Events:
     """Lets the session secretary end a session that has nobody to chair it."""
     since = leaderless_since(context.state)
-    assert since is not None  # ready_to_end_leaderless has checked this
+    assert since is not None  # require_leaderless_long_enough has checked this
     return _end(context.state, context.body.reason.strip(), since)
 
 
@@ -122,6 +129,7 @@ def leaderless_timeout_events(state: State, reachable_since: datetime, now: date
 
 def closes_without_chair(state: State) -> bool:
     """Whether ending the session for lack of a chair closes it, instead of breaking it off."""
+    # Before law 4, such a session was broken off even if its minutes had been approved.
     return state.minutes_agreed and state.convened.under_law(4)
 
 

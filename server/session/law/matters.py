@@ -133,6 +133,7 @@ def _was_list_voted_on(state: State, election: Motion) -> bool:
 
 def _proposal(state: State, item: str, matter: Matter, replaces: str | None) -> MotionProposed:
     target_text = state.motions[matter.of].text if matter.of else ""
+    # From law 2 on, members who share a name are told apart by their roster numbers.
     uses_listed_names = state.convened.under_law(2)
     names = ", ".join(
         listed_name(state, p) if uses_listed_names else state.name(p) for p in matter.names

@@ -74,6 +74,7 @@ def ready_to_open(context: CommandContext) -> None:
     required = context.state.rules.flag("online.authorisation_required")
     if required and date.fromisoformat(authorisation.valid_until) < today:
         raise Unlawful("authorisation_expired", number=authorisation.number)
+    # From law 4 on, a session cannot be opened once its day has passed.
     if context.state.convened.under_law(4) and day_has_passed(context.state.starts_at, context.now):
         if context.state.stage is Stage.CONVENED:
             raise Unlawful("day_passed", date=date_vi(context.state.starts_at))
@@ -199,6 +200,7 @@ def with_sign_in(
     context: CommandContext, event: events.CheckedIn | events.DeviceCertified
 ) -> events.Event:
     """Adds how the device signed in. Raises Unlawful if the session's law cannot record that."""
+    # Before law 3, a passkey alone is not accepted.
     if context.facts.passkey_alone and not context.state.convened.under_law(3):
         raise Unlawful("password_needed")
     return replace(event, sso=logged_sso(context), passkey_alone=context.facts.passkey_alone)
@@ -270,6 +272,8 @@ def strike_check_in(context: CommandContext[PersonCommand]) -> Events:
         raise Unlawful("chair_not_absent", name=member.line.name, seconds=seconds)
     _require_idle_since(state, member)
     after_roll = state.roll_at is not None and member.arrivals[0].at > state.roll_at
+    # From law 3 on, a first check-in after the roll call can be struck however narrow the quorum of
+    # the roll call was.
     uncounted = after_roll and state.convened.under_law(3)
     if state.roll is not None and member.line.id in base_now(state) and not uncounted:
         counted, base = state.roll

@@ -128,6 +128,7 @@ def statement_events(
         changes.append(RecorderChanged("stopped", problem[:MAX_PROBLEM_LENGTH]))
     answers_nonce = not state.recorder.nonce_answered and point.nonce == state.recorder.nonce
     last_checkpoint_at = state.recorder.checkpoint_at
+    # From law 4 on, a checkpoint says which media are being recorded.
     media = confirmed_media(status) if state.convened.under_law(4) else None
     is_checkpoint_due = (
         last_checkpoint_at is None or status.at - last_checkpoint_at >= CHECKPOINT_EVERY

@@ -144,6 +144,7 @@ def _eligibility_mismatch(state: State) -> str:
         recount.base,
         recount.needed,
     )
+    # The convening's figures are held against a session only from law 1 on.
     if figures_agree or not state.convened.under_law(1):
         return ""
     params = {"needed": recount.needed, "base": recount.base}
@@ -193,6 +194,7 @@ def _replay_command(state: State, first_entry: LoggedEvent, events: list[Event])
         return refusal.reason
     except (ValidationError, Malformed):
         return phrase("law_replay.malformed")
+    # A session of law 0 began on release 0.1.0, which wrote the minutes in wording 0.
     if not state.convened.under_law(1) and name == "read-minutes" and expected_events != events:
         text = first_version_minutes(state)  # unless the server was upgraded before the reading
         expected_events = [log_events.MinutesRead(text, text_hash(text))]

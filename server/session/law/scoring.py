@@ -39,6 +39,7 @@ def duration_counted_from(state: State, now: datetime) -> datetime:
         for recess in state.recesses
         if recess.end and recess.start <= now
     ]
+    # From law 4 on, idle time and server outages do not count towards the session's length.
     if state.opened_at and state.convened.under_law(4):
         record = SessionRecord(state)
         idle_periods = record.idle_until(now)
@@ -76,6 +77,7 @@ def _participation(state: State) -> dict[str, Measure]:
     record = SessionRecord(state)
     expected_people = record.expected
     attendees = record.attendees
+    # Before law 4, a member's standing alone decided whether they were expected.
     if not state.convened.under_law(4):
         expected_people = [p for p in record.people.values() if not not_expected(p.member.standing)]
         attendees = [p for p in record.people.values() if p.attended]
@@ -108,6 +110,7 @@ def require_votes_over(context: CommandContext) -> None:
         item.line.kind == "vote" and item.stage in unfinished_stages
         for item in state.items.values()
     )
+    # From law 2 on, scoring may precede the conclusion once no item with a vote remains.
     if has_votes_ahead or not state.convened.under_law(2):
         raise Unlawful("wrong_stage", stage=say(f"session.stage.{state.stage}"))
     require_no_pending_vote(state)

@@ -59,6 +59,7 @@ def opening_paper(state: State, item: AgendaLine) -> Events:
 
     A vote or a draft has its own text, and a paper about people is shown only on purpose.
     """
+    # Before law 2, no attachment was shown automatically.
     if not state.convened.under_law(2) or item.kind == "vote" or state.draft_of(item.id):
         return []
     papers = (doc for doc in state.documents if doc.item_id == item.id and is_general(state, doc))

@@ -22,6 +22,7 @@ def presence_events(state: State, alive: frozenset[str], now: datetime) -> Event
     Before the waiting room opens, visitors only read: nothing is recorded or logged. The same
     holds once its day has passed, so that the session can still be moved.
     """
+    # Before law 4, the waiting room could still open after the session's day had passed.
     late = state.convened.under_law(4) and day_has_passed(state.starts_at, now)
     shut = state.stage is Stage.CONVENED and (late or now < waiting_opens_at(state))
     if state.stage in ENDED or shut:
@@ -47,6 +48,7 @@ def restart_events(state: State, now: datetime, heard_at: datetime, least: timed
 
     A session in one room goes on without the server.
     """
+    # Law 4 added the `server-restarted` entry.
     if state.stage not in RUNNING or state.convened.one_room or not state.convened.under_law(4):
         return []
     acts = (step.at for step in state.history.steps if step.actor in state.members)

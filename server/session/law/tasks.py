@@ -125,6 +125,7 @@ def review_revision(state: State, task: str) -> str:
 
 
 def may_show_task(context: CommandContext) -> bool:
+    # Law 4 added the command that shows a task.
     return context.state.convened.under_law(4) and bool(context.state.convened.tasks)
 
 

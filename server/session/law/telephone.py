@@ -22,6 +22,7 @@ IDENTIFY_WITHIN = timedelta(minutes=3)
 def allowed(state: State) -> bool:
     convened = state.convened
     rules = state.rules
+    # Law 3 added attendance by telephone.
     if convened.one_room or not convened.under_law(3) or not rules.flag("telephone.allowed"):
         return False
     return convened.kind not in rules.names("telephone.barred_contents")  # a congress

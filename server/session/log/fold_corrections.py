@@ -96,6 +96,7 @@ def _with_item(state: State, event: events.ItemAdded) -> State:
     place = len(items) if event.before is None else list(state.items).index(event.before)
     old_items = list(state.items.values())
     label = ""  # the item is shown under its number
+    # From law 4 on, an inserted item gets a label such as "2a", so later items keep their numbers.
     if event.before is not None and state.convened.under_law(4):
         number = str(old_items[place - 1].label).rstrip(ascii_lowercase) if place else "0"
         used_labels = {item.label for item in state.items.values()}

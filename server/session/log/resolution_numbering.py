@@ -43,9 +43,10 @@ def _continued_group(groups: list[list[Part]], part: Part, label: Label) -> list
             follows(label_text, last_part.label or "") or resumes(group)
         ):
             return group
-    for group in groups if label.number > 1 and not label.outer else ():
-        if resumes(group) and (label.style.noun or follows(label_text, group[-1].label or "")):
-            return group
+    if label.number > 1 and not label.outer:
+        for group in groups:
+            if resumes(group) and (label.style.noun or follows(label_text, group[-1].label or "")):
+                return group
     return None
 
 

@@ -136,6 +136,7 @@ def place_date(committee: str, time: datetime) -> str:
     """Formats a document's place and date line; only the date if no commune is known."""
     date = date_vi(time)
     commune = _COMMUNE.fullmatch(committee)
+    # Wording 0 never names the place.
     if commune is None or wording_before(1):
         return date[:1].upper() + date[1:]
     full, place = commune.groups()
@@ -152,6 +153,7 @@ def superior_of(committee: str) -> str:
 
 def percent_vi(part: int, whole: int) -> str:
     """Formats a percentage in Vietnamese, truncated to two decimals: 66,66%."""
+    # Wording 0 has a space before the percent sign.
     sign = " %" if wording_before(1) else "%"
     if whole <= 0:
         return f"0{sign}"

@@ -290,6 +290,7 @@ def session_facts(
     convening = state.convened
     chair = state.members[state.chair].line
     record = SessionRecord(state)
+    # Wording 4 takes the names and attendance from the session's record, and tells namesakes apart.
     is_old_wording = wording_before(4)
     named_state = state if is_old_wording else record.state
     everybody = () if is_old_wording else record.people.values()

@@ -56,6 +56,7 @@ _EARLIER = Passages(
 
 
 def worded() -> Passages:
+    # Wording 4 rewrote the minutes and the report. The package `earlier` writes wordings 0 to 3.
     return _EARLIER if wording_before(4) else _CURRENT
 
 
@@ -72,12 +73,14 @@ def minutes_to_read_out(state: State) -> str:
     if state.opened_at is None:
         return ""
     with in_wording(state.convened.wording):
+        # Wordings 0 to 3 have their own layout, which the package `earlier` writes.
         return earlier_minutes.read_out(state) if wording_before(4) else minutes.read_out(state)
 
 
 def must_read_again(state: State) -> bool:
     """Whether the minutes were read to too few, or changed in a way that the cell must approve."""
     with in_wording(state.convened.wording):
+        # Before wording 4, a flag in the state decides this, not a comparison with the reading.
         if wording_before(4):
             return state.minutes_stale
         if state.at_reading is None or not state.minutes_text:
@@ -112,6 +115,7 @@ def minutes_document(facts: SessionFacts, read: SessionFacts | None = None) -> D
 
 def report_document(facts: SessionFacts) -> Document:
     with in_wording(facts.record.state.convened.wording):
+        # Wordings 0 to 3 have their own layout, which the package `earlier` writes.
         if wording_before(4):
             return earlier_report.report_document(facts)
         return report.report_document(facts)

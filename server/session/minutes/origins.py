@@ -93,6 +93,7 @@ def cite(code: str, /, **params: object) -> str:
 
 
 def _needs_quotes(typed: TypedText) -> bool:
+    # Wording 3 added the quotation marks around typed text.
     return bool(typed) and typed.origin not in _UNQUOTED and not wording_before(3)
 
 

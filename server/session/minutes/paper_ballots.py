@@ -106,6 +106,7 @@ def paper_facts(state: State, motion: Motion, result: PaperResult) -> PaperFacts
 def _elected_board(state: State, motion: Motion) -> tuple[str, ...]:
     board = board_of(state, before=motion.opened_seq)
     serving = motion.box.board if motion.box else motion.counting.board
+    # From wording 2 on, the elected board is named if another board served.
     return () if wording_before(2) or board == serving else listed_names(state, board)
 
 

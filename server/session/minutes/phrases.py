@@ -82,6 +82,7 @@ def listed_name(state: State, person: str) -> str:
     """Returns a member's name, with their roster number if another has the same name."""
     name = state.name(person)
     roster = list(state.members)
+    # Wording 2 added the roster number.
     if wording_before(2) or person not in roster or list(map(state.name, roster)).count(name) < 2:
         return name
     return say("ballots.minutes.namesake", name=name, n=roster.index(person) + 1)
@@ -93,6 +94,7 @@ def listed_names(state: State, people: Iterable[str]) -> tuple[str, ...]:
 
 def within_sentence(title: str) -> str:
     """Lowercases a title's first letter for use in a sentence, unless it may be a name."""
+    # Before wording 2, the first letter was always lowercased.
     if wording_before(2) or _OPENING.match(title):
         return title[:1].lower() + title[1:]
     return title

@@ -42,7 +42,7 @@ class VoteFacts:
     For elections and member ratings the counts are None too, and `paper` has a row per name.
     """
 
-    motion: str
+    motion: str  # the motion's id
     text: TypedText
     attempt: int
     void_reason: TypedText
@@ -60,8 +60,8 @@ class VoteFacts:
     abstaining: tuple[str, ...]
     by_hand: tuple[str, ...]
     objections: tuple[tuple[str, TypedText], ...]  # name, text
-    why_ordinary: TypedText
-    why_unheard: TypedText
+    why_ordinary: TypedText  # the chair's reason for overriding a warning about the wording
+    why_unheard: TypedText  # the chair's reason for opening the vote while speakers were waiting
     matter: MatterFacts | None = None
     paper: PaperFacts | None = None
     unheard: tuple[str, ...] = ()  # names of those who still waited for the floor
@@ -84,35 +84,51 @@ def in_order_held(motions: Sequence[Motion]) -> Sequence[Motion]:
 
 
 def vote_facts(state: State, motion: Motion) -> VoteFacts:
+    vote = _facts_without_result(state, motion)
+    if motion.result is None:
+        return replace(vote, discarded=_discarded_count(motion))
+    if isinstance(motion.result, PaperResult):
+        return _with_paper_result(state, motion, motion.result, vote)
+    return _with_counted_result(state, motion, vote)
+
+
+def _facts_without_result(state: State, motion: Motion) -> VoteFacts:
     objections = tuple(
         (state.name(person), members_own(text)) for person, text in motion.objections
     )
-    common_fields = {
-        "motion": motion.id,
-        "text": motion_text(motion),
-        "attempt": motion.attempt,
-        "void_reason": noted(state, "void", motion.id, motion.void_reason).brief(),
-        "rule_version": motion.rule.rule_version,
-        "decision": motion.kind.value,
-        "objections": objections,
-        "matter": matter_facts(state, motion),
-        "box": box_facts(state, motion),
-        "why_ordinary": said_by_chair(motion.why_ordinary).brief(),
-        "unheard": tuple(map(state.name, motion.unheard)),
-        "why_unheard": said_by_chair(motion.why_unheard).brief(),
-        "earlier": (
+    return VoteFacts(
+        motion=motion.id,
+        text=motion_text(motion),
+        attempt=motion.attempt,
+        void_reason=noted(state, "void", motion.id, motion.void_reason).brief(),
+        rule_version=motion.rule.rule_version,
+        decision=motion.kind.value,
+        objections=objections,
+        matter=matter_facts(state, motion),
+        box=box_facts(state, motion),
+        why_ordinary=said_by_chair(motion.why_ordinary).brief(),
+        unheard=tuple(map(state.name, motion.unheard)),
+        why_unheard=said_by_chair(motion.why_unheard).brief(),
+        earlier=(
             *repeated_question_sentences(state, motion),
             *discarded_count_sentences(state, motion),
         ),
-    }
-    if motion.result is None or isinstance(motion.result, PaperResult):
-        numbers = dict.fromkeys(("base", "approve", "disapprove", "abstain", "not_voted", "needed"))
-        nobody = dict.fromkeys(("against", "abstaining", "by_hand"), ())
-        fields = {**common_fields, **numbers, **nobody}
-        facts_without_counts = VoteFacts(**fields, passed=None, sentence="")  # type: ignore[arg-type]
-        if motion.result:
-            return _with_paper_result(state, motion, motion.result, facts_without_counts)
-        return replace(facts_without_counts, discarded=_discarded_count(motion))
+        base=None,
+        approve=None,
+        disapprove=None,
+        abstain=None,
+        not_voted=None,
+        needed=None,
+        passed=None,
+        sentence="",
+        against=(),
+        abstaining=(),
+        by_hand=(),
+    )
+
+
+def _with_counted_result(state: State, motion: Motion, vote: VoteFacts) -> VoteFacts:
+    """Adds the counts and the voters' names of an open vote."""
     result = tally_of(motion)
     hands = [v.member for v in result.by_member if v.origin is Origin.HAND]
     # Logs from before this rule were sealed with minutes that give every hand to the secretary.
@@ -124,8 +140,8 @@ def vote_facts(state: State, motion: Motion) -> VoteFacts:
     def voter_names(choice: Choice) -> tuple[str, ...]:
         return tuple(state.name(v.member) for v in result.by_member if v.choice is choice)
 
-    return VoteFacts(
-        **common_fields,  # type: ignore[arg-type]
+    return replace(
+        vote,
         base=result.base,
         approve=result.approve,
         disapprove=result.disapprove,

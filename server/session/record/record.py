@@ -95,7 +95,8 @@ class SessionRecord:
             since = state.leaderless_since
             return max([from_text(since), *act_times]) if since else state.ended_at
         end = self.approval.at
-        for act_time in (*act_times, *([] if state.leaderless_since else [state.ended_at])):
+        closing_times = [] if state.leaderless_since else [state.ended_at]
+        for act_time in (*act_times, *closing_times):
             if end < act_time <= end + CLOSING_WORDS:
                 end = act_time
         return end

@@ -4,10 +4,12 @@ from collections import defaultdict
 from collections.abc import Callable, Iterator
 from datetime import timedelta
 from itertools import groupby
+from typing import Literal
 
 from server.base.texts import say
 from server.base.times import from_text
 from server.session.log import events
+from server.session.log.history import Step
 from server.session.log.state import Attendance, Place, State
 from server.session.minutes.amendments import amendment_sentence
 from server.session.minutes.corrections import correction_sentence
@@ -37,24 +39,44 @@ from server.session.record.record import SessionRecord
 # A removal that was undone sooner, and touched no vote or quorum, appears only in the annex.
 BRIEF_REMOVAL = timedelta(minutes=5)
 
+Office = Literal["chair", "secretary"]
+
 
 def attendance_paragraphs(record: SessionRecord) -> Iterator[Paragraph]:
-    state = record.state
-    so_far = record.running or record.approval is not None
-    yield from (circumstance(f"- {line}") for line in office_sentences(record))
-    for line in (*guest_sentences(state), _totals_sentence(record), *_attendance_lists(record)):
+    for line in office_sentences(record):
+        yield circumstance(f"- {line}")
+    for line in _headcount_sentences(record):
         yield paragraph(f"- {line}")
-    yield from map(paragraph, standing_sentences(state))
-    for line in (
-        *absence_sentences(record, lambda absence: not _is_brief_removal(record, absence), so_far),
-        *guest_departures(record),
-        *_place_sentences(record),
-        *call_sentences(state),
-        *recovery_sentences(state),
-        *interruption_sentences(record),
-    ):
+    for line in standing_sentences(record.state):
+        yield paragraph(line)
+    for line in _circumstance_sentences(record):
         yield circumstance(line)
-    yield from (paragraph(line) for line, had_effect in roll_mistakes(record) if had_effect)
+    for line, had_effect in roll_mistakes(record):
+        if had_effect:
+            yield paragraph(line)
+
+
+def _headcount_sentences(record: SessionRecord) -> Iterator[str]:
+    yield from guest_sentences(record.state)
+    yield _totals_sentence(record)
+    yield from _attendance_lists(record)
+
+
+def _circumstance_sentences(record: SessionRecord) -> Iterator[str]:
+    """Yields who was away when, from where members took part, and what interrupted the session."""
+
+    def is_worth_mention(absence: Absence) -> bool:
+        return not _is_brief_removal(record, absence)
+
+    # Minutes are approved before the session ends. Like the minutes of a running session, they
+    # therefore say that an absent member is "not back yet", not away "until the end".
+    so_far = record.running or record.approval is not None
+    yield from absence_sentences(record, is_worth_mention, so_far)
+    yield from guest_departures(record)
+    yield from _place_sentences(record)
+    yield from call_sentences(record.state)
+    yield from recovery_sentences(record.state)
+    yield from interruption_sentences(record)
 
 
 def _is_brief_removal(record: SessionRecord, absence: Absence) -> bool:
@@ -76,12 +98,17 @@ def office_sentences(record: SessionRecord) -> Iterator[str]:
     yield _office_sentence(state, "secretary", roll_call_seq)
 
 
-def _office_sentence(state: State, office: str, first_seq: int) -> str:
+def _holder_of(office: Office, step: Step) -> str | None:
+    return step.chair if office == "chair" else step.secretary
+
+
+def _office_sentence(state: State, office: Office, first_seq: int) -> str:
     """Names the successive holders of an office, from the log entry `first_seq` on."""
     steps = [step for step in state.history.steps if step.seq >= first_seq]
-    steps_with_holder = [step for step in steps if getattr(step, office)]
+    steps_with_holder = [step for step in steps if _holder_of(office, step)]
     holders: list[str] = []
-    for person, term in groupby(steps_with_holder, lambda step: getattr(step, office)):
+    for person, term in groupby(steps_with_holder, lambda step: _holder_of(office, step)):
+        assert person is not None
         line = state.members[person].line
         holder = comrade(line.name, line.title if office == "chair" else "")
         start_time = time_vi(next(term).at)
@@ -121,7 +148,7 @@ def guest_departures(record: SessionRecord) -> Iterator[str]:
                 )
 
 
-def _standing_counts(people: list[Person]) -> dict[str, int]:
+def _membership_counts(people: list[Person]) -> dict[str, int]:
     official = sum(person.member.line.official for person in people)
     return {"count": len(people), "official": official, "probationary": len(people) - official}
 
@@ -133,14 +160,16 @@ def _own_members(record: SessionRecord) -> list[Person]:
 
 def _totals_sentence(record: SessionRecord) -> str:
     exempt = sum(person.member.line.exempt for person in _own_members(record))
-    totals = text("totals", **_standing_counts(_own_members(record)))
+    totals = text("totals", **_membership_counts(_own_members(record)))
     return joined(totals, text("exempt", count=exempt) if exempt else "")
 
 
 def _attendance_lists(record: SessionRecord) -> Iterator[str]:
     if record.state.roll_seq:
         expected_people = record.expected
-        yield text("attended", **_standing_counts(record.attendees), expected=len(expected_people))
+        yield text(
+            "attended", **_membership_counts(record.attendees), expected=len(expected_people)
+        )
         yield text("excused", who=_with_reasons([p for p in expected_people if p.excused]))
         yield text("unexcused", who=_with_reasons([p for p in expected_people if p.unexcused]))
         if unexpected_people := [person for person in _own_members(record) if not person.expected]:
@@ -249,10 +278,9 @@ def interruption_sentences(record: SessionRecord) -> Iterator[str]:
         ("idle", record.idle, False),
     ):
         for period in periods:
-            began_earlier = {
-                vote.period.start < period.start for vote in record.votes_during(period)
-            }
-            earlier_vote_note = text("vote_begun") if began_earlier == {True} else ""
+            votes = list(record.votes_during(period))
+            all_began_earlier = all(vote.period.start < period.start for vote in votes)
+            earlier_vote_note = text("vote_begun") if votes and all_began_earlier else ""
             period_words = period_text(record, period, holds_now=holds_now)
             yield joined(
                 text(key, when=period_words), during_votes(record, period), earlier_vote_note
@@ -273,7 +301,10 @@ def _place_sentences(record: SessionRecord) -> Iterator[str]:
 
 
 def standing_sentences(state: State) -> Iterator[str]:
-    """Yields sentences on changes of the roster and of standings since the convening."""
+    """Yields sentences on changes since the convening: of the roster, and of members' standing.
+
+    A standing is a change of a member's status that a `standing-noted` entry logs.
+    """
     yield from map(amendment_sentence, state.amendments)
     for at, note in state.standings:
         yield cite(

@@ -55,6 +55,7 @@ def follow_up_paragraphs(facts: SessionFacts) -> Iterable[Paragraph]:
         yield paragraph("", text("tasks"))
     for number, task in enumerate(facts.course.tasks, 1):
         wording = text("task", number=number, name=task.name, text=task.text, due=_day(task.due))
+        # From wording 2 on, a task that was given after the vote is marked as such.
         ground = "decided" if wording_before(2) or task.text.voted else "after_vote"
         yield paragraph(f"{wording} {text(ground, item=task.item)}" if task.item else wording)
     yield from petition_paragraphs(facts)
@@ -85,6 +86,7 @@ def review_table(facts: SessionFacts) -> Iterable[Block]:
 
 def task_table(facts: SessionFacts) -> Iterable[Block]:
     """Yields a table of the adopted resolution's tasks, then one of the other tasks."""
+    # Only wording 2 heads the other tasks as not voted on.
     other = "unvoted_task" if wording_before(3) and not wording_before(2) else "task"
     for column, adopted in (("adopted_task", True), (other, False)):
         tasks = (task for task in facts.course.tasks if task.text.voted == adopted)

@@ -61,6 +61,7 @@ def read_out(state: State) -> str:
 
 def minutes_document(facts: SessionFacts, read: SessionFacts | None = None) -> Document:
     """Builds the minutes. `read` holds the facts as of the reading that the cell approved."""
+    # Wording 0 has a layout of its own.
     return Document(
         kind="minutes",
         superior=superior_of(facts.committee),
@@ -151,6 +152,7 @@ def notice_sentence(facts: SessionFacts) -> str:
 
 def _proceedings(facts: SessionFacts) -> Iterable[Paragraph]:
     yield paragraph(permit_sentence(facts))
+    # Wording 2 added the sentence about the notice of the session.
     if not wording_before(2):
         yield paragraph(notice_sentence(facts))
     yield from course.kind_paragraphs(facts)
@@ -184,6 +186,7 @@ def _proceedings(facts: SessionFacts) -> Iterable[Paragraph]:
 
 def _agenda(facts: SessionFacts) -> Iterable[Paragraph]:
     planned_items = [item for item in facts.items if item.title.origin is Origin.SUMMONS]
+    # From wording 2 on, the items' titles are quoted.
     titles = (
         (item_facts.number, item_facts.title if wording_before(2) else quoted(item_facts.title))
         for item_facts in planned_items
@@ -218,6 +221,7 @@ def _end(facts: SessionFacts) -> Iterable[Paragraph]:
     sentences = [_ending(facts)]
     if facts.minutes_agreed_at:
         sentences.append(text("hash", hash=group_hex_digits(facts.minutes_hash)))
+    # Before wording 2, each sentence was a paragraph of its own.
     yield from map(paragraph, sentences if wording_before(2) else [" ".join(sentences)])
 
 
@@ -331,6 +335,7 @@ def _presence(facts: SessionFacts) -> str:
 
 def _absence(absence: Absence) -> str:
     person = comrade(absence.name)
+    # From wording 1 on, a visiting member is marked as such.
     if absence.guest and not wording_before(1):
         person = text("guest", name=person)
     if absence.reason:
@@ -412,6 +417,7 @@ def _gap(gap: GapFacts, running: bool) -> str:
 
 def _ending(facts: SessionFacts) -> str:
     end = time_vi(facts.ended_at)
+    # From wording 1 on, an end after midnight is given with its date.
     if facts.over_midnight and not wording_before(1):
         end = f"{end}, {date_vi(facts.ended_at)}"
     match facts.stage:

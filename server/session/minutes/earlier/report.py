@@ -90,6 +90,7 @@ def _capital(words: str) -> str:
 def _blocks(facts: SessionFacts) -> Iterable[Block]:
     yield Heading(text("section_session"))
     yield from session_blocks(facts)
+    # Wording 2 added the paragraphs about the procedure.
     if not wording_before(2):
         yield from map(paragraph, _procedure(facts))
     yield Heading(text("section_votes"))
@@ -241,6 +242,7 @@ def _noted_tasks(remarks: Iterable[Remark]) -> Iterable[Block]:
 
 
 def _remark(remark: Remark) -> str:
+    # From wording 3 on, the sentence depends on the kind of the remark.
     if not wording_before(3):
         return remark_text(remark)
     return (f"{comrade(remark.name)}: " if remark.name else "") + sentence(remark.text).cited()
@@ -262,6 +264,7 @@ def _opinions(facts: SessionFacts) -> Iterable[Block]:
 
 def _evidence(facts: SessionFacts) -> Iterable[Block]:
     recording = facts.recording
+    # Wording 2 added a sentence for a recorder that ran but recorded nothing.
     if recording.checkpoints and not recording.segments and not wording_before(2):
         yield paragraph(text("recorded_nothing"))
     elif recording.checkpoints:

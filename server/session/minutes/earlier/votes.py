@@ -23,6 +23,7 @@ def voided_vote_text(vote: VoteFacts) -> str:
     voided = text("void", attempt=_attempt(vote), text=quoted(vote.text), reason=why)
     if vote.box:
         return " ".join((voided, *voided_box_sentences(vote.box)))
+    # Wording 2 added the counts at the moment when the vote was voided.
     if vote.discarded is None or wording_before(2):
         return voided
     key = "void_closed" if vote.discarded.closed else "void_open"
@@ -32,8 +33,10 @@ def voided_vote_text(vote: VoteFacts) -> str:
 def not_voted_text(vote: VoteFacts, document: str) -> str:
     """Formats the number of non-voters, and how many of them were absent."""
     assert vote.not_voted is not None
+    # Wording 2 added the number of non-voters who were absent.
     if wording_before(2) or not vote.away:
         return str(vote.not_voted)
+    # Wording 2 counts the absent apart from the other non-voters; wording 3 includes them.
     count = vote.not_voted - vote.away if wording_before(3) else vote.not_voted
     return say(f"reports.{document}.not_voted_and_away", not_voted=count, away=vote.away)
 
