@@ -48,7 +48,8 @@ def from_units(kind: Kind, units: Sequence[Unit], last_ticks: int) -> Clusters:
     blocks = bytearray()
     ms = 0
     is_video = kind == "video"
-    for unit in units if is_video else _without_pauses(units, last_ticks):
+    stored_units = units if is_video else _without_pauses(units, last_ticks)
+    for unit in stored_units:
         ms = max(ms, milliseconds(kind, unit.ticks - units[0].ticks))
         if not items or (is_video and unit.key) or ms - items[-1].ms >= CLUSTER_MS:
             items.append(Cluster(ms, unit.key, blocks := bytearray()))

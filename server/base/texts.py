@@ -70,6 +70,7 @@ def has_stop(words: str) -> bool:
 
     Typed punctuation is never replaced: verifiers look for the logged words in the documents.
     """
+    # Wording 2 added more marks, and a stop that stands before a closing quotation mark.
     if wording_before(2):
         return words.endswith(_STOPS)
     return words.endswith((";", ":", ",", "|")) or words.rstrip('”"').endswith(_STOPS)

@@ -228,7 +228,8 @@ def store_replies(conn: Connection, session_id: str, now: datetime) -> None:
     rows = [row for row in convening.summonses(conn, session_id) if row.name != ELDEST]
     *coming, absent = sorted(rows, key=lambda row: row.name != SECRETARY)[:-SILENT]
     for row in (*coming, absent):
-        reply, reason = ("absent", ABSENCE) if row is absent else ("coming", "")
+        reply: summonses.ReplyCode = "absent" if row is absent else "coming"
+        reason = ABSENCE if row is absent else ""
         summonses.reply(conn, session_id, row.member_id, reply, reason, "")
         convening.mark_summons_seen(conn, session_id, row.member_id, now)
 

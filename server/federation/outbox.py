@@ -187,7 +187,8 @@ class Outbox:
         """
         now = self.services.clock()
         # A poll that seems to have run in the future is due too: the clock was set back.
-        for peer in list(self._polled) if peer_id is None else [peer_id]:
+        peer_ids = list(self._polled) if peer_id is None else [peer_id]
+        for peer in peer_ids:
             spans = self._polled[peer].items()
             self._polled[peer] = {name: span for name, span in spans if span[0] <= now < span[1]}
         times: list[datetime] = []

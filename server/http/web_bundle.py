@@ -77,7 +77,8 @@ class Bundle:
             return cls._preloaded[dist]
         assets: dict[str, Asset] = {}
         total = hashlib.sha256()
-        for path in sorted(dist.rglob("*")) if dist.is_dir() else []:
+        bundle_paths = sorted(dist.rglob("*")) if dist.is_dir() else []
+        for path in bundle_paths:
             if path.is_file() and path.suffix not in (".gz", ".br", ".map"):
                 name = path.relative_to(dist).as_posix()
                 body = path.read_bytes()

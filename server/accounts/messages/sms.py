@@ -172,7 +172,8 @@ def _fixed_values(gateway: Gateway) -> Iterator[str]:
 
 def _json_values(value: Any) -> Iterator[str]:
     if isinstance(value, dict | list):
-        for child in value.values() if isinstance(value, dict) else value:
+        children = value.values() if isinstance(value, dict) else value
+        for child in children:
             yield from _json_values(child)
     else:
         yield str(value)

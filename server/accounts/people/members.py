@@ -294,8 +294,9 @@ def apply_role(conn: Connection, actor: Actor, member_id: str, role: Role) -> No
     current = _roster_roles(member, roles_of(conn, member))
     if role in current:
         return
-    for other in current.keys() & set(LEADERS) if role in LEADERS else ():
-        end_role(conn, actor, current[other], member.name, cell.name)
+    if role in LEADERS:
+        for other in current.keys() & set(LEADERS):
+            end_role(conn, actor, current[other], member.name, cell.name)
     _grant(conn, actor, member, cell, role)
 
 

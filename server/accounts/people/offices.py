@@ -56,7 +56,8 @@ def request_change(conn: Connection, actor: Actor, change: OfficeChange) -> None
 def apply_change(conn: Connection, actor: Actor, change: OfficeChange) -> None:
     """Applies and records a change of office. Raises Refused if it no longer fits the roster."""
     member, cell, _ = _require_fit(conn, actor, change)
-    for holder in [member] if change.kind == "removal" else _outgoing(conn, change, member):
+    outgoing_holders = [member] if change.kind == "removal" else _outgoing(conn, change, member)
+    for holder in outgoing_holders:
         for role in members.roles_of(conn, holder):
             if role.cell_id == cell.id:
                 members.end_role(conn, actor, role, holder.name, cell.name)

@@ -139,7 +139,8 @@ def _follow_parent(parent: int) -> None:
 def confine(request: Rights) -> str:
     """Applies Landlock and seccomp where possible; returns the first failure, or ""."""
     fault = ""
-    for library in ("pyseccomp", "ifaddr") if request["network"] else ("pyseccomp",):
+    libraries = ("pyseccomp", "ifaddr") if request["network"] else ("pyseccomp",)
+    for library in libraries:
         with suppress(Exception):
             importlib.import_module(library)  # it runs ldconfig, which Landlock would forbid
     for restrict in (_restrict_files, _restrict_calls):
@@ -212,7 +213,8 @@ def _restrict_calls(request: Rights) -> None:
     allow("clone", (0, masked, _CLONE_THREAD, _CLONE_THREAD))
     calls.add_rule(pyseccomp.ERRNO(errno.ENOSYS), "clone3")  # the C library then uses clone
     # No process may both open a Unix socket and connect: local services trust their peer's user.
-    for family in (socket.AF_INET, socket.AF_INET6) if request["network"] else (socket.AF_UNIX,):
+    families = (socket.AF_INET, socket.AF_INET6) if request["network"] else (socket.AF_UNIX,)
+    for family in families:
         for kind in (socket.SOCK_STREAM, socket.SOCK_DGRAM):  # a raw one reads others' traffic
             allow("socket", (0, equal, family), (1, masked, _SOCKET_TYPE, kind))
     # asyncio wakes itself through a pair of sockets. Nothing can be sent to an address.

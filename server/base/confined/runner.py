@@ -325,7 +325,8 @@ class _Exchange:
             pipes.register(child.stdout, selectors.EVENT_READ, self.output)
             pipes.register(child.stderr, selectors.EVENT_READ, self.errors)
             while pipes.get_map() or child.poll() is None:
-                for pipe, _ in pipes.select(_TICK if pipes.get_map() else _EXIT_POLL):
+                wait_seconds = _TICK if pipes.get_map() else _EXIT_POLL
+                for pipe, _ in pipes.select(wait_seconds):
                     self._serve_pipe(pipes, pipe)
                 self._measure_cpu()
                 del self.errors[_CHUNK:-_CHUNK]  # keeps only the start and the end
@@ -379,8 +380,10 @@ def _write(pipe: int, data: memoryview) -> memoryview:
 
 
 def _is_folder_overfull(job: Job) -> bool:
+    if not job.folder:
+        return False
     size = count = 0
-    for parent, folders, files in os.walk(job.folder) if job.folder else ():
+    for parent, folders, files in os.walk(job.folder):
         count += len(folders) + len(files)
         for name in files:
             with suppress(OSError):  # removed meanwhile

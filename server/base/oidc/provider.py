@@ -204,10 +204,11 @@ def signing_keys(document: dict[str, Any]) -> KeySet:
     """Imports a JWK set's signing keys. Raises ProviderError if none is usable."""
     listed = document.get("keys")
     keys = []
-    for jwk in listed if isinstance(listed, list) else ():
-        with suppress(*_MALFORMED):
-            if jwk["kty"] in ("RSA", "EC") and jwk.get("use", "sig") == "sig":
-                keys.append(import_key(jwk))
+    if isinstance(listed, list):
+        for jwk in listed:
+            with suppress(*_MALFORMED):
+                if jwk["kty"] in ("RSA", "EC") and jwk.get("use", "sig") == "sig":
+                    keys.append(import_key(jwk))
     if not keys:
         raise ProviderError("no_keys")
     return KeySet(keys)

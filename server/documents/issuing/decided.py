@@ -152,6 +152,7 @@ def adopted_resolutions(history: SessionHistory) -> Iterator[Block | Decided]:
 
 
 def _adoption(facts: SessionFacts, adopted: AdoptedText, share: str) -> Paragraph:
+    # From wording 4 on, the sentence also gives the day of the vote and cites the minutes.
     if wording_before(4):
         return paragraph(text("adopted.passed", version=adopted.version, share=share))
     day = date_vi(facts.record.votes[adopted.motion].period.end)
@@ -201,6 +202,7 @@ def _adopted_text(
             yield VotedTable(part.rows, tuple(cells))
             continue
         form: Form
+        # From wording 4 on, the enacting formula has a form of its own.
         if _ENACTING.fullmatch(part.text) and not numbers[part.id] and not wording_before(4):
             form = "enacting"
         elif part.kind == "section" or not part.text:
@@ -214,10 +216,12 @@ def _adopted_text(
     for number, task in enumerate(resolution.tasks, 1):
         task_name = text("name.task", label=number)
         task_passage = passage(f"task.{task.id}", task_name, task.text, "paragraph", str(number))
+        # From wording 4 on, members who share a name are told apart by their roster numbers.
         state = history.state if wording_before(4) else history.ended.record.state
         deadline = f"{date.fromisoformat(task.due):%d/%m/%Y}" if task.due else ""
         rows.append(TaskRow(task_passage, state.name(task.person), deadline))
     if rows:
+        # Wording 3 added a heading above the tasks.
         if not wording_before(3) and resolution.parts[-1].kind != "section":
             yield Heading(text("adopted.tasks"))
         yield TaskTable(tuple(rows))
@@ -249,6 +253,7 @@ def _item_conclusions(facts: SessionFacts) -> Iterator[Passage]:
     for item in facts.items:
         remarks = [remark.text for remark in item.said if remark.kind == "conclusion"]
         texts = [sentence(words) for words in (*remarks, item.conclusion) if words]
+        # Before wording 3, an item's conclusions were joined into one passage.
         if texts and wording_before(3):
             texts = [said_by_chair(" ".join(words.raw for words in texts))]
         name = text("name.item_conclusion", item=_item_label(facts, item.number))
@@ -261,5 +266,6 @@ def _item_conclusions(facts: SessionFacts) -> Iterator[Passage]:
 def _overall_conclusions(facts: SessionFacts) -> Iterator[Passage]:
     remarks = [remark.text for remark in facts.said if remark.kind == "conclusion"]
     for n, words in enumerate(filter(None, (*remarks, facts.conclusion)), 1):
+        # Wording 4 added a label before the first overall conclusion.
         label = "" if n > 1 or wording_before(4) else say("reports.record.overall")
         yield Passage(f"end{n}", text("name.conclusion"), sentence(words), "paragraph", label)

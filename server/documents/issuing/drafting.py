@@ -140,6 +140,7 @@ def later_texts(history: SessionHistory, name: str, texts: Mapping[str, str]) ->
 def sets_apart(_history: SessionHistory, issue: VersionInput | Record) -> bool:
     """Whether this version prints the text added after the session in a frame."""
     is_after_session = issue.name not in ("summons", *IN_SEALED_REPORT)
+    # From wording 2 on, such text is always framed.
     return is_after_session and (issue.set_apart or not wording_before(2))
 
 
@@ -300,6 +301,7 @@ def _blocks_with_later_text_framed(history: SessionHistory, issue: VersionInput)
 
 
 def _resolution(history: SessionHistory, _name: str) -> Iterator[Part]:
+    # From wording 4 on, the resolution consists of the adopted texts, if there are any.
     if adopted_texts(history.state) and not wording_before(4):
         yield from (*decided.adopted_resolutions(history), EditableText("more"))
         return
@@ -347,6 +349,7 @@ def _decision(history: SessionHistory, name: str) -> Iterator[Part]:
         facts, "decision.voted", result=passages.approval_share(vote)
     )
     is_proposal = vote.matter.proposes if vote.matter else vote.decision in _ONLY_PROPOSED
+    # Before wording 4, the heading named the cell even if another body had met.
     body = facts.cell_name if wording_before(4) else body_that_met(history.state)
     yield Heading(
         text("decision.proposes" if is_proposal else "decision.decides", cell=body.upper())
@@ -370,6 +373,7 @@ def _notice(history: SessionHistory, _name: str) -> Iterator[Part]:
     yield Section("passed", list(decided.passed_motions(history, *general_kinds)))
     yield Section("tasks", list(worded().tasks(facts)))
     yield Section("other", [EditableText("more")])
+    # Wording 4 added a closing sentence for the notice of a committee's session.
     is_committee_notice = history.state.convened.kind == "committee" and not wording_before(4)
     yield paragraph(text("notice.end_committee" if is_committee_notice else "notice.end"))
 

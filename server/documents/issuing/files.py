@@ -96,7 +96,8 @@ async def issued_files(services: CoreServices, session_id: str) -> dict[str, byt
     for row in await services.database.read(issuing.versions, sender, session_id):
         record = Record.from_signed_json(row.sealed)
         files[record.file_name("json")] = row.sealed.encode()
-        for form in ("pdf",) if sent else ("pdf", "docx"):
+        forms = ("pdf",) if sent else ("pdf", "docx")
+        for form in forms:
             with suppress(BlobMissing):
                 files[record.file_name(form)] = await services.blobs.get(record.blob_name(form))
     return files

@@ -88,7 +88,9 @@ def decisions(history: SessionHistory) -> dict[str, VoteFacts]:
 
 def passed_votes(history: SessionHistory) -> Iterator[VoteFacts]:
     """Yields the passed votes, except those on one point or amendment of a draft resolution."""
-    for vote in history.facts.votes if history.facts else ():
+    if not history.facts:
+        return
+    for vote in history.facts.votes:
         question = history.state.motions[vote.motion].draft
         if vote.passed and (question is None or question.whole):
             yield vote

@@ -168,8 +168,7 @@ def _with_other_names(conn: Connection, folder: SessionDocuments, record: Record
     """Returns a copy of the record for each other name that the signer's certificate may bear.
 
     These are the current roster name, and either name without the letter that tells namesakes
-    apart. Empty for sessions under procedure version (`law`) 1, whose committee may not support
-    corrected names.
+    apart. Empty for sessions before law 2, whose committee may not support corrected names.
     """
     state = folder.history.state
     signer = record.next_signer

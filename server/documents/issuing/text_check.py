@@ -149,7 +149,9 @@ def altered_table_row(document: Document, printed: VisibleText, cell: str) -> Ce
     bodies = _page_bodies(document, printed)
     missing_count, _extra_count = letter_balance(document, printed)
     printed_letters = _letters_and_digits("".join(span.text for body in bodies for span in body))
-    for row in _rows(document) if bodies else ():
+    if not bodies:
+        return None
+    for row in _rows(document):
         if len(row.head) > 1 and cell in row.cells:
             head, words = (
                 _letters_and_digits(_comparable_text("".join(cells)))

@@ -73,6 +73,7 @@ def writing_places(folder: SessionDocuments, name: str) -> list[WritingPlace]:
 def correctable_passages(folder: SessionDocuments, name: str) -> list[WritingPlace]:
     """Lists the voted or concluded passages whose spelling may be corrected after version 1."""
     texts = folder.drafts[name].texts if name in folder.drafts else {}
+    editable_passages = decided_passages(folder.history, name) if folder.versions[name] else ()
     return [
         WritingPlace(
             key=passage.key,
@@ -81,7 +82,7 @@ def correctable_passages(folder: SessionDocuments, name: str) -> list[WritingPla
             most=DEFAULT_LIMITS.characters,
             proposed=passage.words,
         )
-        for passage in (decided_passages(folder.history, name) if folder.versions[name] else ())
+        for passage in editable_passages
     ]
 
 

@@ -21,6 +21,8 @@ from server.jobs.scheduler import Job
 from server.store.core import CoreServices
 
 INDEXED_PER_RUN = 50
+MIN_SECONDS_BETWEEN_RUNS = 1
+MAX_SECONDS_BETWEEN_RUNS = 300
 log = structlog.get_logger()
 
 
@@ -29,64 +31,67 @@ class PaperTextJob:
 
     def __init__(self, services: CoreServices) -> None:
         self._services = services
-        self._ocr_results: dict[str, dict[int, tuple[int, str]]] = {}  # by attachment and page
+        # The results of `recognise`, by paper id and page number. Each is a pair of the
+        # degrees by which the page was turned for reading, and Tesseract's output as TSV.
+        self._ocr_results: dict[str, dict[int, tuple[int, str]]] = {}
         # Papers whose file is gone are skipped here; the fixity check reports them.
-        self._missing_papers: set[str] = set()
+        self._missing_ids: set[str] = set()
 
     async def run(self) -> datetime | None:
         read = self._services.database.read
         if await read(reports.running):
             return None
         more_to_index = await self._index_stored()
-        waiting_papers = await read(queries.without_text, find_tesseract() is not None)
+        waiting_ids = await read(queries.without_text, find_tesseract() is not None)
         self._ocr_results = {
-            paper: self._ocr_results[paper]
-            for paper in waiting_papers
-            if paper in self._ocr_results
+            paper_id: self._ocr_results[paper_id]
+            for paper_id in waiting_ids
+            if paper_id in self._ocr_results
         }
-        document_id = next(
-            (paper for paper in waiting_papers if paper not in self._missing_papers), None
+        paper_id = next(
+            (paper_id for paper_id in waiting_ids if paper_id not in self._missing_ids), None
         )
-        if document_id is None:
+        if paper_id is None:
             return self._services.clock() if more_to_index else None
         try:
-            await self._step(document_id)
+            await self._step(paper_id)
         except NotFound:
-            self._missing_papers.add(document_id)
+            self._missing_ids.add(paper_id)
         return self._services.clock()
 
     async def _index_stored(self) -> bool:
         """Indexes texts that came with an upload, a copy or an upgrade. True if more remain."""
         services = self._services
-        unindexed_papers = await services.database.read(queries.without_passages)
-        waiting_papers = [paper for paper in unindexed_papers if paper not in self._missing_papers]
-        for paper in waiting_papers[:INDEXED_PER_RUN]:
+        unindexed_ids = await services.database.read(queries.without_passages)
+        waiting_ids = [paper_id for paper_id in unindexed_ids if paper_id not in self._missing_ids]
+        for paper_id in waiting_ids[:INDEXED_PER_RUN]:
             try:
-                await index_text(services, paper, await paper_text(services, paper))
+                await index_text(services, paper_id, await paper_text(services, paper_id))
             except NotFound:
-                self._missing_papers.add(paper)
-        return len(waiting_papers) > INDEXED_PER_RUN
+                self._missing_ids.add(paper_id)
+        return len(waiting_ids) > INDEXED_PER_RUN
 
-    async def _step(self, document_id: str) -> None:
+    async def _step(self, paper_id: str) -> None:
         """Runs OCR on one more page of a paper, and stores the whole text after the last page."""
         services = self._services
-        text = await current_text(services, document_id)
+        text = await current_text(services, paper_id)
         if not text.pending:
             return
-        pdf = await paper_file(services, document_id)
-        ocr_by_page = self._ocr_results.setdefault(document_id, {})
-        if remaining_pages := [page for page in text.unread if page not in ocr_by_page]:
+        pdf = await paper_file(services, paper_id)
+        ocr_by_page = self._ocr_results.setdefault(paper_id, {})
+        unread_pages = [page for page in text.unread if page not in ocr_by_page]
+        has_given_up = False
+        if unread_pages:
+            page = unread_pages.pop(0)
             try:
-                ocr_by_page[remaining_pages[0]] = await recognise(
-                    services.config.data_dir, pdf, remaining_pages[0]
-                )
+                ocr_by_page[page] = await recognise(services.config.data_dir, pdf, page)
             except NoIsolation as error:
                 log.warning("ocr_without_isolation", reason=str(error))
-                remaining_pages = []
-        if len(remaining_pages) <= 1:
+                has_given_up = True
+        if has_given_up or not unread_pages:
             new_text = await read_pdf(pdf, recognised=ocr_by_page)
             final_text = new_text if new_text.blocks else text.model_copy(update={"pending": False})
-            await keep_text(services, document_id, final_text)
+            await keep_text(services, paper_id, final_text)
 
 
 def jobs(services: CoreServices) -> list[Job]:
@@ -94,8 +99,8 @@ def jobs(services: CoreServices) -> list[Job]:
         Job(
             "paper_texts",
             PaperTextJob(services).run,
-            ["document", "notice_file", "session"],
-            300,
-            1,
+            woken_by=["document", "notice_file", "session"],
+            max_interval=MAX_SECONDS_BETWEEN_RUNS,
+            min_interval=MIN_SECONDS_BETWEEN_RUNS,
         )
     ]

@@ -98,10 +98,11 @@ def _add_heading_part(file: Any, document: Document) -> None:
     _add_side_by_side(
         file, issuer, [(say("reports.party"), "Party"), (document.place_date, "Date")], 115
     )
+    title_rule = "-----" if document.place_date else ""
     for words, style in (
         (document.title, "Title"),
         (document.subject, "Subtitle"),
-        ("-----" if document.place_date else "", "Letterhead"),
+        (title_rule, "Letterhead"),
         (document.addressee, "Salutation"),
     ):
         if words:

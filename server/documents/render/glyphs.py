@@ -46,6 +46,7 @@ def printable(value: Any) -> Any:
     """Replaces characters that the fonts lack with □ in all strings of a nested value."""
     match value:
         case str():
+            # Before wording 2, only the characters of the Tinos font could be printed.
             return _text_before_wording_2(value) if wording_before(2) else _printable_text(value)
         case dict():
             return {key: printable(member) for key, member in value.items()}

@@ -49,9 +49,11 @@ def render_html(document: Document) -> bytes:
         "</header>"
     )
     addressee = f"<p>{escape(document.addressee)}</p>" if document.addressee else ""
+    # Wording 2 added the wrapping of long runs of characters.
     style = STYLE if wording_before(2) else STYLE + WRAP_LONG_RUNS
     if any(isinstance(block, Aside) for block in document.blocks):
         style += ASIDE
+    # Wording 4 added the styles of the annex and of centred text.
     style += "" if wording_before(4) else FROM_WORDING_4
     annex = "\n".join(map(_block, document.annex))
     annex = annex and f'<section class="body annex">\n{annex}\n</section>\n'

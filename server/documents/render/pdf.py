@@ -85,6 +85,7 @@ def _data(document: Document) -> dict[str, object]:
     plain = asdict(document)
     plain["blocks"] = [_block(block) for block in document.blocks]
     plain["annex"] = [_block(block) for block in document.annex]
+    # From wording 4 on, a heading or an introducing line stays on one page with what follows.
     plain["keep_with_next"] = not wording_before(4)
     plain["party"] = say("reports.party")
     return plain

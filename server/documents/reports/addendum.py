@@ -85,6 +85,7 @@ def _blocks(facts: SessionFacts, corrections: Sequence[CorrectionFacts]) -> Iter
     yield paragraph(text("unchanged", seq=facts.head_seq, head=group_hex_digits(facts.head[:16])))
     for correction in corrections:
         yield Heading(text("heading", number=correction.version - 1, version=correction.version))
+        # From wording 1 on, each line of the reason is a paragraph of its own.
         reason, *more = (
             [correction.reason] if wording_before(1) else _lines(correction.reason) or [""]
         )
@@ -94,6 +95,7 @@ def _blocks(facts: SessionFacts, corrections: Sequence[CorrectionFacts]) -> Iter
         yield from (paragraph(sentence(line)) for line in more)
         answer = correction.text.map(lambda words: "\n".join(map(sentence, _lines(words))))
         for turn, line in enumerate(_lines(answer.cited())):
+            # Wording 1 added the label before the first line of the answer.
             yield paragraph(line, "" if turn or wording_before(1) else text("answer"))
         yield paragraph(
             text(

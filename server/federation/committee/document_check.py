@@ -63,10 +63,11 @@ async def _report(services: CoreServices, row: IssuedDocumentRow) -> ReportPacka
     """Loads the report to check a document against: the newest, or an addendum's own version."""
     read = services.database.read
     key = (row.peer_id, row.session_id)
-    for former in await read(peers.returned_reports, *key) if row.name == "addendum" else ():
-        package = await load_received_package(services, former.blob)
-        if version_of(package.manifest) == row.version:
-            return package
+    if row.name == "addendum":
+        for former in await read(peers.returned_reports, *key):
+            package = await load_received_package(services, former.blob)
+            if version_of(package.manifest) == row.version:
+                return package
     newest = await read(peers.inbox_row, *key)
     assert newest is not None  # documents are accepted only after the report
     return await load_received_package(services, newest.blob)

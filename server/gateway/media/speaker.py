@@ -1,10 +1,21 @@
 """Chooses whose picture a room system displays. Pure."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
 
 from signaling.client.interface import Participant
 
 DWELL = 2.0  # seconds for which a new speaker must be the loudest
+
+
+class _Candidate(NamedTuple):
+    """A video track that could be displayed. Candidates are ranked by these fields, in order."""
+
+    is_screen: bool
+    has_floor: bool
+    is_speaker: bool
+    track: str
+    person: str
 
 
 class SpeakerChoice:
@@ -31,13 +42,21 @@ class SpeakerChoice:
             self._loudest_since = now
         elif loudest and now - self._loudest_since >= DWELL:
             self._speaker = loudest
-        has_floor = any(each.identity.partition(".")[0] == floor for each in self.participants)
-        ranked = [
-            (source == "screen_share", person == floor, each.sid == self._speaker, track, person)
-            for each in self.participants
-            for person in [each.identity.partition(".")[0]]
-            for track, source, muted in each.tracks
-            if source == "screen_share" or (source == "camera" and not muted)
-            if source == "screen_share" or person == floor or not has_floor
-        ]
-        return max(ranked)[3:] if ranked else None
+        best = max(self._candidates(floor), default=None)
+        return (best.track, best.person) if best else None
+
+    def _candidates(self, floor: str) -> Iterator[_Candidate]:
+        is_floor_holder_connected = any(_person_of(each) == floor for each in self.participants)
+        for participant in self.participants:
+            person = _person_of(participant)
+            has_floor = person == floor
+            is_speaker = participant.sid == self._speaker
+            may_show_camera = has_floor or not is_floor_holder_connected
+            for track, source, muted in participant.tracks:
+                is_screen = source == "screen_share"
+                if is_screen or (source == "camera" and not muted and may_show_camera):
+                    yield _Candidate(is_screen, has_floor, is_speaker, track, person)
+
+
+def _person_of(participant: Participant) -> str:
+    return participant.identity.partition(".")[0]

@@ -91,6 +91,7 @@ async def carry_over_corrections(
     """
     if state.convened.rehearsal:  # whoever started it stays its chair
         return
+    # Before law 2, a summons is never amended automatically.
     if not state.convened.under_law(2) or await sessions.roster_changes(state.session):
         return
     pending = pending_amendment(await database.read(preparation_of, state), state)

@@ -100,7 +100,7 @@ async def move_session(call: Call, body: RescheduleBody) -> SessionDetail:
         move = state.moves[-1]
         heading = {"title": state.convened.title, "for_month": state.convened.month}
         store.change_session(conn, session_id, heading)
-        summonses.renew(conn, session_id, call.now, keep_answers=not move.time_changed)
+        summonses.renew(conn, session_id, call.now, keep_replies=not move.time_changed)
         notify_summoned(conn, call.actor, session_id, _move_notice(before, state, reason))
         enqueue_notifications(conn, call.actor, session_id, state.starts_at, _news(move))
         notify_committee(conn, call.actor, state)

@@ -425,6 +425,7 @@ def changes_blocking_opening(prepared: Preparation, state: State) -> list[str]:
 
     A leader must first amend the summons and give a reason.
     """
+    # Before law 2, a change of any counted field blocks the opening.
     if not state.convened.under_law(2):
         return members_changed_since(prepared, state, COUNTED_FIELDS)
     eligible = with_noted_standings(prepared, state).eligible

@@ -26,7 +26,7 @@ def record_reply(
         raise BadInput("absence_reason")
     if store.lock_session(conn, session_id) not in BEFORE_ROLL:
         raise Conflict("too_late_to_reply")
-    reply = "coming" if body.coming else "absent"
+    reply: summonses.ReplyCode = "coming" if body.coming else "absent"
     if not summonses.reply(conn, session_id, member_id, reply, reason, entered_by):
         raise NotFound()
     store.mark_summons_seen(conn, session_id, member_id, now)

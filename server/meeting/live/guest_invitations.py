@@ -89,6 +89,7 @@ async def list_invitations(call: Call) -> GuestInvitations:
     state = await call.services.session.state(call.path["session_id"])
     links = await call.services.database.read(guest_links.of_sessions, [state.session])
     guests_with_link = {link.guest for link in links if link_is_valid(state, link, call.now)}
+    # Invitations of guests exist from law 4 on.
     return GuestInvitations(
         guests=[
             InvitedGuest.from_row(

@@ -181,7 +181,8 @@ class SessionHub:
 
     def notify_one_or_all(self, session_id: str | None) -> None:
         """Notifies the subscribers of one session, or of all if it is None."""
-        for watched in [session_id] if session_id else list(self._watches):
+        session_ids = [session_id] if session_id else list(self._watches)
+        for watched in session_ids:
             self.notify_subscribers(watched)
 
     async def view_context(self, session_id: str) -> ViewContext:

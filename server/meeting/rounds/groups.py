@@ -122,9 +122,11 @@ def group_name(session: SessionRow) -> str | None:
 def groups_holding(conn: Connection, session_id: str, sha256: str) -> list[str]:
     """Names the groups of this session's round in which a file is still attached."""
     session = store.session_by_id(conn, session_id)
+    if not session:
+        return []
     names = {
         group_name(row) or ""
-        for _, row in (round_sessions(conn, session) if session else ())
+        for _, row in round_sessions(conn, session)
         if any(paper.sha256 == sha256 for paper in store.documents(conn, row.id, None))
     }
     return sorted(names, key=title_order)

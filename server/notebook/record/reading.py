@@ -45,6 +45,7 @@ def read_record(conn: Connection, member_id: str, reader: Actor) -> models.Membe
     tasks = [] if is_former_member else cell_tasks(conn, member.cell_id, reader.today)
     decisions = [*session_decisions(conn, member), *_entered_decisions(conn, member_id)]
     dues = sorted(paid_months(conn, member_id).items(), reverse=True)
+    reader_rows = queries.readers(conn, member_id) if is_own_record else ()
     return models.MemberRecord(
         standing=_standing(conn, member),
         history=standing_changes(history_of(conn, member_id)),
@@ -57,7 +58,7 @@ def read_record(conn: Connection, member_id: str, reader: Actor) -> models.Membe
         requests=_requests(conn, member.cell_id, member_id, reader.today),
         readers=[
             models.RecordReader.from_row(row, own=row.account_id == member.account_id)
-            for row in (queries.readers(conn, member_id) if is_own_record else ())
+            for row in reader_rows
         ],
         may_change=may_change(conn, member, reader.account_id),
     )

@@ -127,7 +127,7 @@ async def download_absent(call: Call) -> Response:
     body_id = call.path["body_id"]
     tree = await read(tree_on, actor.today)
     people = await read(invitations.not_in_yet, tree.subtree([body_id]), actor.today, call.now)
-    data = await in_long_task_pool(sheets.absent_sheet, people, tree)
+    data = await in_long_task_pool(sheets.pending_invitees_sheet, people, tree)
     return _download(say("invitations.absent_name", body=tree.bodies[body_id].name), "csv", data)
 
 

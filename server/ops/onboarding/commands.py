@@ -85,8 +85,10 @@ async def _invite(services: CoreServices, actor: Actor, options: Namespace) -> N
     body_id = _body_named(managed_bodies, options.body)
     if options.absent:
         bodies = managed_bodies.tree.subtree([body_id])
-        absent_members = await read(invitations.not_in_yet, bodies, actor.today, actor.now)
-        options.absent.write_bytes(sheets.absent_sheet(absent_members, managed_bodies.tree))
+        pending_invitees = await read(invitations.not_in_yet, bodies, actor.today, actor.now)
+        options.absent.write_bytes(
+            sheets.pending_invitees_sheet(pending_invitees, managed_bodies.tree)
+        )
     if options.apply:
         request = InvitationsBody(
             way=options.by, leaders_only=options.leaders, again=options.again, as_of=actor.now

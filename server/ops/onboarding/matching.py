@@ -1,4 +1,7 @@
-"""Matches the people of an imported member list to existing accounts. Pure."""
+"""Matches the people of an imported member list to existing accounts.
+
+It sets the `account` of the lines that it is given, and adds errors to the given outcome.
+"""
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping

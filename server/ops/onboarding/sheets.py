@@ -19,36 +19,37 @@ def template() -> bytes:
 
 
 def findings_sheet(findings: Iterable[Finding]) -> bytes:
-    rows = (
-        [say(f"list.severity.{row.severity}"), at.sheet, at.line or None, at.name, row.text]
-        for row in findings
-        for at in [row.source]
-    )
-    return as_csv([*_rows("list.findings_columns"), *rows])
+    return as_csv([*_rows("list.findings_columns"), *map(_finding_row, findings)])
+
+
+def _finding_row(finding: Finding) -> list[str | int | None]:
+    severity = say(f"list.severity.{finding.severity}")
+    source = finding.source
+    return [severity, source.sheet, source.line or None, source.name, finding.text]
 
 
 def by_cell(people: Iterable[Invitee], tree: Tree) -> list[Invitee]:
     """Sorts invitees by Party body, cell and name, with each cell's leaders first."""
     people = list(people)
-    bodies = {
+    body_sort_keys = {
         body_id: [title_order(tree.bodies[id_].name) for id_ in reversed(tree.chain(body_id))]
         for body_id in {person.body_id for person in people}
     }
-    cells = {name: title_order(name) for name in {person.cell_name for person in people}}
-    names = {name: name_order(name) for name in {person.name for person in people}}
+    cell_sort_keys = {name: title_order(name) for name in {person.cell_name for person in people}}
+    name_sort_keys = {name: name_order(name) for name in {person.name for person in people}}
     return sorted(
         people,
         key=lambda p: (
-            bodies[p.body_id],
-            cells[p.cell_name],
+            body_sort_keys[p.body_id],
+            cell_sort_keys[p.cell_name],
             p.cell_id,
             not p.leads,
-            names[p.name],
+            name_sort_keys[p.name],
         ),
     )
 
 
-def absent_sheet(people: Iterable[Invitee], tree: Tree) -> bytes:
+def pending_invitees_sheet(people: Iterable[Invitee], tree: Tree) -> bytes:
     """Returns a CSV of pending invitees. Phone numbers are spaced to keep their leading zero."""
     rows = (
         [

@@ -97,6 +97,7 @@ class _Times(TypedDict):
 def attendance_chart(record: SessionRecord) -> AttendanceChart:
     state = record.state
     lowest = record.lowest_count
+    # From law 4 on, a checkpoint says whether sound and picture were being recorded.
     media_logged = state.convened.under_law(4)
     items = ((s.start, s.end, section_title(item)) for s, item in sections(state) if item)
     gaps = ((gap.start, gap.end, gap_reason(gap.reason)) for gap in state.recorder.gaps)

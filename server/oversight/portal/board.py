@@ -291,6 +291,7 @@ def _tile(
     results = status.get("results") or []
     is_live = state == "in_session" and now - row.heard_at < STALE_AFTER
     live_status = status if is_live else {}
+    shown_results = results if state == "in_session" else ()
     return CellTile(
         cell_id=row.cell_id,
         peer_id=row.peer_id,
@@ -309,8 +310,7 @@ def _tile(
         recorder=live_status.get("recorder", ""),
         arithmetic=results[-1]["arithmetic"] if results else "",
         results=tuple(
-            (str(vote.get("title", "")), str(vote.get("arithmetic", "")))
-            for vote in (results if state == "in_session" else ())
+            (str(vote.get("title", "")), str(vote.get("arithmetic", ""))) for vote in shown_results
         ),
         hours_late=hours_late if state == "late" else 0,
         received_at=row.received_at,

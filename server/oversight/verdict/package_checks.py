@@ -1,4 +1,7 @@
-"""Checks a report's package by itself, and against the committee's own evidence. Pure."""
+"""Checks a report's package by itself, and against the committee's own evidence.
+
+It does no I/O of its own. The checks add their results to the `findings` that they are given.
+"""
 
 import io
 import zipfile

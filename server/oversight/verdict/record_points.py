@@ -54,6 +54,7 @@ def _interruption_grounds(record: SessionRecord) -> Iterator[Ground]:
 
 
 def _recording_grounds(record: SessionRecord) -> Iterator[Ground]:
+    # Only from law 4 on do checkpoints say which media were being recorded.
     if record.state.convened.under_law(4) and (motions := record.unrecorded_votes):
         first_start = record.votes[motions[0]].period.start
         yield ground("record.vote_unrecorded", first_start, votes=vote_names(record, motions))
@@ -176,6 +177,7 @@ def _lowest_count(record: SessionRecord) -> str:
 def _sound(record: SessionRecord) -> str:
     if record.state.convened.one_room:
         return phrase("facts.not_required")
+    # Before law 4, checkpoints do not say whether sound was being recorded.
     if not record.state.convened.under_law(4):
         return phrase("facts.not_logged")
     minutes, seconds = divmod(int(duration(record.recorded("sound")).total_seconds()), 60)

@@ -29,12 +29,14 @@ async def store_replica(services: CoreServices, row: InboxRow, file: File, data:
     """Stores the committee's copy of a verified recording file. Raises Unavailable if full."""
     await require_disk_space(services, data)
     await services.blobs.put(_blob(row.session_id, file.sha256), data)
-    key = (row.peer_id, row.session_id)
     now = services.clock()
-    await services.database.write(received_files.mark_stored, *key, file, now)
-    if await services.database.read(retention.destroyed, row.session_id):  # while it was on its way
+    await services.database.write(
+        received_files.mark_stored, row.peer_id, row.session_id, file, now
+    )
+    if await services.database.read(retention.destroyed, row.session_id):
+        # The recording was destroyed while this file was on its way.
         await services.blobs.delete(_blob(row.session_id, file.sha256))
-        await services.database.write(received_files.forget, row.session_id, True)
+        await services.database.write(received_files.forget, row.session_id, kept_too=True)
 
 
 async def read_replica(
@@ -44,23 +46,31 @@ async def read_replica(
 
     Marks a damaged copy as lost, so it is requested again. Raises Unavailable if the store is down.
     """
-    key = row.peer_id, row.session_id, name
-    known = await services.database.read(received_files.get_file, *key)
-    if known is None or not (known.kept_at or known.damaged_at) or known.sha256 != sha256:
+    file_row = await services.database.read(
+        received_files.get_file, row.peer_id, row.session_id, name
+    )
+    if file_row is None:
+        return None
+    was_stored = file_row.kept_at is not None or file_row.damaged_at is not None
+    if not was_stored or file_row.sha256 != sha256:
         return None
     try:
         data = await read_segment(services.blobs, _blob(row.session_id, sha256))
     except BlobMissing:
         data = b""
     if await asyncio.to_thread(digest_of, data) == sha256:
-        if known.damaged_at:  # it was put back from a backup
+        if file_row.damaged_at:  # it was put back from a backup
             file = File(name, sha256, len(data))
             now = services.clock()
-            await services.database.write(received_files.mark_stored, *key[:2], file, now)
+            await services.database.write(
+                received_files.mark_stored, row.peer_id, row.session_id, file, now
+            )
         return data
-    if known.kept_at:
+    if file_row.kept_at:
         log.error("copy_damaged", session=row.session_id, file=name)
-        await services.database.write(received_files.mark_lost, *key, services.clock())
+        await services.database.write(
+            received_files.mark_lost, row.peer_id, row.session_id, name, services.clock()
+        )
     return None
 
 

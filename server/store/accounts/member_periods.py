@@ -70,7 +70,9 @@ def record_changes(
     Raises ValueError if a period ends and there is no day.
     """
     ids = [member_id for member_id, values in changed.items() if _DATED_COLUMNS & values.keys()]
-    for history in _histories(conn, one_of(member.c.id, ids)) if ids else ():
+    if not ids:
+        return
+    for history in _histories(conn, one_of(member.c.id, ids)):
         member_id = history.member.id
         for field, value in dated_changes(history, changed[member_id]).items():
             if day is None:

@@ -39,8 +39,10 @@ def period_on(periods: Iterable[Period], day: date) -> Period | None:
 def cell_periods(conn: Connection, peer_id: str | None = None) -> dict[Cell, list[Period]]:
     """Returns when each cell belonged to which Party body, optionally for one peer's cells."""
     query = select(*cell_body.c["peer_id", "cell_id", "body_id", "since", "until"])
+    if peer_id is not None:
+        query = query.filter_by(peer_id=peer_id)
     periods = defaultdict[Cell, list[Period]](list)
-    for row in conn.execute(query if peer_id is None else query.filter_by(peer_id=peer_id)):
+    for row in conn.execute(query):
         periods[row[0], row[1]].append(Period(*row[2:]))
     return dict(periods)
 

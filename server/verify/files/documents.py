@@ -220,7 +220,8 @@ def _json_strings(data: Any) -> Iterator[str]:
     if isinstance(data, str):
         yield _normalise(data)
     elif isinstance(data, dict | list):
-        for child in data.values() if isinstance(data, dict) else data:
+        children = data.values() if isinstance(data, dict) else data
+        for child in children:
             yield from _json_strings(child)
 
 

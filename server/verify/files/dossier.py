@@ -218,12 +218,12 @@ def _check_contents(
         return
     known_codes = ["".join(code.split()).lower() for code in means.known]
     key = PublicKey.from_text(seal["spki"])
-    cell = list(evidence.cell)
+    cell = list(evidence.cell_keys)
     if _was_key_replaced(export, key, findings):
         cell.append(key)
     elif _check_signing_key(seal, evidence, EXPORT in export.names(), known_codes, findings):
         verdict.sealed_by = seal["record"]["keeper"]
-    if findings.first_break or not evidence.cell:
+    if findings.first_break or not evidence.cell_keys:
         return
     verdict.about = _session_description(evidence)
     _check_seal_record(seal["record"], evidence, findings)
@@ -286,7 +286,7 @@ def _session_description(evidence: Evidence) -> str:
 def _countersigners(evidence: Evidence) -> list[PublicKey]:
     """The committee's keys that signed in the log. Anybody can add another to the list of keys."""
     used_key_ids = upper_key_ids(evidence.log)
-    return [key for key in evidence.committee if key.key_id in used_key_ids]
+    return [key for key in evidence.committee_keys if key.key_id in used_key_ids]
 
 
 def _committee_signers(
@@ -296,7 +296,9 @@ def _committee_signers(
     keys = _countersigners(evidence)
     for receipt in read_json(data, RECEIPTS) or ():
         keys += [
-            key for key in evidence.committee if key.verify(receipt["record"], receipt["signature"])
+            key
+            for key in evidence.committee_keys
+            if key.verify(receipt["record"], receipt["signature"])
         ]
     if seal["record"]["keeper"] == "committee":
         keys.append(PublicKey.from_text(seal["spki"]))
@@ -326,7 +328,7 @@ def _check_signing_key(
     record = seal["record"]
     key = PublicKey.from_text(seal["spki"])
     side = "cell" if is_cell_dossier else "committee"
-    logged_keys = list(evidence.cell) if is_cell_dossier else _countersigners(evidence)
+    logged_keys = list(evidence.cell_keys) if is_cell_dossier else _countersigners(evidence)
     changes = [Rotation(**row) for row in seal["rotations"]]
     logged_keys += [
         new for old in logged_keys for new in successors(old, record["installation"], changes)

@@ -218,8 +218,8 @@ class EnclosureChecker:
             return
         returned_report = unzipped(self.data.read(part))
         findings = Findings()
-        cell_key_ids = [key.key_id for key in self.evidence.cell]
-        check_report(returned_report, self.log, self.evidence.account, findings, cell_key_ids)
+        cell_key_ids = [key.key_id for key in self.evidence.cell_keys]
+        check_report(returned_report, self.log, self.evidence.session, findings, cell_key_ids)
         is_same = statement_hash(read_json(returned_report, MANIFEST)) == digest
         if is_same and findings.first_break is None and PACKAGE not in returned_report.names():
             self.findings.add("enclosed.returned_intact", what=label)
@@ -234,7 +234,7 @@ class EnclosureChecker:
         )
         for receipt in read_json(self.data, RECEIPTS) or ():
             review = receipt["record"]
-            if not _is_signed_by(self.evidence.committee, receipt):
+            if not _is_signed_by(self.evidence.committee_keys, receipt):
                 self._report_unknown_signer()
             elif (review["session"], review["sha256"]) != (self.log[0].session, digest):
                 self.findings.add("enclosed.other_receipt")
@@ -256,7 +256,7 @@ class EnclosureChecker:
         used_key_ids = upper_key_ids(self.log)
         label = phrase("enclosed.receipt")
         knows_all_keys = bool(used_key_ids) and used_key_ids <= {
-            key.key_id for key in self.evidence.committee
+            key.key_id for key in self.evidence.committee_keys
         }
         if knows_all_keys or EVIDENCE + EXPORT in self._present_names:
             self.findings.add("enclosed.wrong_signature", what=label)
@@ -352,7 +352,7 @@ class EnclosureChecker:
             else None
         )
         has_unknown_key = self._has_unknown_key(signed_json)
-        accepts_seal = has_unknown_key or _is_signed_by(self.evidence.cell, signed_json)
+        accepts_seal = has_unknown_key or _is_signed_by(self.evidence.cell_keys, signed_json)
         fault = self._record_fault(part, record, accepts_seal)
         if not fault and pdf is not None:
             fault = _pdf_fault(record, pdf, report)
@@ -382,7 +382,7 @@ class EnclosureChecker:
 
     def _has_unknown_key(self, sealed: Mapping[str, Any]) -> bool:
         """Whether the record was signed by an unknown key, as after a cell lost its own."""
-        keys = (*self.evidence.cell, *self.evidence.committee)
+        keys = (*self.evidence.cell_keys, *self.evidence.committee_keys)
         is_known_id = any(key.key_id == sealed.get("key_id") for key in keys)
         return not is_known_id and not _is_signed_by(keys, sealed)
 

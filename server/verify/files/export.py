@@ -17,7 +17,13 @@ from server.verify.findings import Finding, Findings, fingerprint
 from server.verify.guard import checking
 from server.verify.log.box_reader import ballot_files, ballots_in
 from server.verify.log.session import RecomputedSession, check_witness, read_session
-from server.verify.recording.manifest import FOLDER, STATEMENTS, check_recording, check_unlisted
+from server.verify.recording.manifest import (
+    FOLDER,
+    STATEMENTS,
+    Manifest,
+    check_recording,
+    check_unlisted,
+)
 from server.verify.schema import FORMAT
 from server.verify.source import LOG, Source, Unreadable, read_json, read_lines
 from server.verify.values import ISO_TIME
@@ -40,9 +46,9 @@ class Evidence:
     """An export's parsed log, keys and manifest, for checking the rest of a dossier."""
 
     log: Sequence[VerifiedEntry]
-    account: RecomputedSession | None
-    cell: Sequence[PublicKey]  # the key that the first entry names, and those that followed it
-    committee: Sequence[PublicKey]  # as the export lists them
+    session: RecomputedSession | None
+    cell_keys: Sequence[PublicKey]  # the key that the first entry names, and its successors
+    committee_keys: Sequence[PublicKey]  # as the export lists them
     manifest: Sequence[Mapping[str, Any]] = ()  # the recorder's records
 
 
@@ -50,6 +56,45 @@ def check_export(
     source: Source, findings: Findings, destructions: Sequence[BallotDestruction] = ()
 ) -> Evidence | None:
     """Runs every check on an export. Returns None if its log is invalid. Raises Unreadable."""
+    log = _read_whole_log(source, findings)
+    if not log:
+        return None
+    session = read_session(log, findings)
+    with checking("files", findings):
+        _check_names(source, ballot_files(log), findings)
+    keys = read_json(source, KEYS) or {}
+    later_keys = _later_keys(log, _rotations(source, keys), findings)
+    committee_keys = [_key(row["spki"]) for row in keys.get("committees", ())]
+    with checking("signatures", findings):
+        _check_head(source, log, keys, later_keys, findings)
+    manifest = None
+    if keys:
+        with checking("signatures", findings):
+            check_witness(log, committee_keys, findings, unknown="unchecked")
+        with checking("recording", findings):
+            manifest = _check_listed_recording(source, log, keys, findings)
+            check_unlisted(source, manifest, findings)
+    elif _is_server_export(source):
+        findings.add("export.no_keys", file=KEYS)
+    with checking("report", findings):
+        later_key_ids = {key.key_id for key in later_keys}
+        check_report(source, log, session, findings, later_key_ids, words=True)
+    first = log[0].data
+    cell_keys = (_key(first["seal_spki"]), *later_keys) if first else ()
+    with checking("secret_votes", findings):
+        box_evidence = BoxEvidence(ballots_in(source), cell_keys, committee_keys, destructions)
+        check_boxes(log, box_evidence, findings)
+    return Evidence(
+        log=log,
+        session=session,
+        cell_keys=cell_keys,
+        committee_keys=committee_keys,
+        manifest=manifest.records if manifest else (),
+    )
+
+
+def _read_whole_log(source: Source, findings: Findings) -> Sequence[VerifiedEntry] | None:
+    """Returns the export's log, or None if it is missing, cut off or invalid."""
     data = source.read(LOG) if LOG in source.names() else b""
     if not data:
         findings.add("export.no_log")
@@ -57,44 +102,18 @@ def check_export(
     if not data.endswith(b"\n"):
         findings.add("export.cut_off")
         return None
-    log = read_log(read_lines(source, LOG), findings)
-    if not log:
-        return None
-    account = read_session(log, findings)
-    with checking("files", findings):
-        _check_names(source, ballot_files(log), findings)
-    keys = read_json(source, KEYS) or {}
-    later_keys = _later_keys(log, _rotations(source, keys), findings)
-    committees = [_key(row["spki"]) for row in keys.get("committees", ())]
-    with checking("signatures", findings):
-        _check_head(source, log, keys, later_keys, findings)
-    manifest = None
-    if keys:
-        with checking("signatures", findings):
-            check_witness(log, committees, findings, unknown="unchecked")
-        with checking("recording", findings):
-            recorder = keys["recorder"]
-            key = _key(recorder["spki"]) if recorder else None
-            # The upper committee's copy has no export.json, and lacks files that the cell kept.
-            is_partial = EXPORT not in source.names()
-            manifest = check_recording(source, log, key, findings, is_partial)
-            check_unlisted(source, manifest, findings)
-    elif _is_server_export(source):
-        findings.add("export.no_keys", file=KEYS)
-    with checking("report", findings):
-        check_report(source, log, account, findings, {key.key_id for key in later_keys}, words=True)
-    first = log[0].data
-    cell = (_key(first["seal_spki"]), *later_keys) if first else ()
-    with checking("secret_votes", findings):
-        box_evidence = BoxEvidence(ballots_in(source), cell, committees, destructions)
-        check_boxes(log, box_evidence, findings)
-    return Evidence(
-        log=log,
-        account=account,
-        cell=cell,
-        committee=committees,
-        manifest=manifest.records if manifest else (),
-    )
+    return read_log(read_lines(source, LOG), findings) or None
+
+
+def _check_listed_recording(
+    source: Source, log: Sequence[VerifiedEntry], keys: dict[str, Any], findings: Findings
+) -> Manifest | None:
+    """Checks the recording against the log, and returns its manifest."""
+    recorder = keys["recorder"]
+    recorder_key = _key(recorder["spki"]) if recorder else None
+    # The upper committee's copy has no export.json, and lacks files that the cell kept.
+    is_partial = EXPORT not in source.names()
+    return check_recording(source, log, recorder_key, findings, is_partial)
 
 
 def answers_of(evidence: Evidence | None, findings: Iterable[Finding]) -> Answers:
@@ -126,9 +145,11 @@ def _check_names(source: Source, ballots: Collection[str], findings: Findings) -
 def _has_covering_signature(source: Source, log: Sequence[VerifiedEntry]) -> bool:
     """Whether the evidence has a signature, checked later, that covers the log to its end."""
     names = source.names()
-    if EXPORT in names or PACKAGE not in names:
-        return EXPORT in names or SIGNATURE in names
-    return sealed_seq(source) == len(log)
+    if EXPORT in names:
+        return True
+    if PACKAGE in names:
+        return sealed_seq(source) == len(log)
+    return SIGNATURE in names
 
 
 def _key(spki: str) -> PublicKey:

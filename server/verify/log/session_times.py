@@ -183,7 +183,8 @@ def slip_pauses(
             resuming_people = [person]
         ends_vote = entry.type in ("vote-opened", *ENDS)
         ends_vote = ends_vote or (in_vote and entry.type in ("vote-closed", "vote-voided"))
-        for member in list(since) if ends_vote else resuming_people:
+        unpaused_members = list(since) if ends_vote else resuming_people
+        for member in unpaused_members:
             pauses.setdefault(str(open_motion), {}).setdefault(member, []).append(
                 (since.pop(member), at)
             )

@@ -1,7 +1,8 @@
-"""The supplement of a recording: speech that a device sent after a lost connection. Pure.
+"""The supplement of a recording: speech that a device sent after a lost connection.
 
 The cell, the committee and `chibo verify` judge a piece by the same rule, `PieceRule`.
 docs/specifications/late-speech.md describes the format. Times are milliseconds since 1970.
+`check_pieces` adds its results to the `findings` that it is given.
 """
 
 import re

@@ -208,7 +208,9 @@ def _cells(rows: list[tuple[range, Element]], styles: Styles) -> Iterator[tuple[
             if (text := lines_of(cell.iterchildren(name("text:p")), styles))
             or list(shapes_in(cell))
         ]
-        for top in row_span if filled_cells else ():
+        if not filled_cells:
+            continue
+        for top in row_span:
             for span, cell, text in filled_cells:
                 bold = styles.of(cell, "fo:font-weight") == "bold"
                 height = int(cell.get(name("table:number-rows-spanned"), 1))
@@ -265,7 +267,7 @@ def _fit_page(root: Element, table: Element, styles: Styles, new_name: str, widt
         page_height = page_width * A4_WIDTH / A4_HEIGHT
     for attribute in ("style:scale-to", "style:scale-to-pages", "loext:scale-to-Y"):
         page.attrib.pop(name(attribute), None)
-    for attribute, value in {
+    page_settings = {
         "fo:page-width": f"{page_width:.2f}cm",
         "fo:page-height": f"{page_height:.2f}cm",
         "fo:margin-left": f"{MARGIN}cm",
@@ -274,7 +276,8 @@ def _fit_page(root: Element, table: Element, styles: Styles, new_name: str, widt
         "style:scale-to-X": "1",
         "style:scale-to-Y": "0",
         "style:print": "charts drawings objects zero-values",
-    }.items():
+    }
+    for attribute, value in page_settings.items():
         page.set(name(attribute), value)
 
 

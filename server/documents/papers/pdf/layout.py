@@ -17,7 +17,7 @@ from server.documents.papers.pdf.page_breaks import (
     rejoin_table_rows,
     with_runs_appended,
 )
-from server.documents.papers.pdf.page_notes import Note, without_notes
+from server.documents.papers.pdf.page_notes import Note, take_out_notes
 from server.documents.papers.pdf.page_words import Line, Page, Word, lines_of, wrapped_addresses
 from server.documents.papers.pdf.paragraph_breaks import (
     TextColumn,
@@ -66,7 +66,7 @@ class _Document:
         self._last_note_index: int | None = None
 
     def add_page(self, page: Page) -> None:
-        page, notes = without_notes(page)
+        page, notes = take_out_notes(page)
         stamp_lines = _stamp_lines(page)
         follows_last_page = page.number == self._last_page_number + 1
         for index, block in enumerate(_page_blocks(_without_lines(page, stamp_lines))):

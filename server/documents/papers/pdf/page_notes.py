@@ -1,4 +1,7 @@
-"""Separates the footnotes of a PDF page from its text. Pure."""
+"""Separates the footnotes of a PDF page from its text.
+
+Positions are in points from the upper left corner of the page, so a larger baseline is lower.
+"""
 
 import re
 import unicodedata
@@ -16,6 +19,8 @@ MAX_UNDERLINE_DEPTH = 3
 
 # A mark is the raised number in the text; the footnote itself begins with the same number.
 _MARK = re.compile(r"[⁽\[]?([⁰¹²³⁴-⁹]{1,3})[⁾\]]?")
+# The number that begins a footnote may be raised ("¹", "⁽¹⁾"). In plain digits it must be the whole
+# word ("1", "1)", "[1]") or run into a capital letter ("1Theo"), so "1." and "15kg" do not match.
 _NUMBER = re.compile(r"[(\[⁽]?([⁰¹²³⁴-⁹]{1,3}|\d{1,3}(?=[)\]]?$|[A-ZĐ]))[.)\]⁾]?")
 _UNIT = re.compile(r"(?<![^\W\d])[kcdm]?m[²³]")  # "m²" only looks like a mark
 
@@ -26,8 +31,12 @@ class Note:
     words: list[Word]
 
 
-def without_notes(page: Page) -> tuple[Page, list[Note]]:
-    """Takes the footnotes out of a page, and rewrites their raised marks in the text as "[1]"."""
+def take_out_notes(page: Page) -> tuple[Page, list[Note]]:
+    """Takes the footnotes out of a page, and rewrites their raised marks in the text as "[1]".
+
+    It changes the given page: the marks are rewritten in its words, and the boxes of the footnotes'
+    numbers are added to `page.omitted`. Only the returned page lacks the footnotes' words.
+    """
     lines = list(lines_of(page.words))
     marks = _marks_by_label(lines)
     note_numbers = {
@@ -36,7 +45,9 @@ def without_notes(page: Page) -> tuple[Page, list[Note]]:
     if not note_numbers:
         return page, []
     first_line = min(note_numbers, key=lambda line: line.baseline)
-    notes_top = _separator(first_line, lines, page) or first_line.baseline - first_line.size
+    notes_top = (
+        _separator_position(first_line, lines, page) or first_line.baseline - first_line.size
+    )
     note_lines = [line for line in lines if line.baseline > notes_top]
 
     notes = [Note("", [])]
@@ -91,11 +102,14 @@ def _note_number(
     if any(other.size > line.size + MAX_LARGER_FONT_BELOW for other in lines_below):
         return None
     is_raised = not number[1].isascii()
-    return number if _separator(line, lines, page) or is_raised else None
+    return number if _separator_position(line, lines, page) or is_raised else None
 
 
-def _separator(note: Line, lines: list[Line], page: Page) -> float | None:
-    """The height of the rule over the footnotes, which is neither an underline nor a border."""
+def _separator_position(note: Line, lines: list[Line], page: Page) -> float | None:
+    """Returns how far down the page the rule over the footnotes is, or None if there is none.
+
+    Underlines and the borders of tables do not count as such a rule.
+    """
     body_baselines = [
         line.baseline
         for line in lines
@@ -104,14 +118,15 @@ def _separator(note: Line, lines: list[Line], page: Page) -> float | None:
     table_bottoms = [rule.end + MIN_GAP_BELOW_TABLE for rule in page.vertical]
     body_bottom = max([*body_baselines, *table_bottoms, page.height / 3])
     max_start = min(line.left for line in lines) + MAX_SEPARATOR_INDENT
-    heights = [
+    rule_positions = [
         rule.at
         for rule in page.horizontal
         if rule.start < max_start
         and rule.end - rule.start > MIN_SEPARATOR_LENGTH
         and not _touches_text(rule, lines)
     ]
-    return max((height for height in heights if body_bottom < height < note.baseline), default=None)
+    positions_above_note = (y for y in rule_positions if body_bottom < y < note.baseline)
+    return max(positions_above_note, default=None)
 
 
 def _touches_text(rule: Rule, lines: list[Line]) -> bool:

@@ -1,6 +1,7 @@
-"""Joins the characters of a PDF's text layer into words. Pure.
+"""Joins the characters of a PDF's text layer into words.
 
 A PDF has only positions. Spaces, raised digits, fractions and struck text are inferred from them.
+The characters that are passed in are changed in place.
 """
 
 import re

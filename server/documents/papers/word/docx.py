@@ -188,11 +188,13 @@ class _Reader:
         outline = number(self._property(source, "pPr/outlineLvl"), LEVELS)
         if named := re.fullmatch(r"heading ([1-9])", name):
             outline = int(named[1]) - 1
-        heading = 1 if name == "title" else outline + 1 if outline < LEVELS else 0
+        outline_heading = outline + 1 if outline < LEVELS else 0
+        heading = 1 if name == "title" else outline_heading
         centred = self._property(source, "pPr/jc") == "center"
         framed = source.find("pPr/framePr") is not None
         aside = framed and is_stamp("".join(text for text, _ in pieces))
-        for runs in filter(None, map(tidy, [pieces] if heading else _lines(pieces))):
+        lines = [pieces] if heading else _lines(pieces)
+        for runs in filter(None, map(tidy, lines)):
             yield Paragraph(
                 runs=runs,
                 label=label,

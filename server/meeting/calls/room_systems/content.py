@@ -133,8 +133,10 @@ def _result(view: SessionView, turns: int) -> Screen | None:
 
 
 def _secret_counts(view: SessionView, vote: PaperVote) -> Iterator[str]:
+    if not vote.sheet:
+        return
     names = {person.id: person.name for person in view.people}
-    for index, marks in enumerate(vote.sheet.marks if vote.sheet else ()):
+    for index, marks in enumerate(vote.sheet.marks):
         if vote.names:
             yield f"{names[vote.names[index]]}: {vote.rows[index].words}"
         yield " · ".join(f"{column}: {n}" for column, n in zip(vote.columns, marks, strict=True))

@@ -2,11 +2,14 @@
 
 from collections.abc import Collection, Mapping
 from datetime import datetime
+from typing import Literal
 
 from sqlalchemy import Connection, case, delete, insert, update
 
 from server.store.tables.meeting import summons
 from server.store.tables.messages import notice
+
+ReplyCode = Literal["none", "coming", "absent"]
 
 REPLY_NOTICES = ("absence_accepted", "absence_refused", "entered_absent", "entered_coming")
 
@@ -26,30 +29,35 @@ def remove(conn: Connection, session_id: str, member_ids: Collection[str]) -> No
     conn.execute(delete(summons).where(*matching))
 
 
-def renew(conn: Connection, session_id: str, now: datetime, *, keep_answers: bool) -> None:
-    """Marks a session's summonses as newly sent, and clears the replies unless `keep_answers`."""
-    empty_reply = {"reply": "none", "reason": "", "answer": "none", "entered_by": ""}
-    answers = {} if keep_answers else empty_reply
+def renew(conn: Connection, session_id: str, now: datetime, *, keep_replies: bool) -> None:
+    """Marks a session's summonses as newly sent.
+
+    Unless `keep_replies`, it clears each member's reply and the leader's answer to that reply.
+    """
+    no_reply = {"reply": "none", "reason": "", "answer": "none", "entered_by": ""}
+    cleared_columns = {} if keep_replies else no_reply
     summons_update = update(summons).where(summons.c.session_id == session_id)
-    conn.execute(summons_update.values(sent_at=now, seen_at=None, reminded_at=None, **answers))
+    conn.execute(
+        summons_update.values(sent_at=now, seen_at=None, reminded_at=None, **cleared_columns)
+    )
 
 
 def reply(
     conn: Connection,
     session_id: str,
     member_id: str,
-    text: str,
+    reply_code: ReplyCode,
     reason: str,
     entered_by: str = "",
 ) -> bool:
     """Stores a member's reply to a summons. Returns False if the member was not summoned.
 
-    A changed reply clears the leader's decision on the earlier one.
+    `reason` is the member's free text. A changed reply clears the leader's answer to the old one.
     """
     matching = summons.c.session_id == session_id, summons.c.member_id == member_id
-    is_same_reply = (summons.c.reply == text) & (summons.c.reason == reason)
+    is_same_reply = (summons.c.reply == reply_code) & (summons.c.reason == reason)
     answer = case((is_same_reply, summons.c.answer), else_="none")
-    values = {"reply": text, "reason": reason, "answer": answer, "entered_by": entered_by}
+    values = {"reply": reply_code, "reason": reason, "answer": answer, "entered_by": entered_by}
     return conn.execute(update(summons).where(*matching).values(values)).rowcount == 1
 
 
