@@ -49,8 +49,9 @@ async def _one_call(
     folder: Path, url: str, codec: str, size: tuple[int, int] | None, bad_line: bool, others: int
 ) -> dict[str, float]:
     async with listeners(url, folder.name, others), calling(folder, url, codec, size) as rig:
-        for line in rig.caller.lines if bad_line else ():
-            line.loss, line.jitter = 0.03, 0.04
+        if bad_line:
+            for line in rig.caller.lines:
+                line.loss, line.jitter = 0.03, 0.04
         await rig.admit()
         await rig.order(Screen(shows="speaker"))
         await asyncio.sleep(SETTLE)

@@ -74,12 +74,14 @@ def measure(
     """
     results: dict[str, Any] = {"seconds": seconds, "cost": [], "growth": []}
     wanted = [shape for shape in COST if not takers or shape.subscribers in takers]
-    for kind, shapes in (("cost", wanted), ("growth", () if takers else GROWTH)):
+    growth_shapes = () if takers else GROWTH
+    for kind, shapes in (("cost", wanted), ("growth", growth_shapes)):
         for shape in shapes:
             # Python alone does not carry the larger ones on one core.
             small = kind == "cost" and shape.subscribers <= 24
             engines = [engine for engine in ENGINES if small or engine != PYTHON]
-            for number in range(rounds if kind == "cost" else 1):
+            round_count = rounds if kind == "cost" else 1
+            for number in range(round_count):
                 for engine in engines:
                     run = _run(engine, shape, seconds)
                     print(f"{shape}, {engine}, round {number + 1}: {run}", flush=True)

@@ -51,7 +51,9 @@ def calls() -> Iterator[tuple[str, str, ast.Call]]:
     """Yields the place, the function's name and the call, wherever a row is asked for."""
     for path in SERVER.rglob("*.py"):
         source = path.read_text("utf-8")
-        for node in ast.walk(ast.parse(source)) if "server.verify" in source else ():
+        if "server.verify" not in source:
+            continue
+        for node in ast.walk(ast.parse(source)):
             match node:
                 case ast.Call(
                     ast.Name("finding" | "ground" | "phrase" as name)

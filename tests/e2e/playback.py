@@ -180,7 +180,7 @@ def it_runs(seen: Watched, seconds: float) -> None:
     right = seen.share(
         sample["at"] - BEFORE <= seen.place(element) <= sample["at"] + AFTER
         for sample in seen.samples
-        for element in (*sample["sounds"], *([sample["picture"]] if sample["picture"] else []))
+        for element in (*sample["sounds"], *filter(None, [sample["picture"]]))
     )
     assert right > 0.95, f"{right:.0%} of the elements are where the clock is"
 

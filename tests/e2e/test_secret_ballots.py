@@ -114,7 +114,8 @@ class Sitting:
     async def open_vote(self, reloading: bool = False) -> None:
         await self.box_stage("keying")
         third, motion = self.phones[BOARD[2]], box_motion(self.desk.view, "keying")
-        for step in ROUNDS if reloading else ():
+        reloaded_rounds = ROUNDS if reloading else ()
+        for step in reloaded_rounds:
             async with asyncio.timeout(PATIENCE):
                 while (await third.status(motion))["round"] != step:  # noqa: ASYNC110
                     await asyncio.sleep(0.2)

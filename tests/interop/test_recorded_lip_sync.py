@@ -111,11 +111,12 @@ async def test_recorded_tones_stay_with_their_flashes(
                 await asyncio.to_thread(recorder.terminate)
     folder = tmp_path / "recordings" / "s1"
     line = timeline(folder)
+    onset_finders = {"video": rig.flashes, "audio": rig.beeps}
     found = {
         track.kind: [
             segment.start_ms + round(1000 * at)
             for segment in track.segments
-            for at in (rig.flashes if track.kind == "video" else rig.beeps)(folder / segment.file)
+            for at in onset_finders[track.kind](folder / segment.file)
         ]
         for track in line.tracks
     }

@@ -41,7 +41,8 @@ async def serving(folder: Path, port: int = 0) -> AsyncIterator[Servers]:
     The workers have only just been started when this yields.
     """
     cell, committee = sites = installations(folder)
-    for number, site in enumerate(sites if port else (), port):
+    renumbered_sites = sites if port else ()
+    for number, site in enumerate(renumbered_sites, port):
         site.env |= {"CHIBO_PORT": str(number), "CHIBO_PUBLIC_URL": f"http://127.0.0.1:{number}"}
         site.config, site.port = Config.load(site.env), number
     update_peer_address(cell.config, committee.config)

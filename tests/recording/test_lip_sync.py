@@ -33,13 +33,14 @@ class Session:
     def onsets(self, kind: str) -> Iterator[int]:
         """Plays as browsers do: pictures by their timestamps, and audio packets back to back."""
         for track in self.served.tracks:
-            for segment in track.segments if track.kind == kind else ():
-                with av.open(self.files[segment.url[1:]], format="webm") as file:
-                    played = 0
-                    for packet in file.demux():
-                        if bytes(packet) == self.marks[kind]:
-                            yield segment.start_ms + (played if kind == "audio" else packet.pts)
-                        played += packet.duration or 0
+            if track.kind == kind:
+                for segment in track.segments:
+                    with av.open(self.files[segment.url[1:]], format="webm") as file:
+                        played = 0
+                        for packet in file.demux():
+                            if bytes(packet) == self.marks[kind]:
+                                yield segment.start_ms + (played if kind == "audio" else packet.pts)
+                            played += packet.duration or 0
 
 
 def simulate(root: Path, flash_and_beep: tuple[Path, Path], seed: int) -> Session:

@@ -47,7 +47,8 @@ def publish(
     text += "".join(f"a=rtpmap:{n} {name.upper()}/90000\n" for n, name in numbered.items())
     offer = SessionDescription(type="offer", sdp=text)
     requests = [SignalRequest(add_track=track), SignalRequest(offer=offer)]
-    for request in reversed(requests) if offer_first else requests:
+    ordered_requests = reversed(requests) if offer_first else requests
+    for request in ordered_requests:
         assert engine.receive(connection, request.SerializeToString())
     replies = SimpleNamespace()
     while not queue.queue.empty():

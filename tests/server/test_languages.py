@@ -50,9 +50,10 @@ def play(m: Meeting, languages: Sequence[Language], ballots: dict[str, Any]) -> 
         for act in (first, *first["then"]):
             typed = {"text": "Nhất trí."} if act["command"] == "conclude" else {}
             m.give("p01", act["command"], **act["body"] | typed)
-        for person in ("p01", "p02", "p03", "p04") if first["code"] == "open_vote" else ():
-            ballot = ballots.setdefault(m.state.head, m.ballot(person, "approve"))
-            m.give(person, "cast-ballot", **ballot)
+        if first["code"] == "open_vote":
+            for person in ("p01", "p02", "p03", "p04"):
+                ballot = ballots.setdefault(m.state.head, m.ballot(person, "approve"))
+                m.give(person, "cast-ballot", **ballot)
     raise AssertionError("the session did not close")
 
 

@@ -24,7 +24,8 @@ async def test_lasting_backlog_of_fresh_datagrams_is_lag_only_if_the_buffer_over
         client.connect(("127.0.0.1", mux.bind("127.0.0.1", 0)))
         await asyncio.sleep(0.2)  # the kernel turns timestamps on in the background
         for now in (0, 100, 200):
-            for _ in range(2000 if overflows else BATCH + 1):
+            packet_count = 2000 if overflows else BATCH + 1
+            for _ in range(packet_count):
                 client.send(AUDIO)
             assert mux._drain(mux._sock, now) == BATCH
     lag = mux.behind(200)

@@ -265,7 +265,8 @@ async def test_track_publishes_with_offer_and_add_track_in_either_order(url: str
     add = SignalRequest(add_track=AddTrackRequest(cid="mic", type=TrackType.AUDIO))
     offer = SignalRequest(offer=SessionDescription(type="offer", sdp=OFFER))
     async with await join(url, "minh") as observer, await join(url, "lan") as socket:
-        for message in (add, offer) if first == "add_track" else (offer, add):
+        ordered_messages = (add, offer) if first == "add_track" else (offer, add)
+        for message in ordered_messages:
             await socket.send(message.SerializeToString())
         update = await hear(observer, "update")
         (info,) = update.update.participants

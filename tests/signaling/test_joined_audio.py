@@ -84,7 +84,8 @@ def frames_of(packets: list[rtp.Packet]) -> list[tuple[int, bytes]]:
     for packet in packets:
         toc, *rest = packet.payload
         sizes = []
-        for _ in range((rest.pop(0) & 0x3F) - 1 if toc & 3 else 0):
+        size_count = (rest.pop(0) & 0x3F) - 1 if toc & 3 else 0
+        for _ in range(size_count):
             size = rest.pop(0)
             sizes.append(size if size < 252 else size + 4 * rest.pop(0))
         for n, size in enumerate([*sizes, len(rest)]):

@@ -298,7 +298,8 @@ async def test_port_delivers_all_packets_through_busy_and_idle_periods(mux: tupl
     sent: list[bytes] = []
     for pause in (0.0, 0.0005, 0.003, 0.05, 0.0):
         mux[0].adapt_polling(0.0, many_rooms=pause != 0.003, now=0.0)
-        for _ in range(40 if pause < 0.01 else 3):
+        burst_count = 40 if pause < 0.01 else 3
+        for _ in range(burst_count):
             for _ in range(5):
                 sent.append(b"\x80" * 12 + len(sent).to_bytes(2, "big"))
                 client.send(sent[-1])

@@ -245,7 +245,8 @@ class RandomWriter(Writer):
 
     def finish(self) -> None:
         if self.story.ending not in APPROVED:
-            for person in ("p02" if self.chair == "p01" else "p01", *self.ordinary()):
+            other_leader = "p02" if self.chair == "p01" else "p01"
+            for person in (other_leader, *self.ordinary()):
                 (self.drop if self.remote([person]) else self.leave)(person)
             self.read()
             self.pause()

@@ -90,9 +90,11 @@ class Line:
 
     def _read_control(self):
         data = self._sockets[1].recv(2048)
-        for item in rtcp.parse(self._in.unprotect_rtcp(data) if self._in else data):
+        plain_data = self._in.unprotect_rtcp(data) if self._in else data
+        for item in rtcp.parse(plain_data):
             self.keyframe_requests += isinstance(item, rtcp.KeyframeRequest)
-            for sequence in item.seqs if isinstance(item, rtcp.Nack) else ():
+            lost_sequences = item.seqs if isinstance(item, rtcp.Nack) else ()
+            for sequence in lost_sequences:
                 self._transmit(self._sent[sequence % 1024])
 
 

@@ -95,10 +95,13 @@ class Received:
                 decoded = decoder.decode(av.Packet(data))
             except av.FFmpegError:
                 continue
-            for frame in decoded if at > since else ():
-                plane = frame.planes[0]
-                middle = memoryview(plane)[frame.height // 2 * plane.line_size + frame.width // 2]
-                found.append((at, (frame.width, frame.height), middle))
+            if at > since:
+                for frame in decoded:
+                    plane = frame.planes[0]
+                    middle = memoryview(plane)[
+                        frame.height // 2 * plane.line_size + frame.width // 2
+                    ]
+                    found.append((at, (frame.width, frame.height), middle))
         return found
 
     def sound_delays(self, since):

@@ -21,7 +21,8 @@ def check(ballot: str) -> str:
 
 def places(value: Any) -> Iterator[tuple[Any, Any]]:
     """Yields (container, key) for every entry of a JSON value, recursively."""
-    for key in list(value) if isinstance(value, dict) else range(len(value)):
+    entry_keys = list(value) if isinstance(value, dict) else range(len(value))
+    for key in entry_keys:
         yield value, key
         if isinstance(value[key], dict | list):
             yield from places(value[key])

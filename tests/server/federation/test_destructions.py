@@ -33,7 +33,8 @@ async def test_destruction_waits_for_review_outlasts_restores_and_spares_peers_c
     full, others = [await backed_up(peer, timedelta(0)) for peer in (site, other)]
     await approve_destruction(pair, site, kind)
     before = sorted(await files(site, kind))
-    for unreviewed in pair if side == "cell" else [site]:
+    unreviewed_sites = pair if side == "cell" else [site]
+    for unreviewed in unreviewed_sites:
         await restored(unreviewed, await backed_up(unreviewed, timedelta(0), "approved"))
         await run_jobs(pair)
         assert sorted(await files(site, kind)) == before != []

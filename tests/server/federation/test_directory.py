@@ -88,10 +88,8 @@ def compared(m: Meeting, change: Any = None, elsewhere: frozenset[str] = frozens
         for line in log
         if line.type == "device-certified" and line.data
     ]
-    return [
-        f"{x.level}: {x.sentence}"
-        for x in check_device_keys(log, change(known) if change else known, elsewhere)
-    ]
+    changed_keys = change(known) if change else known
+    return [f"{x.level}: {x.sentence}" for x in check_device_keys(log, changed_keys, elsewhere)]
 
 
 @pytest.fixture

@@ -169,7 +169,8 @@ async def test_opening_listing_and_search_admit_the_same_readers(site: Village) 
             assert all((hit["link"] == "/thong-bao/gui") == (name == "secretary") for hit in hits)
     for (name, reader), paper in product(site.who.items(), READERS.keys()):
         paths = [f"/api/papers/{paper}", f"/api/sessions/{paper}/documents/{paper}"]
-        for path in paths[:1] if paper.startswith("notice") else paths:
+        tried_paths = paths[:1] if paper.startswith("notice") else paths
+        for path in tried_paths:
             allowed = (200,) if name in READERS[paper].split() else (403, 404)
             assert (await reader("GET", f"{path}/text")).status_code in allowed, (name, path)
 

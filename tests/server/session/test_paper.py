@@ -190,8 +190,9 @@ def changed(kind: str, change: dict[str, Any] | None) -> list[Any]:
     last = max(entry.seq for entry in entries if entry.type == kind)
 
     def forge(old: Any, data: dict[str, Any]) -> bool:
-        for name, value in (change or {}).items() if old.seq == last else ():
-            data[name] = {**data[name], **value} if isinstance(value, dict) else value
+        if old.seq == last:
+            for name, value in (change or {}).items():
+                data[name] = {**data[name], **value} if isinstance(value, dict) else value
         return old.seq != last or change is not None
 
     return forged(entries, forge)

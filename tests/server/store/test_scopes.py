@@ -73,10 +73,10 @@ def compare(conn: Connection) -> None:
             (scopes.scope_filter, "covers_session"),
             (scopes.figures_filter, "sees_figures"),
         ):
+            row_cells = [(row.peer_id, row.cell_id) for row in rows]
             allowed = {
                 row.session_id
-                for row in rows
-                for cell in [(row.peer_id, row.cell_id)]
+                for row, cell in zip(rows, row_cells, strict=True)
                 if getattr(single.get(cell, scope), predicate)(cell, row.session_id, row.starts_at)
             }
             query = select(followed.c.session_id).where(condition(scope, followed))

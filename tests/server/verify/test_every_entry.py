@@ -56,7 +56,8 @@ def test_verifier_accepts_ending_leaderless_session_only_after_timeout(
 ) -> None:
     assert faults(leaderless(by, minutes, voting)) == []
     early = faults(leaderless(by, minutes - 1, voting))
-    for kind in ("vote-voided" if voting else "floor-ended", "abandoned"):
+    first_kind = "vote-voided" if voting else "floor-ended"
+    for kind in (first_kind, "abandoned"):
         assert any(f"({kind}) không do người" in fault for fault in early), early
     assert any("không do người" in fault for fault in faults(leaderless("p05", minutes, voting)))
 

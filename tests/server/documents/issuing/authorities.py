@@ -110,7 +110,9 @@ class Authorities:
 
     def answer(self, path: str, body: bytes) -> tuple[int, dict[str, str], bytes]:
         services, parts = self.pki.service_registry, path.split("/")
-        for name in (path, "ocsp" if "ocsp" in parts else "crl" if "crls" in parts else None):
+        crl_service = "crl" if "crls" in parts else None
+        service_name = "ocsp" if "ocsp" in parts else crl_service
+        for name in (path, service_name):
             if name in self.answers:
                 return self.answers[name]
         if path == "/tsa":

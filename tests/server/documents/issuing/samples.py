@@ -62,7 +62,8 @@ def large() -> Meeting:
     )
     for n in range(1, 41):
         m.item(f"i{n}").open_vote(f"m{n}")
-        for voter in range(1, 6 if n < 3 else 1):
+        first_non_voter = 6 if n < 3 else 1
+        for voter in range(1, first_non_voter):
             m.cast(f"p{voter:02}", "approve", f"m{n}")
         m.give("p01", "close-vote", motion=f"m{n}", despite_disconnected=True)
         m.give("p01", "announce", motion=f"m{n}")

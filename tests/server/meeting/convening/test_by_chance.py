@@ -129,8 +129,9 @@ async def test_randomly_driven_sessions_close_with_valid_log_and_no_lost_command
 ) -> None:
     chance, ids = random.Random(seed), [row.id for row in cell.members[2:5]]
     for day, kind in enumerate(get_args(SessionKind)):
-        for n in range(7, 50) if kind == "group" else ():
-            await cell.desk("POST", "/api/cells/{cell_id}/members", member(n), cell_id=cell.id)
+        if kind == "group":
+            for n in range(7, 50):
+                await cell.desk("POST", "/api/cells/{cell_id}/members", member(n), cell_id=cell.id)
         hour = (STARTS + timedelta(days=day)).isoformat()
         first = await convened(
             cell, kind=kind, participants=ids, items=[TALK, VOTE], starts_at=hour

@@ -74,7 +74,8 @@ class Author:
     def write_list(self, depth: int = 0, outer: str = "") -> Iterator[str]:
         """Writes a list with all that it contains, and yields the lines to expect."""
         chance, (system, pattern) = self.chance, self.scheme[depth].split(" ", 1)
-        for numeral in NUMERALS[system][: chance.randint(1 if depth else 2, 3)]:
+        fewest_entries = 1 if depth else 2
+        for numeral in NUMERALS[system][: chance.randint(fewest_entries, 3)]:
             label = pattern.replace("#", numeral).replace("^", outer)
             paragraph, mark = self.document.add_paragraph(), label + chance.choice(" \t")
             if "headings" in self.habits and depth < 2:

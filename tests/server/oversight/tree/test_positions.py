@@ -107,7 +107,8 @@ async def test_every_route_answers_as_expected_for_each_role_and_hierarchy_posit
                     "province",
                 ):
                     row = ANYWHERE
-                for session in POSITIONS if row else [key]:  # else refused even at home
+                tried_sessions = POSITIONS if row else [key]  # else refused even at home
+                for session in tried_sessions:
                     path = address(province, route, session)
                     if (question := (role, key, route.method, path)) in tried:
                         continue

@@ -111,7 +111,8 @@ def test_every_command_that_can_follow_the_approval_is_tried():
 @pytest.mark.parametrize(("script", "words"), (READ_AGAIN | APPENDED).items())
 def test_change_is_read_again_or_appended(script, words):
     m = approved(script)
-    for read, appended in sealed_parts(m, *(["close"] if script in APPENDED else [])):
+    last_acts = ["close"] if script in APPENDED else []
+    for read, appended in sealed_parts(m, *last_acts):
         assert (words in read, words in appended) == (False, True)
         assert "được thông qua lúc 21 giờ 00" in appended
     if script in READ_AGAIN:
