@@ -29,6 +29,8 @@ SCREENS = {
     "chu-tri-du-thao": ("/phien/sua-du-thao/chu-tri", "Điểm 1: sửa"),
     "sua-du-thao": ("/phien/sua-du-thao/chu-tri", "Sửa, thêm nội dung"),
     "ban-truoc": ("/phien/sua-du-thao/chu-tri", "Các bản trước"),
+    "giai-lao": ("/phien/dang-vien-giai-lao/phong",),
+    "doc-bien-ban": ("/phien/dang-vien-doc-bien-ban/phong",),
     "vao-muon": ("/phien/dang-vien-vao-muon/phong",),
     "phieu-theo-ten": ("/phien/dang-vien-phieu-theo-ten/phong", "Xem ý kiến từng đồng chí"),
     "chu-tri-vang": ("/phien/dang-vien-chu-tri-vang/phong",),

@@ -112,6 +112,7 @@ async def discussion_mistakes(chair: Screen, sen: Screen, members: list[Headless
     await deputy.until(lambda view: not view["queue"], PATIENCE)
 
     await other_act(chair, "Nghỉ giải lao")  # 7: a recess
+    await chair.page.get_by_role("button", name="10 phút").click()
     await chair.sees("Chờ ghi")
     await chair.press_control("Tiếng")
     await chair.sees("đang bật vẫn được ghi")

@@ -86,7 +86,7 @@ async def test_controls_stay_in_reach_on_every_screen(page: Page) -> None:
         ("vao-muon", "chưa được tính là có mặt", False),
         ("ket-qua", "Không thông qua", False),
         ("phieu-theo-ten", "Xem ý kiến từng đồng chí", True),
-        ("doc-bien-ban", "Xem biên bản", True),
+        ("giai-lao", "Họp tiếp lúc", False),
         ("bieu-quyet", "Biểu quyết công khai", False),
     ):
         await session.move_to(f"dang-vien-{scene}", lambda view: view.update(queue=[]))

@@ -449,7 +449,9 @@ async def gone_home_from_the_room(meeting: Meeting) -> None:
 async def recess(meeting: Meeting) -> None:
     chair, deputy = meeting[CHAIR], meeting[DEPUTY]
     await other_act(chair, "Nghỉ giải lao")
+    await chair.page.get_by_role("button", name="10 phút").click()
     await deputy.sees("Đang nghỉ giải lao")
+    await deputy.sees("Nghỉ 10 phút")
     await deputy.look("97-recess")
     assert (await refused(meeting.watcher.command("ask-floor"))).code == "in_recess"
     await chair.press_step()

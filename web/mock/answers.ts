@@ -26,6 +26,7 @@ import { baseView } from './session.ts';
 import {
   awayView,
   closedView,
+  inRecess,
   leaderlessView,
   minutesView,
   rollCallView,
@@ -135,6 +136,8 @@ const scenes: Record<string, () => SessionView> = {
   'da-nhat-tri': () => minutesView(true),
   'dang-vien-doc-bien-ban': () => member(minutesView(false)),
   'dang-vien-da-nhat-tri': () => member(minutesView(true)),
+  'giai-lao': () => inRecess(amendingView()),
+  'dang-vien-giai-lao': () => member(inRecess(amendingView())),
   'dang-vien-hop': () => member(baseView()),
   'chieu-tai-lieu': () => showing({ ...baseView(), floor: null }, 'show-paper', 'put-paper-away'),
   'dang-vien-xem-tai-lieu': () => showing(member(baseView())),

@@ -33,6 +33,7 @@ export function baseView(): SessionView {
     closed_at: null,
     end_reason: '',
     adjourned_until: null,
+    recess: null,
     now: at('20:04:12'),
     me: 'p01',
     my_roles: ['chair', 'official'],

@@ -253,6 +253,25 @@ export function minutesView(agreed: boolean): SessionView {
   };
 }
 
+/** A recess of ten minutes, before the item with the draft resolution goes on. */
+export function inRecess(view: SessionView): SessionView {
+  return {
+    ...view,
+    stage: 'recess',
+    now: at('20:28:40'),
+    recess: { began_at: at('20:25:00'), planned_end: at('20:35:00'), resumes_to: 'items' },
+    floor: null,
+    queue: [],
+    next: {
+      act: { code: 'resume', command: 'resume', body: {}, params: {} },
+      blocked: null,
+      first: null,
+      others: [],
+    },
+    may: ['resume'],
+  };
+}
+
 /** The chair's line is gone, and the recorder has stopped as well. */
 export function awayView(): SessionView {
   const view = baseView();

@@ -45,7 +45,7 @@ const page = (path) => `src/${path}.svelte`;
 // `start` and `room` are put together in vite.config.ts.
 const signIn = ['start'];
 const vote = [...signIn, 'room'];
-const sheets = ['People', 'Documents', 'Chat', 'Result', 'Minutes', 'Leave'];
+const sheets = ['People', 'Documents', 'Chat', 'Result', 'Leave'];
 const room = [
   ...vote,
   ...[

@@ -27,7 +27,7 @@ test('who hears nothing because the engine is down is told that, before the reco
 test('paused pictures hide no other word', () => {
   const paused: Notice = { title: 'paused', text: '', icon: '', minor: true };
   expect(said({}, paused)).toBe('paused');
-  expect(said({ stage: 'recess' }, paused)).not.toBe('paused');
+  expect(said({ motion: { state: 'void', void_reason: 'Mất mạng' } }, paused)).not.toBe('paused');
 });
 
 test('a lost quorum precedes a weak connection, but is no news during the roll call', () => {

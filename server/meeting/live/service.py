@@ -26,8 +26,10 @@ from server.meeting.live.context import (
 )
 from server.meeting.live.hub import SessionHub, SessionSubscription
 from server.meeting.live.media import MediaReconciler
+from server.meeting.live.recess import running_recess, store_planned_minutes
 from server.meeting.live.recoveries import log_recoveries
 from server.meeting.live.screens import ViewThrottle
+from server.meeting.live.writer import TransactionHook
 from server.session.law import requests, system
 from server.session.law.checkpoint import Checkpoint
 from server.session.law.commands import LAWS, decide_once
@@ -127,18 +129,19 @@ class SessionService:
 
     async def view(self, session_id: str, viewer: Viewer, now: datetime) -> models.SessionView:
         state = await self.log.state(session_id)
-        context = await self._view_context(session_id)
+        context = await self._view_context(state)
         return view(state, context, viewer, now, self.head(state))
 
     async def _edition(self, session_id: str, number: int) -> ViewVersion:
         state = self.log.cached(session_id) or await self.log.state(session_id)
-        context = await self._view_context(session_id)
+        context = await self._view_context(state)
         started_at = time.perf_counter()
         parts = SharedViewParts(state, context, self._clock(), self.head(state))
         read_entries = partial(self.log.cached_entries, session_id)
         return ViewVersion(number, parts, read_entries, time.perf_counter() - started_at)
 
-    async def _view_context(self, session_id: str) -> ViewContext:
+    async def _view_context(self, state: State) -> ViewContext:
+        session_id = state.session
         context = await self.hub.view_context(session_id)
         sending = self.media.unmuted_sources(session_id)
         live_reports = [
@@ -151,6 +154,7 @@ class SessionService:
             connected_guests=self.media.connected_guests(session_id),
             media_down=self.media.down,
             trouble=self._database.trouble,
+            recess=await running_recess(self._database, state),
         )
 
     def head(self, state: State) -> models.Head:
@@ -198,7 +202,13 @@ class SessionService:
         def notify(conn: Connection, state: State) -> None:
             notify_session_ending(conn, Actor(caller.account_id, now, self._new_id), state)
 
-        beside = notify if command in ENDING_COMMANDS else None  # a hook prevents batching
+        beside: TransactionHook | None = None  # a hook prevents batching
+        if command in ENDING_COMMANDS:
+            beside = notify
+        elif isinstance(body, requests.BeginRecess):
+            beside = partial(store_planned_minutes, body.minutes)
+        elif command == "resume":
+            beside = partial(store_planned_minutes, None)
         result = await self.log.append(session_id, actor, body.command_id, now, decided, beside)
         self.media.apply_entries(session_id, result.entries)
         if isinstance(body, requests.RemovePerson | requests.NoteStanding):

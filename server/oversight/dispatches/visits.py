@@ -26,6 +26,7 @@ from server.meeting.live.guest_invitations import (
     send_out,
 )
 from server.meeting.live.guest_signalling import media_ticket
+from server.meeting.live.recess import running_recess
 from server.meeting.live.service import session_service
 from server.oversight.dispatches import sending
 from server.oversight.dispatches.content import Content
@@ -162,7 +163,10 @@ async def attend(call: Call[GuestBody]) -> GuestScreen:
         await write(waiting_guests.renew, request.guest, guests.WAITING_TIMEOUT)
     media = media_ticket(call.services, state, request.guest)
     down = session_service(call.services).media.down
-    return screen.model_copy(update={"media": media, "media_down": down})
+    recess = await running_recess(call.services.database, state) if screen.stage == "in" else None
+    return screen.model_copy(
+        update={"media": media, "media_down": down, "recess": recess, "now": call.now}
+    )
 
 
 async def _act(call: Call[GuestBody], state: State, request: events.GuestAsked) -> State:

@@ -5,7 +5,7 @@ from server.session.law import recording
 from server.session.law.agenda import end_turn
 from server.session.law.context import CommandContext, Events, require_no_pending_vote
 from server.session.law.refusal import Unlawful
-from server.session.law.requests import Adjourn, AgreeMinutes, Conclude, Reason
+from server.session.law.requests import Adjourn, AgreeMinutes, BeginRecess, Conclude, Reason
 from server.session.log import events
 from server.session.log.attendance import count_attendance
 from server.session.log.state import ItemStage, State
@@ -16,7 +16,7 @@ def ready_for_recess(context: CommandContext) -> None:
     require_no_pending_vote(context.state)
 
 
-def begin_recess(context: CommandContext) -> Events:
+def begin_recess(context: CommandContext[BeginRecess]) -> Events:
     return [*end_turn(context.state), events.RecessBegun()]
 
 

@@ -655,7 +655,7 @@ LAWS = law_table(
         "recess": Law(
             _CHAIR,
             _only(Stage.AGENDA, Stage.ITEMS, Stage.CONCLUDING, Stage.MINUTES),
-            requests.Command,
+            requests.BeginRecess,
             closing.begin_recess,
             ready=closing.ready_for_recess,
             makes=events.RecessBegun,

@@ -233,6 +233,12 @@ class Adjourn(Reason):
         return until
 
 
+class BeginRecess(Command):
+    """`minutes` is the planned length. Screens show it; the log does not hold it."""
+
+    minutes: int | None = Field(default=None, ge=1, le=120)
+
+
 class Conclude(Command):
     text: Paragraphs = Field(max_length=4000)
 

@@ -57,3 +57,11 @@ class ShownPlace(Model):
     page: int
     block: int | None
     mark: str
+
+
+class Recess(Model):
+    """A running recess. It lasts until the chair resumes, whatever was planned."""
+
+    began_at: datetime
+    planned_end: datetime | None  # None if the chair gave no length
+    resumes_to: Stage | None = None  # the stage that it interrupts; guests are not told

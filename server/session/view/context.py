@@ -10,6 +10,7 @@ from datetime import datetime
 from typing import Literal
 
 from server.session.law.context import ExternalFacts, RecorderFacts
+from server.session.view.agenda_models import Recess
 from voting.translatable import Language
 
 ConnectionQuality = Literal["good", "fair", "poor", "none"]
@@ -67,6 +68,7 @@ class ViewContext:
     media_down: bool = False
     trouble: str = ""  # why nothing can be written now: a code of `Database.trouble`
     connected_guests: frozenset[str] = frozenset()  # as the media engine lists them
+    recess: Recess | None = None
 
     def facts(self, factor_at: datetime | None = None) -> ExternalFacts:
         return ExternalFacts(

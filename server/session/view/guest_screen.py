@@ -9,7 +9,7 @@ from server.base.model import Model
 from server.session.log.guest_access import bar_of, readable_paper
 from server.session.log.stages import ENDED, GATHERING, SPEAKING, Stage
 from server.session.log.state import Guest, GuestStage, ItemStage, State
-from server.session.view.agenda_models import ShownPlace
+from server.session.view.agenda_models import Recess, ShownPlace
 from server.session.view.models import MediaToken, MuteOrder, Speaking
 from server.session.view.shared_parts import floor_view, mute_order
 
@@ -49,6 +49,8 @@ class GuestScreen(Model):
     paper: GuestPaper | None = None
     chair: str | None = None
     closed: ClosedPart | None = None  # why the chair cannot admit a waiting guest
+    recess: Recess | None = None  # only for a guest who stays in the session during it
+    now: datetime | None = None  # the server's clock
 
 
 def guest_screen(state: State, key: str, name: str) -> GuestScreen:

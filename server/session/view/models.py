@@ -8,7 +8,7 @@ from pydantic import Field
 from server.base.interface_text import InterfaceText, OutboxError
 from server.base.model import Model
 from server.session.log.events import Choice, DraftQuestion, Medium, NoteKind, SessionMode
-from server.session.view.agenda_models import Document, LabelledItem, ShownPlace, Stage
+from server.session.view.agenda_models import Document, LabelledItem, Recess, ShownPlace, Stage
 from server.session.view.box_models import BoxVote
 from server.session.view.closing_check import ClosingCheck
 from server.session.view.draft_models import DraftShown
@@ -285,6 +285,7 @@ class SessionView(Model):
     closed_at: datetime | None
     end_reason: str = ""  # why it was adjourned or abandoned
     adjourned_until: datetime | None = None
+    recess: Recess | None = None
     now: datetime
     me: str | None  # my person id; None for an officer
     my_roles: list[ViewerRole]

@@ -20,7 +20,7 @@ from server.session.log.state import Attendance, Item, ItemStage, Member, Motion
 from server.session.minutes.minutes import minutes_to_read_out
 from server.session.record.people import with_distinct_names
 from server.session.view import models
-from server.session.view.agenda_models import LabelledItem, ShownPlace
+from server.session.view.agenda_models import LabelledItem, Recess, ShownPlace
 from server.session.view.closing_check import ClosingCheck, closing_check
 from server.session.view.context import PersonConnection, ViewContext
 from server.session.view.drafts import drafts_view
@@ -72,6 +72,7 @@ class SharedViewParts:
             "adjourned_until": from_text(resume_date)
             if (resume_date := state.adjourned_until)
             else None,
+            "recess": _recess(state, context),
             "now": self.now,
             "chair": state.chair,
             "secretary": state.secretary,
@@ -131,6 +132,12 @@ class SharedViewParts:
 def enum_value(value: StrEnum) -> Any:
     """The enum's value, for a Literal field that pydantic validates."""
     return value.value
+
+
+def _recess(state: State, context: ViewContext) -> Recess | None:
+    if context.recess is None or state.resume_to is None:
+        return None
+    return context.recess.model_copy(update={"resumes_to": state.resume_to.value})
 
 
 def _leaderless(state: State, context: ViewContext, now: datetime) -> str:

@@ -12,6 +12,7 @@ from itertools import takewhile
 
 from server.base.gateway_protocol import Screen
 from server.base.texts import say
+from server.base.times import clock_vi
 from server.documents.papers.text import TextBlock
 from server.session.view.agenda_models import ShownPlace
 from server.session.view.models import Motion, SessionView
@@ -51,7 +52,7 @@ def session_screen(view: SessionView, hall: Hall, paper: Paper, turns: int) -> S
         screen = Screen(heading=say("room_screen.roll_call"), lines=lines, qr=hall.link)
         code = ""
     elif view.stage == "recess":
-        screen = Screen(heading=view.title, lines=[say("room_screen.recess")])
+        screen = Screen(heading=view.title, lines=_recess_lines(view))
     else:
         screen = (
             _vote(view, names, turns)
@@ -65,6 +66,13 @@ def session_screen(view: SessionView, hall: Hall, paper: Paper, turns: int) -> S
     footer = " · ".join(filter(None, (unmute_hint, _telephones(view), screen.footer, code)))
     floor = view.floor.person if view.floor else ""
     return screen.model_copy(update={"footer": footer, "names": names, "floor": floor})
+
+
+def _recess_lines(view: SessionView) -> list[str]:
+    lines = [say("room_screen.recess")]
+    if view.recess and view.recess.planned_end:
+        lines.append(say("room_screen.recess_end", time=clock_vi(view.recess.planned_end)))
+    return lines
 
 
 def passage(blocks: Sequence[TextBlock], place: ShownPlace) -> list[str]:

@@ -5,6 +5,7 @@ type S = components['schemas'];
 
 export type Problem = S['Problem'];
 
+export type Recess = S['Recess'];
 export type GuestScreen = S['GuestScreen'];
 export type GuestWish = S['GuestBody']['wish'];
 export type GuestInvitations = S['GuestInvitations'];

@@ -121,9 +121,6 @@ export const chairConsole = {
   'unrecorded.more': 'Please turn it on for the roll call and votes.',
   'unrecorded.hall': 'The meeting room is not connected or recorded.',
   'unrecorded.hall.more': 'Please connect the hall device, or ask a member there to join.',
-  'recess.title': 'In recess',
-  'recess.help':
-    'Nothing is discussed or voted on during a recess. Audio and video on each person’s device have been turned off. Hall devices, calls and devices turned back on are still recorded.',
   'ended.closed': 'The session has closed',
   'ended.closed.help': 'The log is sealed and sent to the upper committee automatically.',
   'ended.open': 'View documents and receipt',

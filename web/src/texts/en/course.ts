@@ -14,7 +14,6 @@ export const course = {
   'room.code': 'Type the code that the session secretary reads out, or ask them to check you in.',
   'room.device':
     'No audio or video recording. This device is for checking in, reading attachments and voting.',
-  'room.recess': 'Nothing is discussed or voted on during a recess.',
   short: 'Only {minutes} min so far, excluding recesses; the rules require at least {least} min.',
   unreviewed: 'Earlier tasks not yet reviewed: {n}.',
   unexplained: 'Absences with no reason entered: {n}. See “Minutes”, tab “Review”.',

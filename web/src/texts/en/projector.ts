@@ -4,8 +4,6 @@ export const projector = {
   item: 'Item {number}. {title}',
   speaking: 'Has the floor:',
   present: '{present}/{base} official {base|member|members} present',
-  recess: 'In recess',
-  recessRecorded: 'Audio and video that are on are still recorded.',
   vote: 'Vote',
   voting: 'Voting',
   counting: 'Vote closed, awaiting announcement',

@@ -11,8 +11,5 @@ export const roomNotice = {
   quorumTitle: '{count} more needed for a quorum.',
   quorumWhy: 'Official members who must be present: {needed}.',
   dismiss: 'Understood',
-  recessTitle: 'In recess.',
-  recessWhy:
-    'Nothing is discussed or voted on in a recess. When the session resumes, turn your video back on.',
   voided: 'Vote voided: {reason}',
 };

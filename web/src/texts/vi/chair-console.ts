@@ -129,9 +129,6 @@ export const chairConsole = {
   'unrecorded.more': 'Mời đồng chí bật lên khi điểm danh, biểu quyết.',
   'unrecorded.hall': 'Phòng họp không có kết nối, không được ghi âm.',
   'unrecorded.hall.more': 'Xin nối máy phòng họp, hoặc mời một đồng chí trong phòng vào họp.',
-  'recess.title': 'Đang nghỉ giải lao',
-  'recess.help':
-    'Trong lúc nghỉ không bàn và không biểu quyết. Tiếng và hình trên máy từng người đã tắt. Máy phòng họp, cuộc gọi và máy bật lại vẫn được ghi.',
   'ended.closed': 'Buổi họp đã bế mạc',
   'ended.closed.help': 'Nhật ký được niêm phong và gửi cấp trên tự động.',
   'ended.open': 'Xem văn bản và biên nhận',

@@ -7,8 +7,6 @@ export const projector = {
   item: 'Mục {number}. {title}',
   speaking: 'Đang phát biểu:',
   present: 'Có mặt {present}/{base} đảng viên chính thức',
-  recess: 'Đang nghỉ giải lao',
-  recessRecorded: 'Tiếng, hình đang bật vẫn được ghi.',
   vote: 'Biểu quyết',
   voting: 'Đang biểu quyết',
   counting: 'Đã kết thúc biểu quyết, chờ công bố',

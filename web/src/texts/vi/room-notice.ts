@@ -12,8 +12,5 @@ export const roomNotice = {
   quorumTitle: 'Thiếu {count} đồng chí để đủ tỷ lệ.',
   quorumWhy: 'Cần {needed} đảng viên chính thức có mặt.',
   dismiss: 'Đã rõ',
-  recessTitle: 'Đang nghỉ giải lao.',
-  recessWhy:
-    'Trong lúc nghỉ không thảo luận và không biểu quyết. Khi họp tiếp, mời đồng chí bật lại hình.',
   voided: 'Đã hủy lần biểu quyết: {reason}',
 } as const;

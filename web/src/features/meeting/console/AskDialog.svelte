@@ -84,6 +84,7 @@
       case 'item':
       case 'matter':
       case 'person':
+      case 'recess':
       case 'score':
       case 'standing': // have dialogs of their own
         return body;

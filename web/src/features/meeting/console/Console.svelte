@@ -22,6 +22,7 @@
   import RecoveryInSession from '../recovery/RecoveryInSession.svelte';
   import Removed from '../room/Removed.svelte';
   import AddItemDialog from './AddItemDialog.svelte';
+  import RecessDialog from '../recess/RecessDialog.svelte';
   import AskDialog from './AskDialog.svelte';
   import { ConsoleController } from '$features/session/console/controller.svelte';
   import Frame from './Frame.svelte';
@@ -46,6 +47,7 @@
     matter: MatterDialog,
     standing: StandingDialog,
     person: PersonDialog,
+    recess: RecessDialog,
     score: ScoreDialog,
   };
 

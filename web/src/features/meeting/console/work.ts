@@ -36,6 +36,8 @@ export function workOf(view: SessionView): Work | null {
       return unscored(view) ? 'score' : 'conclusion';
     case 'minutes':
       return 'minutes';
+    case 'recess':
+      return null;
     default:
       return 'notice';
   }

@@ -36,10 +36,9 @@
 
 <div class="projection">
   <div class="line">
-    {#if view.stage === 'recess'}
-      <h2>{t('recess')}</h2>
-      {#if view.recorder.state !== 'off'}<p role="status"><b>{t('recessRecorded')}</b></p>{/if}
-    {:else if item}<h2>{t('item', { number: item.label, title: item.title })}</h2>{/if}
+    {#if item && view.stage !== 'recess'}<h2>
+        {t('item', { number: item.label, title: item.title })}
+      </h2>{/if}
     {#if view.floor}<p>{t('speaking')} <b>{live.name(view.floor.person)}</b></p>{/if}
   </div>
   {#if motion}
@@ -60,8 +59,7 @@
         <div class={['face', { small: showsContent }]}>{@render face()}</div>
       {:else if !showsContent && !motion}
         <p class="plain">
-          {#if view.stage === 'recess'}{t('recess')}
-          {:else if view.floor}{live.name(view.floor.person)}
+          {#if view.floor}{live.name(view.floor.person)}
           {:else if item}{item.title}
           {:else}{t('present', { present: view.quorum.present, base: view.quorum.base })}{/if}
         </p>

@@ -26,23 +26,10 @@
     oncode: () => void;
     onvote: () => void;
     onresult: () => void;
-    onminutes: () => void;
     ongive: (name: string) => void;
   }
-  let {
-    live,
-    view,
-    now,
-    busy,
-    media,
-    here,
-    oncheckin,
-    oncode,
-    onvote,
-    onresult,
-    onminutes,
-    ongive,
-  }: Props = $props();
+  let { live, view, now, busy, media, here, oncheckin, oncode, onvote, onresult, ongive }: Props =
+    $props();
   const t = texts(room);
   const v = texts(vote);
   const held = (name: string) => !!live.outbox.has(name);
@@ -105,14 +92,8 @@
               }
             : { button: t('finishSpeaking'), press: () => ongive('leave-floor') }),
         };
-      case 'wait': {
-        const read = view.minutes_draft && view.stage === 'minutes';
-        return {
-          status: t(now.text),
-          tone: now.text === 'checkedIn' ? 'ok' : undefined,
-          ...(read ? { button: t('readMinutes'), press: onminutes } : {}),
-        };
-      }
+      case 'wait':
+        return { status: t(now.text), tone: now.text === 'checkedIn' ? 'ok' : undefined };
       default:
         return { status: '' };
     }

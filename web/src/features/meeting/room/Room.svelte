@@ -50,9 +50,9 @@
   const here = !!joining?.here;
   let media = $state.raw<MediaRoom | null>(null);
   let wrong = $state.raw<((media: MediaRoom, down: boolean) => Notice | null) | null>(null);
-  let sheet = $state<
-    '' | 'people' | 'documents' | 'chat' | 'result' | 'minutes' | 'leave' | 'code'
-  >(scanned ? 'code' : '');
+  let sheet = $state<'' | 'people' | 'documents' | 'chat' | 'result' | 'leave' | 'code'>(
+    scanned ? 'code' : '',
+  );
   /** The end of the header line, which the stage draws. */
   let corner = $state.raw<Snippet<[inSheet: boolean]>>();
   let reading = $state.raw<Document | null>(null);
@@ -173,7 +173,6 @@
     documents: () => import('./DocumentsSheet.svelte'),
     chat: () => import('./ChatSheet.svelte'),
     result: () => import('./ResultSheet.svelte'),
-    minutes: () => import('./MinutesSheet.svelte'),
     leave: () => import('./LeaveSheet.svelte'),
     code: () => import('./CodeSheet.svelte'),
   };
@@ -270,7 +269,6 @@
         oncode={() => (sheet = 'code')}
         onvote={openVote}
         onresult={() => (sheet = 'result')}
-        onminutes={() => (sheet = 'minutes')}
         ongive={give}
       />
     </div>

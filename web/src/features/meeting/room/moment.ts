@@ -23,7 +23,7 @@ type Wait =
   | 'waitMinutes'
   | 'waitClose'
   | 'checkedIn'
-  | 'recessTitle';
+  | 'waitResume';
 
 const OVER = ['closed', 'abandoned', 'adjourned'];
 
@@ -66,7 +66,7 @@ function waiting(view: SessionView): Wait {
     case 'minutes':
       return view.minutes_agreed ? 'waitClose' : 'waitMinutes';
     case 'recess':
-      return 'recessTitle';
+      return 'waitResume';
     default:
       return 'waitOpen';
   }

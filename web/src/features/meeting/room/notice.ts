@@ -64,7 +64,6 @@ export function roomNotices(
       title: t('quorumTitle', { count: missing }),
       text: t('quorumWhy', { needed: quorum.needed_now }),
     },
-    view.stage === 'recess' && { priority: 'info', title: t('recessTitle'), text: t('recessWhy') },
     motion?.state === 'void' && {
       priority: 'news',
       title: t('voided', { reason: motion.void_reason }),

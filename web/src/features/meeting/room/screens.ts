@@ -3,7 +3,7 @@ export const ROOM_SCREENS = [
   () => import('$features/accounts/identity/FactorPrompt.svelte'),
   () => import('./SpeakerStrip.svelte'),
   ...Object.values(import.meta.glob('./*Sheet.svelte')),
-  () => import('$features/session/MinutesText.svelte'),
+  () => import('../stage/ReadMinutes.svelte'),
   () => import('$features/session/draft/DraftText.svelte'),
   () => import('../followup/InRoom.svelte'),
   () => import('./PaperNotice.svelte'),

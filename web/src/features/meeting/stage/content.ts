@@ -66,7 +66,7 @@ function draft(view: SessionView): Content | null {
 function paper(view: SessionView): Content | null {
   const { shown, shown_at } = view;
   const later = (time?: string | null) => Date.parse(time ?? '') > Date.parse(shown_at ?? '');
-  if (!shown || view.stage === 'recess' || later(view.motion?.opened_at)) return null;
+  if (!shown || later(view.motion?.opened_at)) return null;
   return {
     key: `paper ${shown.document}`,
     load: () => import('./ShownPaper.svelte'),
@@ -84,8 +84,19 @@ function review(view: SessionView): Content | null {
   return { key: 'review', load, front: !!answering || !view.floor };
 }
 
+function recess(view: SessionView): Content | null {
+  if (view.stage !== 'recess') return null;
+  return { key: 'recess', load: () => import('../recess/Recess.svelte'), front: true };
+}
+
+/** The minutes while they are read out and agreed. The hall's display is not sent their text. */
+function minutes(view: SessionView): Content | null {
+  if (view.stage !== 'minutes' || !view.minutes_draft) return null;
+  return { key: 'minutes', load: () => import('./ReadMinutes.svelte'), front: true };
+}
+
 /** In order of precedence. */
-const SOURCES: ((view: SessionView) => Content | null)[] = [paper, turnout, draft, result, review];
+const SOURCES = [recess, paper, minutes, turnout, draft, result, review];
 
 export function contentOf(view: SessionView): Content | null {
   const offered = SOURCES.flatMap((source) => source(view) ?? []);

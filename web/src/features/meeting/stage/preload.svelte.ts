@@ -20,6 +20,7 @@ const ALWAYS = [
   () => import('$features/session/protocol/draft'),
   () => import('../resolution/DraftStage.svelte'),
   () => import('./BoxTurnout.svelte'),
+  () => import('../recess/Recess.svelte'),
 ];
 
 /** In a data-saving mode a download would disturb speech, so it waits until the cell is not sitting. */

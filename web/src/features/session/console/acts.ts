@@ -11,6 +11,7 @@ export type PromptKind =
   | 'matter' // what about whom
   | 'seconds'
   | 'score'
+  | 'recess' // its length
   | 'item' // title and place in the agenda
   | 'standing' // who, why, since when, by which document
   | 'adjourn'; // reason and a new time
@@ -39,6 +40,7 @@ const ASKS: Record<string, PromptKind> = {
   abandon: 'reason',
   'end-leaderless': 'reason',
   adjourn: 'adjourn',
+  recess: 'recess',
 };
 
 const FIELD: Partial<Record<PromptKind, string>> = {

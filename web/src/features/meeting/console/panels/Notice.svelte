@@ -1,28 +1,19 @@
-<!-- A stage in which nothing is discussed: recess, adjourned, abandoned, closed. -->
+<!-- A session that has ended: adjourned, abandoned or closed. -->
 <script lang="ts">
   import { clock, day } from '$lib/i18n/format';
   import { weekday } from '$lib/i18n/written';
   import { t } from '$texts/vi/chair';
   import type { ConsoleController } from '$features/session/console/controller.svelte';
   import Panel from '$features/session/console/Panel.svelte';
-  import { t as course } from '$texts/vi/course';
 
   let { controller }: { controller: ConsoleController } = $props();
   const stage = $derived(controller.view.stage);
   const words = $derived(
-    stage === 'recess'
-      ? {
-          title: t('recess.title'),
-          help:
-            controller.view.mode === 'in_room' || controller.view.kind === 'rehearsal'
-              ? course('room.recess')
-              : t('recess.help'),
-        }
-      : stage === 'adjourned'
-        ? { title: t('ended.adjourned'), help: t('ended.adjourned.help') }
-        : stage === 'abandoned'
-          ? { title: t('ended.abandoned'), help: t('ended.abandoned.help') }
-          : { title: t('ended.closed'), help: t('ended.closed.help') },
+    stage === 'adjourned'
+      ? { title: t('ended.adjourned'), help: t('ended.adjourned.help') }
+      : stage === 'abandoned'
+        ? { title: t('ended.abandoned'), help: t('ended.abandoned.help') }
+        : { title: t('ended.closed'), help: t('ended.closed.help') },
   );
 </script>
 

@@ -1,0 +1,23 @@
+export const recess = {
+  question: 'How long is the recess?',
+  minutes: '{n} min',
+  until: 'until {time}',
+  cancel: 'Cancel',
+  title: 'In recess',
+  resumesAt: 'We resume at',
+  wasToResumeAt: 'We were to resume at',
+  beganAt: 'In recess since',
+  left: '{time} left',
+  due: 'Time is up',
+  overrun: '{n} min over',
+  length: '{n} min recess',
+  recorded:
+    'A recess turns each person’s audio and video off. A device that has them on is still recorded.',
+  next: 'After the recess',
+  'next.agenda': 'Approving the agenda',
+  'next.conclusion': 'The session’s conclusion',
+  'next.minutes': 'Approving the minutes',
+  'next.closing': 'The close',
+  readDraft: 'Read the draft',
+  close: 'Close',
+};
