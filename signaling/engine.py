@@ -54,6 +54,13 @@ TOKEN_INTERVAL = 300.0  # seconds between token refreshes, LiveKit's default
 GC_DELAY = 15.0  # seconds from a departure until a garbage collection
 
 
+def _is_full_for(room: Room, identity: str) -> bool:
+    """Whether the room has no place for this identity. Somebody who rejoins keeps their place."""
+    limit = room.info.max_participants
+    is_rejoining = room.by_identity(identity) is not None
+    return bool(limit) and not is_rejoining and len(room.participants) >= limit
+
+
 class Engine:
     """The media server of one process, which owns the rooms and the media ports."""
 
@@ -78,7 +85,7 @@ class Engine:
         return time.monotonic()
 
     async def start(self) -> None:
-        """Binds UDP and TCP and starts the clock. Raises LocalError if a port is taken."""
+        """Binds UDP and TCP and starts the upkeep loop. Raises LocalError if a port is taken."""
         config = self.config
         self._mux = Mux(self.clock)
         self._tcp = TcpServer(self._mux, self.clock)
@@ -122,8 +129,11 @@ class Engine:
             due_at = max(now, self._mux.caught_up) + TICK
             await asyncio.sleep(TICK)
             now = self.clock()
-            has_level_changed = self._update_shedding(max(now - due_at, self._mux.behind(now)), now)
-            is_throttled = self.shedder.late and self.shedder.shed_level and not has_level_changed
+            lag = max(now - due_at, self._mux.behind(now))
+            old_level = self.shedder.shed_level
+            self._update_shedding(lag, now)
+            is_overloaded = self.shedder.late and self.shedder.shed_level > ShedLevel.NONE
+            is_throttled = is_overloaded and self.shedder.shed_level == old_level
             if is_throttled and now - upkeep_at < OVERLOADED_TICK:
                 continue
             upkeep_at = now
@@ -163,8 +173,8 @@ class Engine:
             async with asyncio.timeout(None if self._gc_at is None else IDLE_TICK):
                 await self._room_opened.wait()
 
-    def _update_shedding(self, behind: float, now: float) -> bool:
-        """Adapts video load shedding to the process's lag; returns whether its level changed."""
+    def _update_shedding(self, behind: float, now: float) -> None:
+        """Adapts video load shedding to the process's lag."""
         old_level = self.shedder.shed_level
         if (shed_level := self.shedder.update(behind, now)) > old_level:
             lag_ms = round(max(behind, self.shedder.behind) * 1000)
@@ -178,7 +188,6 @@ class Engine:
         many_rooms = self.shedder.crowded and len(self.rooms) >= MANY_ROOMS
         self._mux.adapt_polling(self.shedder.behind, many_rooms, now)
         self.overload.update(connections > 0 and shed_level >= ShedLevel.NO_HIGH_LAYER, now)
-        return shed_level != old_level
 
     def _schedule_gc(self) -> None:
         """Schedules a garbage collection after a participant has left.
@@ -282,12 +291,24 @@ class Engine:
         self, grants: Grants, parameters: JoinParameters, send_queue: SendQueue
     ) -> Connection | None:
         runtime = self.create_room(grants.room)
-        limit = runtime.state.info.max_participants
-        is_rejoining = runtime.state.by_identity(grants.identity) is not None
-        if limit and not is_rejoining and len(runtime.state.participants) >= limit:
+        if _is_full_for(runtime.state, grants.identity):
             send_queue.send(leave(DisconnectReason.JOIN_FAILURE))
             return None
         now = self.clock()
+        participant = self._new_participant(grants, parameters)
+        feed = Feed() if parameters.feed and participant.permission.recorder else None
+        connection = Connection(
+            runtime, participant, parameters.single, self._mux, self._candidates, now, feed
+        )
+        connection.publisher.only_gcm = parameters.knows_gcm
+        self._enter_room(runtime, connection, send_queue)
+        if parameters.request is not None:
+            for request in parameters.request.add_track_requests:
+                runtime.execute(runtime.state.add_track(participant.sid, request))
+        has_started = self._start_negotiation(runtime, connection, parameters)
+        return connection if has_started else None
+
+    def _new_participant(self, grants: Grants, parameters: JoinParameters) -> Participant:
         now_ms = int(time.time() * 1000)
         info = ParticipantInfo(
             sid=new_id("PA"),
@@ -303,32 +324,34 @@ class Engine:
         if parameters.request is not None and info.permission.can_update_metadata:
             info.metadata = parameters.request.metadata or info.metadata
             info.attributes.update(dict(parameters.request.participant_attributes))
-        participant = Participant(info, grants, parameters.auto_subscribe)
-        feed = Feed() if parameters.feed and participant.permission.recorder else None
-        connection = Connection(
-            runtime, participant, parameters.single, self._mux, self._candidates, now, feed
-        )
-        connection.publisher.only_gcm = parameters.knows_gcm
-        effects = runtime.state.join(participant)
-        runtime.execute(effects)
+        return Participant(info, grants, parameters.auto_subscribe)
+
+    def _enter_room(
+        self, runtime: RoomRuntime, connection: Connection, send_queue: SendQueue
+    ) -> None:
+        """Adds the participant to the room, and sends the client its first messages."""
+        participant = connection.participant
+        runtime.execute(runtime.state.join(participant))
         runtime.connections[participant.sid] = connection
         connection.attach(send_queue)
         connection.send(self._join_response(runtime, connection))
         self.refresh_token(connection)
         self._send_speakers(runtime, connection)
         runtime.execute(runtime.state.enter(participant.sid))
-        if parameters.request is not None:
-            for request in parameters.request.add_track_requests:
-                runtime.execute(runtime.state.add_track(participant.sid, request))
+
+    def _start_negotiation(
+        self, runtime: RoomRuntime, connection: Connection, parameters: JoinParameters
+    ) -> bool:
+        """Starts the SDP exchange. Removes the client and returns False if its offer is bad."""
         if parameters.offer is not None:
             try:
                 connection.negotiator.on_offer(parameters.offer)
             except MalformedMessage:
                 runtime.remove(connection, DisconnectReason.JOIN_FAILURE, LeaveRequest.DISCONNECT)
-                return None
+                return False
         if connection.subscriber_primary:
             connection.negotiator.offer_now()
-        return connection
+        return True
 
     def _join_response(self, runtime: RoomRuntime, connection: Connection) -> SignalResponse:
         return SignalResponse(

@@ -1,6 +1,7 @@
-"""SDP answers to the client's offers: which section carries which track and codec. Pure.
+"""SDP answers to the client's offers: which section carries which track and codec.
 
 They are for the client's only peer connection or, if it has two, for the publishing one.
+The module does no I/O. `name_section` changes the section that it is given.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""A room as a pure state machine: commands in, effects out; no sockets, clock or randomness.
+"""A room as a state machine: commands in, effects out; no sockets, clock or randomness.
 
 Effects are in the order in which they must happen: a track is announced before it is subscribed.
 """

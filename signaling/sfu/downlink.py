@@ -1,17 +1,20 @@
-"""The downlink to one subscriber: its down tracks, RTCP feedback and layer selection."""
+"""The downlink to one subscriber: its down tracks, RTCP feedback and bandwidth budget.
+
+It decides when layers are selected anew; `layer_selection` decides which.
+"""
 
 from __future__ import annotations
 
 import secrets
 from collections.abc import Callable, Set
-from typing import NamedTuple
 
 from signaling.load_shedding import ShedLevel
 from signaling.sfu import media_path, twcc
-from signaling.sfu.allocator import OFF, LayerState, Option, VideoPreference, allocate, rate
-from signaling.sfu.compact_audio import VOICE_RATE, WIDE, CompactAudio
+from signaling.sfu.allocator import OFF, Option, VideoPreference
+from signaling.sfu.compact_audio import VOICE_RATE, CompactAudio
 from signaling.sfu.congestion import BandwidthEstimator
 from signaling.sfu.downtrack import DownTrack
+from signaling.sfu.layer_selection import LayerSelection
 from signaling.sfu.pacing import Pacer
 from signaling.sfu.red import LOSSY, RedPolicy
 from signaling.sfu.remb import RembEstimator
@@ -26,17 +29,9 @@ LONG_IDLE = 1.5  # the same while load is being shed, or for a stable link among
 REALLOCATE_INTERVAL = 0.5  # seconds after which measured frame rates and bitrates are used anew
 REPORT_INTERVAL = 0.2  # seconds over which sender reports are batched
 REPORTS = 40  # sender reports in one packet
-OVERSHOOT = 1.3  # times the budget, above which a layer is stopped before the smaller one has come
 LONG_ROUTE = 0.1  # seconds of round trip from which a first picture must not wait for a repair
 MIN_BUDGET = 40_000  # bit/s, the budget of the thinnest link that is supported
 SPEAKER_HOLD = 5.0  # seconds of others' speech until somebody counts as a listener again
-PAUSE_NOTICE_DELAY = 1.0  # seconds a picture must be paused before the client is told
-
-
-class _LayerRequest(NamedTuple):
-    track_sid: str
-    subscription: Subscription
-    layer_index: int
 
 
 class Downlink:
@@ -357,18 +352,37 @@ class Downlink:
             return  # most of the time nothing has changed
         entries = self._entries.values()
         old_options = [entry.shown for entry in entries]
+        selection = self._new_selection()
         if budget is None:
-            self._choose_unlimited(now)
+            self._needed_rate = float("inf")  # the required bitrate is not known yet
+            selection.choose_unlimited(now)
         else:
-            self._allocate(budget, now)
+            self._needed_rate = selection.choose_within(budget, now)
         # The current layers affect the next choice, and a pause is announced after a delay.
         new_options = (entry.shown for entry in entries)
         is_stable = budget is None or all(map(_is_same_layer, old_options, new_options))
         is_stable = is_stable and all(e.paused or e.short_since is None for e in entries)
         # On a long route video moves up to larger layers with time.
-        will_grow = self._long_route and any(self._will_move_up(entry, now) for entry in entries)
+        will_grow = self._long_route and any(
+            selection.will_move_up(entry, now) for entry in entries
+        )
         self._selection_inputs = inputs if is_stable and not will_grow else None
         self._selected_at = now
+
+    def _new_selection(self) -> LayerSelection:
+        return LayerSelection(
+            entries=self._entries,
+            pacer=self._pacer,
+            compact=self._compact,
+            on_paused=self.on_paused,
+            unlimited=self.unlimited,
+            lossy=self._estimator.lossy,
+            long_route=self._long_route,
+            round_trip=self.round_trip,
+            shed_level=self._shed_level,
+            speaking=self._speaking,
+            recent_speakers=self._recent_speakers,
+        )
 
     def _choose_audio(self, now: float) -> None:
         """Turns low-bitrate audio and audio redundancy (RED) on or off, by bandwidth and loss."""
@@ -397,129 +411,6 @@ class Downlink:
         self._recent_speakers = frozenset(
             sid for sid, at in self._last_heard_at.items() if last - at < SPEAKER_HOLD
         )
-
-    def _requested_layers(self, now: float) -> list[_LayerRequest]:
-        """Sets all audio targets, stops unwanted video, and returns the remaining video tracks."""
-        videos = []
-        for track_sid, entry in self._entries.items():
-            down = entry.down
-            if not down.bound:
-                continue
-            has_priority = track_sid in self._recent_speakers or down.source.screen
-            if down.source.kind == "audio":
-                down.accept_joined(not (self.unlimited or down.send_red))
-                down.send_audio(self._compact, not entry.preference.disabled)
-                if down.compact is not None:
-                    down.compact.voice.preferred = entry.preference.priority > 0
-            elif entry.wanted == OFF:
-                self._show(track_sid, entry, None, None, now)
-            elif self.unlimited:
-                videos.append(_LayerRequest(track_sid, entry, self._shed_level.cap(entry.wanted)))
-            elif self._shed_level >= ShedLevel.SPEAKERS_ONLY and not has_priority:
-                self._note_paused(track_sid, entry, True, now)
-                self._show(track_sid, entry, None, None, now)
-            else:
-                needs_smallest = self._needs_smallest_layer(entry, has_priority, now)
-                videos.append(
-                    _LayerRequest(track_sid, entry, 0 if needs_smallest else entry.wanted)
-                )
-        return videos
-
-    def _needs_smallest_layer(self, entry: Subscription, has_priority: bool, now: float) -> bool:
-        """Whether loss, load shedding or a start on a long route rules out the larger layers."""
-        tolerated_level = ShedLevel.SMALL_LISTENERS if has_priority else ShedLevel.NONE
-        is_shed = self._shed_level > tolerated_level
-        is_restricted = self._estimator.lossy or is_shed or self._is_starting_slowly(entry, now)
-        return is_restricted and not entry.down.source.muted
-
-    def _choose_unlimited(self, now: float) -> None:
-        """Gives every track the requested layer."""
-        self._needed_rate = float("inf")  # the required bitrate is not known yet
-        self._pacer.run(now)  # before anything newer goes out
-        for track_sid, entry, wanted in self._requested_layers(now):
-            if entry.short_since is not None or entry.paused:
-                self._note_paused(track_sid, entry, False, now)
-            self._show(track_sid, entry, Option(*entry.best(wanted, now), 0.0), None, now)
-            # A camera that is just starting sends a keyframe on every layer anyway.
-            takes_any_layer = wanted == entry.wanted and not (
-                self.unlimited or self._is_starting_slowly(entry, now)
-            )
-            entry.down.standby(wanted, takes_any_layer and any(entry.down.source.alive(now)))
-
-    def _will_move_up(self, entry: Subscription, now: float) -> bool:
-        source = entry.down.source
-        return entry.shown is not None and not source.muted and self._is_starting_slowly(entry, now)
-
-    def _is_starting_slowly(self, entry: Subscription, now: float) -> bool:
-        """Whether the video is just starting, on a route where retransmission is slow."""
-        return self._long_route and entry.starting(self.round_trip, now)
-
-    def _allocate(self, budget: float, now: float) -> None:
-        """Selects the best layers that fit into the budget."""
-        demands = [
-            entry.demand(wanted, track_sid in self._speaking, now)
-            for track_sid, entry, wanted in self._requested_layers(now)
-        ]
-        audio = sum(entry.audio_rate(now) for entry in self._entries.values())
-        self._needed_rate = audio + sum(demand.options[-1].cost for demand in demands)
-        if self._compact.thin:
-            self._needed_rate = max(
-                self._needed_rate, WIDE
-            )  # that compact audio fits must not lift the limit
-        option_by_track = allocate(demands, budget, audio)
-        for demand in demands:
-            entry = self._entries[demand.track_sid]
-            index = option_by_track[demand.track_sid]
-            self._note_paused(demand.track_sid, entry, index is None, now)
-            option = None if index is None else demand.options[index]
-            self._show(demand.track_sid, entry, option, budget, now)
-
-    def _note_paused(
-        self, track_sid: str, entry: Subscription, lacks_bandwidth: bool, now: float
-    ) -> None:
-        if not lacks_bandwidth:
-            entry.short_since = None
-        elif entry.short_since is None:
-            entry.short_since = now
-        since = entry.short_since
-        paused = since is not None and now - since >= PAUSE_NOTICE_DELAY
-        if paused != entry.paused:
-            entry.paused = paused
-            self.on_paused(track_sid, paused)
-
-    def _show(
-        self,
-        track_sid: str,
-        entry: Subscription,
-        option: Option | None,
-        budget: float | None,
-        now: float,
-    ) -> None:
-        down = entry.down
-        if option is None and entry.preference.disabled:
-            self._note_paused(track_sid, entry, False, now)
-        if entry.shown is None:
-            entry.shown_since = now
-        entry.shown = option
-        old_target = down.target
-        down.pacer = self._pacer if budget is not None else None
-        if budget is not None:
-            down.standby(OFF)
-        if option is None:
-            down.set_target(None)
-            return
-        down.temporal.wanted = option.temporal
-        layer = down.source.layers[option.layer]
-        current = down.current
-        at_once = (
-            budget is not None
-            and current is not None
-            and current.index > option.layer
-            and rate(LayerState(True, current.bitrate), current.index) > OVERSHOOT * budget
-        )
-        down.set_target(layer, at_once)
-        if down.target is not None and down.target is not old_target:
-            down.source.request_keyframes(now)
 
     def close(self) -> None:
         for track_sid in list(self._entries):

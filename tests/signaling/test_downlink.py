@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from signaling.sfu import downlink
+from signaling.sfu import layer_selection
 from signaling.sfu.allocator import OFF, VideoPreference, allocate
 from signaling.sfu.downlink import Downlink
 from signaling.sfu.tracks import UpTrack
@@ -92,7 +92,7 @@ def test_bandwidth_is_reallocated_rarely_unless_something_changes(monkeypatch: p
         times.append(1)
         return allocate(*arguments)
 
-    monkeypatch.setattr(downlink, "allocate", counted)
+    monkeypatch.setattr(layer_selection, "allocate", counted)
     monkeypatch.setattr(rig.downlink, "budget", lambda at: 400_000.0)
     now = rig.run(10, 5)
     assert rig.layer is not None
