@@ -35,7 +35,9 @@ ALLOWED = {
         "server/base": "names search_terms user_text",
         "server/documents/issuing": "corrections decided text_check",
         "server/documents/papers": "fonts pasted spoken_form structure",
-        "server/documents/papers/pdf": "ink layout page_notes page_words typed_words",
+        "server/documents/papers/pdf": (
+            "ink layout letterheads page_notes page_words paragraph_breaks typed_words"
+        ),
         "server/meeting/convening": "named_months",
         "server/meeting/convening/resolution": "frame lines task_cells task_table",
         "server/ops/onboarding": "bodies cells",
