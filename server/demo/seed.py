@@ -36,8 +36,10 @@ log = structlog.get_logger()
 
 # Runs in a process of its own, because typst never frees its fonts and caches.
 TYPESET = "import sys, typst; sys.stdout.buffer.write(typst.compile(sys.stdin.buffer.read()))"
+REPORT_PAPER = "Báo cáo kết quả tháng trước"
+REPORT_ITEM = "Kết quả thực hiện nhiệm vụ tháng trước"  # the agenda item of that paper
 DOCUMENTS = {
-    "Báo cáo kết quả tháng trước": """
+    REPORT_PAPER: """
 = Báo cáo kết quả thực hiện nhiệm vụ tháng trước
 _Tài liệu hư cấu, chỉ để chạy thử._
 
@@ -84,29 +86,43 @@ COMMENTS = (
 )
 
 
-def items(month: date) -> list[dict[str, Any]]:
-    """Returns the demo's monthly agenda: seven items, two of them votes."""
+def items(month: date, *, election: bool = False) -> list[dict[str, Any]]:
+    """Returns the demo's monthly agenda: seven items, two of them votes, and any election."""
     name = f"tháng {month.month}"
     resolution = f"Thông qua Nghị quyết {name}"
-    rows: list[tuple[str, str, int, str | None]] = [
-        ("report", "Khai mạc, thông báo tình hình đảng viên và đảng phí", 5, None),
-        ("report", "Kết quả thực hiện nhiệm vụ tháng trước", 10, None),
-        ("discussion", "Nước sạch cho khu Nà Lúa trên", 15, None),
-        (
+    priority = "Chi bộ thống nhất ưu tiên kinh phí đóng góp cho đường ống nước khu Nà Lúa trên."
+    business = [
+        _item("report", "Khai mạc, thông báo tình hình đảng viên và đảng phí", minutes=5),
+        _item("report", REPORT_ITEM, minutes=10),
+        _item("discussion", "Nước sạch cho khu Nà Lúa trên", minutes=15),
+        _item("vote", "Ưu tiên kinh phí nước sạch", minutes=10, motion=priority),
+        _item(
             "vote",
-            "Ưu tiên kinh phí nước sạch",
-            10,
-            "Chi bộ thống nhất ưu tiên kinh phí đóng góp cho đường ống nước khu Nà Lúa trên.",
+            resolution,
+            minutes=15,
+            motion=f"{resolution} của chi bộ.",
+            decision="resolution",
         ),
-        ("vote", resolution, 15, f"{resolution} của chi bộ."),
-        ("discussion", "Giao việc, tự chấm điểm buổi sinh hoạt", 10, None),
-        ("other", "Đọc biên bản, bế mạc", 5, None),
     ]
-    return [
-        {"kind": kind, "title": title, "minutes": minutes, "motion": motion}
-        | {"decision": "resolution" if title == resolution else "ordinary"}
-        for kind, title, minutes, motion in rows
+    if election:
+        business.append(ELECTION)
+    closing_items = [
+        _item("discussion", "Giao việc, tự chấm điểm buổi sinh hoạt", minutes=10),
+        _item("other", "Đọc biên bản, bế mạc", minutes=5),
     ]
+    return business + closing_items
+
+
+def _item(
+    kind: str, title: str, *, minutes: int, motion: str | None = None, decision: str = "ordinary"
+) -> dict[str, Any]:
+    return {
+        "kind": kind,
+        "title": title,
+        "minutes": minutes,
+        "motion": motion,
+        "decision": decision,
+    }
 
 
 def seed_accounts(config: Config) -> None:
@@ -134,7 +150,7 @@ async def seed_over_http(
         cell_id = await _cell_with_members(cell, administrator)
         await asyncio.to_thread(_give_accounts, cell, [p for p in PEOPLE if p.kind != "outside"])
         try:
-            rules = RULING | SHORT_MONTHLY if year else RULING
+            rules = (RULING | SHORT_MONTHLY) if year else RULING
             await _pair(administrator, cell, committee, cell_id, rules)
         except (ServerRefused, httpx.HTTPError) as error:
             # The cell can be tried alone, and the next start tries again.
@@ -143,30 +159,40 @@ async def seed_over_http(
         if year:
             await seed_year(cell, cell_id)
         if monthly:
-            await _convene(cell, cell_id, year=year)
+            await _seed_session_of_today(cell, cell_id, year=year)
     except ServerRefused as error:
         # Whoever tries the demo may have changed its people so that this is not possible.
         log.error("demo_session_not_convened", why=str(error))
 
 
-async def _convene(cell: Config, cell_id: str, *, year: bool) -> None:
+async def _seed_session_of_today(cell: Config, cell_id: str, *, year: bool) -> None:
+    """Convenes today's session, unless there is one, and adds what members did before it."""
     async with acting_as(cell, BY_SLUG["chung"]) as secretary:
         await authorise(secretary, cell_id)
         path = await session_of_today(secretary, cell_id, election=year)
-    if path and year:
-        await seed_replies(cell, path.rpartition("/")[2])
-    for slug, at, words in COMMENTS if path else ():
+    if path is None:
+        return
+    if year:
+        session_id = path.removeprefix("/api/sessions/")
+        await seed_replies(cell, session_id)
+    await _comment_on_draft(cell, path)
+
+
+async def _comment_on_draft(cell: Config, path: str) -> None:
+    for slug, part_index, text in COMMENTS:
         async with acting_as(cell, BY_SLUG[slug]) as member:
             (draft,) = (await member.get(f"{path}/drafts"))["drafts"]
-            part = draft["text"]["parts"][at]["id"]
-            await put(member, f"{path}/drafts/{draft['item_id']}/comments/{part}", text=words)
+            part_id = draft["text"]["parts"][part_index]["id"]
+            await put(member, f"{path}/drafts/{draft['item_id']}/comments/{part_id}", text=text)
 
 
 async def _cell_with_members(config: Config, administrator: Account) -> str:
     cells = (await administrator.get("/api/cells"))["cells"]
     if not cells:
         cells = [await administrator.post("/api/cells", **CELL)]
-    cell_id = str(min(cells, key=lambda cell: cell["code"] != CELL["code"])["id"])
+    # A visitor may have changed the code of the demo's cell.
+    demo_cell = next((cell for cell in cells if cell["code"] == CELL["code"]), cells[0])
+    cell_id = str(demo_cell["id"])
     path = f"/api/cells/{cell_id}/members"
     phones = {member["phone"] for member in (await administrator.get(path))["members"]}
     for person in PEOPLE:
@@ -237,21 +263,19 @@ async def session_of_today(
         return None
     starts = now + LEAD
     local = starts.astimezone(VIETNAM)
-    agenda = items(local.date())
-    if election:
-        agenda.insert(-2, ELECTION)
     session = await secretary.post(
         f"/api/cells/{cell_id}/sessions",
         title=f"Sinh hoạt thường kỳ tháng {local.month}/{local.year}",
         starts_at=starts.isoformat(),
         place=PLACE,
         mode="hybrid",
-        items=agenda,
+        items=items(local.date(), election=election),
     )
     path = f"/api/sessions/{session['id']}"
+    report_item = next(item for item in session["items"] if item["title"] == REPORT_ITEM)
     for name in DOCUMENTS:
-        item = session["items"][1]["id"] if name.startswith("Báo cáo") else ""
-        await attach_document(secretary, path, name, item)
+        item_id = report_item["id"] if name == REPORT_PAPER else ""
+        await attach_document(secretary, path, name, item_id)
     await put_resolution(secretary, path, typed_resolution(local.date()))
     await secretary.post(f"{path}/convene")
     return path
