@@ -54,6 +54,7 @@ START_PROCESSES = {
     *names("server.packaging", "audit install_libraries wheel"),
     *names("signaling", "native.build workers.fork_server"),
     *("recording.synthetic", "server.recordings.recogniser.transducer"),
+    "server.recordings.recogniser.service",  # replaces itself
     *names("server", "gateway.sip.proxy ops.media_engine"),  # confined servers
 }
 

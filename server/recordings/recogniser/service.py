@@ -1,10 +1,12 @@
 """The transcription service: one thread each for polling, transcripts and captions.
 
 It is stateless, so it can be stopped at any time. Without a session it loads neither a
-model nor the inference libraries.
+model nor the inference libraries. Libraries cannot be unloaded, so after its last job the process
+replaces itself with a new one.
 """
 
 import os
+import sys
 import threading
 import time
 from collections.abc import Callable, Iterator
@@ -44,9 +46,10 @@ def run(config: Config) -> NoReturn:
     if not any((config.keys_dir / name).exists() for name in FILES):
         raise ConfigError([say("words.no_keys", folder=config.keys_dir)])
     application = TranscriberClient(config.app_url, Keyring.open(config.keys_dir).worker_token)
-    TranscriptionService(
-        config.recording_dir, application, ModelLoader(config.words), CpuLoad().busy
-    ).serve()
+    loader = ModelLoader(config.words)
+    service = TranscriptionService(config.recording_dir, application, loader, CpuLoad().busy)
+    service.serve_until_done()
+    os.execv(sys.executable, [sys.executable, *sys.orig_argv[1:]])
 
 
 class _Trouble(NamedTuple):
@@ -73,15 +76,24 @@ class TranscriptionService:
         self._loader = loader
         self._busy = busy
         self.jobs: list[ScribeJob] = []
+        self._has_had_jobs = False
         self._following: dict[str, RecordingTranscriber] = {}
         self._captioning: dict[str, LiveCaptioner] = {}
         self._listened = time.monotonic()
         self._troubles: dict[tuple[str, str], _Trouble] = {}  # by work and session
 
-    def serve(self) -> NoReturn:
+    def serve_until_done(self) -> None:
+        """Waits for jobs and works on them. Returns when the application has no more."""
         for work in (self.transcribe, self.caption):
             threading.Thread(target=_forever, args=(work,), daemon=True).start()
-        _forever(lambda: self.poll_jobs(wait=True))
+        while not self.is_done:
+            time.sleep(self.poll_jobs(wait=True))
+
+    @property
+    def is_done(self) -> bool:
+        """Whether there were jobs, and the application has answered that none is left."""
+        has_answer = ("jobs", "") not in self._troubles
+        return self._has_had_jobs and has_answer and not self.jobs
 
     def poll_jobs(self, wait: bool = False) -> float:
         jobs = []  # without an answer from the application nothing is transcribed
@@ -89,6 +101,8 @@ class TranscriptionService:
             starved = time.monotonic() - self._listened > STARVED
             jobs = self._application.jobs(starved, wait and not self.jobs, **self._lasting())
         self.jobs = jobs
+        if jobs:
+            self._has_had_jobs = True
         return POLL if jobs else IDLE
 
     def _lasting(self) -> dict[str, str]:

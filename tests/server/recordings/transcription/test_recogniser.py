@@ -9,6 +9,7 @@ import pytest
 
 from recording.audio import RATE
 from recording.disk import SessionDisk
+from server.recordings.recogniser.app_client import AppRequestFailed
 from server.recordings.recogniser.captioning import LiveCaptioner
 from server.recordings.recogniser.ctc import beam_search
 from server.recordings.recogniser.interface import Samples, Syllable
@@ -124,6 +125,31 @@ def test_transcriber_reports_error_only_when_it_persists(
         scribe.transcribe()
         reported.append("No such file" in book.troubles.get("text", ""))
     assert reported == [False, False, False, True, False]
+
+
+def test_transcriber_is_done_only_when_application_says_that_its_jobs_are_over(
+    tmp_path: Path, ears: ModelLoader, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def refuse(*_: object) -> None:
+        raise AppRequestFailed("ConnectError")
+
+    book = Notebook(tmp_path / "s1", done=True)
+    scribe = TranscriptionService(tmp_path, book, ears, lambda: False)
+    scribe.poll_jobs()
+    assert not scribe.is_done, "before its first job"
+
+    book.done = False
+    scribe.poll_jobs()
+    assert not scribe.is_done, "during a session"
+
+    with monkeypatch.context() as patch:
+        patch.setattr(book, "jobs", refuse)
+        scribe.poll_jobs()
+    assert not scribe.is_done, "while the application restarts"
+
+    book.done = True
+    scribe.poll_jobs()
+    assert scribe.is_done
 
 
 def noises() -> Samples:

@@ -39,7 +39,7 @@ CHIBO = "from server import cli; from server.base import priority; priority.NICE
 
 
 @pytest.mark.needs("strace")
-async def test_transcriber_process_transcribes_and_connects_only_to_application(
+async def test_transcriber_process_transcribes_frees_model_and_connects_only_to_application(
     sitting: Sitting, tmp_path: Path
 ) -> None:
     for person in ("p05", "p04"):
@@ -61,8 +61,15 @@ async def test_transcriber_process_transcribes_and_connects_only_to_application(
         row, _ = await transcription_storage.load_transcript(site.services, SESSION)
         return row.stage == "made"
 
+    async def has_dropped_libraries() -> bool:
+        await asyncio.sleep(0.3)
+        assert process.returncode is None
+        mapped_files = await asyncio.to_thread(Path(f"/proc/{process.pid}/maps").read_text)
+        return "onnxruntime" not in mapped_files
+
     try:
         await until(made, 220)
+        await until(has_dropped_libraries, 60)
         assert os.getpriority(os.PRIO_PROCESS, process.pid) > os.nice(0)
     finally:
         process.send_signal(signal.SIGTERM)
