@@ -5,7 +5,7 @@ import os
 import signal
 import socket
 import sys
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from contextlib import ExitStack
 from dataclasses import dataclass
 from pathlib import Path
@@ -47,9 +47,13 @@ NAMES = {
         "CHIBO_PLACE": "Trụ sở xã Mường Tha",
     },
 }
-PORT_SETTINGS = [
-    f"CHIBO_{of}PORT" for of in ("", "COMMITTEE_", "MEDIA_", "MEDIA_TCP_", "MEDIA_UDP_")
-]
+APP_PORT_SETTINGS = {"cell": "CHIBO_PORT", "committee": "CHIBO_COMMITTEE_PORT"}
+PORT_SETTINGS = (
+    *APP_PORT_SETTINGS.values(),
+    "CHIBO_MEDIA_PORT",
+    "CHIBO_MEDIA_TCP_PORT",
+    "CHIBO_MEDIA_UDP_PORT",
+)
 PASSED_ON = (
     "CHIBO_HOST",
     "CHIBO_MEDIA_PORT",
@@ -68,11 +72,14 @@ PASSED_ON = (
     "LIVEKIT_API_SECRET",
 )
 # Settings that the demo takes under a separate name for each of its two installations.
-OF_EACH = {
-    "CHIBO_DATABASE_URL": ("CHIBO_CELL_DATABASE_URL", "CHIBO_COMMITTEE_DATABASE_URL"),
-    "CHIBO_BLOB_URL": ("CHIBO_CELL_BLOB_URL", "CHIBO_COMMITTEE_BLOB_URL"),
+STORAGE_SETTINGS = {
+    "CHIBO_DATABASE_URL": {
+        "cell": "CHIBO_CELL_DATABASE_URL",
+        "committee": "CHIBO_COMMITTEE_DATABASE_URL",
+    },
+    "CHIBO_BLOB_URL": {"cell": "CHIBO_CELL_BLOB_URL", "committee": "CHIBO_COMMITTEE_BLOB_URL"},
 }
-REFUSED = (*OF_EACH, "CHIBO_DATABASE_URL_FILE", "CHIBO_KEYS", "CHIBO_RECORDING_DIR")
+REFUSED = (*STORAGE_SETTINGS, "CHIBO_DATABASE_URL_FILE", "CHIBO_KEYS", "CHIBO_RECORDING_DIR")
 
 
 @dataclass(frozen=True, slots=True)
@@ -98,7 +105,7 @@ def run_demo(options: Options, forker: Forker) -> int:
         env = free_ports() | env
     fresh = options.fresh or options.once
     check_settings(env, fresh)
-    stored_here = not any(env.get(per_installation_setting(name, "cell")) for name in OF_EACH)
+    stored_here = not any(env.get(names["cell"]) for names in STORAGE_SETTINGS.values())
     with folder.claimed(root, fresh=fresh, stored_here=stored_here):
         terminal.say(f"Starting the demo. Its log is {root / folder.NAME}")
         with folder.logging_to(root / folder.NAME) as pipe:
@@ -205,15 +212,20 @@ def free_ports() -> dict[str, str]:
 
 def require_free_ports(plans: list[Plan]) -> None:
     """Raises CannotStart, in English and naming the demo's setting, if a port is unavailable."""
-    refused = [
-        f"{port.replace('CHIBO_PORT', setting)}: {os.strerror(error_number).lower()}"
-        for plan, setting in zip(plans, PORT_SETTINGS, strict=False)
-        for error_number, ports in unavailable_ports([plan]).items()
-        for port in ports
-    ]
-    if refused:
+    problems = [problem for plan in plans for problem in _port_problems(plan)]
+    if problems:
         advice = "set the variable in brackets to a free port"
-        raise CannotStart(f"Cannot open port {'; '.join(refused)}; {advice}.")
+        raise CannotStart(f"Cannot open port {'; '.join(problems)}; {advice}.")
+
+
+def _port_problems(plan: Plan) -> Iterator[str]:
+    """Describes each unavailable port, e.g. "8001 (CHIBO_COMMITTEE_PORT): permission denied"."""
+    app_port_setting = APP_PORT_SETTINGS[plan.config.installation_kind]
+    for error_number, port_labels in unavailable_ports([plan]).items():
+        reason = os.strerror(error_number).lower()
+        for label in port_labels:
+            demo_label = label.replace("CHIBO_PORT", app_port_setting)
+            yield f"{demo_label}: {reason}"
 
 
 def check_settings(env: Mapping[str, str], fresh: bool) -> None:
@@ -223,7 +235,8 @@ def check_settings(env: Mapping[str, str], fresh: bool) -> None:
             raise CannotStart(f"{name} is {port!r}; set it to a port number up to 65535.")
     if shared := [name for name in REFUSED if env.get(name)]:
         raise CannotStart(say("demo.shared_setting", names=", ".join(shared)))
-    for settings in OF_EACH.values():
+    for names_by_kind in STORAGE_SETTINGS.values():
+        settings = list(names_by_kind.values())
         urls = [url for name in settings if (url := env.get(name))]
         names = join(settings, say("command.and"))
         if len(urls) == 1 or len(set(urls)) < len(urls):
@@ -234,7 +247,7 @@ def check_settings(env: Mapping[str, str], fresh: bool) -> None:
 
 def per_installation_setting(setting: str, kind: str) -> str:
     """Returns a setting's name for one installation, e.g. CHIBO_CELL_DATABASE_URL."""
-    return dict(zip(NAMES, OF_EACH[setting], strict=True))[kind]
+    return STORAGE_SETTINGS[setting][kind]
 
 
 def make_plans(root: Path, env: Mapping[str, str], network: LanAddress | None) -> list[Plan]:
@@ -248,10 +261,10 @@ def make_plans(root: Path, env: Mapping[str, str], network: LanAddress | None) -
     urls = {kind: f"{scheme}://{host}:{port}" for kind, port in ports.items()}
     passed = {name: env[name] for name in PASSED_ON if env.get(name)}
     # Where `chibo model fetch` puts it: outside the two installations, so that --fresh keeps it.
-    if (model := fetched_model_folder(Path(env.get("CHIBO_DATA") or "data"))).is_dir() and not (
-        passed.get("CHIBO_SCRIBE_URL")
-    ):
-        passed.setdefault("CHIBO_SCRIBE_DIR", str(model.absolute()))
+    model_folder = fetched_model_folder(Path(env.get("CHIBO_DATA") or "data"))
+    has_remote_recogniser = "CHIBO_SCRIBE_URL" in passed
+    if model_folder.is_dir() and not has_remote_recogniser:
+        passed.setdefault("CHIBO_SCRIBE_DIR", str(model_folder.absolute()))
     gateway = {name: value for name, value in env.items() if name.startswith("CHIBO_SIP")}
     plans = []
     for kind, other in (("cell", "committee"), ("committee", "cell")):
