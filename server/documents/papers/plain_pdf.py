@@ -8,7 +8,7 @@ from server.base.confined.runner import Job, Limits, decode
 from server.base.errors import BadInput
 from server.documents.papers.text import PaperText
 from server.documents.render.glyphs import printable
-from server.documents.render.pdf import HERE, typeset
+from server.documents.render.pdf import HERE, typeset_in_this_process
 
 
 async def plain_pdf(text: PaperText) -> bytes:
@@ -21,4 +21,5 @@ async def plain_pdf(text: PaperText) -> bytes:
 
 def main() -> None:
     blocks = printable(json.load(sys.stdin.buffer)["blocks"])
-    sys.stdout.buffer.write(typeset((HERE / "plain.typ").read_bytes(), blocks, datetime.now(UTC)))
+    template = (HERE / "plain.typ").read_bytes()
+    sys.stdout.buffer.write(typeset_in_this_process(template, blocks, datetime.now(UTC)))

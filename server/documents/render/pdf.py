@@ -3,11 +3,10 @@
 import json
 from dataclasses import asdict
 from datetime import datetime
-from functools import cache
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from server.base.texts import say, wording_before
+from server.documents.render import typesetter, typesetter_processes
 from server.documents.render.glyphs import (
     FONTS,
     MARKED_LETTER,
@@ -19,18 +18,7 @@ from server.documents.render.glyphs import (
 from server.session.minutes.document import Aside, Block, Document, Heading, Paragraph, Table
 from voting.signing import canonical_bytes
 
-if TYPE_CHECKING:
-    import typst
-
 HERE = Path(__file__).parent
-
-
-@cache
-def _fonts() -> "typst.Fonts":
-    import typst
-
-    # Only the bundled fonts: system fonts would give other bytes for the same document.
-    return typst.Fonts(include_system_fonts=False, include_embedded_fonts=False, font_paths=[FONTS])
 
 
 def render_pdf(document: Document, at: datetime) -> bytes:
@@ -46,19 +34,22 @@ def footer_of(document: Document) -> str:
 
 
 def typeset(source: bytes, data: object, at: datetime) -> bytes:
-    """Compiles a Typst template to PDF/A. `data` goes in as JSON, never as markup."""
-    import typst  # large, and quick to load
+    """Compiles a Typst template to PDF/A. `data` goes in as JSON, never as markup.
 
+    Raises RuntimeError if typst refuses the document, and MachineFault if its process fails.
+    """
+    return typesetter_processes.compile_pdf(_arguments(source, data, at))
+
+
+def typeset_in_this_process(source: bytes, data: object, at: datetime) -> bytes:
+    """Gives the bytes of `typeset` in a confined process, which may not start another."""
+    return typesetter.compile_pdf(*_arguments(source, data, at))
+
+
+def _arguments(source: bytes, data: object, at: datetime) -> typesetter.Arguments:
     words = canonical_bytes(data).decode()
-    compiler = typst.Compiler(input=source, root=HERE, font_paths=_fonts())
-    pdf = compiler.compile(
-        format="pdf",
-        sys_inputs={"document": words, "fitting": json.dumps(_fitting(words))},
-        pdf_standards="a-2b",  # PDF/A-2b: what an archive can still open
-        timestamp=int(at.timestamp()),
-    )
-    assert isinstance(pdf, bytes)
-    return pdf
+    inputs = {"document": words, "fitting": json.dumps(_fitting(words))}
+    return source, str(HERE), str(FONTS), inputs, int(at.timestamp())
 
 
 def _fitting(words: str) -> dict[str, object] | None:

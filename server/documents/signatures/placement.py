@@ -70,7 +70,7 @@ def signature_box(unsigned: bytes, signer: Signer) -> Box:
 def signature_appearance(name: str, at: datetime) -> bytes:
     """Renders the visible signature as a small PDF, with its font embedded as PDF/A requires."""
     from server.documents.render.glyphs import printable  # only signing needs the typesetter
-    from server.documents.render.pdf import typeset
+    from server.documents.render.pdf import typeset_in_this_process
 
     lines = [say("signatures.mark"), printable(name), stamp_vi(at)]
-    return typeset(_MARK.encode(), lines, at)
+    return typeset_in_this_process(_MARK.encode(), lines, at)
