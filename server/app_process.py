@@ -13,6 +13,7 @@ from server.base.scratch import redirect_temporary_files
 from server.config import Config
 from server.http.services import Services
 from server.meeting.live.service import session_service
+from server.ops.memory import releasing_unused_memory
 from server.routes import ROUTES
 from signaling.shared.connection_limits import (
     LimitedConnection,
@@ -77,7 +78,7 @@ def run_app(config: Config) -> None:
     # uvicorn re-raises the signal after stopping; exit normally so that the caller's cleanup runs.
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
     gc.freeze()  # scanning all imported objects would stall every session for a while
-    with redirect_temporary_files(config.data_dir):
+    with releasing_unused_memory(), redirect_temporary_files(config.data_dir):
         server.run()
     if not server.started:
         raise SystemExit(3)

@@ -128,13 +128,14 @@ def fetch_voice(options: argparse.Namespace) -> int:
 def worker(_options: argparse.Namespace) -> int:
     """Runs the background jobs."""
     from server.base.logs import configure
+    from server.ops.memory import releasing_unused_memory
     from server.ops.monitoring.liveness import sending_heartbeats
     from server.worker import run
 
     config = settings()
     _require_database_file(config)
     configure("worker")
-    with sending_heartbeats(config, "worker"):
+    with releasing_unused_memory(), sending_heartbeats(config, "worker"):
         run(config)
     return 0
 

@@ -30,6 +30,7 @@ from server.ops.launch import (
     unavailable_ports,
     with_secrets,
 )
+from server.ops.memory import releasing_unused_memory
 from signaling.config import default_workers
 from voting.translatable import join
 
@@ -108,7 +109,7 @@ def run_demo(options: Options, forker: Forker) -> int:
     stored_here = not any(env.get(names["cell"]) for names in STORAGE_SETTINGS.values())
     with folder.claimed(root, fresh=fresh, stored_here=stored_here):
         terminal.say(f"Starting the demo. Its log is {root / folder.NAME}")
-        with folder.logging_to(root / folder.NAME) as pipe:
+        with releasing_unused_memory(), folder.logging_to(root / folder.NAME) as pipe:
             configure("supervisor", pipe)
             try:
                 return asyncio.run(_run(root, env, pipe.buffer, options, forker))
