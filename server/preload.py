@@ -21,12 +21,14 @@ def preloaded(main: Main) -> closing[Forker]:
     gc.disable()  # freed objects would leave holes, and filling one copies a shared page
     for name in MODULES:
         import_module(name)
+    from server.documents.render.glyphs import printable_characters
     from server.http.web_bundle import Bundle
     from server.store import schema
 
     # Both are kept, so that they still match the loaded code if its files are replaced.
     Bundle.preload(web_folder(settings_reader(os.environ)))
     schema.head()
+    printable_characters()  # each process would otherwise parse the fonts, into 5 MB of its own
     gc.freeze()  # the collector would write to the shared pages
     gc.enable()
     return closing(Forker(main))

@@ -63,7 +63,7 @@ def font_file(face: str) -> Path:
 @cache
 def printable_characters() -> frozenset[str]:
     """Returns the characters that the fonts can print; combining marks need a base letter."""
-    symbols = set(map(chr, _font(SYMBOL_FACE).getBestCmap()))
+    symbols = _characters(SYMBOL_FACE)
     return frozenset(filter(_prints_correctly, _text_face_characters() | symbols))
 
 
@@ -106,6 +106,12 @@ def mark_offsets(face: str, letter: str) -> list[tuple[float, float]]:
     return offsets
 
 
+def _characters(face: str) -> frozenset[str]:
+    """Reads which characters a font has. It keeps neither the file nor the parsed tables."""
+    with TTFont(font_file(face), lazy=True) as font:
+        return frozenset(map(chr, font.getBestCmap()))
+
+
 @cache
 def _font(face: str) -> Any:
     font = TTFont(font_file(face), lazy=True)
@@ -131,7 +137,7 @@ def _outlines(face: str) -> tuple[Any, int]:
 
 @cache
 def _text_face_characters() -> frozenset[str]:
-    characters_by_face = [frozenset(map(chr, _font(face).getBestCmap())) for face in TEXT_FACES]
+    characters_by_face = [_characters(face) for face in TEXT_FACES]
     return frozenset.intersection(*characters_by_face) | {"\n", "\t"}
 
 
