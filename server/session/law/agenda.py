@@ -18,6 +18,7 @@ from server.session.law.refusal import Unlawful
 from server.session.law.requests import (
     AddNote,
     AllowChat,
+    EndFloor,
     FinishItem,
     ItemCommand,
     MutePerson,
@@ -192,7 +193,10 @@ def ready_to_end_floor(context: CommandContext) -> None:
         raise Unlawful("floor_free")
 
 
-def end_floor(context: CommandContext) -> Events:
+def end_floor(context: CommandContext[EndFloor]) -> Events:
+    floor = context.state.floor
+    if floor is not None and context.body.person not in (None, floor.person):
+        return []
     return end_turn(context.state)
 
 

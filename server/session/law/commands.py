@@ -297,7 +297,7 @@ LAWS = law_table(
         "end-floor": Law(
             _CHAIR,
             RUNNING,
-            requests.Command,
+            requests.EndFloor,
             agenda.end_floor,
             ready=agenda.ready_to_end_floor,
             undo="give-floor",

@@ -37,6 +37,12 @@ class PersonCommand(Command):
     person: str
 
 
+class EndFloor(Command):
+    """With `person`, the command does nothing once somebody else has the floor."""
+
+    person: str | None = None
+
+
 class NameSecretary(PersonCommand):
     pass
 

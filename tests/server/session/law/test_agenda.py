@@ -75,6 +75,9 @@ def test_hand_is_raised_and_lowered_once(script, expected):
         ("report, drop p04, dial p04, give-floor p04", "call_not_counted"),
         ("law2: counted, give-floor p04", "floor-given"),
         ("report, end-floor", "floor_free"),
+        ("report, give-floor p04, end-floor", "floor-ended"),
+        ("report, give-floor p04, end-floor p04", "floor-ended"),
+        ("report, give-floor p04, give-floor p02, end-floor p04", "nothing"),
         ("report, p04 leave-floor", "nothing"),
     ],
 )
