@@ -53,6 +53,9 @@ test('times, sizes, names and numbers read as people write them', () => {
   expect(initials('Lò Văn Chung')).toBe('LC');
   expect([initials, givenName].map((of) => of('Lò Văn An (số 4)'))).toEqual(['LA', 'An (số 4)']);
   expect(givenName('Lường Thị Sen')).toBe('Sen');
+  for (const title of [' (khách mời)', ', cán bộ thú y', ' - Thú y xã', ' (thú y) (khách mời)']) {
+    expect(givenName(`BS. Nguyễn Thị Hạnh${title}`)).toBe('Hạnh');
+  }
   const lettered = ['Lò Văn An A', 'Hà Sen B', 'Vàng Thị A', 'Lò Thị Như Ý'];
   expect(lettered.map(givenName)).toEqual(['An A', 'Sen B', 'A', 'Ý']);
   expect(phone('+819012345678')).toBe('+819012345678');

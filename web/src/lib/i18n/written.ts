@@ -27,9 +27,11 @@ export const bareName = (name: string) => name.replace(/ \((\S+ )?\d+\)$/, '');
 
 /** Vietnamese call a person by the last word, with a namesake's letter or number: `Sen`, `An B` */
 export function givenName(name: string): string {
-  const bare = bareName(name);
-  const words = bare.trim().split(/\s+/);
-  return words.slice(LETTERED.test(bare) ? -2 : -1).join(' ') + name.slice(bare.length);
+  // Brackets hold a remark, and a title follows a comma or a dash.
+  const bare = name.replace(/\(.*?\)|(,| [-–] ).*/g, '').trim() || name;
+  const namesakeNumber = / \((số )?\d+\)/.exec(name)?.[0] ?? '';
+  const words = bare.split(/\s+/);
+  return words.slice(LETTERED.test(bare) ? -2 : -1).join(' ') + namesakeNumber;
 }
 
 /** Family and given name: `Lò Văn Chung` → `LC` */
