@@ -113,7 +113,6 @@ async def discussion_mistakes(chair: Screen, sen: Screen, members: list[Headless
 
     await other_act(chair, "Nghỉ giải lao")  # 7: a recess
     await chair.page.get_by_role("button", name="10 phút").click()
-    await chair.sees("Chờ ghi")
     await chair.press_control("Tiếng")
     await chair.sees("đang bật vẫn được ghi")
     async with three_presses(chair):

@@ -23,11 +23,11 @@ test('minutes have headings and tables from wording 4 on', () => {
 });
 
 test.each([
-  [['sound', 'picture'], false, 'Đang ghi âm, ghi hình', undefined],
+  [['sound', 'picture'], false, 'Đang ghi', undefined],
   [['sound', 'picture'], true, 'Chưa rõ', undefined],
-  [['sound'], false, 'Ghi âm', 'picture'],
-  [['picture'], false, 'Ghi hình', 'sound'],
-  [['hall'], false, 'Chờ ghi', 'both'],
+  [['sound'], false, 'Đang ghi', 'picture'],
+  [['picture'], false, 'Đang ghi', 'sound'],
+  [['hall'], false, 'Đang ghi', 'both'],
 ] as const)('confirmed %j, server lost %s: %s', async (media, lost, badge, missing) => {
   const recorder = { ...baseView().recorder, media: [...media] };
   const chip = mount(RecordingChip, { target: document.body, props: { recorder, lost } });
@@ -40,6 +40,16 @@ test.each([
     missing,
     undefined,
   ]);
+});
+
+test.each([
+  ['stopped', 'Chưa ghi'],
+  ['waiting', 'Chờ ghi'],
+] as const)('a recorder that is %s is not shown as recording', async (state, badge) => {
+  const recorder = { ...baseView().recorder, state };
+  const chip = mount(RecordingChip, { target: document.body, props: { recorder } });
+  expect(document.body.textContent.trim()).toBe(badge);
+  await unmount(chip);
 });
 
 test('both ways out stand beside a blocked approval', () => {

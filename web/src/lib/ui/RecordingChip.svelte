@@ -7,28 +7,22 @@
   import type { SessionView } from '$lib/api/types';
 
   interface Props {
-    recorder: Pick<SessionView['recorder'], 'state' | 'media'>;
+    recorder: Pick<SessionView['recorder'], 'state'>;
     /** The server is unreachable, so nothing is confirmed. */
     lost?: boolean;
-    /** On the stage strip: no chip around it, short words. */
+    /** On the stage strip: no chip around it. */
     plain?: boolean;
   }
   let { recorder, lost = false, plain = false }: Props = $props();
   const t = texts(ui);
-  const sound = $derived(recorder.media.includes('sound'));
-  const picture = $derived(recorder.media.includes('picture'));
 </script>
 
 {#if inRehearsal()}
   <span class="chip not"><CircleOff size={18} />{t('rehearsal')}</span>
-{:else if !lost && recorder.state === 'recording' && (sound || picture)}
-  <span class={['chip', { plain }]} role="status">
-    <i></i>{t(
-      !picture ? 'onlySound' : !sound ? 'onlyPicture' : plain ? 'recordingShort' : 'recording',
-    )}
-  </span>
+{:else if !lost && recorder.state === 'recording'}
+  <span class={['chip', { plain }]} role="status"><i></i>{t('recording')}</span>
 {:else}
-  {@const ready = recorder.state === 'waiting' || recorder.state === 'recording'}
+  {@const ready = recorder.state === 'waiting'}
   <span class={['chip', 'not', { plain }]} role="status">
     <CircleOff size={18} />{t(lost ? 'recordingUnknown' : ready ? 'recordingSoon' : 'recordingNot')}
   </span>
