@@ -149,7 +149,7 @@ async def test_layout_controls_keep_their_places(page: Page) -> None:
     async def places() -> list[object]:
         await settled(page)
         row = page.get_by_role("group", name="Điều khiển")
-        names = ("Nội dung", "Mọi người", "Xem dạng lưới")
+        names = ("Nội dung", "Mọi người")
         return [await row.get_by_role("button", name=name).bounding_box() for name in names]
 
     await page.set_viewport_size({"width": 1366, "height": 768})
@@ -165,7 +165,7 @@ async def test_one_layout_is_selected_at_a_time(page: Page) -> None:
     await page.set_viewport_size({"width": 1366, "height": 768})
     await Session(page).enter("dang-vien-sau-ket-qua")
     layouts = page.get_by_role("group", name="Điều khiển").locator(".switch")
-    for name in ("Xem dạng lưới", "Mọi người", "Xem dạng lưới", "Nội dung", "Mọi người"):
+    for name in ("Mọi người", "Nội dung", "Mọi người"):
         await layouts.get_by_role("button", name=name).click()
         await expect(layouts.get_by_role("button", pressed=True)).to_have_text([name])
 

@@ -103,19 +103,20 @@ async def test_keyboard_shortcuts_work_except_while_typing(page: Page) -> None:
     await page.set_viewport_size(DESKTOP)
     await page.goto("/phien/dang-vien-thao-luan-tiep/phong")
     await settled(page)
-    gallery = page.get_by_role("region", name="Mọi người trong buổi họp")
-    for keys in ("g", "Control+Alt+g", "Shift+Alt+g"):
+    result = page.get_by_role("heading", name="Đã thông qua")
+    for keys in ("n", "Control+Alt+n", "Shift+Alt+n"):
         await page.keyboard.press(keys)
-        await expect(gallery).to_have_count(0)
-    await page.keyboard.press("Alt+g")
-    await gallery.get_by_role("button", name="Giữ to hình Lò Văn Chung").click()
-    await expect(page.locator(".speaker")).to_contain_text("Lò Văn Chung")
+        await expect(result).to_be_hidden()
+    await page.keyboard.press("Alt+n")
+    await expect(result).to_be_visible()
+    await page.get_by_role("button", name="Giữ to hình Lường Thị Sen").click()
+    await expect(page.locator(".speaker")).to_contain_text("Lường Thị Sen")
 
     await page.get_by_role("button", name="Nhắn tin").click()
-    await page.get_by_role("textbox").press("Alt+g")
+    await page.get_by_role("textbox").press("Alt+n")
     await page.keyboard.press("Escape")
     await expect(page.get_by_role("dialog")).to_have_count(0)
-    await expect(gallery).to_have_count(0)
+    await expect(result).to_be_hidden()
 
     await page.keyboard.press("Alt+k")
     await expect(page.get_by_role("dialog", name="Phím tắt")).to_contain_text("Alt + A Tiếng")

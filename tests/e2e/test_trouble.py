@@ -197,10 +197,7 @@ async def vouched_for(meeting: Meeting) -> None:
     chair, secretary = meeting[CHAIR], meeting[SECRETARY]
 
     async def vouch(leader: Screen) -> None:
-        row = leader.page.get_by_role("main").get_by_role("listitem").filter(has_text=HOAN).first
-        # Her device is connected: one press must not record that she sits in the meeting room.
-        await expect(row.get_by_role("button", name="Có mặt tại phòng")).to_be_hidden()
-        await row.get_by_role("button", name=VOUCH).click()
+        await act_on(leader, HOAN, VOUCH)
         await leader.page.get_by_role("dialog").get_by_role("button", name="Xác nhận").click()
 
     await vouch(chair)

@@ -197,7 +197,7 @@ async def items_until_the_first_vote(meeting: Meeting) -> None:
     await meeting.sen.press("Bật tiếng để nói")
     microphone = meeting.sen.page.get_by_role("button", name=re.compile("^Tiếng"))
     await expect(microphone).to_have_attribute("aria-pressed", "true")
-    await chair.press("Kết thúc lượt")
+    await chair.page.locator("[data-control=end-turn]").click()
     await expect(microphone).to_have_attribute("aria-pressed", "false")
     while not (stage.view["motion"] and stage.view["motion"]["state"] == "proposed"):
         await chair.press_step()

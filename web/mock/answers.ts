@@ -29,6 +29,7 @@ import {
   inRecess,
   leaderlessView,
   minutesView,
+  onlineRollCallView,
   rollCallView,
   votingView,
   waitingView,
@@ -114,6 +115,7 @@ const rejected = (view: SessionView): SessionView => {
 const scenes: Record<string, () => SessionView> = {
   'cho-khai-mac': waitingView,
   'diem-danh': rollCallView,
+  'diem-danh-truc-tuyen': onlineRollCallView,
   'thao-luan': baseView,
   'dang-bieu-quyet': votingView,
   'bieu-quyet-truc-tuyen': onlineVoteView,

@@ -1,5 +1,5 @@
 /** Fictional session at its other stages, for looking at the screens without a server. Development and tests only. */
-import type { BallotShown, Motion, SessionView } from '../src/lib/api/types.ts';
+import type { BallotShown, Motion, Person, SessionView } from '../src/lib/api/types.ts';
 import { at } from './clock.ts';
 import { items } from './people.ts';
 import { baseView } from './session.ts';
@@ -146,6 +146,28 @@ export function rollCallView(): SessionView {
     },
     may: ['mark-in-room', 'mark-absent', 'vouch', 'check-in', 'mute', 'note', 'abandon', 'adjourn'],
     head: { ...view.head, seq: 24 },
+  };
+}
+
+/** Nobody sits in a meeting room, and two who have joined have not checked in. */
+export function onlineRollCallView(): SessionView {
+  const view = rollCallView();
+  const people = view.people.map((person, index): Person => {
+    const present = index < 12;
+    return {
+      ...person,
+      place: 'remote',
+      connected: index < 14,
+      attendance: present ? 'present' : 'expected',
+      checked_in: present,
+    };
+  });
+  return {
+    ...view,
+    mode: 'online',
+    people,
+    quorum: { ...view.quorum, present: 12, needed_now: 11, half_met: true },
+    may: [...view.may, 'name-secretary', 'mute-all'],
   };
 }
 

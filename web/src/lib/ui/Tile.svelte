@@ -41,6 +41,8 @@
     corner?: Snippet;
     /** At the end of the plate: a raised hand, a time. */
     end?: Snippet;
+    /** A button of its own, above the end of the plate. */
+    button?: Snippet;
     /** What pressing the picture does, in words. */
     act?: string;
     pressed?: boolean;
@@ -63,6 +65,7 @@
     empty = false,
     corner,
     end,
+    button,
     act = '',
     pressed = false,
     onpress,
@@ -115,6 +118,7 @@
   {#if onpress}
     <button aria-label={act} aria-pressed={pressed} onclick={onpress}></button>
   {/if}
+  {#if button}<div class="own-button">{@render button()}</div>{/if}
 </figure>
 
 <style>
@@ -296,6 +300,11 @@
     border: 0;
     border-radius: inherit;
     background: none;
+  }
+  .own-button {
+    position: absolute;
+    right: 10px;
+    bottom: max(46px, 2.75rem);
   }
   button:hover {
     box-shadow: inset 0 0 0 3px var(--on-stage-2);

@@ -28,6 +28,7 @@ export const chairPeople = {
   'person.lost': 'Disconnected {time}',
   'person.no_vote': 'Non-voting',
   'person.waiting': 'In the waiting room',
+  'person.joined': 'Joined, not checked in',
   'person.not_seen': 'Not joined yet',
   'person.excused': 'Not joined, gave notice of absence: {reason}',
   'person.absent_reason': 'Absent, excused: {reason}',
@@ -62,6 +63,10 @@ export const chairPeople = {
   'roll.vouch': 'Confirm seen and heard',
   'roll.vouch.help':
     'Use this when they have no sign-in code. The chair and the session secretary both press; the minutes say so.',
+  'roll.present': 'present',
+  'roll.joined': 'joined',
+  'roll.needed': '{n} needed',
+  'roll.quorum': 'Quorum: {n} needed',
   'roll.title': 'Roll call',
   'roll.help':
     'Online members press “I am present” themselves. Those in the room scan the code, or the session secretary enters them here.',

@@ -30,6 +30,7 @@ export const chairPeople = {
   'person.lost': 'Mất kết nối {time}',
   'person.no_vote': 'Không biểu quyết',
   'person.waiting': 'Đã vào phòng chờ',
+  'person.joined': 'Đã vào, chưa điểm danh',
   'person.not_seen': 'Chưa vào',
   'person.excused': 'Chưa vào, đã báo vắng: {reason}',
   'person.absent_reason': 'Vắng có lý do: {reason}',
@@ -64,6 +65,10 @@ export const chairPeople = {
   'roll.vouch': 'Xác nhận đã thấy mặt, nghe tiếng',
   'roll.vouch.help':
     'Dùng khi đồng chí ấy không có mã đăng nhập. Chủ trì và thư ký cùng bấm; biên bản ghi rõ.',
+  'roll.present': 'có mặt',
+  'roll.joined': 'đã vào',
+  'roll.needed': 'Cần {n}',
+  'roll.quorum': 'Đủ tỷ lệ: cần {n}',
   'roll.title': 'Điểm danh',
   'roll.help':
     'Đồng chí dự trực tuyến tự bấm “Có mặt”. Tại phòng thì quét mã hoặc thư ký ghi ở đây.',

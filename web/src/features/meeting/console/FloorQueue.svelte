@@ -53,9 +53,15 @@
           </span>
         </div>
         {#if controller.may('end-floor')}
-          <Button small kind="quiet" onclick={() => controller.do('end-floor')}
-            >{t('floor.end')}</Button
-          >
+          {#key floor.person}
+            <Button
+              small
+              kind="quiet"
+              onclick={() => controller.do('end-floor', { person: floor.person })}
+            >
+              {t('floor.end')}
+            </Button>
+          {/key}
         {/if}
       </div>
     {/if}

@@ -18,6 +18,8 @@
   import { Notebook } from '../secretary/notebook.svelte';
   import Writing from '../secretary/Writing.svelte';
   import Content from '../stage/Content.svelte';
+  import type { Control } from '../stage/controls';
+  import { fullScreenControl } from '../stage/full-screen.svelte';
   import { preloadScreens } from '../stage/preload.svelte';
   import Stage from '../stage/Stage.svelte';
   import ReadAlong from '$features/recordings/transcription/ReadAlong.svelte';
@@ -26,15 +28,18 @@
   import ConsoleHeader from './ConsoleHeader.svelte';
   import type { ConsoleController } from '$features/session/console/controller.svelte';
   import EndedBar from './EndedBar.svelte';
+  import FaceDialog from './FaceDialog.svelte';
   import MoreActs from './MoreActs.svelte';
   import PanelRail from './PanelRail.svelte';
   import { panelControls, queueControl } from './panel-controls';
   import PhoneControls from './PhoneControls.svelte';
   import PhoneHeader from './PhoneHeader.svelte';
+  import RollTile from './RollTile.svelte';
   import RoomSystemNotices from './RoomSystemNotices.svelte';
   import SidePanel from './SidePanel.svelte';
   import StepBar from './StepBar.svelte';
   import Unheard from './Unheard.svelte';
+  import Unrecorded from './Unrecorded.svelte';
   import Warnings from './Warnings.svelte';
   import Work from './Work.svelte';
   import { workOf } from './work';
@@ -79,6 +84,16 @@
   let more = $state(false);
 
   let stage = $state<Stage>();
+  const shared = $derived(!!media?.seats.some((seat) => seat.screen));
+  /** The minutes are a panel beside the stage, except where they are the page's main work. */
+  const minutesInPanel = $derived(hasMedia && (compact ? shared : !secretary));
+  const writesOnStage = $derived(writing && !minutesInPanel);
+  const panel = $derived(controller.panel ?? (writing && minutesInPanel ? 'minutes' : null));
+  const minutesInSight = $derived.by(() => {
+    if (minutesInPanel) return panel === 'minutes';
+    return writing && !(compact && panel) && (stage?.showsContent() ?? true);
+  });
+  const callsRoll = $derived(view.stage === 'open' || view.stage === 'roll_call');
   const hand = $derived(compact ? queueControl(controller) : undefined);
   const panels = $derived([
     {
@@ -86,7 +101,7 @@
       label: t('rail.minutes'),
       state: notebook.unsaved ? t('rail.unsaved', { n: notebook.unsaved }) : undefined,
       icon: NotebookPen,
-      pressed: writing,
+      pressed: minutesInSight,
       press: write,
     },
     ...panelControls(controller),
@@ -105,25 +120,39 @@
   });
 
   function write() {
-    writing = !writing || (compact && !!controller.panel);
+    writing = !minutesInSight;
     controller.panel = null;
+    if (writesOnStage) stage?.showContent();
+  }
+
+  function closePanel() {
+    if (minutesInPanel) writing = false;
+    controller.panel = null;
+  }
+
+  function openActions(id: string, pin: Pick<Control, 'label' | 'press'>) {
+    const shares = !!media?.seats.some((seat) => seat.person === id && seat.shares);
+    controller.form = { Form: FaceDialog, given: { id, shares, pin } };
   }
 </script>
 
 <svelte:window bind:innerWidth={width} bind:innerHeight={height} />
 
 {#snippet own()}
-  {#if writing}<Writing {controller} {live} {notebook} />
+  {#if writesOnStage}<Writing {controller} {live} {notebook} />
   {:else if work}<Work {controller} {live} {work} />{/if}
 {/snippet}
 
-<div class={['console', { compact, landscape, writes: writing }]}>
+{#snippet rollTile()}<RollTile {controller} />{/snippet}
+
+<div class={['console', { compact, landscape, shared, writes: writing }]}>
   {#if compact}<PhoneHeader {controller} {media} side={stage?.otherSide()} />
   {:else}<ConsoleHeader {controller} onleave={ended ? undefined : onleave} />{/if}
   <main>
     <div class="notices">
       <Warnings {controller} {live} {media} />
       {#if recorded && view.contributions?.length}<Unheard {controller} />{/if}
+      {#if media}<Unrecorded {view} {media} />{/if}
       {#if media}<OwnSpeech {live} {media} />{/if}
       <KeyChange {live} />
       {@render children()}
@@ -137,28 +166,40 @@
       <nav aria-label={t('rails')}>
         <div class="rail left"><AgendaRail {controller} onmore={() => (more = true)} /></div>
         <div class="rail right">
-          <PanelRail {controller} {writing} unsaved={notebook.unsaved} onwrite={write} />
+          <PanelRail
+            {controller}
+            writing={minutesInSight}
+            unsaved={notebook.unsaved}
+            onwrite={write}
+          />
         </div>
       </nav>{/if}
     <div class="body">
-      <div class={['middle', { covered: controller.panel }]}>
+      <div class={['middle', { covered: panel }]}>
         {#if hasMedia}<Stage
             {live}
             {media}
-            content={writing || work ? own : undefined}
-            subject={writing ? 'writing' : (work ?? '')}
+            content={writesOnStage || work ? own : undefined}
+            subject={writesOnStage ? 'writing' : (work ?? '')}
+            facesFirst={!writesOnStage && work === 'roll'}
+            staysInSight={writesOnStage}
+            lastTile={callsRoll ? rollTile : undefined}
             {compact}
             {hand}
             detached={compact}
             bind:this={stage}
             onmuteall={() => controller.do('mute-all')}
+            onendturn={(person) => controller.do('end-floor', { person })}
+            onperson={openActions}
           />{:else}<div class="plain">
             {#if writing || work}{@render own()}{:else}<Content {live} />{/if}
           </div>{/if}
         {#if !ended && !['draft', 'convened'].includes(view.stage)}<ReadAlong {live} />{/if}
       </div>
-      {#if controller.panel}
-        {#key controller.panel}<SidePanel {controller} {live} name={controller.panel} />{/key}
+      {#if panel}
+        {#key panel}
+          <SidePanel {controller} {live} {notebook} name={panel} onclose={closePanel} />
+        {/key}
       {/if}
     </div>
   </main>
@@ -172,7 +213,7 @@
     {bar}
     {compact}
     panels={compact ? panels.filter((panel) => !controls.includes(panel)) : []}
-    device={controls.slice(3)}
+    device={compact || hasMedia ? controls.slice(3) : [fullScreenControl()].filter((one) => !!one)}
     onleave={!compact ? undefined : ended ? () => go('/') : onleave}
     onclose={() => (more = false)}
   />{/if}
@@ -290,8 +331,18 @@
   }
   .compact .next :global(.acts:not(:has(.button))),
   .compact.writes .next > :global(.bar:not(:has(.button))),
-  .compact .covered {
+  .compact:not(.shared) .covered {
     display: none;
+  }
+  /* A phone keeps a shared screen above the open panel. */
+  .compact.shared .body {
+    flex-direction: column;
+  }
+  .compact.shared .covered {
+    flex: 0 0 40%;
+  }
+  .compact.shared .covered + :global(.panel) {
+    flex: 1;
   }
   .landscape {
     display: grid;

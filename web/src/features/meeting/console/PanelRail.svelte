@@ -4,14 +4,11 @@
   import ClipboardList from '@lucide/svelte/icons/clipboard-list';
   import Files from '@lucide/svelte/icons/files';
   import Hand from '@lucide/svelte/icons/hand';
-  import Maximize from '@lucide/svelte/icons/maximize';
   import MessageSquare from '@lucide/svelte/icons/message-square';
-  import Minimize from '@lucide/svelte/icons/minimize';
   import NotebookPen from '@lucide/svelte/icons/notebook-pen';
   import WifiOff from '@lucide/svelte/icons/wifi-off';
   import type { LucideIcon } from '@lucide/svelte';
   import { t } from '$texts/vi/chair';
-  import { fullScreen } from '../stage/full-screen.svelte';
   import type { ConsoleController, PanelName } from '$features/session/console/controller.svelte';
   import { unreadMessages } from '$features/session/chat-unread';
   import { shortfall } from './quorum';
@@ -71,14 +68,6 @@
 />
 {#if controller.may('give-task')}{@render opens('tasks', ClipboardList, unreviewed)}{/if}
 {#if view.chat_allowed}{@render opens('chat', MessageSquare, unreadMessages(view))}{/if}
-<span class="gap"></span>
-{#if fullScreen.offered}
-  <RailButton
-    label={t(fullScreen.on ? 'rail.window' : 'rail.full')}
-    icon={fullScreen.on ? Minimize : Maximize}
-    onclick={fullScreen.toggle}
-  />
-{/if}
 
 <style>
   strong {
@@ -99,8 +88,5 @@
   }
   hr {
     flex: none;
-  }
-  .gap {
-    flex: 1;
   }
 </style>

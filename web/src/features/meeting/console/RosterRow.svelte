@@ -32,8 +32,17 @@
     roll?: boolean;
     /** To be called at this number. */
     phone?: string;
+    /** A dialog names the person: the row has only their state and all their actions. */
+    alone?: boolean;
   }
-  let { controller, person, motion = null, roll = false, phone = '' }: Props = $props();
+  let {
+    controller,
+    person,
+    motion = null,
+    roll = false,
+    phone = '',
+    alone = false,
+  }: Props = $props();
   let open = $state(false);
   const id = $props.id();
 
@@ -71,7 +80,8 @@
       case 'removed':
         return t('person.removed');
       case 'expected':
-        if (person.connected) return t('person.waiting');
+        if (person.connected)
+          return t(controller.view.opened_at ? 'person.joined' : 'person.waiting');
         return person.reason
           ? t('person.excused', { reason: person.reason })
           : t('person.not_seen');
@@ -131,9 +141,15 @@
   }
   const acts = $derived.by((): Choice[] => {
     const found: Choice[] = [];
-    const offer = (command: string, label: string, body: Record<string, unknown> = {}) => {
+    const offer = (
+      command: string,
+      label: string,
+      body: Record<string, unknown> = {},
+      plain = true,
+    ) => {
       if (controller.may(command)) {
-        found.push({ label, press: () => controller.do(command, { person: person.id, ...body }) });
+        const press = () => controller.do(command, { person: person.id, ...body });
+        found.push({ label, press, plain });
       }
     };
     /** Of somebody whose device is connected it is asked again: they may well be far away. */
@@ -182,7 +198,7 @@
     }
     const here = person.attendance === 'present' || (person.connected && uncounted);
     if (!self && here && person.id !== controller.view.secretary) {
-      offer('name-secretary', t('act.name_secretary'));
+      offer('name-secretary', t('act.name_secretary'), {}, false);
     }
     if (!away && person.place === 'in_room' && person.id !== controller.view.chair) {
       offer('mark-absent', t('roll.gone'), { with_reason: false, reason: '' });
@@ -216,14 +232,18 @@
     }
   }
   const first = $derived(
-    (roll || person.attendance === 'removed') && acts[0]?.plain !== false ? acts[0] : undefined,
+    !alone && (roll || person.attendance === 'removed') && acts[0]?.plain !== false
+      ? acts[0]
+      : undefined,
   );
   const more = $derived(acts.filter((act) => act !== first));
 </script>
 
-<li>
+<li class={{ alone }}>
   <div class="row">
-    {#if more.length}
+    {#if alone}
+      <div class="who"><span class="detail">{detail}</span></div>
+    {:else if more.length}
       <button class="who" aria-expanded={open} aria-controls={id} onclick={() => (open = !open)}>
         <span class="name">{person.name}&nbsp;<ChevronDown size={18} /></span>
         {#if detail}<span class="detail">{detail}</span>{/if}
@@ -261,8 +281,8 @@
       {/if}
     </div>
   </div>
-  <div {id} class="more" hidden={!open || !more.length}>
-    {#if open}
+  <div {id} class="more" hidden={!(open || alone) || !more.length}>
+    {#if open || alone}
       <div class="acts" role="group" aria-label={t('person.actions', { name: person.name })}>
         {#each more as act (act.label)}
           <Button small kind="quiet" onclick={act.press}>{act.label}</Button>
@@ -271,7 +291,7 @@
       {#if more.some((act) => act.label === t('roll.vouch'))}
         <p class="help">{t('roll.vouch.help')}</p>
       {/if}
-      {#if person.key_id}
+      {#if person.key_id && !alone}
         <p class="help">{t('person.fingerprint', { key: inGroups(person.key_id) })}</p>
       {/if}
     {/if}
@@ -282,6 +302,13 @@
   li {
     border-bottom: 1px solid var(--line);
     background: var(--surface);
+  }
+  .alone {
+    border: 0;
+  }
+  .alone > div {
+    min-height: 0;
+    padding-inline: 0;
   }
   .row {
     display: flex;

@@ -5,6 +5,8 @@
   import { t } from '$texts/vi/chair';
   import InConsole from '../followup/InConsole.svelte';
   import PapersPanel from '$features/documents/papers/PapersPanel.svelte';
+  import type { Notebook } from '../secretary/notebook.svelte';
+  import Writing from '../secretary/Writing.svelte';
   import AgendaColumn from './AgendaColumn.svelte';
   import Chat from './Chat.svelte';
   import type { ConsoleController, PanelName } from '$features/session/console/controller.svelte';
@@ -15,10 +17,12 @@
   interface Props {
     controller: ConsoleController;
     live: LiveSession;
-    name: PanelName;
+    name: PanelName | 'minutes';
+    notebook: Notebook;
+    onclose: () => void;
   }
-  let { controller, live, name }: Props = $props();
-  const close = () => (controller.panel = null);
+  let { controller, live, name, notebook, onclose: close }: Props = $props();
+  const title = $derived(name === 'minutes' ? t('rail.minutes') : t(`panel.${name}`));
 
   /** The focus comes here, and goes back to the button that opened the panel. */
   function focused(panel: HTMLElement) {
@@ -42,17 +46,17 @@
   }}
 >
   <header>
-    <h2>{t(`panel.${name}`)}</h2>
+    <h2>{title}</h2>
     <button aria-label={t('panel.close')} onclick={close}><X size={24} /></button>
   </header>
-  <Scroll label={t(`panel.${name}`)}>
-    {#if name === 'agenda'}<AgendaColumn {controller} />
-    {:else if name === 'people'}<PeopleColumn {controller} />
-    {:else if name === 'queue'}<FloorQueue {controller} />
-    {:else if name === 'papers'}<PapersPanel {live} onshown={close} />
-    {:else if name === 'tasks'}<InConsole {controller} steps />
-    {:else}<Chat {controller} />{/if}
-  </Scroll>
+  {#if name === 'minutes'}<Writing {controller} {live} {notebook} />{:else}<Scroll label={title}>
+      {#if name === 'agenda'}<AgendaColumn {controller} />
+      {:else if name === 'people'}<PeopleColumn {controller} />
+      {:else if name === 'queue'}<FloorQueue {controller} />
+      {:else if name === 'papers'}<PapersPanel {live} onshown={close} />
+      {:else if name === 'tasks'}<InConsole {controller} steps />
+      {:else}<Chat {controller} />{/if}
+    </Scroll>{/if}
 </div>
 
 <style>
@@ -60,6 +64,7 @@
     flex: none;
     display: flex;
     flex-direction: column;
+    min-height: 0;
     width: var(--panel-width, 23rem);
     border-inline: 1px solid var(--line);
     background: var(--surface);

@@ -14,7 +14,6 @@
   import { stageNotice } from '../room/media-notice';
   import { fromMedia } from '../room/notice';
   import { shortfall } from './quorum';
-  import { unrecorded } from './unrecorded';
 
   interface Props {
     controller: ConsoleController;
@@ -82,20 +81,11 @@
     );
   }
 
-  function aboutShare(): MaybeNotice {
-    const person = media?.seats.find((seat) => seat.shares && !seat.own)?.person;
-    if (!person || !controller.may('mute')) return null;
-    const press = () => controller.do('mute', { person, source: 'screen' });
-    const title = t('share.by', { name: controller.name(person) });
-    return { priority: 'info', title, actions: [{ label: t('share.stop'), press }] };
-  }
-
   function aboutHall(): MaybeNotice {
     if (!view.recorder.hall_cut_off || ended || view.stage === 'recess') return null;
     return notice('session', t('unrecorded.hall'), t('unrecorded.hall.more'));
   }
 
-  const missing = $derived(unrecorded(view));
   const device = $derived(media && stageNotice(media, view.media_down));
   const secret = $derived(
     isSecret(view) && !ended && notice('weak', course('secret.title'), course('secret.help')),
@@ -104,13 +94,11 @@
 
 <NoticeSlot
   notices={[
-    aboutShare(),
     aboutChair(),
     aboutServer(),
     aboutQuorum(),
     aboutHall(),
     device && fromMedia(device, view.media_down),
-    missing && notice('weak', t(`unrecorded.${missing}`), t('unrecorded.more')),
     secret,
   ]}
 />

@@ -8,11 +8,13 @@
   import { guestHosting } from '$texts/vi/guest-hosting';
   import GuestRow from './GuestRow.svelte';
 
-  let { controller }: { controller: ConsoleController } = $props();
+  /** With `only`, the panel has that one guest and no invitations. */
+  let { controller, only }: { controller: ConsoleController; only?: string } = $props();
   const t = texts(guestHosting);
   const SOURCES = ['microphone', 'camera', 'screen'] as const;
   const view = $derived(controller.view);
   const leads = self.me?.roles.some(({ role }) => role === 'secretary' || role === 'deputy');
+  const guests = $derived(view.guests?.filter(({ id }) => !only || id === only) ?? []);
   let inviting = $state(false);
 </script>
 
@@ -23,8 +25,8 @@
 {/snippet}
 
 <div>
-  {#if view.guests?.length}<h3>{t('title')}</h3>{/if}
-  {#each view.guests ?? [] as { id, name, committee, admitted, in_room, bar } (id)}
+  {#if guests.length && !only}<h3>{t('title')}</h3>{/if}
+  {#each guests as { id, name, committee, admitted, in_room, bar } (id)}
     {@const person = controller.person(id)}
     {@const inside = in_room || !person || person.connected ? 'attending' : 'unconnected'}
     <GuestRow {name} details="{committee}. {t(admitted ? inside : 'outside')} {bar}">
@@ -49,7 +51,7 @@
       of={() => import('./Invitations.svelte')}
       given={{ session: view.id, startsAt: view.starts_at }}
     />
-  {:else if leads && view.kind !== 'rehearsal' && !view.closed_at}
+  {:else if leads && !only && view.kind !== 'rehearsal' && !view.closed_at}
     <Button small kind="quiet" onclick={() => (inviting = true)}>{t('invitations')}</Button>
   {/if}
 </div>

@@ -23,37 +23,23 @@
   }
   let { controls, sides, width, compact = false, covered = false }: Props = $props();
   const t = texts(roomStage);
-  const SWITCH_REM = 18;
+  const SWITCH_REM = 16;
   let open = $state(false);
 
   const narrow = $derived(width < 40);
   const stacked = $derived(compact || width < 54);
-  const grid = $derived(controls.find(({ id }) => id === 'gallery'));
-  /** Beside the grid's own button, the faces mean the speaker's view: one layout is selected. */
-  const withoutGrid = (faces: Control): Control => ({
-    ...faces,
-    pressed: faces.pressed && !grid?.pressed,
-    press() {
-      faces.press();
-      if (grid?.pressed) grid.press();
-    },
-  });
-  /** The layout controls end the row at every step. */
-  const layouts = $derived(
-    sides.length && grid && !narrow
-      ? [...sides.map((one) => (one.id === 'faces' ? withoutGrid(one) : one)), grid]
-      : [],
-  );
+  /** The view switch ends the row at every step. */
+  const layouts = $derived(narrow ? [] : sides);
   const free = $derived(width - (layouts.length ? SWITCH_REM : 0));
   /** Beside the menu's own button. Labels in the row of a laptop are longer than on a phone. */
   const places = $derived(
-    Math.floor(stacked ? (free - 3.5) / (narrow ? 4.4 : 5.5) : (free - 7.5) / 10.4),
+    Math.floor(stacked ? (free - 3.5) / (narrow ? 4.4 : 5.5) : (free - 6) / 10),
   );
   /** A narrow row has only the side that is not shown, as its last control. */
   const other = $derived(narrow ? sides.find((one) => !one.pressed) : undefined);
   const { row, menu } = $derived(arrange(controls, compact ? 3 : places - (other ? 1 : 0)));
   const leave = $derived(menu.find(({ id }) => id === 'leave'));
-  const listed = $derived(menu.filter((one) => one !== leave && !layouts.includes(one)));
+  const listed = $derived(menu.filter((one) => one !== leave));
   const close = () => (open = false);
 </script>
 
@@ -74,7 +60,7 @@
   {/if}
   {#if layouts.length}
     <div class="switch">
-      {#each layouts as control (control.id)}<ControlButton {control} stacked />{/each}
+      {#each layouts as control (control.id)}<ControlButton {control} {stacked} />{/each}
     </div>
   {/if}
 </div>

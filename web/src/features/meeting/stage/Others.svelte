@@ -8,7 +8,7 @@
 </script>
 
 <button class="others" onclick={onpress}>
-  {t('others', { count })}<span class="sr">: {t('gallery')}</span>
+  {t('others', { count })}<span class="sr">: {t('everybodyTitle')}</span>
 </button>
 
 <style>

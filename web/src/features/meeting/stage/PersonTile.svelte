@@ -1,5 +1,6 @@
 <!-- A person's tile on the stage: video, name and status. -->
 <script lang="ts">
+  import Check from '@lucide/svelte/icons/check';
   import Hand from '@lucide/svelte/icons/hand';
   import MicOff from '@lucide/svelte/icons/mic-off';
   import Phone from '@lucide/svelte/icons/phone';
@@ -9,7 +10,9 @@
   import { texts } from '$lib/i18n';
   import { givenName } from '$lib/i18n/written';
   import { roomStage } from '$texts/vi/room-stage';
-  import { floorHolder, hallCount, speaks, standing, type Spot } from './layout';
+  import EndTurn from './EndTurn.svelte';
+  import { floorHolder, hallCount, isGuestSpot, speaks, standing, type Spot } from './layout';
+  import type { TileActions } from './tile-actions';
 
   interface Props {
     view: SessionView;
@@ -20,13 +23,13 @@
     /** How long the speaker has had the floor. */
     time?: string;
     pressed?: boolean;
-    onpress?: () => void;
+    actions?: TileActions;
   }
-  let { view, spot, as = 'small', corner, time = '', pressed = false, onpress }: Props = $props();
+  let { view, spot, as = 'small', corner, time = '', pressed = false, actions }: Props = $props();
   const t = texts(roomStage);
 
   const large = $derived(as === 'large');
-  const holder = $derived(floorHolder(view, spot));
+  const holder = $derived(spot.screen ? undefined : floorHolder(view, spot));
   const name = $derived(spot.room ? t('roomPlate') : (spot.person?.name ?? spot.seat?.name ?? ''));
   const role = $derived(
     spot.person?.id === view.chair
@@ -45,18 +48,38 @@
     const count = hallCount(view);
     if (spot.room) return count && as !== 'tiny' ? t('roomCount', { count }) : name;
     if (large) return [name, role].filter(Boolean).join(', ');
-    return spot.own ? t('me') : as === 'full' ? name : givenName(name);
+    if (spot.screen) return `${t('sharing')} ${givenName(name)}`;
+    if (spot.own) return t('me');
+    const shownName = as === 'full' ? name : givenName(name);
+    return isGuestSpot(view, spot) ? t('guestPlate', { name: shownName }) : shownName;
   });
   const call = $derived(view.telephones?.calls.find(({ person }) => person === spot.key));
   const place = $derived(view.queue.indexOf(spot.key) + 1);
   const now = $derived(large ? '' : standing(view, spot));
+  const onRoll = $derived(now === 'checkedIn' || now === 'notCheckedIn');
+  const act = $derived.by(() => {
+    if (actions?.opensActions && spot.person) return t('actionsFor', { name });
+    return t(pressed ? 'letGo' : 'keep', { name });
+  });
 </script>
+
+{#snippet rollMark()}
+  {#if now === 'checkedIn'}
+    <span class="tick"><Check size={18} /><span class="sr">{t('checkedIn')}</span></span>
+  {:else}
+    <span class="not-yet">{t('notCheckedIn')}</span>
+  {/if}
+{/snippet}
+
+{#snippet endTurn()}
+  {#if holder && actions?.endTurn}<EndTurn person={holder.id} onend={actions.endTurn} />{/if}
+{/snippet}
 
 <Tile
   {name}
   plate={large ? why : called}
   plateBold={large ? (spot.room && holder ? holder.name : called) : ''}
-  note={call?.stage === 'held' ? t('held') : now && t(now)}
+  note={call?.stage === 'held' ? t('held') : now && !onRoll ? t(now) : ''}
   marked={now === 'notVoted'}
   picture={spot.screen ? spot.seat?.screen : spot.seat?.camera}
   paused={spot.seat?.paused}
@@ -64,20 +87,41 @@
   own={spot.own && !spot.screen}
   room={spot.room}
   speaker={large}
-  speaking={speaks(view, spot)}
+  speaking={!spot.screen && speaks(view, spot)}
   empty={spot.person?.attendance === 'dropped'}
-  {corner}
+  corner={onRoll ? rollMark : corner}
+  button={large ? endTurn : undefined}
   {pressed}
-  act={t(pressed ? 'letGo' : 'keep', { name })}
-  {onpress}
+  {act}
+  onpress={actions && (() => actions.press(spot))}
 >
   {#snippet end()}
     {#if call && call.stage !== 'waiting'}<Phone size={16} /><span class="sr">{t('telephone')}</span
       >{/if}
     {#if holder && time}{time}
     {:else if place}<Hand size={16} /><span class="sr">{t('queue')}</span>{place}
-    {:else if as !== 'tiny' && spot.seat && !spot.screen && !spot.seat.microphone}
+    {:else if as !== 'tiny' && !onRoll && spot.seat && !spot.screen && !spot.seat.microphone}
       <MicOff size={16} /><span class="sr">{t('silent')}</span>
     {/if}
   {/snippet}
 </Tile>
+
+<style>
+  .tick {
+    display: grid;
+    place-items: center;
+    width: 28px;
+    height: 28px;
+    border-radius: 50%;
+    background: var(--ok-on-stage);
+    color: var(--stage);
+  }
+  .not-yet {
+    display: inline-block;
+    padding: 2px 8px;
+    border-radius: 1em;
+    background: var(--stage);
+    font-size: min(0.9375rem, 19px);
+    font-weight: 600;
+  }
+</style>

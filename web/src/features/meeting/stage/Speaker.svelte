@@ -2,6 +2,7 @@
 <script lang="ts">
   import Hand from '@lucide/svelte/icons/hand';
   import Pin from '@lucide/svelte/icons/pin';
+  import type { Snippet } from 'svelte';
   import type { SessionView } from '$lib/api/types';
   import { reactiveNow } from '$lib/state/clock.svelte';
   import { texts } from '$lib/i18n';
@@ -13,6 +14,7 @@
   import Others from './Others.svelte';
   import PersonTile from './PersonTile.svelte';
   import { placesAround, type Space } from './space';
+  import type { TileActions } from './tile-actions';
 
   interface Props {
     view: SessionView;
@@ -27,6 +29,9 @@
     /** The queue is not listed beside: the picture says how long it is. */
     counts: boolean;
     pinned: string;
+    actions: TileActions;
+    /** Takes the place of the small tiles. It is given the key of the large picture. */
+    beside?: Snippet<[string | undefined]>;
     ongallery: () => void;
   }
   let {
@@ -37,13 +42,15 @@
     saving,
     now,
     counts,
-    pinned = $bindable(),
+    pinned,
+    actions,
+    beside: gallery,
     ongallery,
   }: Props = $props();
   const t = texts(roomStage);
   const LINES = { good: 'lineGood', fair: 'lineFair', poor: 'linePoor', none: 'lineNone' } as const;
 
-  const places = $derived(placesAround(space));
+  const places = $derived(gallery ? { side: 0, below: 0 } : placesAround(space));
   const all = $derived(places.side + places.below);
   const full = $derived(layout(view, seats, all, pinned));
   // The count of the others takes the last place.
@@ -61,12 +68,7 @@
 
 {#snippet tiles(from: number, to: number, last: boolean)}
   {#each shown.strip.slice(from, to) as spot (spot.key)}
-    <PersonTile
-      {view}
-      {spot}
-      as={space.width < 40 || from ? 'tiny' : 'small'}
-      onpress={() => (pinned = spot.key)}
-    />
+    <PersonTile {view} {spot} as={space.width < 40 || from ? 'tiny' : 'small'} {actions} />
   {/each}
   {#if last && shown.others}<Others count={shown.others} onpress={ongallery} />{/if}
 {/snippet}
@@ -76,14 +78,7 @@
     <div class="large">
       {#if shown.large}
         {@const spot = shown.large}
-        <PersonTile
-          {view}
-          {spot}
-          {time}
-          as="large"
-          pressed={kept}
-          onpress={() => (pinned = kept ? '' : spot.key)}
-        >
+        <PersonTile {view} {spot} {time} as="large" pressed={kept} {actions}>
           {#snippet corner()}
             {#if line}
               <span class="chip">
@@ -102,14 +97,20 @@
       {:else}
         <p>{t('nobody')}</p>
       {/if}
-      {#if !all && shown.others}<Others count={shown.others} onpress={ongallery} />{/if}
+      {#if !gallery && !all && shown.others}<Others count={shown.others} onpress={ongallery} />{/if}
     </div>
-    {#if beside && shown.strip.length}
-      <div class="side">{@render tiles(0, beside, !places.below)}</div>
+    {#if gallery}
+      <div class="gallery">{@render gallery(shown.large?.key)}</div>
+    {:else if beside && shown.strip.length}
+      <div class="side">
+        {@render tiles(0, places.below ? beside : shown.strip.length, !places.below)}
+      </div>
     {/if}
   </div>
   {#if places.below && shown.strip.length > beside}
-    <div class="below" style:--places={places.below}>{@render tiles(beside, all, true)}</div>
+    <div class="below" style:--places={places.below}>
+      {@render tiles(beside, shown.strip.length, true)}
+    </div>
   {/if}
 </div>
 
@@ -141,6 +142,14 @@
   p {
     margin: auto;
   }
+  .gallery {
+    flex: 1.75;
+    min-width: 0;
+    display: flex;
+  }
+  .gallery:not(:has(:global(.tile))) {
+    display: none;
+  }
   .side,
   .below {
     display: grid;
@@ -153,6 +162,8 @@
   }
   .below {
     grid-template: minmax(0, 1fr) / repeat(var(--places), minmax(0, 1fr));
+    grid-auto-flow: column;
+    grid-auto-columns: minmax(0, 1fr);
     height: clamp(4.75rem, 21%, 9rem);
   }
   .chip {

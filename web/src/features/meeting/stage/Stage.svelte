@@ -7,7 +7,6 @@
   import PictureInPicture from '@lucide/svelte/icons/picture-in-picture-2';
   import LayoutGrid from '@lucide/svelte/icons/layout-grid';
   import Settings from '@lucide/svelte/icons/settings-2';
-  import Users from '@lucide/svelte/icons/users-round';
   import VolumeX from '@lucide/svelte/icons/volume-x';
   import { onMount, type Snippet } from 'svelte';
   import { texts } from '$lib/i18n';
@@ -15,6 +14,7 @@
   import DeviceChoice from '$lib/media/DeviceChoice.svelte';
   import type { MediaRoom } from '$lib/media/room.svelte';
   import type { LiveSession } from '$features/session/protocol/live.svelte';
+  import Lazy from '$lib/ui/Lazy.svelte';
   import { sheets } from '$lib/ui/sheets.svelte';
   import { dataMode } from '$texts/vi/data-mode';
   import { roomStage } from '$texts/vi/room-stage';
@@ -26,13 +26,14 @@
   import Floating from './Floating.svelte';
   import { prepareFloatingVideo } from './floating-video';
   import { fullScreenControl } from './full-screen.svelte';
-  import Gallery from './Gallery.svelte';
+  import { layout, type Spot } from './layout';
   import { captureControls, shareControls } from './media-controls';
+  import PersonTile from './PersonTile.svelte';
   import Queue from './Queue.svelte';
   import Shortcuts from './Shortcuts.svelte';
-  import { stripBeside } from './space';
+  import { stripBeside, stripBesideShare } from './space';
   import Speaker from './Speaker.svelte';
-  import Strip from './Strip.svelte';
+  import type { TileActions } from './tile-actions';
   import PostNotice from '$features/session/PostNotice.svelte';
 
   interface Props {
@@ -42,6 +43,12 @@
     content?: Snippet;
     /** Names `content`: when it changes, the content comes to the front again. */
     subject?: string;
+    /** `content` waits behind the switch, and the faces are in front. */
+    facesFirst?: boolean;
+    /** `content` is being written in: it stays in sight beside a shared screen. */
+    staysInSight?: boolean;
+    /** A tile after everybody's faces. With it, a narrow stage shows everybody too. */
+    lastTile?: Snippet;
     /** The page's own controls, after microphone and camera. */
     controls?: readonly Control[];
     /** Between microphone and camera. */
@@ -59,12 +66,18 @@
     /** This device has no media: its member sits in the meeting room. */
     faceless?: boolean;
     onmuteall?: () => void;
+    onendturn?: (person: string) => void;
+    /** Opens the actions for a person whose tile was pressed; pinning is one of them. */
+    onperson?: (person: string, pin: Pick<Control, 'label' | 'press'>) => void;
   }
   let {
     live,
     media,
     content,
     subject = '',
+    facesFirst = false,
+    staysInSight = false,
+    lastTile,
     controls: own = [],
     hand,
     leave,
@@ -74,10 +87,15 @@
     note,
     faceless = false,
     onmuteall,
+    onendturn,
+    onperson,
   }: Props = $props();
   const t = texts(roomStage);
   const m = texts(dataMode);
   const QUEUE_REM = 16;
+  /** Of the width for faces, beside the large picture. */
+  const GALLERY_SHARE = 0.45;
+  const SETTLING_MS = 1000;
 
   const view = $derived(live.view!);
   const seats = $derived(media?.seats ?? []);
@@ -91,13 +109,30 @@
     return { width: width / rem, height: height / rem, screen: screen / rem };
   });
 
-  const chosen = $derived(content ? { key: subject, front: true } : contentOf(view));
-  /** What the step wants in front. A shared screen is among the faces. */
-  const due = $derived(!!chosen?.front && !seats.some((seat) => seat.screen));
-  const step = $derived(`${chosen?.key} ${due}`);
+  /** There is room for a shared screen with faces beside it, and for everybody at once. */
+  const wide = $derived(!compact && space.width >= 40);
+  const shared = $derived(seats.some((seat) => seat.screen));
+  /** A wide stage shows a shared screen as content, a narrow one among the faces. */
+  const share = $derived(wide && shared ? layout(view, seats).large : null);
+  const cameras = $derived(seats.map((seat) => ({ ...seat, screen: null })));
+
+  const chosen = $derived(content ? { key: subject, front: !facesFirst } : contentOf(view));
+  /** What the step wants in front. */
+  const due = $derived(!!share || staysInSight || (!!chosen?.front && !shared));
+  const step = $derived(`${chosen?.key} ${due} ${shared}`);
   /** One's own choice holds until the step changes. */
   let reading = $derived((void step, due));
-  const front = $derived(!!chosen && (reading || faceless));
+  const front = $derived((!!chosen || !!share) && (reading || faceless));
+  /** The viewer has put the step's content in the place of the shared screen. */
+  let shareAside = $derived((void step, false));
+  const shareInFront = $derived(front && !!share && !shareAside);
+  const contentInSight = $derived(front && (!shareInFront || staysInSight));
+  const stripShape = $derived.by(() => {
+    if (!shareInFront) return stripBeside(space);
+    if (!staysInSight) return stripBesideShare(space);
+    return { column: false, places: Math.floor(space.width / 9.5) };
+  });
+  /** The viewer has asked for everybody where the stage would show the speaker and a few others. */
   let gallery = $state(false);
   /** The picture that was pressed to stay large. */
   let pinned = $state('');
@@ -111,11 +146,34 @@
   $effect(() => {
     if (mayFloat && floating !== 'open') return prepareFloatingVideo();
   });
-  const listed = $derived(!front && !faceless && space.width >= 52 && view.queue.length > 0);
+  const listed = $derived(
+    !front && !faceless && !onperson && space.width >= 52 && view.queue.length > 0,
+  );
   const faces = $derived({ ...space, width: space.width - (listed ? QUEUE_REM : 0) });
 
+  /** A data mode receives few cameras, so it keeps to the speaker and a few others. */
+  const everybodyFits = $derived(wide && !saving);
+  const floorPerson = $derived(view.floor?.person);
+  const pinnedIsHere = $derived(!!pinned && layout(view, cameras, 0, pinned).large?.key === pinned);
+  /** Everybody fits beside the large picture and leaves it about square. */
+  const fitsBeside = $derived(everybodyFits && faces.width >= 1.8 * faces.height);
+  const hasLarge = $derived.by(() => {
+    if (floorPerson || pinnedIsHere || (shared && !wide)) return true;
+    return !everybodyFits && !lastTile;
+  });
+  const equalTiles = $derived(!hasLarge || (gallery && !fitsBeside));
+
   /** With large letters, the corners of the speaker's picture leave no room between them. */
-  const noteOnPicture = $derived(!front && !gallery && space.width >= 19);
+  const noteOnPicture = $derived(!front && !equalTiles && space.width >= 19);
+
+  // The tiles move when a turn begins or ends. A press that was aimed before that does nothing.
+  let settling = $state(false);
+  $effect(() => {
+    void floorPerson;
+    settling = !!onperson;
+    const timer = setTimeout(() => (settling = false), SETTLING_MS);
+    return () => clearTimeout(timer);
+  });
 
   let body = $state<HTMLElement>();
   function showFaces(all: boolean, key = pinned) {
@@ -124,24 +182,58 @@
     [reading, gallery, pinned] = [false, all, key];
   }
 
+  export const showsContent = () => contentInSight;
+  export function showContent() {
+    reading = true;
+  }
+
+  function pressTile(spot: Spot) {
+    if (spot.screen && shareAside) {
+      shareAside = false;
+      return;
+    }
+    const unpins = !front && spot.key === pinned;
+    const pin = () => showFaces(false, unpins ? '' : spot.key);
+    if (onperson && spot.person) {
+      const label = t(unpins ? 'letGo' : 'keep', { name: spot.person.name });
+      onperson(spot.person.id, { label, press: pin });
+    } else if (!(spot.screen && shareInFront)) {
+      pin();
+    }
+  }
+  const actions: TileActions = $derived({
+    press: pressTile,
+    opensActions: !!onperson,
+    endTurn: view.may.includes('end-floor') ? onendturn : undefined,
+  });
+
+  const ofGallery = $derived({
+    view,
+    seats,
+    actions,
+    lastTile,
+    width: faces.width,
+    height: faces.height,
+  });
+
   const sides: Control[] = $derived(
     !faceless
       ? [
           {
             id: 'content',
             group: 'view',
-            disabled: !chosen,
+            disabled: !chosen && !share,
             label: t('content'),
             icon: FileText,
             pressed: front,
             letter: 'N',
-            press: () => (reading = true),
+            press: showContent,
           },
           {
             id: 'faces',
             group: 'view',
             label: t('everybody'),
-            icon: Users,
+            icon: LayoutGrid,
             pressed: !front,
             letter: 'M',
             press: () => (reading = false),
@@ -164,16 +256,6 @@
         press: onmuteall,
       },
     ...shareControls(media),
-    !faceless && {
-      id: 'gallery',
-      label: t('gallery'),
-      icon: LayoutGrid,
-      pressed: gallery && !front,
-      letter: 'G',
-      group: 'view',
-      rare: true,
-      press: () => showFaces(front || !gallery),
-    },
     fullScreenControl(),
     !faceless && {
       id: 'devices',
@@ -219,11 +301,10 @@
   /** A sheet covers the stage, so its row leaves out what changes the stage. */
   export function compactControls(inSheet: boolean): Control[] {
     const side = !inSheet && sides.find(({ pressed }) => !pressed);
-    const kept = controls.filter(({ id }) => !inSheet || id !== 'gallery');
     const all = [
-      ...kept.slice(0, 3),
+      ...controls.slice(0, 3),
       side && { ...side, pressed: undefined, rare: true },
-      ...kept.slice(3),
+      ...controls.slice(3),
       leave,
     ];
     return all.filter((control) => !!control);
@@ -248,6 +329,13 @@
   {/if}
 {/snippet}
 
+{#snippet galleryBeside(largeKey: string | undefined)}
+  <Lazy
+    of={() => import('./Gallery.svelte')}
+    given={{ ...ofGallery, width: faces.width * GALLERY_SHARE, except: largeKey }}
+  />
+{/snippet}
+
 <svelte:window bind:innerHeight={screen} />
 
 {#if view.stage === 'recess' && view.recorder.state !== 'off' && sending}
@@ -258,47 +346,63 @@
   {#if note && !noteOnPicture}{@render note()}{/if}
   <div class="space" bind:clientWidth={width} bind:clientHeight={height}>
     <div
-      class={['body', { upright: front && !stripBeside(space).column }]}
+      class={[
+        'body',
+        { upright: front && !stripShape.column, 'with-share': shareInFront, settling },
+      ]}
       tabindex="-1"
       bind:this={body}
     >
-      {#if chosen}
-        <!-- Hidden, not removed: a look at the faces keeps one's place in the text. -->
-        <div class="content" hidden={!front}>
-          {#if content}{@render content()}{:else}<Content {live} />{/if}
-        </div>
-      {/if}
+      <div class="work" hidden={!front}>
+        {#if share && shareInFront}
+          <div class="share on-stage">
+            <PersonTile {view} spot={share} as="large" actions={onperson && actions} />
+            {#if chosen && !staysInSight}
+              <button class="swap" onclick={() => (shareAside = true)}>{t('stepContent')}</button>
+            {/if}
+          </div>
+        {/if}
+        {#if chosen}
+          <!-- Hidden, not removed: a look at the faces keeps one's place in the text. -->
+          <div class="content" hidden={!contentInSight}>
+            {#if content}{@render content()}{:else}<Content {live} />{/if}
+          </div>
+        {/if}
+      </div>
       {#if cover && !front}{@render cover()}
       {:else if !faceless && width && !(compact && front)}
         <div class={['faces', 'on-stage', { beside: front }]}>
           {#if front}
-            <Strip
-              {view}
-              {seats}
-              {space}
-              {pinned}
-              onkeep={(key) => showFaces(false, key)}
-              ongallery={() => showFaces(true)}
+            <Lazy
+              of={() => import('./Strip.svelte')}
+              given={{
+                view,
+                seats: shareInFront ? cameras : seats,
+                shape: stripShape,
+                small: space.width < 48,
+                pinned,
+                actions,
+                now: () => live.now(),
+                ongallery: () => showFaces(true),
+              }}
             />
-          {:else if gallery}
-            <Gallery
-              {view}
-              {seats}
-              width={faces.width}
-              height={faces.height}
-              onkeep={(key) => showFaces(false, key)}
-              onclose={() => showFaces(false)}
+          {:else if equalTiles}
+            <Lazy
+              of={() => import('./Gallery.svelte')}
+              given={{ ...ofGallery, onclose: hasLarge ? () => showFaces(false) : undefined }}
             />
           {:else}
             <Speaker
               {view}
-              {seats}
+              seats={wide ? cameras : seats}
               space={faces}
               line={media?.state === 'on' && !offline ? media.quality : null}
               {saving}
               now={() => live.now()}
               counts={!listed}
-              bind:pinned
+              {pinned}
+              {actions}
+              beside={fitsBeside ? galleryBeside : undefined}
               ongallery={() => showFaces(true)}
             />
             {#if note && noteOnPicture}<div class="over">{@render note()}</div>{/if}
@@ -379,6 +483,35 @@
   .upright {
     flex-direction: column-reverse;
   }
+  .upright.with-share {
+    flex-direction: column;
+  }
+  .settling .faces :global(button) {
+    pointer-events: none;
+  }
+  .work {
+    gap: var(--gap);
+  }
+  .share > :global(.tile) {
+    flex: 1;
+  }
+  .with-share .content {
+    flex: 0 0 min(26rem, 45%);
+  }
+  .swap {
+    position: absolute;
+    top: 8px;
+    right: 8px;
+    min-height: 48px;
+    padding: 2px 14px;
+    border: 0;
+    border-radius: var(--r-small);
+    background: var(--veil);
+    color: var(--on-stage);
+    font-size: 1rem;
+  }
+  .work,
+  .share,
   .content,
   .faces {
     position: relative;
@@ -394,6 +527,7 @@
     background: var(--surface);
     color: var(--ink);
   }
+  .work[hidden],
   .content[hidden] {
     display: none;
   }

@@ -22,7 +22,6 @@ export const fullScreen = {
   },
 };
 
-/** Kept out of the stage's row: on a laptop the rails have it. */
 export const fullScreenControl = (): Control | false =>
   fullScreen.offered && {
     id: 'full-screen',

@@ -48,6 +48,9 @@ const inHall = (person: Person | undefined, seats: readonly MediaParticipant[]):
 export const hallCount = (view: SessionView): number =>
   view.people.filter((one) => one.place === 'in_room' && one.attendance === 'present').length;
 
+export const isGuestSpot = (view: SessionView, { person }: Spot): boolean =>
+  !!view.guest_people?.some((guest) => guest.id === person?.id);
+
 const withGuests = (view: SessionView) => view.people.concat(view.guest_people ?? []);
 
 export const personOf = (view: SessionView, id: string | null | undefined) =>
@@ -111,6 +114,7 @@ export function layout(
   const wanted = [
     screen,
     talker,
+    ...all.filter((one) => isGuestSpot(view, one)),
     all.find((one) => one.room),
     all.find((one) => one.own),
     chair && there(chair) ? chair : null,
@@ -121,21 +125,30 @@ export function layout(
     ...all,
   ].filter((one): one is Spot => !!one && one.key !== large?.key);
   const rest = [...new Map(wanted.map((one) => [one.key, one])).values()];
-  return { large, strip: rest.slice(0, beside), others: Math.max(0, rest.length - beside) };
+  // Where there are small tiles at all, every guest has one.
+  const guestPlaces = rest.findLastIndex((one) => isGuestSpot(view, one)) + 1;
+  const places = beside && Math.max(beside, guestPlaces);
+  return { large, strip: rest.slice(0, places), others: Math.max(0, rest.length - places) };
 }
 
-const rank = (view: SessionView, { id }: Person): number =>
-  id === view.chair ? 0 : id === view.secretary ? 1 : 2;
+function rank(view: SessionView, person: Person): number {
+  if (person.id === view.chair) return 0;
+  if (person.id === view.secretary) return 1;
+  return view.guest_people?.includes(person) ? 2 : 3;
+}
 
 /**
- * Who is there: the meeting room as one picture, the leaders, then the list's own order. Speaking
- * or a broken connection moves nobody, so a face is found where it was.
+ * Who is there: the meeting room as one picture, the leaders, the guests, then the list's own order.
+ * Speaking or a broken connection moves nobody, so a face is found where it was.
  */
 export function everybody(view: SessionView, seats: readonly MediaParticipant[]): Spot[] {
   const halls = seats.filter((seat) => seat.room).map((seat) => spot(view, seat, null));
   const online = (person: Person) =>
     person.attendance !== 'removed' &&
-    (person.connected || person.attendance === 'dropped' || !!seatOf(seats, person.id));
+    (person.connected ||
+      person.attendance === 'dropped' ||
+      view.queue.includes(person.id) ||
+      !!seatOf(seats, person.id));
   return [
     ...(halls.length || !hallCount(view) ? halls : [{ ...spot(view, null, null), room: true }]),
     ...withGuests(view)
@@ -154,7 +167,7 @@ export function columns(pictures: number, width: number, height: number): number
   return best;
 }
 
-type Standing = 'voted' | 'notVoted' | 'droppedNow';
+type Standing = 'voted' | 'notVoted' | 'droppedNow' | 'checkedIn' | 'notCheckedIn';
 
 /** What a small picture says beside the name; never how somebody voted. */
 export function standing(view: SessionView, { person }: Spot): Standing | '' {
@@ -166,5 +179,7 @@ export function standing(view: SessionView, { person }: Spot): Standing | '' {
     const voters = motion.box?.voters ?? motion.ballots.map((one) => one.person);
     return voters.includes(person.id) ? 'voted' : 'notVoted';
   }
-  return person.attendance === 'dropped' ? 'droppedNow' : '';
+  if (person.attendance === 'dropped') return 'droppedNow';
+  if (view.stage !== 'roll_call' || view.guest_people?.includes(person)) return '';
+  return person.attendance === 'present' ? 'checkedIn' : 'notCheckedIn';
 }

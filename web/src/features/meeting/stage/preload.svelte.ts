@@ -15,6 +15,8 @@ const FOR_PAPERS = [() => import('./ShownPaper.svelte')];
 const ALWAYS = [
   () => import('$features/session/vote/ReceiptDetails.svelte'),
   () => import('./Result.svelte'),
+  () => import('./Gallery.svelte'),
+  () => import('./Strip.svelte'),
   () => import('../followup/UnderReview.svelte'),
   () => import('$features/session/vote/BallotText.svelte'),
   () => import('$features/session/protocol/draft'),
