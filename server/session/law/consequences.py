@@ -1,7 +1,8 @@
 """Warns the sender of a command about side effects that are easy to overlook.
 
 A command may lose the quorum, change the votes that a decision needs, excuse a member whose
-absence request has no answer yet, put telephones on hold, or change the attendance of a caller.
+absence request has no answer yet, put telephones on hold, change the attendance of a caller, or
+end the item of a guest who has not spoken.
 
 The warnings compare the states before and after the command's events, so a new command needs no
 code here.
@@ -11,6 +12,7 @@ from collections.abc import Iterator
 
 from server.base.texts import say
 from server.session.law.context import CommandContext, Events
+from server.session.law.guests import is_unheard
 from server.session.law.refusal import Unlawful
 from server.session.log.attendance import base_now, needed_now, quorum_now
 from server.session.log.events import LoggedEvent
@@ -36,18 +38,31 @@ def require_no_warning(context: CommandContext, events: Events) -> None:
                 hash="",
             ),
         )
-    if after.stage in ENDED or after.members == before.members:
+    if after.stage in ENDED:
         return
     unanswered_ids = _excused_without_answer(context, after)
-    sentences = [*_quorum_warnings(before, after), *_threshold_warnings(before, after)]
-    sentences[:0] = [
-        *_telephone_hold_warnings(before, after),
-        *_overlooked_caller_warnings(before, after),
-    ]
+    sentences = [*_unheard_guest_warnings(before, after), *_member_warnings(before, after)]
     if unanswered_ids:
         sentences.insert(0, say("session.warning.unanswered", count=len(unanswered_ids)))
     if sentences:
         raise Unlawful("warning", text=join(sentences), unanswered=" ".join(unanswered_ids))
+
+
+def _unheard_guest_warnings(before: State, after: State) -> Iterator[str]:
+    if before.current is None or after.current == before.current:
+        return
+    for key, guest in before.guests.items():
+        if is_unheard(before, key) and after.guests[key].stage != "in":
+            yield say("session.warning.guest_unheard", name=guest.name)
+
+
+def _member_warnings(before: State, after: State) -> Iterator[str]:
+    if after.members == before.members:
+        return
+    yield from _telephone_hold_warnings(before, after)
+    yield from _overlooked_caller_warnings(before, after)
+    yield from _quorum_warnings(before, after)
+    yield from _threshold_warnings(before, after)
 
 
 def _excused_without_answer(context: CommandContext, after: State) -> list[str]:

@@ -46,6 +46,13 @@ def has_voice(state: State, person: str) -> bool:
     return guest is not None and guest.came_at is not None and state.convened.under_law(4)
 
 
+def is_unheard(state: State, guest: str) -> bool:
+    """Whether this guest attends, and has either asked for the floor or never had it."""
+    if not (has_voice(state, guest) and state.can_speak(guest)):
+        return False
+    return guest in state.queue or all(turn.person != guest for turn in state.turns)
+
+
 def invite(state: State, invitation: events.GuestInvited) -> Events:
     invited_guests = [guest for guest in state.guests.values() if guest.invitation]
     # Invitations of guests exist from law 4 on.
