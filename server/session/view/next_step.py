@@ -9,7 +9,7 @@ As secondary buttons also: propose_motion, extend_vote, void_vote, repeat_vote,
 postpone_item, end_floor, give_floor, recess, adjourn, change_ballot, mute_camera,
 mute_microphone, abandon.
 
-From sequence.py: review_task, previous_item.
+From sequence.py: review_task, previous_item, skip_conclusion.
 
 From missing_draft.py: state_resolution.
 

@@ -12,9 +12,12 @@ from server.session.law.agenda import next_item
 from server.session.law.commands import LAWS, allowed_commands
 from server.session.law.context import CommandContext, check_preconditions
 from server.session.law.corrections import previous_item
+from server.session.law.guests import is_unheard
 from server.session.law.refusal import Unlawful
 from server.session.law.scoring import is_score_outdated
 from server.session.law.secrets import secret_item_of
+from server.session.log.attendance import not_voted_and_dropped
+from server.session.log.decided import is_item_decided
 from server.session.log.stages import COUNTED
 from server.session.log.state import ItemStage, Motion, State
 from server.session.view.acts import make_act
@@ -46,6 +49,9 @@ def _agenda_step(context: CommandContext) -> NextStep:
     if first_act and first_act.command == "review-task" and (scoring := _scoring_act(context)):
         other_acts.insert(0, scoring)
     act = _with_follow_up_acts(context.state, step.act)
+    if _needs_no_conclusion(context.state, act):
+        other_acts.insert(0, act)
+        act = _without_conclusion(context.state, act)
     combined_step = NextStep(act=act, blocked=step.blocked, others=other_acts, first=first_act)
     return with_resolution_stated(context.state, combined_step)
 
@@ -71,9 +77,45 @@ def _with_follow_up_acts(state: State, act: Act) -> Act:
             follow_up_acts = _acts_after_item(state)
         case "conclude":
             follow_up_acts = _reading_acts(state)
+        case "close-vote" if _has_nothing_to_check(state):
+            follow_up_acts = [make_act("announce", "announce", {"motion": act.body["motion"]})]
         case _:
             return act
     return act.model_copy(update={"then": follow_up_acts})
+
+
+def _has_nothing_to_check(state: State) -> bool:
+    """Whether the open vote can be announced as it closes.
+
+    The time between the two is for checking ballots that somebody entered for another member.
+    An online session needs none if all who checked in have signed their own, and nobody objects.
+    """
+    motion = state.pending
+    if state.convened.has_room or motion is None or motion.base is None or motion.slip:
+        return False
+    if motion.objections or state.queue or state.floor or not_voted_and_dropped(state, motion):
+        return False
+    for person in motion.base.members:
+        cast = motion.cast_of(person)
+        if cast is None and state.members[person].present:
+            return False
+        if cast is not None and cast.ballot_hash is None:
+            return False
+    return True
+
+
+def _needs_no_conclusion(state: State, act: Act) -> bool:
+    """Whether the act ends a session, other than a monthly one, whose last item was voted on."""
+    if state.convened.kind in MONTHLY or act.command != "finish-item":
+        return False
+    concludes = bool(act.then) and act.then[0].command == "conclude"
+    return concludes and is_item_decided(state, act.body["item"])
+
+
+def _without_conclusion(state: State, act: Act) -> Act:
+    """Returns the act that goes on to the minutes without asking for the chair's conclusion."""
+    conclude = make_act("skip_conclusion", "conclude", {"text": state.conclusion})
+    return act.model_copy(update={"then": [conclude, *act.then[1:]]})
 
 
 def _acts_after_item(state: State) -> list[Act]:
@@ -118,7 +160,7 @@ def _act_due_first(context: CommandContext, step: NextStep) -> Act | None:
         return None if step.blocked else _floor_in_vote(context, motion)
     if step.blocked and step.blocked.code != "floor_held":
         return None
-    if speaker := _next_speaker(context):
+    if speaker := _next_speaker(context) or _invited_speaker(context):
         return speaker
     end_floor = next((act for act in step.others if act.command == "end-floor"), None)
     if step.blocked or (end_floor and step.act and step.act.command == "finish-item"):
@@ -151,7 +193,25 @@ def _own_check_in(context: CommandContext) -> Act:
 def _next_speaker(context: CommandContext, passed_over: tuple[str, ...] = ()) -> Act | None:
     state = context.state
     queued_members = (member for member in state.queue if member not in passed_over)
-    person = next(filter(state.can_speak, queued_members), None)
+    return _floor_act(context, next(filter(state.can_speak, queued_members), None))
+
+
+def _invited_speaker(context: CommandContext) -> Act | None:
+    """Calls on a guest who was invited to speak on this item, even if their hand is not raised."""
+    state = context.state
+    speakers = (
+        key
+        for key, guest in state.guests.items()
+        if guest.is_speaker
+        and guest.invitation
+        and state.current in guest.invitation.items
+        and is_unheard(state, key)
+    )
+    return _floor_act(context, next(speakers, None))
+
+
+def _floor_act(context: CommandContext, person: str | None) -> Act | None:
+    state = context.state
     if person is None or not allowed_commands(context, ["give-floor"]):
         return None
     return make_act("give_floor", "give-floor", {"person": person}, name=state.name(person))

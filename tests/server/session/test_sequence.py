@@ -187,3 +187,38 @@ def test_raised_hand_is_heard_before_a_vote_is_closed_or_announced(step: str):
         assert (shown.first.command, shown.act.code) == (command, step)
         m.give("p01", command, **shown.first.body)
     assert m.view("p01").next.first is None
+
+
+def with_all_ballots(**settings) -> Meeting:
+    m = at_vote(**settings).open_vote()
+    for person in ("p01", "p02", "p03", "p04", "p05"):
+        assert m.view("p01").next.act.then == []
+        m.cast(person, "approve")
+    return m
+
+
+def test_online_vote_is_closed_and_announced_in_one_press_once_all_have_voted():
+    m = with_all_ballots(mode="online")
+    press(m, red(m))
+    assert m.view("p01").motion.state == "announced"
+
+
+def test_announcement_is_its_own_press_with_a_room_an_objection_or_a_raised_hand():
+    objected = with_all_ballots(mode="online").give("p04", "object", motion="m1", text="Xem lại")
+    asked = with_all_ballots(mode="online").give("p04", "ask-floor")
+    for m in (with_all_ballots(mode="hybrid"), objected, asked):
+        assert m.view("p01").next.act.then == []
+
+
+def test_conclusion_is_optional_after_the_last_vote_of_an_extraordinary_session():
+    m = with_all_ballots(mode="online", kind="extraordinary", items=AGENDA[:2])
+    press(m, red(m))
+    step = m.view("p01").next
+    assert [act.code for act in step.act.then] == ["skip_conclusion", "read_minutes"]
+    assert [act.code for act in step.others[0].then] == ["conclude", "read_minutes"]
+
+
+def test_monthly_session_asks_for_the_conclusion_after_its_last_vote():
+    m = with_all_ballots(mode="online", items=AGENDA[:2])
+    press(m, red(m))
+    assert m.view("p01").next.act.then[0].code == "conclude"

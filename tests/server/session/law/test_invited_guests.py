@@ -148,3 +148,24 @@ def test_honest_turn_verifies_and_forged_ones_do_not():
     m = after("vote, invite g1, knock g1")
     m.append([events.GuestAnswered("g1", True)], "p01", "command-forged")
     assert breaches(m) == ["guest-answered"]
+
+
+INVITED_TO_REPORT = "report, invite g1 speaker remote i1, let_in g1"
+
+
+@pytest.mark.parametrize(
+    ("command", "body"),
+    [("finish-item", {}), ("postpone-item", {"reason": "Hết giờ"})],
+)
+def test_leaving_the_item_of_an_unheard_guest_asks_first(command, body):
+    m = after(INVITED_TO_REPORT)
+    assert m.view("p01").next.first.body == {"person": "g1"}
+    warning = m.refused("p01", command, item="i1", warn=True, **body)
+    assert (warning.code, "Khách g1 chưa phát biểu" in warning.reason) == ("warning", True)
+
+
+@pytest.mark.parametrize("script", [f"{INVITED_TO_REPORT}, give-floor person=g1, end-floor", SPEAKING])
+def test_item_ends_unasked_if_its_guest_has_spoken_or_stays(script):
+    m = after(script)
+    assert m.view("p01").next.first is None
+    m.give("p01", "finish-item", item="i1", warn=True)

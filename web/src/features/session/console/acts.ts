@@ -62,6 +62,8 @@ function isPlain({ command, code, params }: Asked): boolean {
   switch (command) {
     case 'finish-item':
       return code !== 'conclude_item';
+    case 'conclude':
+      return code === 'skip_conclusion';
     case 'propose-matter':
       return code === 'propose_secret';
     case 'open-vote':
