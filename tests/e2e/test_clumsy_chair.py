@@ -121,7 +121,7 @@ async def discussion_mistakes(chair: Screen, sen: Screen, members: list[Headless
     await red(chair, "Sang mục 1a")  # 8: an item left too early
     await expect(chair.page.get_by_role("heading", level=1)).to_contain_text("Sửa cầu treo")
     async with three_presses(chair):
-        await chair.press("Quay lại mục trước")
+        await other_act(chair, "Quay lại mục trước")
     await expect(chair.page.get_by_role("heading", level=1)).to_contain_text("Mục 1")
 
 
@@ -145,9 +145,9 @@ async def later_mistakes(chair: Screen, members: list[HeadlessMember]) -> None:
     await red(chair, r"Thông qua \d+ điểm")
     await conclude(chair, "Làm cầu trong tháng 3.")  # 10: a wrong conclusion, read out
     async with three_presses(chair):
-        await chair.press("Quay lại mục trước")
-        await expect(chair.page.get_by_role("heading", level=1)).to_contain_text("Mục 6")
-        await conclude(chair, "Làm cầu trước Tết.")
+        await other_act(chair, "Quay lại mục trước")
+    await expect(chair.page.get_by_role("heading", level=1)).to_contain_text("Mục 6")
+    await conclude(chair, "Làm cầu trước Tết.")
     await red(chair, "Hội nghị thông qua biên bản")
     await expect(chair.step_bar()).to_contain_text("không rút lại được")
     await red(chair, "Bế mạc")

@@ -431,10 +431,9 @@ async def session_is_held(month: Month, summons: str) -> None:
     month.turn(SEN, FIRST_SESSION, "vote")
     for member in members:
         await approve(member)
-    await follow(chair, "^ *Biểu quyết *$")
     await approve(chair)
     await chair.sees("Mọi đồng chí có mặt đã biểu quyết")
-    await follow(chair, "Kết thúc biểu quyết", "Công bố kết quả", "Sang mục 4", "Chấm điểm")
+    await follow(chair, "Kết thúc và công bố", "Sang mục 4", "Chấm điểm")
     await chair.press("Đạt phần lớn")
     await follow(chair, "Ghi vào biên bản", r"Thông qua \d+ điểm", "Ghi kết luận")
     await chair.confirm_in_dialog("Ghi kết luận")

@@ -294,7 +294,7 @@ test('a secret vote on a draft is asked for with one confirmation, outside the b
   const body = { item: 'i1', version: 1, open: false };
   const act = { code: 'secret_draft', command: 'put-draft', body, params: {}, then: [ask] };
   view.next.others = [act];
-  expect(barOf(view).places).toEqual([undefined, undefined]);
+  expect(barOf(view).places).toEqual([undefined, undefined, view.next.act]);
   const { controller, give } = consoleOf(view);
   controller.press(act);
   expect(controller.asking?.kind).toBe('confirm');

@@ -59,7 +59,11 @@ test('both ways out stand beside a blocked approval', () => {
     act: act('agree_minutes'),
     others: [act('adjourn'), act('abandon')],
   };
-  expect(barOf({ ...view, next }).places.map((one) => one?.code)).toEqual(['adjourn', 'abandon']);
+  expect(barOf({ ...view, next }).places.map((one) => one?.code)).toEqual([
+    'adjourn',
+    'abandon',
+    'agree_minutes',
+  ]);
 });
 
 const PEOPLE = [

@@ -61,7 +61,7 @@ describe('the people column', () => {
 describe('the next step', () => {
   function buttons(...given: Parameters<typeof barOf>) {
     const { main, places } = barOf(...given);
-    return [...places, main].map((act) => act?.code);
+    return places.map((act) => act && (act === main ? `red ${act.code}` : act.code));
   }
 
   it('leaves the voiding of an open vote to other work, and offers it once that is closed', () => {
@@ -73,31 +73,40 @@ describe('the next step', () => {
   });
 
   it('puts who waits for the floor before the next item', () => {
-    expect(buttons(discussionView())).toEqual(['previous_item', 'finish_item', 'give_floor']);
+    expect(buttons(discussionView())).toEqual([undefined, 'red give_floor', 'finish_item']);
   });
 
   it.each([
-    [{}, ['answer-guest'], ['finish_item', 'admit_guest']],
-    [{}, [], ['end_floor', 'finish_item']],
-    [{ bar: 'Mục khác' }, ['answer-guest'], ['end_floor', 'finish_item']],
-    [{ admitted: true }, ['answer-guest'], ['end_floor', 'finish_item']],
-    [{ in_room: true }, ['answer-guest'], ['end_floor', 'finish_item']],
+    ['on the tile of an online speaker', 'hybrid', 'remote', false, undefined],
+    ['in the bar for a speaker in the room', 'hybrid', 'in_room', false, 'red end_floor'],
+    ['in the bar of a session in one room', 'in_room', 'in_room', false, 'red end_floor'],
+    ['in the bar of a phone', 'online', 'remote', true, 'red end_floor'],
+  ] as const)('ends a turn %s', (_, mode, place, compact, middle) => {
+    const view = { ...discussionView(), mode };
+    view.people = view.people.map((person) => ({ ...person, place, connected: true }));
+    view.next.first = act('end_floor');
+    expect(buttons(view, null, compact)).toEqual([undefined, middle, 'finish_item']);
+  });
+
+  it.each([
+    [{}, ['answer-guest'], ['red admit_guest', 'finish_item']],
+    [{}, [], [undefined, 'red finish_item']],
+    [{ bar: 'Mục khác' }, ['answer-guest'], [undefined, 'red finish_item']],
+    [{ admitted: true }, ['answer-guest'], [undefined, 'red finish_item']],
+    [{ in_room: true }, ['answer-guest'], [undefined, 'red finish_item']],
   ])('puts only a guest who waits for this item before the next: %j, %j', (change, may, codes) => {
     const view = discussionView();
     const guest = { id: 'g1', name: 'Thanh', committee: 'Trạm y tế', admitted: false };
     const guests = [{ ...guest, in_room: false, bar: '', ...change }];
-    const next = { ...view.next, first: null };
-    expect(buttons({ ...view, guests, may, next }).slice(1)).toEqual(codes);
+    const next = { ...view.next, first: null, others: [] };
+    expect(buttons({ ...view, floor: null, items: [], guests, may, next }).slice(1)).toEqual(codes);
   });
 
   it('leaves the steps of the bar out of the other acts, and groups the corrections', () => {
     const view = discussionView();
     view.may = ['recess', 'readmit', 'add-item', 'reopen-item', 'abandon'];
-    const { main, places } = barOf(view);
-    const groups = otherActs(
-      view,
-      [main, ...places].filter((act) => !!act),
-    );
+    const inBar = barOf(view).places.filter((act) => !!act);
+    const groups = otherActs(view, inBar);
     expect(
       groups.map(({ name, acts }) => [name, ...acts.map((act) => act.code || act.command)]),
     ).toEqual([
@@ -112,16 +121,16 @@ describe('the next step', () => {
     const view = discussionView();
     view.next.act = act('take_amendment');
     view.next.others = [act('set_aside_amendment'), act('put_amendment')];
-    expect(buttons(view)).toEqual([undefined, undefined, 'give_floor']);
+    expect(buttons(view)).toEqual(['set_aside_amendment', 'red give_floor', 'take_amendment']);
     view.next.first = null;
-    expect(buttons(view)).toEqual(['set_aside_amendment', 'put_amendment', 'take_amendment']);
+    expect(buttons(view)).toEqual(['set_aside_amendment', 'put_amendment', 'red take_amendment']);
   });
 
-  it('puts the dues before the next item, and keeps the way back in its place', () => {
+  it('puts the dues before the next item, which keeps its place', () => {
     const view = discussionView();
     view.next = { ...view.next, first: null, others: [act('reopen_item')] };
-    expect(buttons(view, act('note_dues'))).toEqual(['reopen_item', 'finish_item', 'note_dues']);
-    expect(buttons(view)).toEqual(['reopen_item', undefined, 'finish_item']);
+    expect(buttons(view, act('note_dues'))).toEqual([undefined, 'red note_dues', 'finish_item']);
+    expect(buttons(view)).toEqual([undefined, undefined, 'red finish_item']);
   });
 });
 

@@ -65,7 +65,6 @@ test('one press finishes an item and starts the next, but not after a refusal', 
     desk.press(view.next.act!);
     await new Promise((soon) => setTimeout(soon));
     expect(given).toEqual(refuses ? ['finish-item'] : ['finish-item', 'start-item']);
-    expect(desk.settling, 'a second press at once would finish item 4 too').toBe(true);
   }
 });
 

@@ -31,9 +31,9 @@ test('each ignored press restarts the wait, and a pause ends it', async () => {
   for (const pause of [400, 600, 700, 900, 900]) await pressAfter(pause);
   expect(give).toHaveBeenCalledTimes(commandsOfOneStep);
   expect(button.getAttribute('aria-disabled')).toBe('true');
-  expect(document.body.textContent).toContain('Chờ nút sáng lại');
+  expect(document.body.textContent).toContain('quá sớm');
 
   await pressAfter(1100);
   expect(give).toHaveBeenCalledTimes(2 * commandsOfOneStep);
-  expect(document.body.textContent).not.toContain('Chờ nút sáng lại');
+  expect(document.body.textContent).not.toContain('quá sớm');
 });

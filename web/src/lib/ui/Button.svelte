@@ -23,7 +23,7 @@
     download?: string;
     target?: string;
     onclick?: (event: MouseEvent) => void;
-    /** Called instead of `onclick` while it is busy. */
+    /** Called instead of `onclick` while it is busy or blocked. */
     onignored?: () => void;
     icon?: Snippet;
     children: Snippet;
@@ -56,7 +56,7 @@
   function press(event: MouseEvent) {
     if (blocked || busy) {
       event.preventDefault();
-      if (busy) onignored?.();
+      onignored?.();
       // Emptied first, so that a screen reader speaks the same words again.
       said = '';
       requestAnimationFrame(() => (said = blocked));

@@ -79,6 +79,11 @@ export const acts = {
     head: 'It is {name}’s turn',
     line: 'The clock starts timing the speech.',
   },
+  give_guest_floor: {
+    button: 'Call on {given}',
+    head: '{guest}, a guest, is waiting to speak',
+    line: 'The clock starts timing the speech.',
+  },
   end_floor: {
     button: 'End turn',
     head: 'End the turn to speak',
@@ -269,6 +274,11 @@ export const acts = {
     head: 'Close the vote',
     line: '{not_voted_line}',
   },
+  close_and_announce: {
+    button: 'Close and announce',
+    head: 'Close the vote and announce the result',
+    line: '{not_voted_line} Press if nobody objects.',
+  },
   announce: {
     button: 'Announce result',
     head: 'Announce: {arithmetic}',
@@ -318,6 +328,11 @@ export const acts = {
     button: 'Record conclusion',
     head: 'Conclude the session',
     line: 'The chair’s summary, tasks and conclusion.',
+  },
+  skip_conclusion: {
+    button: 'Read minutes',
+    head: 'The agenda is finished',
+    line: 'The session secretary reads the minutes next. A conclusion is optional.',
   },
   note_dues: {
     button: 'Add dues to minutes',

@@ -68,6 +68,11 @@ export const acts: Record<string, { button: string; head: string; line: string }
     head: 'Đến lượt đồng chí {name}',
     line: 'Đồng hồ bắt đầu tính giờ phát biểu.',
   },
+  give_guest_floor: {
+    button: 'Mời khách {given}',
+    head: 'Khách mời {guest} đang chờ phát biểu',
+    line: 'Đồng hồ bắt đầu tính giờ phát biểu.',
+  },
   end_floor: {
     button: 'Kết thúc lượt',
     head: 'Kết thúc lượt phát biểu',
@@ -254,6 +259,11 @@ export const acts: Record<string, { button: string; head: string; line: string }
     head: 'Kết thúc biểu quyết',
     line: '{not_voted_line}',
   },
+  close_and_announce: {
+    button: 'Kết thúc và công bố',
+    head: 'Kết thúc biểu quyết và công bố kết quả',
+    line: '{not_voted_line} Không ai đề nghị xem lại thì bấm.',
+  },
   announce: {
     button: 'Công bố kết quả',
     head: 'Công bố: {arithmetic}',
@@ -287,6 +297,11 @@ export const acts: Record<string, { button: string; head: string; line: string }
     button: 'Ghi kết luận',
     head: 'Kết luận buổi họp',
     line: 'Tóm tắt, giao việc và kết luận của chủ trì.',
+  },
+  skip_conclusion: {
+    button: 'Đọc biên bản',
+    head: 'Đã xong chương trình',
+    line: 'Tiếp theo, thư ký đọc biên bản. Nếu cần, ghi kết luận trước.',
   },
   note_dues: { button: 'Ghi đảng phí vào biên bản', head: 'Đọc tại buổi họp', line: '{text}' },
   review_task: { button: 'Kiểm điểm việc này', head: 'Còn {count} việc kỳ trước', line: '{text}' },

@@ -44,7 +44,10 @@ export const chairVote = {
   'step.time_up': 'Mục {number} đã hết giờ dự kiến.',
   'step.time_over': 'Mục {number} đã quá {n} phút.',
   'step.floor_ends': 'Lượt của đồng chí {speaker} sẽ kết thúc.',
-  'step.too_soon': 'Chờ nút sáng lại rồi mới bấm tiếp.',
+  'step.too_soon': 'Lần bấm vừa rồi quá sớm nên không tính.',
+  'step.speaking': '{name} đang phát biểu',
+  'step.step_ends_turn': 'Sang bước sau thì lượt của {speaker} kết thúc.',
+  'step.record_first': 'Xin ghi những tên đã đánh dấu trước.',
   'step.sending': 'Đang gửi, đã giữ trên máy này…',
   'step.earlier_motion': 'Về “{text}”.',
   'step.recount':

@@ -73,6 +73,15 @@
     if (ballot && untrack(() => controller.chairs)) casting = false;
   });
 
+  // Without a meeting room the chair has no hands to count, so their ballot opens with the vote.
+  const dueCommand = $derived(live.view && (live.view.next.first?.command ?? ''));
+  let earlierDueCommand: string | null = null;
+  $effect(() => {
+    const hasBecomeDue = dueCommand === 'cast-ballot' && earlierDueCommand !== null;
+    if (hasBecomeDue && untrack(() => controller.view.mode) === 'online') casting = true;
+    earlierDueCommand = dueCommand;
+  });
+
   // The row under the ballot can open the queue, which the ballot would cover.
   $effect(() => {
     if (controller.panel === 'queue') casting = false;

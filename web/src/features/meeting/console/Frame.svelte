@@ -70,7 +70,7 @@
   const view = $derived(controller.view);
   const ended = $derived(isOver(view));
   const dues = duesReading(() => view);
-  const bar = $derived(barOf(view, dues.act));
+  const bar = $derived(barOf(view, dues.act, compact));
   const work = $derived(workOf(view));
   /** Work that needs everybody at a console; the writing page comes back after it. */
   const urgent = $derived(
@@ -228,6 +228,11 @@
   }
   .next > :global(.bar) {
     position: static;
+  }
+  /* The buttons stay where they are when a longer sentence makes the bar higher. */
+  .console:not(.compact) .next :global(.bar .acts) {
+    align-self: flex-end;
+    margin-bottom: 6px;
   }
   /* Fixed widths keep each button in its place when a neighbour changes. */
   .next :global(.bar .acts > .other) {

@@ -32,7 +32,7 @@
   let { controller, bar, compact, panels, device, onleave, onclose }: Props = $props();
 
   const action = new Action({ stepUp: true });
-  const inBar = $derived(controller.offer ? [] : [bar.main, ...bar.places].filter((act) => !!act));
+  const inBar = $derived(controller.offer ? [] : bar.places.filter((act) => !!act));
   const groups = $derived(
     otherActs(controller.view, inBar).map((group) => ({
       ...group,

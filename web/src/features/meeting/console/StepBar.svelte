@@ -1,22 +1,14 @@
 <!-- The next step as the server names it, or why it must wait. -->
 <script lang="ts">
-  import type { Act } from '$lib/api/types';
   import type { MediaRoom } from '$lib/media/room.svelte';
-  import Button from '$lib/ui/Button.svelte';
   import NextStepBar from '$lib/ui/NextStepBar.svelte';
   import { t } from '$texts/vi/chair';
   import { isUnderWay, type Bar } from './bar';
   import type { ConsoleController } from '$features/session/console/controller.svelte';
-  import { labelsOf } from './labels';
+  import { choicesOf, type Choice } from './choices';
+  import { labelsOf, speakerLabels } from './labels';
+  import StepButton from './StepButton.svelte';
   import { unfinished } from '../followup/unfinished';
-
-  interface Choice {
-    button: string;
-    press?: () => void;
-    href?: string;
-    /** It is the session's lawful step, whatever is due before it. */
-    step?: boolean;
-  }
 
   interface Props {
     controller: ConsoleController;
@@ -26,87 +18,49 @@
   let { controller, media, bar }: Props = $props();
   const offer = $derived(controller.offer);
   const blocked = $derived(offer ? null : bar.blocked);
-  const words = $derived(offer ?? (bar.main && labelsOf(controller, bar.main)));
-  const busy = $derived(!!controller.sending || controller.settling);
-  let pressedTooSoon = $state(false);
-  $effect(() => {
-    if (!busy) pressedTooSoon = false;
+  const words = $derived(
+    offer ?? (bar.main ? labelsOf(controller, bar.main) : speakerLabels(controller)),
+  );
+  const [left, middle, right] = $derived(choicesOf(controller, bar, media));
+  const situation = $derived(
+    JSON.stringify([left, middle, right].map((choice) => [choice?.meaning, choice?.blocked])),
+  );
+  /** Why the last press did nothing. It is shown until the next press, or until a button changes. */
+  let whyIgnored = $derived.by(() => {
+    void situation;
+    return '';
   });
-  function ignorePress() {
-    pressedTooSoon = true;
-    controller.ignorePress();
+
+  function onpress(choice: Choice) {
+    whyIgnored = '';
+    choice.press();
   }
 
-  const choiceOf = (act: Act): Choice => ({
-    button: labelsOf(controller, act).button,
-    press: () => controller.press(act),
-    step: act === controller.view.next.act,
-  });
-  const main = $derived<Choice | null>(offer ?? (bar.main && choiceOf(bar.main)));
-
-  /** What lifts the block from this page. */
-  const remedies = $derived.by((): Choice[] => {
-    if (blocked?.code === 'roster_changed')
-      return [{ button: t('step.prepare'), href: `/phien/${controller.view.id}` }];
-    const silent = media && ['on', 'lost'].includes(media.state) && !media.publisher.microphone;
-    if (controller.chairs && silent && /recorder|voice/.test(blocked?.code ?? ''))
-      return [{ button: t('step.sound'), press: () => void media?.publisher.setMicrophone(true) }];
-    const speaks = (controller.view.floor?.person ?? controller.view.chair) === controller.view.me;
-    if (media && speaks && blocked?.code === 'voice_not_recorded')
-      return [{ button: t('step.sound_again'), press: () => void restartMicrophone() }];
-    return [];
-  });
-  async function restartMicrophone() {
-    await media?.publisher.setMicrophone(false);
-    await media?.publisher.setMicrophone(true);
+  function onignored(choice: Choice) {
+    // The bar already says why its main button is blocked.
+    const reason = choice.isRed ? '' : choice.blocked;
+    whyIgnored = choice.blocked ? (reason ?? '') : t('step.too_soon');
   }
-  const alternatives = $derived.by((): (Choice | undefined)[] => {
-    // While names wait to be recorded, ending the roll or the vote is no alternative.
-    if (offer) return [undefined, offer.other];
-    const [back, onward] = bar.places.map((act) => act && choiceOf(act));
-    return [back, remedies[0] ?? onward];
-  });
+
   const detail = $derived.by(() => {
     if (blocked) return [blocked.arithmetic, blocked.remedy].filter(Boolean).join(' ');
     if (controller.sending) return t('step.sending');
-    if (pressedTooSoon) return t('step.too_soon');
-    const closes = !offer && bar.main?.command === 'close';
+    const skipsConclusion = bar.main?.then?.[0]?.code === 'skip_conclusion';
+    const closes = !offer && (bar.main?.command === 'close' || skipsConclusion);
     const warnings = closes ? unfinished(controller.view, controller.now) : [];
-    return offer?.blocked || [...warnings, words?.line].join(' ');
+    return offer?.blocked || [whyIgnored, ...warnings, words?.line].filter(Boolean).join(' ');
   });
+  const sending = $derived(!!controller.sending);
 </script>
 
 {#snippet others()}
-  {#each alternatives as other, place (place)}
-    {#if other}
-      <Button
-        kind="quiet"
-        class={other.step ? 'other step' : 'other'}
-        href={other.href}
-        {busy}
-        onignored={ignorePress}
-        onclick={other.press}
-      >
-        {other.button}
-      </Button>
-    {:else if alternatives[0]}<span class="other"></span>{/if}
-  {/each}
+  <StepButton choice={left} class="other" {sending} {onpress} {onignored} />
+  {#if left && !middle}<span class="other"></span>{/if}
+  <StepButton choice={middle} class="other" {sending} {onpress} {onignored} />
 {/snippet}
 
 {#snippet step()}
-  {#if main}
-    <Button
-      kind={!offer && bar.main?.code.startsWith('change_') ? 'quiet' : 'primary'}
-      class={main.step ? 'main step' : 'main'}
-      blocked={offer?.blocked ?? blocked?.reason ?? ''}
-      quietReason
-      {busy}
-      onignored={ignorePress}
-      onclick={() => main.press?.()}
-    >
-      {main.button}
-    </Button>
-  {/if}
+  <StepButton choice={right} class="main" {sending} {onpress} {onignored} />
 {/snippet}
 
 {#if controller.refused && !controller.asking}
@@ -116,7 +70,7 @@
 <NextStepBar
   title={blocked?.reason ?? words?.head ?? t('step.following')}
   {detail}
-  refused={!!blocked && !!main && !isUnderWay(blocked)}
+  refused={!!blocked && !!bar.main && !isUnderWay(blocked)}
   {others}
   {step}
 />

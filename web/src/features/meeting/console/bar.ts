@@ -1,48 +1,67 @@
-/** Chooses what the bar offers: one main act, and two alternatives in fixed places. */
+/** Chooses what the bar offers, and in which of its three places. */
 import type { Act, SessionView } from '$lib/api/types';
 import { isSecret } from '$features/session/types';
 import { tooFewToOpen } from '$features/secret_ballots/box';
 import { whyUnheard } from '../telephone/calls';
 
 export interface Bar {
+  /** The act that the bar describes and draws in red. None while the chair only has to listen. */
   main: Act | null;
   blocked: SessionView['next']['blocked'];
-  /** The left place declines, delays or goes back; the right place moves on. */
-  places: [Act | undefined, Act | undefined];
+  /**
+   * The left place declines or delays. The middle place has what is due before the session's step,
+   * or else an alternative to it. The right place has that step, whichever act is red.
+   */
+  places: [Act | undefined, Act | undefined, Act | undefined];
 }
 
 const HOLDS_BACK = /^(set-aside-amendment|end-call|extend-vote|void-vote|postpone-item|adjourn)$/;
 
-/** `dues` is a step that the session's own state does not know. */
-export function barOf(view: SessionView, dues: Act | null = null): Bar {
-  const { act, first, blocked, others } = view.next;
-  // Without a chair nothing goes on: taking it comes before all but being counted oneself.
-  const vacant = act?.command !== 'check-in' && others.find((one) => one.command === 'take-chair');
-  const urgent =
-    view.motion?.state === 'open' || /^(check-in|end-leaderless)$/.test(act?.command ?? '');
-  const main = vacant || first || (!urgent && (admission(view) ?? dues)) || act;
-  const step = act && main !== act && !blocked ? [act] : [];
-  const beside = others.filter((one) => one !== main && standsBeside(one, main, view));
-  const alternatives = [...step, ...beside, ...(main === act ? withConclusion(view) : [])].filter(
-    // The answers to an amendment appear together, so that each has only one place.
-    ({ command }) => main === act || !command.endsWith('-amendment'),
+/** `dues` is a step that the session's own state does not know. A `compact` console is a phone's. */
+export function barOf(view: SessionView, dues: Act | null = null, compact = false): Bar {
+  const { act, blocked, others } = view.next;
+  const isOnTile = ({ command }: Act) => command === 'end-floor' && speakerHasTile(view, compact);
+  const listens = !!view.next.first && isOnTile(view.next.first);
+  const due = listens ? admission(view) : dueFirst(view, dues);
+  const main = due ?? (listens ? null : act);
+  const beside = others.filter(
+    (one) => one !== main && !isOnTile(one) && standsBeside(one, main, view),
   );
+  const alternatives = [...beside, ...(main === act ? withConclusion(view) : [])];
   const back = alternatives.filter(({ command }) => HOLDS_BACK.test(command));
   const onward = alternatives.filter((other) => !back.includes(other));
-  const previous = others.find(({ command }) => command === 'reopen-item');
+  const alternative = onward[0] ?? back[1];
   const unheard = main?.code === 'vouch_call' ? whyUnheard(view, main.body.person) : null;
   return {
     main,
     blocked: main === act ? blocked : unheard,
-    places: [back[0] ?? previous, onward[0] ?? back[1]],
+    places: act ? [back[0], due ?? alternative, act] : [back[0], alternative, due ?? undefined],
   };
 }
+
+/** The speaker's tile has the button that ends their turn. */
+function speakerHasTile(view: SessionView, compact: boolean): boolean {
+  const people = [...view.people, ...(view.guest_people ?? [])];
+  const speaker = people.find(({ id }) => id === view.floor?.person);
+  return !compact && view.mode !== 'in_room' && speaker?.place === 'remote' && speaker.connected;
+}
+
+/** What is due before the session's step, if anything. */
+function dueFirst(view: SessionView, dues: Act | null): Act | null {
+  const { act, first, others } = view.next;
+  // Without a chair nothing goes on: taking it comes before all but being counted oneself.
+  const vacant = act?.command !== 'check-in' && others.find((one) => one.command === 'take-chair');
+  return vacant || first || admission(view) || (isUrgent(view) ? null : dues);
+}
+
+const isUrgent = (view: SessionView) =>
+  view.motion?.state === 'open' || /^(check-in|end-leaderless)$/.test(view.next.act?.command ?? '');
 
 /** A guest who waits online for the current item is admitted before the item goes on. */
 function admission(view: SessionView): Act | null {
   const guest = view.guests?.find(({ admitted, in_room, bar }) => !admitted && !in_room && !bar);
   const due = view.stage === 'items' && view.current_item && !view.next.blocked;
-  if (!guest || !due || !view.may.includes('answer-guest')) return null;
+  if (!guest || !due || isUrgent(view) || !view.may.includes('answer-guest')) return null;
   return {
     code: 'admit_guest',
     command: 'answer-guest',

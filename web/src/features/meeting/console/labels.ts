@@ -41,7 +41,9 @@ function standing(late: readonly Person[], motion: Motion | null, me: string | n
   const rest = uncounted ? `${missing} ${t('step.no_hands')}` : missing;
   if (others.length < late.length) return `${t('vote.mine.none')} ${rest}`;
   const own = motion?.my_choice ? `${t('vote.mine')} ${t(`vote.${motion.my_choice}`)}.` : '';
-  return `${own} ${rest || t('step.all_voted')}`;
+  // Who lost the connection is not present, and the dialog that closes the vote names them.
+  const allVoted = motion?.disconnected.length ? '' : t('step.all_voted');
+  return `${own} ${rest || allVoted}`;
 }
 
 /** Before the announcement the server judges nothing yet, so only the count is said. */
@@ -65,6 +67,7 @@ function parameters(controller: ConsoleController, act: Pick<Act, 'body'> & Part
     present: present.length,
     absent: view.people.length - present.length,
     name: person?.name ?? '',
+    guest: person?.name ?? '',
     given: person ? givenName(person.name) : '',
     needed: view.quorum.needed_now,
     base: view.quorum.base,
@@ -106,17 +109,35 @@ export function labelsOf(controller: ConsoleController, act: Pressed): ActLabels
     const start = motion.text.replace(/^(.{100}\S*)\s.*/s, '$1…');
     return { ...words, line: `${t('step.earlier_motion', { text: start })} ${words.line}` };
   }
-  if (controller.isFinal(act.command)) return { ...words, line: `${words.line} ${t('final')}` };
+  const isFinal = [act, ...(act.then ?? [])].some(({ command }) => controller.isFinal(command));
+  if (isFinal) return { ...words, line: `${words.line} ${t('final')}` };
   if (act.command !== 'give-floor' || !controller.view.floor) return words;
   return { ...words, line: t('step.floor_ends', parameters(controller, act)) };
+}
+
+/** What the bar says while somebody speaks and nothing is due. */
+export function speakerLabels(controller: ConsoleController): Omit<ActLabels, 'button'> | null {
+  const { floor, next } = controller.view;
+  if (!floor || !controller.chairs) return null;
+  const head = t('step.speaking', { name: controller.name(floor.person) });
+  const endsTurn = !next.blocked && next.act?.command === 'finish-item';
+  const speaker = givenName(controller.name(floor.person));
+  return { head, line: endsTurn ? t('step.step_ends_turn', { speaker }) : '' };
 }
 
 /** The next step leads to a secret ballot on devices. */
 const onDevices = ({ view }: ConsoleController) => !!view.next.act?.code.endsWith('_box');
 
+/** The catalogue's key, for acts whose words depend on more than their code. */
+function variantOf({ view }: ConsoleController, act: Pressed): string {
+  if (act.command === 'read-minutes' && view.stage === 'minutes') return 'read_again';
+  if (act.command === 'close-vote' && act.then?.length) return 'close_and_announce';
+  const isForGuest = view.guest_people?.some(({ id }) => id === act.body.person);
+  return act.command === 'give-floor' && isForGuest ? 'give_guest_floor' : codeOf(act);
+}
+
 function ownLabels(controller: ConsoleController, act: Pressed): ActLabels {
-  const again = act.command === 'read-minutes' && controller.view.stage === 'minutes';
-  const code = again ? 'read_again' : codeOf(act);
+  const code = variantOf(controller, act);
   const objected = code === 'announce' && act.params?.objections ? 'announce_objected' : code;
   const wrong = act.body.standing === 'as_convened' ? 'note_standing_wrong' : objected;
   const choosing = /^(open|repeat)_paper$/.test(code) && onDevices(controller);

@@ -30,9 +30,6 @@ interface Offer {
   other?: { button: string; press: () => void };
 }
 
-/** So long the bar takes no press after an act or an ignored press: a run of presses is one. */
-const SETTLING_MS = 1000;
-
 export interface Asking {
   kind: PromptKind;
   act: Pressed;
@@ -61,7 +58,6 @@ export class ConsoleController {
   #refusal = $state.raw({ said: '', of: {} as Record<string, unknown>, then: '' });
   panel = $state<PanelName | null>(null);
   offer = $state.raw<Offer | null>(null);
-  #settling = $state(0);
   readonly #source: Source;
   #last: Promise<unknown> = Promise.resolve();
   readonly #pressed = new Set<string>();
@@ -145,17 +141,6 @@ export class ConsoleController {
     this.panel = this.panel === panel ? null : panel;
   }
 
-  /** A press is being carried out, or was only a moment ago. */
-  get settling(): boolean {
-    return this.#settling > 0;
-  }
-
-  /** Restarts the wait after a press that came too soon. */
-  ignorePress() {
-    this.#settling++;
-    setTimeout(() => this.#settling--, SETTLING_MS);
-  }
-
   /** Presses an act, with those that follow from it: asks first if one of them must. */
   press(act: Pressed) {
     this.refused = this.refusedAs = '';
@@ -176,7 +161,9 @@ export class ConsoleController {
   #promptFor(act: Pressed): PromptKind {
     const kind = promptFor(act);
     const { first, act: step } = this.view.next;
-    const unwarned = this.isFinal(act.command) && act.command !== (first ?? step)?.command;
+    const main = first ?? step;
+    const isInBar = [main, ...(main?.then ?? [])].some((one) => one?.command === act.command);
+    const unwarned = this.isFinal(act.command) && !isInBar;
     return kind === 'nothing' && unwarned ? 'confirm' : kind;
   }
 
@@ -189,9 +176,7 @@ export class ConsoleController {
 
   /** Stops at a refusal. Each act that is done is taken off the list, so a retry skips it. */
   async #sendAll(acts: Pressed[]): Promise<boolean> {
-    this.#settling++;
     while (acts[0] && (await this.send(acts[0].command, acts[0].body))) acts.shift();
-    setTimeout(() => this.#settling--, SETTLING_MS);
     return !acts.length;
   }
 
