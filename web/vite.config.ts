@@ -45,7 +45,7 @@ const firstNeeded = [
   group(
     'room',
     'src/features/meeting/room/Room\\.svelte',
-    'src/features/meeting/room/(FirstControls|Foot|RoomHead|moment)',
+    'src/features/meeting/room/(FirstControls|Foot|RoomFrame|RoomHead|foot-step|moment)',
     'src/features/session/vote/(Receipt|TimeLeft|VoteSheet)\\.',
     // What checks signatures may come while the first picture of the room is drawn.
     'src/features/session/protocol/(?!chain|draft|fault|key-|log-verifier|persistence|pins|verifier)',
@@ -67,6 +67,14 @@ const firstNeeded = [
     icons('calendar|chevron-(down|right)|circle|circle-check|ellipsis|file-text|gauge|image'),
     icons('key-round|list-checks|map-pin|maximize|medal|phone|play|search|server|video-off'),
     icons('volume-2|zoom-in'),
+  ),
+  // Small modules of the stage. As separate files, each would lengthen the room's list of imports.
+  group(
+    'stage-parts',
+    'src/features/meeting/stage/(full-screen|outcome)\\.',
+    'src/features/(guide/GuideLink|session/chat-unread)\\.',
+    'src/lib/(browser/shortcuts|media/identity)\\.',
+    icons('hand|pause'),
   ),
   group(
     'room-texts',

@@ -162,3 +162,33 @@ async def test_button_that_leads_on_needs_no_scrolling(page: Page) -> None:
         await page.goto("/phien/dang-vien-da-bieu-quyet/phong")
         await page.get_by_role("button", name="Xem phiếu của tôi").click()
         await check("Về phòng họp")
+
+
+async def test_minutes_are_shown_without_a_press_while_they_are_read(page: Page) -> None:
+    session = Session(page)
+    await session.enter("dang-vien-hop")
+    minutes = page.get_by_role("heading", name="I. THÀNH PHẦN")
+    await expect(minutes).to_have_count(0)
+    await session.move_to("dang-vien-doc-bien-ban")
+    await expect(minutes).to_be_in_viewport()
+
+
+async def test_recess_counts_down_and_outlasts_its_planned_end(page: Page) -> None:
+    session = Session(page)
+    await session.enter("dang-vien-giai-lao")
+    await expect(page.get_by_role("timer")).to_contain_text("Còn ")
+    await session.move_to(
+        "dang-vien-giai-lao", lambda view: view.update(now="2026-12-03T20:37:05+07:00")
+    )
+    await expect(page.get_by_role("timer")).to_contain_text("Đã quá 2 phút")
+    await page.get_by_role("button", name="Đọc dự thảo").click()
+    await expect(page.get_by_role("dialog").get_by_role("article")).to_be_visible()
+
+
+async def test_guest_has_the_controls_of_a_member(page: Page) -> None:
+    await page.goto("/du-hop#key")
+    await page.get_by_role("button", name="Xin vào, tắt hình").click()
+    await expect(page.get_by_text("Đang phát biểu: Quàng Văn Thịnh")).to_be_in_viewport()
+    await check_controls(page, "Thôi xin")
+    async with page.expect_request(lambda request: '"leave"' in (request.post_data or "")):
+        await press_control(page, "Thôi dự họp")

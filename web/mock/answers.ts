@@ -6,6 +6,7 @@ import { month } from './month.ts';
 import * as told from './notices.ts';
 import { installation, me, notices } from './me.ts';
 import { amendingView, draft, draftVoteView, preparedDrafts } from './draft.ts';
+import { guestScreen } from './guest.ts';
 import { issued, library } from './issued.ts';
 import { checks, keeping } from './archive.ts';
 import * as notebook from './member.ts';
@@ -175,6 +176,7 @@ const plain: Record<string, () => unknown> = {
   '/api/me/app': () => ({ push_key: 'mock' }),
   ...notebook.answers,
   ...review.answers,
+  '/api/guest': guestScreen,
   '/api/sessions': listed,
   '/api/cells': () => ({ cells }),
   '/api/decision-kind': () => ({ decision: null, words: '' }),

@@ -36,6 +36,9 @@
   const stage = $derived(screen?.stage ?? 'unknown');
   const invited = $derived(['early', 'out', 'asking', 'in'].includes(stage));
   const previewing = $derived(invited && !ready && screen?.closed !== 'over');
+  const error = $derived(
+    visit.code === 'network' ? t('reconnecting') : visit.error || action.error,
+  );
 
   // A guest who waits in another tab is to hear the session as soon as the chair admits them.
   visit.poll(() => stage !== 'ended' && POLL_MS, { whileHidden: true });
@@ -52,57 +55,59 @@
 <svelte:window onhashchange={() => location.reload()} />
 
 {#if inApp(navigator.userAgent)}<InApp />{/if}
-<main class="page">
-  <h1>{screen?.cell_name || t('title')}</h1>
-  {#if screen?.title}<h2>{screen.item || screen.title}</h2>{/if}
-  <ErrorText text={visit.code === 'network' ? t('reconnecting') : visit.error || action.error} />
-  {#if screen}
-    {#if stage === 'early'}
-      {@const at = screen.starts_at ?? ''}
-      <p role="status">
-        {t('stage.early', { time: clock(at), day: day(at) })}
-        {#if ready}<b>{t('askedEarly')}</b>{/if}
-      </p>
-    {:else if stage === 'asking' && !previewing && screen.closed}
-      <p role="status">{t(`closed.${screen.closed}`)}</p>
-    {:else if stage === 'in' && !ready}
-      <p role="status">{t('disconnected')}</p>
-    {:else if stage !== 'in' && !previewing}
-      <p role="status">{t(`stage.${stage}`)}</p>
-    {/if}
-    {#if previewing}
-      <p><b>{screen.name}.</b> {t(screen.speaks ? 'recorded' : 'listens')}</p>
-      {#if screen.speaks}
-        <Preview name={screen.name} {check}><GuestNotice key={credentials.key} /></Preview>
-      {:else}
-        <GuestNotice key={credentials.key} />
+{#if screen?.media && stage === 'in' && ready}
+  {#key screen.media.token}
+    <GuestCall
+      {credentials}
+      {screen}
+      ticket={screen.media}
+      {camera}
+      {error}
+      online={!visit.outage}
+      onjoin={() => (camera = false)}
+      onwish={send}
+    />
+  {/key}
+{:else}
+  <main class="page">
+    <h1>{screen?.cell_name || t('title')}</h1>
+    {#if screen?.title}<h2>{screen.item || screen.title}</h2>{/if}
+    <ErrorText text={error} />
+    {#if screen}
+      {#if stage === 'early'}
+        {@const at = screen.starts_at ?? ''}
+        <p role="status">
+          {t('stage.early', { time: clock(at), day: day(at) })}
+          {#if ready}<b>{t('askedEarly')}</b>{/if}
+        </p>
+      {:else if stage === 'asking' && !previewing && screen.closed}
+        <p role="status">{t(`closed.${screen.closed}`)}</p>
+      {:else if stage === 'in' && !ready}
+        <p role="status">{t('disconnected')}</p>
+      {:else if stage !== 'in' && !previewing}
+        <p role="status">{t(`stage.${stage}`)}</p>
       {/if}
-      <div class="entry">
-        <Button kind="primary" onclick={() => enter(screen.speaks)}>{t('enter')}</Button>
-        {#if screen.speaks}<Button kind="quiet" onclick={() => enter(false)}
-            >{t('enterUnseen')}</Button
-          >{/if}
-      </div>
-    {:else if stage === 'out'}
-      <Button kind="primary" onclick={() => enter(false)}>{t('enter')}</Button>
-    {:else if stage === 'asking' || stage === 'in'}
-      {#if screen.media}
-        {#key screen.media.token}
-          <GuestCall
-            {credentials}
-            {screen}
-            ticket={screen.media}
-            {camera}
-            online={!visit.outage}
-            onjoin={() => (camera = false)}
-            onwish={send}
-          />
-        {/key}
+      {#if previewing}
+        <p><b>{screen.name}.</b> {t(screen.speaks ? 'recorded' : 'listens')}</p>
+        {#if screen.speaks}
+          <Preview name={screen.name} {check}><GuestNotice key={credentials.key} /></Preview>
+        {:else}
+          <GuestNotice key={credentials.key} />
+        {/if}
+        <div class="entry">
+          <Button kind="primary" onclick={() => enter(screen.speaks)}>{t('enter')}</Button>
+          {#if screen.speaks}<Button kind="quiet" onclick={() => enter(false)}
+              >{t('enterUnseen')}</Button
+            >{/if}
+        </div>
+      {:else if stage === 'out'}
+        <Button kind="primary" onclick={() => enter(false)}>{t('enter')}</Button>
+      {:else if stage === 'asking' || stage === 'in'}
+        <Button kind="quiet" onclick={() => send('leave')}>{t('leave')}</Button>
       {/if}
-      <Button kind="quiet" onclick={() => send('leave')}>{t('leave')}</Button>
     {/if}
-  {/if}
-</main>
+  </main>
+{/if}
 
 <style>
   main {

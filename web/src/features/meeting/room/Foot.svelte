@@ -1,10 +1,6 @@
 <!-- The room's footer: the main action of this moment, and the result of the last one. -->
 <script lang="ts">
-  import Check from '@lucide/svelte/icons/check';
-  import Clock from '@lucide/svelte/icons/clock';
-  import Mic from '@lucide/svelte/icons/mic';
   import Button from '$lib/ui/Button.svelte';
-  import Digits from '$lib/ui/Digits.svelte';
   import type { SessionView } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { duration } from '$lib/i18n/format';
@@ -13,6 +9,8 @@
   import { reactiveNow } from '$lib/state/clock.svelte';
   import { room } from '$texts/vi/room';
   import { vote } from '$texts/vi/vote';
+  import { floorStep, type FootStep } from './foot-step';
+  import FootLine from './FootLine.svelte';
   import type { Moment } from './moment';
 
   interface Props {
@@ -34,18 +32,7 @@
   const v = texts(vote);
   const held = (name: string) => !!live.outbox.has(name);
 
-  interface Shown {
-    status: string;
-    tone?: 'ok' | 'wait' | 'warn';
-    button?: string;
-    /** One red button at a time: what the member does now. */
-    primary?: boolean;
-    icon?: 'check' | 'mic';
-    waiting?: boolean;
-    press?: () => void;
-  }
-
-  const shown = $derived.by((): Shown => {
+  const shown = $derived.by((): FootStep => {
     switch (now.kind) {
       case 'check-in': {
         const sent = held('check-in');
@@ -80,18 +67,7 @@
             button: t('finishSpeaking'),
             waiting: true,
           };
-        return {
-          status: t(media?.cutOff ? 'cutOff' : 'yourFloor'),
-          tone: media?.cutOff ? 'warn' : 'ok',
-          primary: true,
-          ...(media?.state === 'on' && !media.publisher.microphone
-            ? {
-                button: t('turnOnMicrophone'),
-                icon: 'mic' as const,
-                press: () => media.publisher.setMicrophone(true),
-              }
-            : { button: t('finishSpeaking'), press: () => ongive('leave-floor') }),
-        };
+        return floorStep(media, () => ongive('leave-floor'));
       case 'wait':
         return { status: t(now.text), tone: now.text === 'checkedIn' ? 'ok' : undefined };
       default:
@@ -104,106 +80,19 @@
       view.next.act?.code === 'mark_slip' ||
       view.next.others.some((one) => one.command === 'take-chair'),
   );
-  const spent = $derived.by(() => {
-    if (!view.floor) return 0;
+  const floorTime = $derived.by(() => {
+    if (now.kind !== 'floor' || !view.floor) return '';
     reactiveNow();
-    return (live.now() - new Date(view.floor.since).getTime()) / 1000;
+    const spent = duration((live.now() - Date.parse(view.floor.since)) / 1000);
+    return t('floorTime', { spent, limit: duration(view.floor.limit_seconds) });
   });
 </script>
 
-{#if shown.status}<div class="foot">
-    <p class={['status', shown.tone]} role="status" data-focus>
-      {#if shown.tone === 'ok'}<Check size={24} />{:else if shown.tone}<Clock size={22} />{/if}
-      <span class="words">{shown.status}</span>
-      {#if now.kind === 'floor'}
-        <span class="time">
-          <Digits
-            text={t('floorTime', {
-              spent: duration(spent),
-              limit: duration(view.floor?.limit_seconds ?? 0),
-            })}
-          />
-        </span>
-      {/if}
-    </p>
-    <div class="acts">
-      {#if shown.button}
-        <Button
-          kind={shown.primary && !otherFirst ? 'primary' : 'second'}
-          wide
-          busy={busy || shown.waiting}
-          onclick={shown.press}
-        >
-          {#snippet icon()}
-            {#if shown.icon === 'check'}<Check size={26} />
-            {:else if shown.icon}<Mic size={26} />{/if}
-          {/snippet}
-          {shown.button}
-        </Button>
-      {/if}
-      {#if now.kind === 'check-in' && view.mode === 'hybrid' && !here}
-        <Button kind="quiet" small wide onclick={oncode}>{t('inRoomCode')}</Button>
-      {/if}
-    </div>
-  </div>{/if}
-
-<style>
-  .foot {
-    display: flex;
-    flex-direction: column;
-    gap: 6px;
-    padding: 8px 14px;
-    background: var(--paper);
-  }
-  .acts {
-    display: flex;
-    gap: 10px;
-  }
-  .acts > :global(.primary) {
-    flex: 1 0 auto;
-    width: auto;
-    max-width: 100%;
-  }
-  .status {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 0 10px;
-    font-size: 1.0625rem;
-    line-height: 1.25;
-    font-weight: 600;
-  }
-  .words {
-    flex: 1 7em;
-  }
-  .warn {
-    color: var(--warn);
-  }
-  .ok {
-    color: var(--ok);
-  }
-  .wait {
-    color: var(--ink-2);
-  }
-  .time {
-    margin-left: auto;
-    color: var(--ink);
-  }
-  @media (min-width: 35em) {
-    .foot {
-      flex-direction: row;
-      align-items: center;
-      gap: 24px;
-    }
-    .words {
-      flex: auto;
-    }
-    .status {
-      flex-wrap: nowrap;
-    }
-    .acts {
-      margin-left: auto;
-      white-space: nowrap;
-    }
-  }
-</style>
+<FootLine
+  step={{ ...shown, primary: shown.primary && !otherFirst, waiting: busy || shown.waiting }}
+  time={floorTime}
+>
+  {#if now.kind === 'check-in' && view.mode === 'hybrid' && !here}
+    <Button kind="quiet" small wide onclick={oncode}>{t('inRoomCode')}</Button>
+  {/if}
+</FootLine>

@@ -30,6 +30,7 @@
   import Foot from './Foot.svelte';
   import { moment } from './moment';
   import type { Notice } from './notice';
+  import RoomFrame from './RoomFrame.svelte';
   import RoomHead from './RoomHead.svelte';
   import VoteSheet from '$features/session/vote/VoteSheet.svelte';
 
@@ -213,67 +214,65 @@
 {:else if view && now?.kind === 'over'}
   <Lazy of={() => import('./Ended.svelte')} given={{ view, live }} />
 {:else if view && now}
-  <main class="room">
-    <RoomHead {view} {lost}>{@render corner?.(false)}</RoomHead>
-    <div class="work">
+  <RoomFrame>
+    {#snippet head()}<RoomHead {view} {lost}>{@render corner?.(false)}</RoomHead>{/snippet}
+    <Lazy
+      of={() => import('./RoomBanner.svelte')}
+      given={{
+        live,
+        view,
+        action,
+        media: media && wrong && wrong(media, view.media_down),
+        cutOff: media?.cutOff,
+      }}
+    />
+    <div class="stage">
       <Lazy
-        of={() => import('./RoomBanner.svelte')}
+        of={() => import('./RoomStage.svelte')}
         given={{
           live,
-          view,
-          action,
-          media: media && wrong && wrong(media, view.media_down),
-          cutOff: media?.cutOff,
-        }}
-      />
-      <div class="stage">
-        <Lazy
-          of={() => import('./RoomStage.svelte')}
-          given={{
-            live,
-            media,
-            here,
-            above,
-            ongive: give,
-            onopen: (name: typeof sheet) => (sheet = name),
-            oncorner: (snippet: typeof corner) => (corner = snippet),
-          }}
-        >
-          <FirstControls {view} {media} ongive={give} />
-        </Lazy>
-      </div>
-      <KeyChange {live} />
-      <Lazy
-        of={() => import('./RolePrompts.svelte')}
-        given={{
-          live,
-          view,
           media,
           here,
           above,
-          onfactor,
           ongive: give,
-          oncheckin: present,
-          oncode: () => (sheet = 'code'),
-          onvote: openVote,
+          onopen: (name: typeof sheet) => (sheet = name),
+          oncorner: (snippet: typeof corner) => (corner = snippet),
         }}
-      />
-      <Foot
-        {live}
-        {view}
-        {now}
-        busy={action.busy}
-        {media}
-        {here}
-        oncheckin={present}
-        oncode={() => (sheet = 'code')}
-        onvote={openVote}
-        onresult={() => (sheet = 'result')}
-        ongive={give}
-      />
+      >
+        <FirstControls {view} {media} ongive={give} />
+      </Lazy>
     </div>
-    <div class="controls">{@render sheets.controls?.(false)}</div>
-  </main>
+    <KeyChange {live} />
+    <Lazy
+      of={() => import('./RolePrompts.svelte')}
+      given={{
+        live,
+        view,
+        media,
+        here,
+        above,
+        onfactor,
+        ongive: give,
+        oncheckin: present,
+        oncode: () => (sheet = 'code'),
+        onvote: openVote,
+      }}
+    />
+    <Foot
+      {live}
+      {view}
+      {now}
+      busy={action.busy}
+      {media}
+      {here}
+      oncheckin={present}
+      oncode={() => (sheet = 'code')}
+      onvote={openVote}
+      onresult={() => (sheet = 'result')}
+      ongive={give}
+    />
+    {#snippet controls()}{@render sheets.controls?.(false)}{/snippet}
+  </RoomFrame>
 
   {#if action.awaitingStepUp}
     <Lazy
@@ -311,47 +310,8 @@
 {/if}
 
 <style>
-  /* It never outgrows the screen, so the controls stay in sight. */
-  .room {
-    flex: 1;
-    display: grid;
-    grid-template: 'head' auto 'work' minmax(0, 1fr) 'controls' auto / 100%;
-    padding-bottom: var(--safe-bottom);
-    contain: size;
-    /* Fills the strips beside a notch. */
-    box-shadow:
-      -80px 0 var(--stage),
-      80px 0 var(--stage);
-    background: var(--stage);
-  }
-  .work {
-    position: relative;
-    grid-area: work;
-    display: flex;
-    flex-direction: column;
-    overflow-y: auto;
-    border-radius: var(--r-card);
-  }
-  .work > :global(.banner) {
-    gap: 8px;
-    padding: 6px 14px;
-    font-size: min(1rem, 21px);
-    line-height: 1.3;
-  }
   .stage {
     flex: 1;
     display: flex;
-  }
-  .controls {
-    grid-area: controls;
-    display: grid;
-    align-items: center;
-    min-height: 64px;
-  }
-  /* A phone on its side has header and controls on one line. */
-  @media (max-height: 30em) and (min-width: 35em), (max-height: 480px) and (min-width: 700px) {
-    .room {
-      grid-template: 'head controls' auto 'work work' minmax(0, 1fr) / 45% 55%;
-    }
   }
 </style>

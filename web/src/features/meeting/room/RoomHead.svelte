@@ -114,27 +114,4 @@
       display: none;
     }
   }
-  /* Faces do not say what is discussed, so an upright phone gives the item a line above them. */
-  @media (max-width: 40em) and (min-height: 600px) {
-    :global(.room:has(.faces)) > .titled {
-      display: grid;
-      grid-template: minmax(48px, auto) auto / 1fr auto auto;
-      row-gap: 0;
-    }
-    :global(.room:has(.faces)) > .titled .item {
-      grid-area: 2 / 1 / 3 / 4;
-      display: block;
-      padding-bottom: 4px;
-      overflow: hidden;
-      line-height: 1.3;
-      text-overflow: ellipsis;
-      white-space: nowrap;
-    }
-    :global(.room:has(.faces)) > .titled .item > * {
-      position: static;
-      display: inline;
-      clip-path: none;
-      font-size: 1em;
-    }
-  }
 </style>

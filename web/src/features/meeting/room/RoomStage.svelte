@@ -19,8 +19,6 @@
   import { sheets } from '$lib/ui/sheets.svelte';
   import { unreadMessages } from '$features/session/chat-unread';
   import PostNotice from '$features/session/PostNotice.svelte';
-  import Button from '$lib/ui/Button.svelte';
-  import Dialog from '$lib/ui/Dialog.svelte';
   import { room } from '$texts/vi/room';
   import { roomStage } from '$texts/vi/room-stage';
   import { captions } from '$texts/vi/captions';
@@ -35,6 +33,7 @@
   import { availability } from '$features/recordings/transcription/availability.svelte';
   import Keeping from '$features/recordings/late-speech/Keeping.svelte';
   import Thumbnail from '../stage/Thumbnail.svelte';
+  import FinishDialog from './FinishDialog.svelte';
   import { handControl } from './hand';
   import { moment } from './moment';
   import { ROOM_SCREENS } from './screens';
@@ -142,12 +141,16 @@
   const myTurn = $derived(!!view.me && view.floor?.person === view.me);
   /** The hand was pressed during the member's own turn. */
   let finishing = $derived((void myTurn, false));
+  const place = $derived(view.queue.indexOf(view.me ?? '') + 1);
   const hand = $derived(
-    handControl(view, {
-      pending: (command) => !!live.outbox.has(command),
-      give: ongive,
-      onturn: () => (finishing = true),
-    }),
+    handControl(
+      { hasFloor: myTurn, raised: place > 0, place },
+      {
+        pending: (command) => !!live.outbox.has(command),
+        give: ongive,
+        onturn: () => (finishing = true),
+      },
+    ),
   );
   const finish = { label: r('finishSpeaking'), press: () => ongive('leave-floor') };
   const setMicrophone = (on: boolean) => void media?.publisher.setMicrophone(on);
@@ -210,10 +213,7 @@
   />
 {/if}
 {#if finishing}
-  <Dialog title={r('yourFloor')} onclose={() => (finishing = false)}>
-    <Button onclick={() => ((finishing = false), finish.press())}>{finish.label}</Button>
-    <Button kind="quiet" onclick={() => (finishing = false)}>{t('close')}</Button>
-  </Dialog>
+  <FinishDialog onfinish={finish.press} onclose={() => (finishing = false)} />
 {/if}
 <p class="sr" role="status">
   {#if announced}{outcomeOf(announced, view.people).words}: {announced.text}{/if}
@@ -282,5 +282,29 @@
     font-weight: 600;
     line-height: 1.2;
     text-align: left;
+  }
+  /* Faces do not say what is discussed, so an upright phone gives the item a line above them.
+     The line is RoomHead's, but the first visit needs no rule about faces. */
+  @media (max-width: 40em) and (min-height: 600px) {
+    :global(.room:has(.faces) > .titled) {
+      display: grid;
+      grid-template: minmax(48px, auto) auto / 1fr auto auto;
+      row-gap: 0;
+    }
+    :global(.room:has(.faces) > .titled .item) {
+      grid-area: 2 / 1 / 3 / 4;
+      display: block;
+      padding-bottom: 4px;
+      overflow: hidden;
+      line-height: 1.3;
+      text-overflow: ellipsis;
+      white-space: nowrap;
+    }
+    :global(.room:has(.faces) > .titled .item > *) {
+      position: static;
+      display: inline;
+      clip-path: none;
+      font-size: 1em;
+    }
   }
 </style>

@@ -1,12 +1,18 @@
-/** The control with which a member asks for the floor. It is offered at every stage. */
+/** The control with which a member or a guest asks for the floor. It is offered at every stage. */
 import Hand from '@lucide/svelte/icons/hand';
-import type { SessionView } from '$lib/api/types';
 import { texts } from '$lib/i18n';
 import { room } from '$texts/vi/room';
 import { roomStage } from '$texts/vi/room-stage';
 import type { Control } from '../stage/controls';
 
 const t = texts(roomStage);
+
+interface Turn {
+  hasFloor: boolean;
+  raised: boolean;
+  /** In the queue, counted from 1. A guest is not told. */
+  place?: number;
+}
 
 interface Actions {
   /** Whether a command still waits in the outbox. */
@@ -17,15 +23,17 @@ interface Actions {
   onturn: () => void;
 }
 
-export function handControl(view: SessionView, { pending, give, onturn }: Actions): Control {
+export function handControl(
+  { hasFloor, raised, place }: Turn,
+  { pending, give, onturn }: Actions,
+): Control {
   const hand = { id: 'hand', icon: Hand, letter: 'Y' };
-  if (view.me && view.floor?.person === view.me) {
+  if (hasFloor) {
     return { ...hand, label: t('turn'), state: t('turnState'), press: onturn };
   }
-  const place = view.queue.indexOf(view.me ?? '') + 1;
-  const command = place ? 'withdraw-floor' : 'ask-floor';
-  const label = place ? room.withdraw : room.speak;
+  const command = raised ? 'withdraw-floor' : 'ask-floor';
+  const label = raised ? room.withdraw : room.speak;
   if (pending(command)) return { ...hand, label: t('sending'), press() {} };
   const state = place ? t('place', { place }) : undefined;
-  return { ...hand, label, state, pressed: place > 0, press: () => give(command) };
+  return { ...hand, label, state, pressed: raised, press: () => give(command) };
 }
