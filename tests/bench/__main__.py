@@ -87,6 +87,9 @@ PARTS: dict[str, Callable[[argparse.Namespace], dict[str, Any]]] = {
     ),
     soak.NAME: lambda options: soak.measure(options.minutes, options.seed),
     startup.NAME: lambda options: startup.measure(compared(options.baseline), options.runs),
+    startup.TOUR_NAME: lambda options: startup.measure_tour(
+        compared(options.baseline), options.runs
+    ),
     storage.NAME: lambda options: storage.measure(options.engine or list(ENGINES), options.runs),
     archive.NAME: lambda _options: archive.measure(),
     security_log.NAME: lambda _options: security_log.measure(),

@@ -60,6 +60,7 @@ TABLES: dict[str, Callable[[Mapping[str, Any]], str]] = {
     audit.NAME: audit.as_table,
     soak.NAME: soak.as_table,
     startup.NAME: startup.as_table,
+    startup.TOUR_NAME: startup.as_table,
     storage.NAME: storage.as_table,
     archive.NAME: archive.as_table,
     security_log.NAME: security_log.as_table,

@@ -1,17 +1,21 @@
 """What a process and its children cost: processor time and memory, from /proc."""
 
 import os
+from contextlib import suppress
 from pathlib import Path
 
 TICKS = os.sysconf("SC_CLK_TCK")
+ENDED = (FileNotFoundError, ProcessLookupError)  # a process or thread ended while it was read
 
 
 def tree(pid: int) -> list[int]:
     """Returns the ids of the process and all its descendants."""
     pids = [pid]
     for parent in pids:
-        for task in Path(f"/proc/{parent}/task").glob("*/children"):
-            pids += [int(child) for child in task.read_text().split()]
+        with suppress(*ENDED):
+            for task in Path(f"/proc/{parent}/task").glob("*/children"):
+                with suppress(*ENDED):
+                    pids += [int(child) for child in task.read_text().split()]
     return pids
 
 
@@ -21,7 +25,7 @@ def processor_seconds(pid: int) -> float:
     for process_id in tree(pid):
         try:
             fields = Path(f"/proc/{process_id}/stat").read_text().rpartition(")")[2].split()
-        except (FileNotFoundError, ProcessLookupError):
+        except ENDED:
             if process_id == pid:
                 raise
             return processor_seconds(pid)  # the child's time has moved to its parent
@@ -65,7 +69,13 @@ def own_megabytes(pid: int) -> float:
 def _proportional(pid: int, name: str) -> float:
     kilobytes = 0
     for process_id in tree(pid):
-        for line in Path(f"/proc/{process_id}/smaps_rollup").read_text().splitlines():
+        try:
+            lines = Path(f"/proc/{process_id}/smaps_rollup").read_text().splitlines()
+        except ENDED:
+            if process_id == pid:
+                raise
+            continue
+        for line in lines:
             if line.startswith(name):
                 kilobytes += int(line.split()[1])
     return kilobytes / 1024
