@@ -6,7 +6,7 @@ from datetime import datetime
 from pathlib import Path
 
 from server.base.texts import say, wording_before
-from server.documents.render import typesetter, typesetter_processes
+from server.documents.render import typesetter
 from server.documents.render.glyphs import (
     FONTS,
     MARKED_LETTER,
@@ -38,6 +38,9 @@ def typeset(source: bytes, data: object, at: datetime) -> bytes:
 
     Raises RuntimeError if typst refuses the document, and MachineFault if its process fails.
     """
+    # Imported late, because each signing process loads this module and does not need that one.
+    from server.documents.render import typesetter_processes
+
     return typesetter_processes.compile_pdf(_arguments(source, data, at))
 
 
