@@ -11,6 +11,7 @@
   import Matter from './Matter.svelte';
   import Notice from './Notice.svelte';
   import { showingAt } from './matter';
+  import { openPlayers } from './open-players';
   import PaperThen from './PaperThen.svelte';
   import type { Player } from './player.svelte';
   import VideoTrack from './VideoTrack.svelte';
@@ -47,8 +48,13 @@
   }
 
   $effect(() => {
-    player.start();
-    return () => player.stop();
+    const shown = player;
+    shown.start();
+    openPlayers.add(shown);
+    return () => {
+      shown.stop();
+      openPlayers.delete(shown);
+    };
   });
 </script>
 
