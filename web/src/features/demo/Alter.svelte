@@ -55,6 +55,7 @@
             {@const Icon = ICONS[change.kind]}
             <button
               class={{ untried: !(change.kind in found) }}
+              data-kind={change.kind}
               aria-pressed={change === chosen}
               onclick={() => (chosen = change)}
             >

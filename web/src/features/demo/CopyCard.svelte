@@ -33,6 +33,12 @@
       {t('alter.nothing')}
     {/if}
   </p>
+  {#if change?.quote}
+    <blockquote class="passage" lang={language}>
+      {#if side === 'copy'}<del>“{change.quote[language]}”</del>
+      {:else}“{change.quote[language]}”{/if}
+    </blockquote>
+  {/if}
   <div class="says" role="status">
     {#if checking}
       {t('alter.checking')}
@@ -95,6 +101,10 @@
   }
   .passage {
     background: var(--sunken);
+  }
+  blockquote {
+    margin: 0;
+    padding: 0 16px 8px;
   }
   .says {
     flex: 1;

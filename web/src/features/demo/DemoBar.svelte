@@ -7,6 +7,9 @@
   import { START_PAGE, tour } from './current-tour';
 
   const t = texts(later);
+  /** An officer who plays a scripted session gets its subtitles without a tour too. */
+  const dossierId = $derived(/^\/ho-so\/([^/]+)$/.exec(router.path)?.[1]);
+  const sessionId = $derived(dossierId ?? tour.value?.session_id);
 </script>
 
 {#if !router.path.startsWith(START_PAGE)}
@@ -17,6 +20,9 @@
     />
   {:else}
     <aside aria-label="Demo"><p><a href={START_PAGE}>DEMO</a> {t('demo')}</p></aside>
+  {/if}
+  {#if sessionId}
+    <Lazy of={() => import('./Translation.svelte')} given={{ sessionId, live: !dossierId }} />
   {/if}
 {/if}
 

@@ -1,4 +1,5 @@
-<!-- Signs in as a person of the demo. With `?tour=`, it then waits until that tour is ready. -->
+<!-- Signs in as a person of the demo. With `?tour=`, it then waits until that tour is ready.
+     With `?watch=`, it leads the waiting officer to the sample session as a guest instead. -->
 <script lang="ts">
   import { onMount } from 'svelte';
   import { Action } from '$lib/state/action.svelte';
@@ -9,8 +10,8 @@
   import { router } from '$lib/browser/router.svelte';
   import Button from '$lib/ui/Button.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
-  import { START_PAGE, tour } from './current-tour';
-  import { language, pageOf, ROLES, t } from './tour';
+  import { GUEST_PAGE, START_PAGE, tour } from './current-tour';
+  import { language, pageOf, ROLES, t, watchLink } from './tour';
 
   let { phone }: { phone: string } = $props();
   const query = new URLSearchParams(router.search);
@@ -35,19 +36,44 @@
     });
 
   $effect(() => {
+    const waiting = status.value;
+    if (!waiting?.watch_url || problem || query.has('watched')) return;
+    requestId = '';
+    location.replace(watchLink(phone, waiting));
+  });
+
+  function watch(sessionId: string) {
+    const guestPage = `${GUEST_PAGE}${location.hash}`;
+    tour.value = {
+      id: '',
+      role: 'officer',
+      state: 'preparing',
+      session_id: sessionId,
+      vote_at: '',
+      error: '',
+      own: false,
+      watch_session_id: sessionId,
+      watch_url: guestPage,
+    };
+    location.replace(guestPage);
+  }
+
+  $effect(() => {
     const ready = status.value;
     if (ready?.state !== 'ready' || problem) return;
-    tour.value = ready;
+    tour.value = { ...ready, watch_url: '' };
     // The visitor is recorded only after switching on camera or microphone.
     saveJoinOptions(ready.session_id ?? '', { camera: false, microphone: false, pictures: true });
     requestId = '';
-    location.replace(pageOf(ready));
+    location.replace(pageOf(tour.value));
   });
 
   onMount(() => {
     if (query.has('lang')) rememberLanguage(language);
     tour.forget();
-    void enter();
+    const watchedId = query.get('watch');
+    if (watchedId) watch(watchedId);
+    else void enter();
   });
 </script>
 

@@ -10,7 +10,7 @@
   import Button from '$lib/ui/Button.svelte';
   import { entryLink, t, type Role } from './tour';
 
-  const MINUTES = { chair: 5, member: 2, officer: 2 };
+  const MINUTES = { chair: 3, member: 2, officer: 2 };
   const HUES = [200, 170, 90, 350, 50];
   const ROWS = {
     member: [

@@ -2,68 +2,79 @@
 <script lang="ts">
   import { get } from '$lib/api/client';
   import type { DemoTour, SessionView } from '$lib/api/types';
-  import { openSessions } from '$features/session/protocol/open-sessions';
   import { resource } from '$lib/state/resource.svelte';
   import { router } from '$lib/browser/router.svelte';
-  import { ALTER_PAGE, START_PAGE } from './current-tour';
-  import * as steps from './steps';
+  import { ALTER_PAGE, GUEST_PAGE, START_PAGE } from './current-tour';
+  import { alterStep, auditStep, watchStep } from './officer-steps';
+  import Outcome from './Outcome.svelte';
+  import { LEAD_MS, skipPause } from './playback';
+  import { Routine } from './routine.svelte';
+  import { everyRefresh, findVisible, liveSession, shows } from './screen.svelte';
+  import { linesOf, reportLine, script } from './script';
+  import { chairStep, memberStep, signingStep } from './session-steps';
+  import { factorStep, factsOf, STEP_COUNT, type Step } from './steps';
   import { entryLink, language, pageOf, ROLES, t } from './tour';
 
-  const REFRESH_MS = 150;
-
   let { tour, onend }: { tour: DemoTour; onend: () => void } = $props();
-  let step = $state.raw<steps.Step>({ name: 'loading', number: 0 });
+  let step = $state.raw<Step>({ name: 'loading', number: 0 });
   let sentence = $state('');
   let button = $state.raw<HTMLElement>();
   let label = $state('');
   let height = $state(0);
   let strip: HTMLElement;
+  let hasOpenedMinutes = false;
 
   const name = $derived(step.name);
-  const total = $derived(steps.STEP_COUNT[tour.role]);
+  const total = $derived(STEP_COUNT[tour.role]);
   const headingEnd = $derived(sentence.indexOf(':') + 1);
   const demo = resource(() => get('/api/demo/people'));
   const showsAnswers = $derived(name === 'verdict' || name === 'ownVerdict');
-  const verdict = resource(() =>
-    showsAnswers ? get(`/api/officer/sessions/${tour.session_id}/verdict`) : null,
-  ).poll(15_000);
-  const notes = $derived.by(() => {
-    const answers = verdict.value?.answers;
-    if (!answers || !showsAnswers) return [];
-    return (['lawful', 'intact', 'witnesses'] as const).map((question) => {
-      const { headline, tone } = answers[question];
-      return `${t(question)} ${question === 'witnesses' ? `${headline}.` : t(`answer.${tone}`)}`;
-    });
-  });
   /** Where the screen has no button for the next step, the strip has a link. */
   const link = $derived.by(() => {
-    if (name === 'documents') return { to: ALTER_PAGE, text: t('alter.title') };
-    const moment = tour.vote_at ? `&luc=${Date.parse(tour.vote_at)}&nghe` : '';
-    return showsAnswers && { to: `${pageOf(tour)}?phan=ban-ghi${moment}`, text: t('hear') };
+    if (name === 'checked') return { to: ALTER_PAGE, text: t('alter.title') };
+    if (name === 'watched') {
+      const officer = demo.value?.people.find((person) => person.tour === 'officer');
+      return officer && { to: `${entryLink(officer, 'officer')}&watched`, text: t('audit') };
+    }
+    if (!showsAnswers) return undefined;
+    const start = reportLine(tour.session_id)?.starts_at ?? tour.vote_at;
+    const moment = start ? `&luc=${Date.parse(start) - LEAD_MS}&nghe` : '';
+    return { to: `${pageOf(tour)}?phan=ban-ghi${moment}`, text: t('hear') };
   });
 
-  function currentStep(view?: SessionView | null): steps.Step {
-    if (router.path === `/phien/${tour.session_id}/ky`) return steps.signingStep();
-    if (router.path === ALTER_PAGE && tour.role === 'officer') return steps.alterStep();
+  const pressKey = $derived(`${name} ${label}`);
+  const routine = new Routine(() =>
+    step.isRoutine && button && label ? { key: pressKey, button } : undefined,
+  );
+  const demoPresses = $derived(!!step.isRoutine && !routine.isLeftToVisitor(pressKey));
+
+  function officerStep(): Step {
+    if (tour.watch_url)
+      return router.path === GUEST_PAGE ? watchStep() : { name: 'away', number: 0 };
+    if (router.path === ALTER_PAGE) return alterStep();
     if (router.path !== pageOf(tour)) return { name: 'away', number: 0 };
-    if (tour.role === 'officer') return steps.officerStep(!!tour.own);
-    if (!view) return { name: 'loading', number: 0 };
-    if (['abandoned', 'adjourned'].includes(view.stage)) return { name: 'stopped', number: 0 };
-    return tour.role === 'chair' ? steps.chairStep(view) : steps.memberStep(view);
+    return auditStep({ isOwn: !!tour.own, lines: linesOf(tour.session_id), hasOpenedMinutes });
   }
 
-  // The screens know nothing of the tour, so the strip looks at them again and again.
-  $effect(() => {
-    let timer = setTimeout(function refresh() {
-      timer = setTimeout(refresh, REFRESH_MS);
-      if (steps.findVisible('.bar .busy')) return; // one press can give several commands
-      const view = [...openSessions].find((live) => live.session === tour.session_id)?.view;
-      step = steps.factorStep() ?? currentStep(view);
-      sentence = t(`step.${step.name}`, view ? steps.factsOf(view) : {});
-      button = step.button ? steps.findVisible(step.button) : undefined;
-      label = button && !button.ariaDisabled ? button.innerText.trim().replace(/\n.*/s, '') : '';
-    });
-    return () => clearTimeout(timer);
+  function currentStep(view?: SessionView | null): Step {
+    if (tour.role === 'officer') return officerStep();
+    if (router.path === `/phien/${tour.session_id}/ky`) return signingStep();
+    if (router.path !== pageOf(tour)) return { name: 'away', number: 0 };
+    if (!view) return { name: 'loading', number: 0 };
+    if (['abandoned', 'adjourned'].includes(view.stage)) return { name: 'stopped', number: 0 };
+    const isSpeaking = !!script.value?.speaking_soon;
+    return tour.role === 'chair' ? chairStep(view, isSpeaking) : memberStep(view, isSpeaking);
+  }
+
+  everyRefresh(() => {
+    if (shows('.bar .busy')) return; // one press can give several commands
+    const view = liveSession(tour.session_id)?.view;
+    step = factorStep() ?? currentStep(view);
+    sentence = t(`step.${step.name}`, view ? factsOf(view) : {});
+    button = step.button ? findVisible(step.button) : undefined;
+    label = button && !button.ariaDisabled ? button.innerText.trim().replace(/\n.*/s, '') : '';
+    if (step.name === 'paper') hasOpenedMinutes = true;
+    if (step.isSpoken) skipPause(linesOf(tour.session_id));
   });
 
   $effect(() => {
@@ -73,10 +84,18 @@
   });
 
   $effect(() => {
-    if (name === 'playback') steps.findVisible('.player')?.scrollIntoView({ block: 'center' });
+    if (name === 'playingDebate') findVisible('.player')?.scrollIntoView({ block: 'center' });
     // A button further away stays where it is, because what the step explains is above it.
     else if (button && button.getBoundingClientRect().top < 1.25 * innerHeight)
       button.scrollIntoView({ block: 'nearest' });
+  });
+
+  // The minutes begin with formalities, so the tour goes to the first speech that they quote.
+  $effect(() => {
+    const report = name === 'paper' && reportLine(tour.session_id);
+    if (!report) return;
+    const paragraphs = [...document.querySelectorAll('dialog[open] .paper p')];
+    paragraphs.find(({ textContent }) => textContent.includes(report.vi))?.scrollIntoView();
   });
 
   $effect(() => {
@@ -103,6 +122,7 @@
   aria-label="Demo"
   lang={language}
   data-step={name}
+  data-routine={demoPresses || undefined}
   bind:offsetHeight={height}
 >
   <a class="demo" href={START_PAGE} title={t('startPage')}>Demo</a>
@@ -112,14 +132,17 @@
       {sentence.slice(0, headingEnd)}
     </b>
     {sentence.slice(headingEnd)}
-    {#if link}
-      {t('press')} <a class="named" href={link.to}>{link.text}</a>.
+    {#if step.isSpoken}
+      <b>{t('listen')}</b>
+    {:else if link}
+      {t(demoPresses ? 'demoPresses' : 'press')} <a class="named" href={link.to}>{link.text}</a>.
     {:else if label}
-      {t('press')} <button class="named" onclick={() => button?.click()}>{label}</button>.
+      {t(demoPresses ? 'demoPresses' : 'press')}
+      <button class="named" onclick={() => button?.click()}>{label}</button>.
     {:else if name === 'away'}
       <a href={pageOf(tour)}>{t('return')}</a>
     {/if}
-    <span class="note">{notes.join(' ')}</span>
+    {#if showsAnswers}<Outcome sessionId={tour.session_id} />{/if}
   </p>
   <nav aria-label={t('tours')}>
     {#each ROLES as role (role)}
@@ -152,10 +175,6 @@
   }
   p {
     flex: 1;
-  }
-  .note {
-    display: block;
-    color: var(--ink-2);
   }
   .demo {
     color: var(--gold-ink);

@@ -4,4 +4,5 @@ import { Remembered } from '$lib/state/remembered.svelte';
 
 export const START_PAGE = '/trinh-dien';
 export const ALTER_PAGE = '/thu-sua-ho-so';
+export const GUEST_PAGE = '/du-hop';
 export const tour = new Remembered<DemoTour | null>('demo-tour', null, 'tab');

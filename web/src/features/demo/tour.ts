@@ -34,8 +34,15 @@ export const entryLink = (person: DemoPerson, role?: Role) =>
     person.url,
   ).href;
 
+/** The guest page is on the cell's host, so `Enter.svelte` first stores the tour and language there. */
+export function watchLink(phone: string, { watch_session_id, watch_url }: DemoTour): string {
+  const { origin, hash } = new URL(watch_url ?? '');
+  return `${origin}${START_PAGE}/${phone}?lang=${language}&watch=${watch_session_id}${hash}`;
+}
+
 /** The page on which a tour takes place. */
-export function pageOf({ role, session_id }: DemoTour): string {
+export function pageOf({ role, session_id, watch_url }: DemoTour): string {
+  if (watch_url) return watch_url;
   if (role === 'officer') return `/ho-so/${session_id}`;
   return `/phien/${session_id}/${role === 'chair' ? 'chu-tri' : 'phong'}`;
 }
