@@ -363,6 +363,7 @@ def issue_permit(cell: Config, committee: Config, cell_id: str, officer: str) ->
         by=officer,
         title="Cho phép chi bộ họp trực tuyến",
         number=f"{today.year % 100}-CV/ĐU",
+        signed_on=today - timedelta(days=30),  # before the summons of the short session
         until=today + timedelta(days=335),
     )
     with closing(Database(committee.database_url)) as database:
