@@ -61,7 +61,7 @@ class Dialogue:
                 else:
                     await self._say(line)
         finally:
-            await self._mark_speaking(False)
+            await self._store_speaking(False)  # the cancellation may have interrupted a write
 
     async def _wait_for_visitor(self) -> None:
         if self.visitor is None:
@@ -102,8 +102,11 @@ class Dialogue:
     async def _mark_speaking(self, is_speaking: bool) -> None:
         if is_speaking != self._is_marked_speaking:
             self._is_marked_speaking = is_speaking
-            for database in self._databases:
-                await database.write(subtitles.set_speaking, is_speaking)
+            await self._store_speaking(is_speaking)
+
+    async def _store_speaking(self, is_speaking: bool) -> None:
+        for database in self._databases:
+            await database.write(subtitles.set_speaking, is_speaking)
 
 
 def _length_of(packets: int) -> timedelta:

@@ -5,38 +5,13 @@ import pytest
 from server.demo import script
 from server.demo.cues import fits
 from server.demo.people import TOUR_CAST, FictionalPerson
-from server.session.log.events import AgendaLine
-from tests.support.meeting import Meeting, convened
-
-CHAIR = "p01"
-IDS = {person: f"p{number:02}" for number, person in enumerate(TOUR_CAST, 1)}
-ITEM = AgendaLine(
-    id="i1",
-    number=1,
-    kind="vote",
-    title=script.ITEM,
-    minutes=5,
-    motion=script.MOTION,
-    decision="resolution",
-)
-DRAFT = {
-    "title": script.RESOLUTION_TITLE,
-    "parts": [{"id": "money", "kind": "point", "text": script.MONEY_POINT}],
-}
+from tests.server.demo.short_meeting import CHAIR, IDS, in_discussion
+from tests.support.meeting import Meeting
 
 
 def fitting_cues(session: Meeting) -> set[str]:
     view = session.view(CHAIR).model_dump(mode="json")
     return {line.cue for line in script.LINES if fits(line, view)}
-
-
-def in_discussion() -> Meeting:
-    names = {number: person.name for number, person in enumerate(TOUR_CAST, 1)}
-    first = convened(official=20, probationary=0, mode="online", items=(ITEM,), names=names)
-    session = Meeting(first).gather(*IDS.values()).open().roll_call()
-    assert fitting_cues(session) == {"agenda"}
-    session.to_items().item("i1")
-    return session.give(CHAIR, "edit-draft", item="i1", version=0, text=DRAFT)
 
 
 def amend(session: Meeting) -> None:
