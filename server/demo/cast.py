@@ -16,8 +16,8 @@ from server.demo.script import OBJECTOR, RANGER, SUPPORTER, Line
 REACTION_SECONDS = 0.15
 BALLOT_SECONDS = (1.0, 4.0)  # the least and the most that a member takes to vote
 SILENT_TURN_SECONDS = 1.5  # the length of a turn for which the script has no line
-DROP_AFTER_SECONDS = 3.0  # from the start of the agenda item
-DROP_SECONDS = 12.0
+DROP_AFTER_SECONDS = 1.0  # from the start of the agenda item
+DROP_SECONDS = 20.0  # the server notices only after about half of this
 TURNS = {SUPPORTER: script.SUPPORT, OBJECTOR: script.OBJECTION}
 
 

@@ -70,7 +70,12 @@ ANSWERS = (
         "Có mặt. Ở trạm kiểm lâm sóng hơi yếu.",
         "Present. The signal is weak at the ranger station.",
     ),
-    Line("roll_call", BY_SLUG["duyen"], "Tôi cũng có mặt.", "I am here too."),
+    Line(
+        "roll_call",
+        BY_SLUG["duyen"],
+        "Tôi cũng có mặt, thưa đồng chí chủ trì.",
+        "I am here too, comrade chair.",
+    ),
 )
 REPORT = Line(
     "item",
