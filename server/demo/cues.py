@@ -49,8 +49,8 @@ def fits(line: Line, view: View) -> bool:
 
 def _resolution_vote(view: View) -> dict[str, Any] | None:
     """Returns the last motion on the whole draft, not on a part of it or an amendment."""
-    motions: list[dict[str, Any]] = view["motions"]
-    for motion in reversed(motions):
+    newest_first: list[dict[str, Any]] = view["motions"][::-1]
+    for motion in newest_first:
         question = motion["draft"]
         if question and not question.get("amendment") and not question.get("part"):
             return motion

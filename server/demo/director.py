@@ -20,6 +20,7 @@ from server.demo.headless import ServerRefused
 from server.demo.members import SimulatedMember
 from server.demo.models import DemoTour
 from server.demo.people import CHAIR, EXTRAS, OFFICER, TOUR_CAST, VISITORS, FictionalPerson
+from server.demo.script import TITLE
 from server.demo.simulation import opened
 from server.session.log.chain import Entry
 from server.session.log.events import Connected, Disconnected, VoteOpened
@@ -102,7 +103,7 @@ class Director:
         self._running_sample_id = ""
         self._one_drawing = asyncio.Lock()
 
-    def start(self, work: Coroutine[Any, Any, Any]) -> asyncio.Task[Any]:
+    def start(self, work: Coroutine[Any, Any, T]) -> asyncio.Task[T]:
         """Runs a coroutine in the background until `stop`, and logs its failure."""
         task = spawn(work)
         self._tasks.add(task)
@@ -119,7 +120,7 @@ class Director:
         async with self._one_short_session:
             for installation in (self.cell, self.committee):
                 await installation.database.write(subtitles.set_speaking, is_speaking=False)
-            if short_session.TITLE in (await self.cell.database.read(_open_sessions)).values():
+            if TITLE in (await self.cell.database.read(_open_sessions)).values():
                 await self._end_unfinished()
 
     async def _end_unfinished(self) -> None:
@@ -330,7 +331,7 @@ class Director:
         known: set[str] = set()
         while True:
             for session_id, title in (await self.cell.database.read(_open_sessions)).items():
-                if session_id not in known and title != short_session.TITLE:
+                if session_id not in known and title != TITLE:
                     known.add(session_id)
                     self.start(self._fill(session_id, EXTRAS[:count], always))
             await asyncio.sleep(4 * POLL_SECONDS)
@@ -376,7 +377,7 @@ def _last_visited(conn: Connection) -> str | None:
     sample = key_values.get(conn, SAMPLE_KEY)
     for session in convening.sessions_for(conn, "", [cell.id for cell in people.cells(conn)]):
         is_sample = sample is not None and session.id == sample[0]
-        if (session.title, session.stage) == (short_session.TITLE, Stage.CLOSED) and not is_sample:
+        if (session.title, session.stage) == (TITLE, Stage.CLOSED) and not is_sample:
             return session.id
     return None
 
