@@ -137,7 +137,7 @@ class MinuteTaker(ScriptedMember):
 
 
 class Ranger(ScriptedMember):
-    """Loses his connection during the report, and is back in time for any vote."""
+    """Loses his connection during the report, and is back with sound only before any vote."""
 
     def __init__(self, config: Config, person: FictionalPerson, dialogue: Dialogue) -> None:
         super().__init__(config, person, dialogue)
@@ -160,11 +160,14 @@ class Ranger(ScriptedMember):
         assert self.devices is not None
         back_at = time.monotonic() + DROP_SECONDS
         await member.leave()
-        async with self.devices.disconnected():
-            while True:
-                if time.monotonic() > back_at or not self._can_be_away():
-                    break
-                await asyncio.sleep(REACTION_SECONDS)
+        await self.devices.stop()
+        while True:
+            if time.monotonic() > back_at or not self._can_be_away():
+                break
+            await asyncio.sleep(REACTION_SECONDS)
+        # A new camera would block the chair's next step until the recorder has confirmed it.
+        member.camera = False
+        await self.devices.restart_without_camera()
         await member.join()
 
 

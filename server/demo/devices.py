@@ -3,8 +3,7 @@
 import asyncio
 import time
 from collections import deque
-from collections.abc import AsyncIterator, Iterable, Iterator, Sequence
-from contextlib import asynccontextmanager
+from collections.abc import Iterable, Iterator, Sequence
 from random import Random
 
 from server.demo.portraits import FRAME_SECONDS, moving
@@ -43,11 +42,9 @@ class Devices:
             task.cancel()
         await self._client.stop()
 
-    @asynccontextmanager
-    async def disconnected(self) -> AsyncIterator[None]:
-        await self.stop()
-        yield
-        await self.start()
+    async def restart_without_camera(self) -> None:
+        self._client.set_muted(self._camera, True)
+        await self._client.start()
 
     def say(self, sound: Sequence[Frame]) -> None:
         """Starts sending the sound, with the microphone on for a moment before and after it."""
