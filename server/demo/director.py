@@ -20,10 +20,10 @@ from server.demo.headless import ServerRefused
 from server.demo.members import SimulatedMember
 from server.demo.models import DemoTour
 from server.demo.people import CHAIR, EXTRAS, OFFICER, TOUR_CAST, VISITORS, FictionalPerson
-from server.demo.script import TITLE
+from server.demo.script import EXCUSES, TITLE
 from server.demo.simulation import opened
 from server.session.log.chain import Entry
-from server.session.log.events import Connected, Disconnected, VoteOpened
+from server.session.log.events import Connected, Disconnected, VoteAnnounced, VoteOpened
 from server.session.log.fold import apply, initial_state
 from server.session.log.stages import ENDED, RUNNING, Stage
 from server.session.log.state import State
@@ -54,6 +54,7 @@ class SessionWatch:
         self._database = database
         self.stage = Stage.CONVENED
         self.first_vote_at = ""
+        self.has_rejection = False
         self.attended_until: datetime | None = None  # unless a visitor acts again
         self._simulated = {person.name for person in cast}
         self._state: State | None = None
@@ -76,6 +77,8 @@ class SessionWatch:
         event = logged.event
         if isinstance(event, VoteOpened):
             self.first_vote_at = self.first_vote_at or entry.time
+        if isinstance(event, VoteAnnounced) and not event.passed:
+            self.has_rejection = True
         visitors = {id for id in state.members if state.name(id) not in self._simulated}
         connected = {id for id in visitors if state.members[id].connected}
         came_or_left = isinstance(event, Connected | Disconnected) and event.person in visitors
@@ -294,14 +297,16 @@ class Director:
 
     async def _deliver(self, session: SessionWatch, report: Callable[[str], None]) -> Any:
         """Completes a closed session's signatures and confirmations; returns its verdict."""
+        # A rejection rests also on those who were absent, so the committee needs their word too.
+        witnesses = (*TOUR_CAST, *EXCUSES) if session.has_rejection else TOUR_CAST
         async with acting_as(self.committee.config, OFFICER) as officer:
             dossier = await follow_up.wait_for_dossier(officer, session.id)
             report(f"Receipt: the committee has the report, {dossier['receipt_number']}")
             files, _ = await asyncio.gather(
-                follow_up.fetch_recording(officer, session.id), self._follow_up(session, TOUR_CAST)
+                follow_up.fetch_recording(officer, session.id), self._follow_up(session, witnesses)
             )
             report(f"Recording: {files} files of sound and picture are at the committee")
-            report(f"Signatures: documents signed; {len(TOUR_CAST)} members have confirmed")
+            report(f"Signatures: documents signed; {len(witnesses)} members have confirmed")
             return await follow_up.final_verdict(officer, session.id)
 
     async def _closed_sample(self) -> SessionWatch | None:
