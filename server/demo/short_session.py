@@ -5,11 +5,9 @@ from collections.abc import AsyncIterator
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import update
-
 from server.base.keys import new_id
 from server.config import Config
-from server.demo import script
+from server.demo import queries, script
 from server.demo.client import acting_as, poll
 from server.demo.cues import row_of
 from server.demo.headless import Account
@@ -29,7 +27,6 @@ from server.store.caller import Actor
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.meeting import convening
-from server.store.tables.meeting import document
 
 ITEM = {
     "kind": "vote",
@@ -66,8 +63,7 @@ def _convene_days_ago(conn: Connection, cell: CoreServices, session_id: str, pag
     convened_at = now - NOTICE
     times = {"starts_at": now, "created_at": convened_at, "convened_at": convened_at}
     convening.change_session(conn, session_id, times)
-    papers = update(document).where(document.c.session_id == session_id)
-    conn.execute(papers.values(uploaded_at=convened_at, late_reason=None))
+    queries.backdate_papers(conn, session_id, convened_at)
     session = convening.session_by_id(conn, session_id)
     assert session is not None
     prepared = with_open_work(conn, load_preparation(conn, session))
