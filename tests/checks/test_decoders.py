@@ -50,7 +50,8 @@ START_PROCESSES = {
     # chibo's own commands, and tools that get no outside bytes
     *names("server.ops", "backup.dumps backup.schedule launch onboarding.jobs setup.command"),
     *names("server", "base.child_processes ops.forking ops.gateway ops.supervisor"),
-    *names("server", "base.machine demo.once demo.seed documents.render.typesetter_processes"),
+    *names("server", "base.machine documents.render.typesetter_processes"),
+    *names("server.demo", "once portraits seed"),
     *names("server.packaging", "audit install_libraries wheel"),
     *names("signaling", "native.build workers.fork_server"),
     *("recording.synthetic", "server.recordings.recogniser.transducer"),
