@@ -190,5 +190,8 @@ async def test_guest_has_the_controls_of_a_member(page: Page) -> None:
     await page.get_by_role("button", name="Xin vào, tắt hình").click()
     await expect(page.get_by_text("Đang phát biểu: Quàng Văn Thịnh")).to_be_in_viewport()
     await check_controls(page, "Thôi xin")
+    async with page.expect_request(lambda request: '"lower"' in (request.post_data or "")):
+        await page.keyboard.press("Alt+Y")
+    await settled(page)
     async with page.expect_request(lambda request: '"leave"' in (request.post_data or "")):
         await press_control(page, "Thôi dự họp")

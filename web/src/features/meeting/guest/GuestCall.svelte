@@ -32,6 +32,7 @@
   import { fullScreenControl } from '../stage/full-screen.svelte';
   import HeaderPicture from '../stage/HeaderPicture.svelte';
   import { captureControls, shareControls } from '../stage/media-controls';
+  import Shortcuts from '../stage/Shortcuts.svelte';
   import GuestStage from './GuestStage.svelte';
 
   interface Props {
@@ -179,6 +180,7 @@
     <Controls controls={offeredControls} sides={[]} width={ROOMY_WIDTH} compact={!roomy.current} />
   {/snippet}
 </RoomFrame>
+<Shortcuts controls={offeredControls} open={false} />
 <BlurFailure oncamera={() => void media.publisher.setCamera(true)} />
 {#if dialog === 'finish'}
   <FinishDialog onfinish={finishSpeaking} onclose={closeDialog} />

@@ -102,4 +102,10 @@
     border: 1px solid var(--line);
     border-radius: var(--r-tile);
   }
+  /* On a phone the paper's name would push the reader's buttons into a second row. */
+  @media (max-width: 40em) {
+    b {
+      display: none;
+    }
+  }
 </style>
