@@ -115,6 +115,7 @@
 
 <style>
   .text {
+    --tools-top: -8px; /* covers the padding */
     position: relative;
     flex: 1;
     display: flex;

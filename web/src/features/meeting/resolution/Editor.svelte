@@ -43,8 +43,9 @@
   const indent = $derived(indents(value.parts));
   const unread = $derived([...value.parts, ...value.tasks].filter(isUnread));
   const begun = untrack(() => $state.snapshot(value));
-  /** The part whose tools are shown. */
+  /** The part that the tools act on. */
   let current = $state('');
+  const partWithTools = $derived(value.parts.find(({ id }) => id === current) ?? value.parts[0]);
   let announcement = $state('');
   /** The last removal, with the text before it and the parts that it left. */
   let removed = $state.raw<{
@@ -141,6 +142,49 @@
   {/if}
 {/snippet}
 
+<!-- The tools follow their part for the keyboard, but are drawn in one place above the text, so
+     that choosing a part moves nothing. Until one is chosen, they only hold that place. -->
+{#snippet tools(part: EditedPart, at: number)}
+  <div class="tools of-part" inert={part.id !== current}>
+    <div class={['text-tools', { unused: part.rows || isFootnote(part) }]}>
+      <select
+        aria-label={t('kind')}
+        value={part.kind}
+        onchange={(event) =>
+          setParts(tree.withKind(value.parts, part, event.currentTarget.value as PartKind))}
+      >
+        {#each KINDS as kind (kind)}<option value={kind}>{t(`kind.${kind}`)}</option>{/each}
+      </select>
+      {#if relabels}
+        <label>
+          {t('label')}
+          <input
+            value={part.label}
+            maxlength={MOST.label}
+            autocapitalize="off"
+            oninput={(event) => change(part.id, { label: event.currentTarget.value })}
+          />
+        </label>
+      {/if}
+      <ToolButton onclick={() => add(tree.withChild(value.parts, part))}
+        ><Plus size={20} />{t('addChild')}</ToolButton
+      >
+    </div>
+    <ToolButton onclick={() => add(tree.withNext(value.parts, part))}>
+      <Plus size={20} />{t('addBelow')}
+    </ToolButton>
+    <ToolButton onclick={() => move(part, -1)}
+      ><ArrowUp size={20} /><span class="word">{t('up')}</span></ToolButton
+    >
+    <ToolButton onclick={() => move(part, 1)}
+      ><ArrowDown size={20} /><span class="word">{t('down')}</span></ToolButton
+    >
+    <ToolButton onclick={() => remove('parts', at)}>
+      <Trash size={20} /><span class="word">{t('remove')}</span>
+    </ToolButton>
+  </div>
+{/snippet}
+
 {#snippet notes(id: string)}
   <div class="notes">
     <Warnings sentences={citationNotes(id, begun, value)} />
@@ -187,44 +231,9 @@
           />
         </div>
       {/if}
-      {#if current === part.id}
-        <div class="tools">
-          {#if !part.rows && !isFootnote(part)}
-            <select
-              aria-label={t('kind')}
-              value={part.kind}
-              onchange={(event) =>
-                setParts(tree.withKind(value.parts, part, event.currentTarget.value as PartKind))}
-            >
-              {#each KINDS as kind (kind)}<option value={kind}>{t(`kind.${kind}`)}</option>{/each}
-            </select>
-            {#if relabels}
-              <label>
-                {t('label')}
-                <input
-                  value={part.label}
-                  maxlength={MOST.label}
-                  autocapitalize="off"
-                  oninput={(event) => change(part.id, { label: event.currentTarget.value })}
-                />
-              </label>
-            {/if}
-            <ToolButton onclick={() => add(tree.withChild(value.parts, part))}
-              ><Plus size={20} />{t('addChild')}</ToolButton
-            >
-          {/if}
-          <ToolButton onclick={() => add(tree.withNext(value.parts, part))}>
-            <Plus size={20} />{t('addBelow')}
-          </ToolButton>
-          <ToolButton onclick={() => move(part, -1)}><ArrowUp size={20} />{t('up')}</ToolButton>
-          <ToolButton onclick={() => move(part, 1)}><ArrowDown size={20} />{t('down')}</ToolButton>
-          <ToolButton onclick={() => remove('parts', at)}>
-            <Trash size={20} />{t('remove')}
-          </ToolButton>
-        </div>
-      {/if}
       {@render notes(part.id)}
     </div>
+    {#if part.id === partWithTools?.id}{@render tools(part, at)}{/if}
   {/each}
   {#if removed?.list === 'parts' && removed.at >= value.parts.length}{@render undo()}{/if}
   <div class="tools">
@@ -248,6 +257,7 @@
 
 <style>
   .sheet {
+    container-type: inline-size;
     position: relative;
     display: flex;
     flex-direction: column;
@@ -284,6 +294,38 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
+  }
+  .of-part {
+    position: sticky;
+    top: var(--tools-top, 0);
+    z-index: 1;
+    order: -1;
+    border-bottom: 1px solid var(--line);
+    background: var(--surface);
+  }
+  .of-part[inert] > :global(*) {
+    opacity: 0.4;
+  }
+  .text-tools {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+  }
+  .unused {
+    visibility: hidden;
+  }
+  /* The browser scrolls a field that gets the focus clear of the tools. */
+  .sheet :global(textarea) {
+    scroll-margin-top: 10rem;
+  }
+  @container (max-width: 30rem) {
+    .word {
+      position: absolute;
+      width: 1px;
+      height: 1px;
+      overflow: hidden;
+      clip-path: inset(50%);
+    }
   }
   .removed span {
     padding: 0 8px;

@@ -50,7 +50,8 @@
     </div>
   {/snippet}
 </DraftTable>
-{#if tools && rows[at] && !merged}
+<!-- The buttons keep their room while unused, so that entering the table moves nothing. -->
+<div style:visibility={tools && rows[at] && !merged ? 'visible' : 'hidden'}>
   <ToolButton onclick={add}>{t('addRow')}</ToolButton>
   {#if rows.length > 1}<ToolButton onclick={remove}>{t('removeRow')}</ToolButton>{/if}
-{/if}
+</div>
