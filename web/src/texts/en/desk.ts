@@ -122,6 +122,7 @@ export const desk = {
   'dossier.when': '{title}, {day}, {from}–{to}',
   'dossier.back': 'This month',
   'dossier.retry': 'Try again',
+  'dossier.receipt': 'Receipt',
   'dossier.received': 'Received {time}, receipt {number}',
   'dossier.tabs': 'Parts of the dossier',
   'dossier.recording': 'Recording',

@@ -128,6 +128,7 @@ export const desk = {
   'dossier.when': '{title}, {day}, {from}–{to}',
   'dossier.back': 'Tháng này',
   'dossier.retry': 'Thử lại',
+  'dossier.receipt': 'Biên nhận',
   'dossier.received': 'Nhận {time}, biên nhận {number}',
   'dossier.tabs': 'Các phần của hồ sơ',
   'dossier.recording': 'Bản ghi',

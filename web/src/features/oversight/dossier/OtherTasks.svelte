@@ -5,7 +5,9 @@
   import { texts } from '$lib/i18n';
   import Button from '$lib/ui/Button.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
+  import { archive } from '$texts/vi/archive';
   import { desk } from '$texts/vi/desk';
+  import { film } from '$texts/vi/film';
   import { frame } from '$texts/vi/frame';
   import AccessLog from '$features/accounts/access/AccessLog.svelte';
   import Archive from '$features/archive/Archive.svelte';
@@ -26,35 +28,65 @@
   const time = $derived(hourOrDay(dossier.received_at, new Date()));
 </script>
 
-<div class="receipt">
-  <p>{t('dossier.received', { time, number: dossier.receipt_number })}</p>
-  <Button small kind="quiet" href="/huong-dan/can-bo#xet-mot-ho-so">{texts(frame)('guide')}</Button>
-</div>
-{#if !unrecorded}
-  <RecordingCopy {base} recording={viewing.player?.recording ?? null} />
-  {#if viewing.player}
-    <Films {base} onplay={() => viewing.pause()} />
-  {:else}
-    <div>
-      <Button small busy={viewing.opening.busy} onclick={() => viewing.open()}>
-        {t('dossier.open_to_export')}
-      </Button>
-      <ErrorText text={viewing.opening.error} />
-    </div>
+<div class="tasks">
+  <section>
+    <h2>{t('dossier.receipt')}</h2>
+    <p>{t('dossier.received', { time, number: dossier.receipt_number })}</p>
+    <Button small kind="quiet" href="/huong-dan/can-bo#xet-mot-ho-so"
+      >{texts(frame)('guide')}</Button
+    >
+  </section>
+  {#if !unrecorded}
+    <RecordingCopy {base} recording={viewing.player?.recording ?? null} />
+    {#if viewing.player}
+      <Films {base} onplay={() => viewing.pause()} />
+    {:else}
+      <section>
+        <h2>{texts(film)('title')}</h2>
+        <Button small kind="quiet" busy={viewing.opening.busy} onclick={() => viewing.open()}>
+          {t('dossier.open_to_export')}
+        </Button>
+        <ErrorText text={viewing.opening.error} />
+      </section>
+    {/if}
   {/if}
-{/if}
-<div><Archive {base} recording={!!viewing.player} /></div>
-{#key dossier.state}<Retention {base} />{/key}
-{#if dossier.access}<AccessLog title={t('access.title')} record={dossier.access} />{/if}
+  <section>
+    <h2>{texts(archive)('dossier')}</h2>
+    <Archive {base} recording={!!viewing.player} />
+  </section>
+  {#key dossier.state}<Retention {base} />{/key}
+  {#if dossier.access}<AccessLog title={t('access.title')} record={dossier.access} />{/if}
+</div>
 
 <style>
-  div {
-    padding: 8px 20px;
+  .tasks {
+    container-type: inline-size;
   }
-  .receipt {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    justify-content: space-between;
+  /* One row for each subject: its heading, then its text and buttons. */
+  .tasks > :global(section) {
+    padding: 16px 20px;
+    border-bottom: 1px solid var(--line);
+  }
+  .tasks > :global(section > h2) {
+    margin-bottom: 6px;
+    font-size: 1.125rem;
+  }
+  .tasks > :global(section > p) {
+    margin: 0 0 8px;
+  }
+  .tasks > :global(section > .button) {
+    margin: 0 8px 4px 0;
+    vertical-align: top;
+  }
+  @container (min-width: 50rem) {
+    .tasks > :global(section) {
+      display: flow-root;
+      padding-left: 19rem;
+    }
+    .tasks > :global(section > h2) {
+      float: left;
+      width: 16rem;
+      margin-left: calc(20px - 19rem);
+    }
   }
 </style>

@@ -68,20 +68,14 @@
     </Button>
     <ErrorText text={action.error || status.error} />
   </section>
-{:else}
-  <ErrorText text={status.error} />
+{:else if status.error}
+  <section aria-label={t('title')}>
+    <h2>{t('title')}</h2>
+    <ErrorText text={status.error} />
+  </section>
 {/if}
 
 <style>
-  section {
-    padding: 16px 20px;
-  }
-  h2 {
-    font-size: 1.125rem;
-  }
-  p {
-    margin: 6px 0 10px;
-  }
   .warn {
     color: var(--warn);
     font-weight: 600;
