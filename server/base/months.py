@@ -1,8 +1,10 @@
 """Months in Vietnam, as text (2026-12) or as a number counted from the year 0."""
 
+from calendar import month_name
 from datetime import date, datetime
 
 from server.base.times import vietnam_day
+from voting.translatable import Translatable
 
 
 def month_number(when: date | str) -> int:
@@ -18,7 +20,14 @@ def month_of(when: date | int) -> str:
 
 
 def month_vi(month: str) -> str:
-    return f"{month[5:]}/{month[:4]}"
+    """Writes "2027-01" as "01/2027", which an English text shows as "January 2027"."""
+    year, number = month[:4], month[5:]
+    return Translatable.of(f"{number}/{year}", lambda: f"{month_name[int(number)]} {year}")
+
+
+def month_of_year(number: int) -> str:
+    """Writes a month of the year as its number, which an English text shows as its name."""
+    return Translatable.of(str(number), lambda: month_name[number])
 
 
 def fitting_month(month: str | None, starts_at: datetime) -> str | None:

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 
-from server.base.months import month_number
+from server.base.months import month_number, month_vi
 from server.base.texts import say
 from server.base.times import VIETNAM, stamp_vi
 from server.meeting.followup.days_off import day_off
@@ -185,7 +185,7 @@ def _describe_month(month_index: int, rules: RuleSet, today: date) -> _Month:
         is_over=is_over,
         is_late=is_over or (month_index == month_number(today) and today.day > last_day),
         params={
-            "month": f"{usual_date:%m/%Y}",
+            "month": month_vi(f"{usual_date:%Y-%m}"),
             "usual": usual_day,
             "last": last_day,
             "off": holiday,
@@ -218,7 +218,7 @@ def _unmet_month_duty(
     """Explains why no session counts as the month's session yet."""
     params = month.params
     urgency: Urgency = "missed" if month.is_late else "due"
-    month_text = f"{month.usual_date:%m/%Y}"
+    month_text = month_vi(f"{month.usual_date:%Y-%m}")
     if round_duty := _round_duty([*sessions, *broken_off], month.is_late, month_text):
         return round_duty
     if unreported_session := next((row for row in sessions if not row.kind), None):

@@ -221,7 +221,7 @@ def skipped_month(
     has_met_here = any(session.stage == "closed" for session in sessions)
     if not has_met_here or shown_month <= month or schedule.monthly_session(sessions, month):
         return []
-    return [_note("skipped", "/buoi-hop/moi", urgent=True, month=f"{schedule.day_of(month):%m/%Y}")]
+    return [_note("skipped", "/buoi-hop/moi", urgent=True, month=month_vi(month_of(month)))]
 
 
 def unfinished_groups(sessions: Sequence[SessionRow], now: datetime) -> Iterator[Attention]:

@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from server.base.errors import BadInput, Conflict
-from server.base.months import month_number, month_of
+from server.base.months import month_number, month_of, month_vi
 from server.base.texts import say
 from server.base.times import VIETNAM, from_text
 from server.http.call import Call
@@ -52,7 +52,7 @@ async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
         lock_cell(conn, cell_id)
         if existing_session := schedule.monthly_session(cell_sessions(conn, cell_id), month):
             if existing_session.stage != "draft":
-                raise Conflict("month_convened", month=f"{schedule.day_of(month):%m/%Y}")
+                raise Conflict("month_convened", month=month_vi(month_of(month)))
             return existing_session.id
         rules = rules_of_cell(conn, cell_id, vietnamese_day(starts_at))
         agenda = store.agenda(conn, model.id)

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any, Literal
 
-from server.base.months import month_number, month_of, month_vi
+from server.base.months import month_number, month_of, month_of_year, month_vi
 from server.base.texts import say
 from server.base.times import VIETNAM, hour_vi
 from server.meeting.convening.replies import BEFORE_ROLL
@@ -179,7 +179,7 @@ def _prepare_task(upcoming: Upcoming, key: TaskKey) -> MonthTask:
     elif upcoming.has_model:
         task = _task("prepare", "open", "due", when=start_time)
         if key == "next":
-            month = f"{upcoming.starts_at.astimezone(VIETNAM):%m/%Y}"
+            month = month_vi(month_of(upcoming.starts_at))
             update |= {"title": say("month.prepare.next", month=month), "state": "optional"}
     else:
         task = _task("prepare", "open", "first", "/buoi-hop/moi", when=start_time)
@@ -262,7 +262,7 @@ def _dues_task(dues: DuesCount, now: datetime) -> MonthTask:
         "/dang-phi",
         paid=dues.paid,
         owing=dues.owing,
-        month=now.astimezone(VIETNAM).month,
+        month=month_of_year(now.astimezone(VIETNAM).month),
     )
 
 

@@ -14,7 +14,7 @@ from starlette.responses import Response
 from server.accounts.access import audit_log
 from server.base.access_scope import AccessScope, Cell
 from server.base.errors import BadInput, NotFound
-from server.base.months import month_of
+from server.base.months import month_of, month_of_year
 from server.base.texts import say
 from server.base.threads import in_thread_pool
 from server.base.times import VIETNAM
@@ -128,8 +128,9 @@ def _period_history(conn: Connection, call: Call) -> History:
         return is_in_period and (bodies is None or body_id in bodies)
 
     sessions = list(filter(is_wanted, _summarise(conn, call, scope, rows)))
+    name_code = "desk.month" if match["month"] else "desk.year"
     return History(
-        name=say("desk.month" if match["month"] else "desk.year", month=first_month, year=year),
+        name=say(name_code, month=month_of_year(first_month), year=year),
         sessions=_with_reviews(conn, sessions),
     )
 

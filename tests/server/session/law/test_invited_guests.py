@@ -164,7 +164,9 @@ def test_leaving_the_item_of_an_unheard_guest_asks_first(command, body):
     assert (warning.code, "Khách g1 chưa phát biểu" in warning.reason) == ("warning", True)
 
 
-@pytest.mark.parametrize("script", [f"{INVITED_TO_REPORT}, give-floor person=g1, end-floor", SPEAKING])
+@pytest.mark.parametrize(
+    "script", [f"{INVITED_TO_REPORT}, give-floor person=g1, end-floor", SPEAKING]
+)
 def test_item_ends_unasked_if_its_guest_has_spoken_or_stays(script):
     m = after(script)
     assert m.view("p01").next.first is None

@@ -4,6 +4,7 @@
   import { get, post } from '$lib/api/client';
   import { cell } from '$lib/state/cell.svelte';
   import { texts } from '$lib/i18n';
+  import { monthName } from '$lib/i18n/month';
   import { resource } from '$lib/state/resource.svelte';
   import { go } from '$lib/browser/router.svelte';
   import Button from '$lib/ui/Button.svelte';
@@ -39,7 +40,7 @@
   const offered = $derived(view?.tasks.find((task) => task.key === view.step?.task));
   const title = $derived(
     view
-      ? t('title', { month: Number(view.month.slice(5)), year: view.month.slice(0, 4) })
+      ? t('title', { month: monthName(Number(view.month.slice(5))), year: view.month.slice(0, 4) })
       : t('place'),
   );
 

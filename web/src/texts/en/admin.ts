@@ -43,7 +43,7 @@ export const admin = {
   'roles.of': 'Roles of {name}',
   'roles.none': 'No role',
   'roles.help': 'Each cell has one secretary. The secretary and deputy must be official members.',
-  'role.secretary': 'Secretary',
+  'role.secretary': 'Cell secretary',
   'role.deputy': 'Deputy',
   'role.officer': 'Officer',
   'role.administrator': 'Administrator',

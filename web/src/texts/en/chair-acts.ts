@@ -92,7 +92,7 @@ export const acts = {
   state_resolution: {
     button: 'State resolution and vote',
     head: 'Item {number} has no draft resolution',
-    line: 'Write what the meeting resolves, or wait for the minute-taker to write one.',
+    line: 'Write what the meeting resolves, or wait for the session secretary to write one.',
   },
   propose_motion: {
     button: 'Propose motion',
@@ -125,8 +125,8 @@ export const acts = {
     line: 'The meeting decides whether to hold another round.',
   },
   propose_secretary: {
-    button: 'Elect secretary',
-    head: 'The congress has not elected a secretary yet',
+    button: 'Elect cell secretary',
+    head: 'The congress has not elected a cell secretary yet',
     line: 'Elect from the committee members just elected. Then elect a deputy, if needed.',
   },
   open_paper: {
@@ -427,7 +427,7 @@ export const acts = {
   end_call: {
     button: 'End call',
     head: 'End the call using {name}’s code',
-    line: 'If the caller is a stranger, the secretary must issue a new code.',
+    line: 'If the caller is a stranger, the cell secretary must issue a new code.',
   },
   resume_telephones: {
     button: 'Let callers listen again',
@@ -467,7 +467,7 @@ export const acts = {
   ask_chair: {
     button: 'Ask the chair',
     head: 'Ask if the chair still presides',
-    line: 'Use this when the chair has left their device. If there is no answer, the secretary or deputy may take the chair.',
+    line: 'Use this when the chair has left their device. If there is no answer, the cell secretary or deputy may take the chair.',
   },
   take_chair: {
     button: 'Take the chair',

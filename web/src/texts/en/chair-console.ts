@@ -4,10 +4,11 @@ export const chairConsole = {
   'console.leaderless': 'Nobody is chairing.',
   'console.leaderless.since': 'Nobody has chaired since {time}.',
   'console.away': 'The chair has been disconnected since {time}.',
-  'console.away.more': 'The secretary or deputy may take the chair if the chair has not rejoined.',
+  'console.away.more':
+    'The cell secretary or deputy may take the chair if the chair has not rejoined.',
   'console.asked': 'The chair has been asked whether they still preside.',
   'console.asked.more':
-    'If the chair has not answered by {time}, the secretary or deputy may take the chair.',
+    'If the chair has not answered by {time}, the cell secretary or deputy may take the chair.',
   'console.not_yet': 'The session’s events are loading. Please wait a few seconds and press again.',
   rails: 'Parts of the session',
   'rail.present': 'Present',
@@ -19,7 +20,7 @@ export const chairConsole = {
   'panel.agenda': 'Agenda',
   'panel.people': 'People',
   'panel.queue': 'Floor',
-  'panel.papers': 'Files',
+  'panel.papers': 'Attachments',
   'panel.tasks': 'Tasks',
   'panel.chat': 'Chat',
   'panel.close': 'Close',

@@ -69,7 +69,7 @@ export const convene = {
   'member.card.help':
     'The codes are shown only once. Print them and hand them over in person. Each works once, in order; the old card stops working.',
   'member.card.print': 'Print card',
-  'role.secretary': 'Secretary',
+  'role.secretary': 'Cell secretary',
   'role.deputy': 'Deputy',
   'role.officer': 'Officer',
   'role.administrator': 'Administrator',
@@ -118,7 +118,7 @@ export const convene = {
   'draft.unfit': 'Choose again',
   'draft.agenda': 'Agenda',
   'draft.month': 'Counts for month',
-  'draft.month.value': 'Month {month}/{year}',
+  'draft.month.value': '{month}',
   'draft.month.was': 'Changed “{was}” to “{text}”.',
   'draft.month.marks': 'Places in yellow where the month was changed from last time: {n}.',
   'draft.opening': 'Opening, roll call, approving the agenda (always included)',

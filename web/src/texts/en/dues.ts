@@ -25,5 +25,5 @@ export const t = {
   leaders: 'The secretary or deputy enters dues. You can see yours under “My record”.',
   name: 'Full name',
   sum: 'Paid',
-  month: 'Month {month}',
+  month: '{month}',
 };

@@ -1,7 +1,7 @@
 export const figures = {
   title: 'Figures of the cells',
   month: 'Month',
-  'month.n': 'Month {n}',
+  'month.n': '{n}',
   'month.all': 'Whole year',
   year: 'Year',
   body: 'Body',

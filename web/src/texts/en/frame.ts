@@ -12,7 +12,7 @@ export const frame = {
   guide: 'Guide',
   switch: 'Switch to',
   'role.member': 'Member',
-  'role.secretary': 'Secretary',
+  'role.secretary': 'Cell secretary',
   'role.deputy': 'Deputy',
   'role.officer': 'Officer',
   'role.administrator': 'Administrator',

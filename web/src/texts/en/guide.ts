@@ -1,7 +1,7 @@
 export const guide = {
   pages: 'Guide pages',
   'dang-vien': 'Member',
-  'bi-thu': 'Secretary',
+  'bi-thu': 'Cell secretary',
   'chu-tri': 'Chair',
   'thu-ky': 'Session secretary',
   'can-bo': 'Officer',

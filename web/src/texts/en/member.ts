@@ -133,7 +133,7 @@ export const member = {
   newFactorDone: 'The authenticator app is set up.',
   newRecoveryCodes: 'Create new recovery codes',
   signOut: 'Sign out',
-  'role.secretary': 'Secretary',
+  'role.secretary': 'Cell secretary',
   'role.deputy': 'Deputy',
   'role.officer': 'Officer',
   'role.body_administrator': 'Body administrator',

@@ -1,6 +1,6 @@
 export const month = {
   place: 'This month',
-  title: 'Month {month}/{year}',
+  title: '{month} {year}',
   progress: '{cell}: {done}/{all} {all|step|steps} done',
   tasks: 'The month’s steps',
   'group.before': 'Before the session',

@@ -1,7 +1,7 @@
 export const t = {
   title: 'Summary',
   path: 'Bodies above',
-  month: 'Month {month}',
+  month: '{month}',
   months: 'Choose a month',
   'month.before': 'Previous month',
   'month.after': 'Next month',
@@ -112,7 +112,7 @@ export const t = {
   number: 'Document number',
   position: 'Sign as',
   'position.officer': 'Reporting officer',
-  'position.secretary': 'Secretary',
+  'position.secretary': 'Cell secretary',
   'position.deputy': 'Deputy',
   assessment: 'Assessment',
   proposals: 'Tasks and proposals',

@@ -1,5 +1,5 @@
 export const t = {
-  month: 'Month {month}',
+  month: '{month}',
   'month.choose': 'Choose a month',
   'month.sum': '{committee}: {n}/{of} {of|cell|cells} reported',
   calendar: 'Calendar',
@@ -50,7 +50,7 @@ export const t = {
   'open.inbox': 'Open inbox',
   close: 'Close',
   'cell.members': '{official} official, {probationary} probationary.',
-  'cell.secretary': 'Secretary {name}',
+  'cell.secretary': 'Cell secretary {name}',
   'tab.buoi-hop': 'Sessions',
   'tab.dang-vien': 'Members and enrolment',
   'tab.y-kien': 'Opinions and notices',

@@ -36,7 +36,7 @@ export const onboarding = {
   'cell.name': 'Cell',
   'cell.members': 'Members',
   'cell.counts': '{official} official, {probationary} probationary',
-  'cell.secretary': 'Secretary',
+  'cell.secretary': 'Cell secretary',
   'cell.deputies': 'Deputy secretary',
   'cell.nobody': 'Not in the file',
   'count.bodies': 'new {n|body|bodies}',

@@ -85,7 +85,7 @@ export const roster = {
   offices: 'Secretary and deputies',
   'offices.told': 'Reported by the cell on {day}',
   'offices.none': 'Vacant',
-  'offices.secretary': 'Secretary: {name}',
+  'offices.secretary': 'Cell secretary: {name}',
   'offices.deputy': 'Deputy secretary: {name}',
   'offices.document': 'Under document {document}',
   'offices.earlier': 'Earlier',

@@ -1,7 +1,7 @@
 export const t = {
   progress: '{n}/{groups} {groups|group|groups} reported.',
-  met: 'The cell has held its session for month {month}.',
-  unmet: 'This round does not yet count as the session for month {month}.',
+  met: 'The cell has held its session for {month}.',
+  unmet: 'This round does not yet count as the session for {month}.',
   groups: 'Groups',
   'group.awaited': 'Not reported',
   'group.convened': 'Convened',

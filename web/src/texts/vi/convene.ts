@@ -126,7 +126,7 @@ export const convene = {
   'draft.unfit': 'Cần chọn lại',
   'draft.agenda': 'Chương trình',
   'draft.month': 'Tính cho tháng',
-  'draft.month.value': 'Tháng {month}/{year}',
+  'draft.month.value': 'Tháng {month}',
   'draft.month.was': 'Đã đổi “{was}” thành “{text}”.',
   'draft.month.marks': '{n} chỗ tô vàng đã đổi tháng so với kỳ trước.',
   'draft.opening': 'Khai mạc, điểm danh, thông qua chương trình (luôn có)',

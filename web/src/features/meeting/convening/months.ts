@@ -1,9 +1,10 @@
 /** The months, written as `2026-12`, that a session can count for. */
 import { texts } from '$lib/i18n';
+import { writtenMonth } from '$lib/i18n/month';
 import { convene } from '$texts/vi/convene';
 
 export const monthInWords = (month: string): string =>
-  texts(convene)('draft.month.value', { month: month.slice(5, 7), year: month.slice(0, 4) });
+  texts(convene)('draft.month.value', { month: writtenMonth(month) });
 
 /** The month of `starts`, its neighbours and the `chosen` one, in order. */
 export function monthsNear(starts: string, chosen = ''): string[] {

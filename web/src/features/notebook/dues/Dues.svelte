@@ -1,6 +1,7 @@
 <!-- The cell's record of dues: a sheet of names for some months, and the year at a glance. -->
 <script lang="ts">
   import { Action } from '$lib/state/action.svelte';
+  import { monthName } from '$lib/i18n/month';
   import { get, post } from '$lib/api/client';
   import { cell } from '$lib/state/cell.svelte';
   import { resource } from '$lib/state/resource.svelte';
@@ -135,7 +136,9 @@
 {#if unsaved.length}
   {@const people = new Set(unsaved.map((one) => one.member_id)).size}
   <NextStepBar
-    label={t('month', { month: from === to ? from : `${from}–${to}` })}
+    label={t('month', {
+      month: from === to ? monthName(from) : `${monthName(from)}–${monthName(to)}`,
+    })}
     title={action.error || t('changed', { n: people })}
     detail={action.error ? '' : counted}
     refused={!!action.error}

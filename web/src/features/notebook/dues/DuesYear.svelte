@@ -1,6 +1,7 @@
 <!-- The year's dues at a glance. On a phone each name stands above its twelve months. -->
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
+  import { monthName } from '$lib/i18n/month';
   import Minus from '@lucide/svelte/icons/minus';
   import X from '@lucide/svelte/icons/x';
   import { t } from '$texts/vi/dues';
@@ -30,7 +31,7 @@
   <div class="row head" role="row">
     <span class="name" role="columnheader">{t('name')}</span>
     {#each MONTHS as month (month)}
-      <span role="columnheader" aria-label={t('month', { month })}>{month}</span>
+      <span role="columnheader" aria-label={t('month', { month: monthName(month) })}>{month}</span>
     {/each}
   </div>
   {#each lines as line (line.id)}

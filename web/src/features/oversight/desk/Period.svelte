@@ -2,6 +2,7 @@
 <script lang="ts">
   import { get } from '$lib/api/client';
   import { texts } from '$lib/i18n';
+  import { monthName } from '$lib/i18n/month';
   import { day } from '$lib/i18n/format';
   import { resource } from '$lib/state/resource.svelte';
   import { go, router } from '$lib/browser/router.svelte';
@@ -44,7 +45,7 @@
 
   const months = Array.from({ length: 13 }, (_, n) =>
     n
-      ? { value: String(n).padStart(2, '0'), label: t('month.n', { n }) }
+      ? { value: String(n).padStart(2, '0'), label: t('month.n', { n: monthName(n) }) }
       : { value: 'all', label: t('month.all') },
   );
   const years = Array.from({ length: Number(thisYear) - FIRST_YEAR + 1 }, (_, n) =>

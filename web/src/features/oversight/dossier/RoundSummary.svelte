@@ -1,6 +1,7 @@
 <!-- The summary of a round of party groups, the same for the cell's leaders and for officers. -->
 <script lang="ts">
   import { get } from '$lib/api/client';
+  import { writtenMonth } from '$lib/i18n/month';
   import { clock, day } from '$lib/i18n/format';
   import { resource } from '$lib/state/resource.svelte';
   import Banner from '$lib/ui/Banner.svelte';
@@ -27,7 +28,7 @@
     {@const n = groups.filter(({ progress }) => progress === 'reported').length}
     <div class={['round', { officer }]}>
       <Banner kind={met ? 'ok' : 'quiet'} title={t('progress', { n, groups: groups.length })}>
-        {t(met ? 'met' : 'unmet', { month: `${month.slice(5)}/${month.slice(0, 4)}` })}
+        {t(met ? 'met' : 'unmet', { month: writtenMonth(month) })}
       </Banner>
       {#each warnings as warning (warning)}<Banner title={warning} />{/each}
       <Card rows label={t('groups')}>

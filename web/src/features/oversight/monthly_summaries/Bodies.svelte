@@ -1,11 +1,12 @@
 <!-- One row for each body directly below, in the server's order: the most urgent first. -->
 <script lang="ts">
   import { matchesText } from '$lib/i18n/search';
+  import { writtenMonth } from '$lib/i18n/month';
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
   import { t } from '$texts/vi/monthly';
   import Count from './Count.svelte';
-  import { bodyPage, labelOf, MEASURES, VERDICTS, written, type BodyMonth } from './month';
+  import { bodyPage, labelOf, MEASURES, VERDICTS, type BodyMonth } from './month';
 
   let { shown }: { shown: BodyMonth } = $props();
   const { month } = $derived(shown);
@@ -59,7 +60,7 @@
         {#if summary.summary_unchecked}<span class="warn">{t('body.unchecked')}</span>{/if}
         {#if summary.summary_outdated}<span class="warn">{t('body.outdated')}</span>{/if}
         {#if summary.owed_month}
-          <span class="warn">{t('body.owed', { month: written(summary.owed_month) })}</span>
+          <span class="warn">{t('body.owed', { month: writtenMonth(summary.owed_month) })}</span>
         {/if}
       </div>
     </li>

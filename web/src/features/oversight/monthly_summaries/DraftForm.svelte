@@ -1,6 +1,7 @@
 <!-- The editable text of a summary beside the page that would be signed. -->
 <script lang="ts">
   import { Action } from '$lib/state/action.svelte';
+  import { writtenMonth } from '$lib/i18n/month';
   import { errorCode, get, post, put } from '$lib/api/client';
   import { upload } from '$lib/api/files';
   import { Edit } from '$lib/state/edit.svelte';
@@ -16,7 +17,7 @@
   import { fieldValue } from '$texts/vi/edit';
   import { t } from '$texts/vi/monthly';
   import SignDialog from '$features/documents/issuing/SignDialog.svelte';
-  import { bodyPage, monthUrl, written, type SummaryDraft } from './month';
+  import { bodyPage, monthUrl, type SummaryDraft } from './month';
 
   let { body, month, first }: { body: string; month: string; first: SummaryDraft } = $props();
   const url = $derived(monthUrl(body, month));
@@ -99,7 +100,7 @@
 </footer>
 {#if signing}
   <SignDialog
-    title={t('summary', { month: written(month) })}
+    title={t('summary', { month: writtenMonth(month) })}
     ways={draft.ways}
     pdf="{url}/draft/{seen}.pdf"
     onsecret={(way, secret) => sign(post(`${url}/signature`, { sha256: seen, way, secret }))}

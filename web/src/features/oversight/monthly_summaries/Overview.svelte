@@ -1,6 +1,7 @@
 <!-- A body's month: its figures, then the bodies and cells directly below it. -->
 <script lang="ts">
   import ChevronLeft from '@lucide/svelte/icons/chevron-left';
+  import { writtenMonth } from '$lib/i18n/month';
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import { get } from '$lib/api/client';
   import { resource } from '$lib/state/resource.svelte';
@@ -16,7 +17,7 @@
   import Bodies from './Bodies.svelte';
   import Cells from './Cells.svelte';
   import Figures from './Figures.svelte';
-  import { bodyPage, draftPage, monthAtHand, monthUrl, shifted, thisMonth, written } from './month';
+  import { bodyPage, draftPage, monthAtHand, monthUrl, shifted, thisMonth } from './month';
   import { dueTasks } from './tasks';
   import Versions from './Versions.svelte';
 
@@ -53,7 +54,7 @@
       <a href={bodyPage(id, shifted(month, -1))} aria-label={t('month.before')}>
         <ChevronLeft size={24} />
       </a>
-      <h2>{t('month', { month: written(month) })}</h2>
+      <h2>{t('month', { month: writtenMonth(month) })}</h2>
       {#if month < thisMonth()}
         <a href={bodyPage(id, shifted(month, 1))} aria-label={t('month.after')}>
           <ChevronRight size={24} />

@@ -3,6 +3,7 @@
   import { get } from '$lib/api/client';
   import { router } from '$lib/browser/router.svelte';
   import { texts } from '$lib/i18n';
+  import { writtenMonth } from '$lib/i18n/month';
   import { clock } from '$lib/i18n/format';
   import { matchesText } from '$lib/i18n/search';
   import { resource } from '$lib/state/resource.svelte';
@@ -87,7 +88,7 @@
   </main>
 {:else}
   <WorkPage
-    title={t('month', { month: written(month) })}
+    title={t('month', { month: writtenMonth(month) })}
     detail={cells.length
       ? t('month.sum', {
           committee: board.committee,

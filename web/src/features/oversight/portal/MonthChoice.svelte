@@ -1,8 +1,9 @@
 <!-- The arrow beside the board's title: a native list of the last twelve months. -->
 <script lang="ts">
   import ChevronDown from '@lucide/svelte/icons/chevron-down';
+  import { writtenMonth } from '$lib/i18n/month';
   import { t } from '$texts/vi/officer';
-  import { shifted, written } from '../monthly_summaries/month';
+  import { shifted } from '../monthly_summaries/month';
 
   let { latest, value = $bindable() }: { latest: string; value: string } = $props();
   const months = $derived(Array.from({ length: 12 }, (_, n) => shifted(latest, -n)));
@@ -12,7 +13,7 @@
   <ChevronDown size={22} />
   <select aria-label={t('month.choose')} bind:value>
     {#each months as month (month)}<option value={month}
-        >{t('month', { month: written(month) })}</option
+        >{t('month', { month: writtenMonth(month) })}</option
       >{/each}
   </select>
 </span>
