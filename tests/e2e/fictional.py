@@ -82,13 +82,13 @@ class Session:
         self.page = page
         self.socket: WebSocketRoute | None = None
 
-    async def enter(self, scene: str) -> None:
+    async def enter(self, scene: str, place: str = "phong") -> None:
         def connect(socket: WebSocketRoute) -> None:
             self.socket = socket
             socket.connect_to_server()
 
         await self.page.route_web_socket(re.compile("/live"), connect)
-        await self.page.goto(f"/phien/{scene}/phong")
+        await self.page.goto(f"/phien/{scene}/{place}")
         await settled(self.page)
 
     async def move_to(

@@ -100,6 +100,7 @@ async def test_shared_tab_is_heard_live_and_at_the_committee_but_is_no_speech(st
         await chair.sees("Micrô của người được mời chưa có tiếng")
         print(f"frames sent a second: {await sharer.page.evaluate(FRAME_RATE)}")
         await chair.picture("call-silent-speaker")
+        await minutes_open_beside_the_share(chair)
         await drive.give(members[0], "leave-floor")
         await expect(chair.page.get_by_text("Micrô của người được mời")).to_have_count(0)
         await orders_stop_the_sound(sharer, chair, leader)
@@ -153,6 +154,20 @@ async def share(sharer: Screen, listener: Screen) -> None:
     await sharer.press_control("Trình chiếu")
     await sends(sharer, "video,audio")
     await hears_tone(listener)
+
+
+async def minutes_open_beside_the_share(chair: Screen) -> None:
+    await chair.page.get_by_role("navigation").get_by_role("button", name="Biên bản").click()
+    notes = chair.page.get_by_role("textbox", name="Nội dung ghi chép")
+    await expect(notes).to_be_visible()
+    await expect(chair.page.locator("[data-control=end-turn]")).to_be_in_viewport(ratio=1)
+    share_box = await chair.page.locator(".share video").bounding_box()
+    notes_box = await notes.bounding_box()
+    assert share_box is not None
+    assert notes_box is not None
+    assert share_box["x"] + share_box["width"] <= notes_box["x"]
+    assert share_box["width"] >= DESKTOP["width"] / 2
+    await chair.picture("call-minutes-beside-share")
 
 
 async def sends(screen: Screen, kinds: str) -> None:

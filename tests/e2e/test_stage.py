@@ -1,12 +1,14 @@
 """Browser tests of the room's main video area: layout, view switch and shortcuts."""
 
+import re
 from collections.abc import AsyncIterator, Iterator
+from typing import Any
 
 import pytest
-from playwright.async_api import Page, expect
+from playwright.async_api import Page, Route, expect
 
 from tests.e2e.fictional import PHONE, Session, fictional_answers, settled, visitor
-from tests.e2e.screens import DESKTOP, chromium, press_control
+from tests.e2e.screens import DESKTOP, chromium, press_control, unfold_notices
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(300), pytest.mark.slow(slice=9)]
 
@@ -160,3 +162,83 @@ async def test_picture_in_picture_button_is_hidden_when_unsupported(page: Page) 
     await page.get_by_role("button", name="Thêm").click()
     await expect(page.get_by_role("button", name="Toàn màn hình")).to_be_visible()
     await expect(page.get_by_role("button", name="Cửa sổ nổi")).to_have_count(0)
+
+
+async def test_roll_call_marks_each_face_and_keeps_the_absent_reachable(page: Page) -> None:
+    await page.set_viewport_size(DESKTOP)
+    await Session(page).enter("diem-danh-truc-tuyen", "chu-tri")
+    faces = page.get_by_role("region", name="Mọi người trong buổi họp")
+    await expect(faces.get_by_role("figure").filter(has_text="có mặt")).to_have_count(12)
+    await expect(faces.get_by_role("figure").filter(has_text="Chưa")).to_have_count(2)
+    await expect(page.get_by_role("button", name="Cử làm thư ký")).to_have_count(0)
+
+    await faces.get_by_role("button", name="Thao tác với Lầu A Páo").click()
+    actions = page.get_by_role("dialog", name="Lầu A Páo")
+    await expect(actions).to_contain_text(re.compile("đã vào, chưa điểm danh", re.I))
+    await actions.get_by_role("button", name="Vắng có lý do").click()
+    await expect(actions).to_have_count(0)
+    await page.keyboard.press("Escape")
+    await expect(page.get_by_role("dialog")).to_have_count(0)
+
+    await faces.get_by_role("button", name="12/20 có mặt").click()
+    await expect(page.get_by_role("heading", name="Chưa vào")).to_be_visible()
+
+
+async def test_end_turn_names_its_speaker_and_a_late_press_does_nothing(page: Page) -> None:
+    ended: list[str] = []
+
+    async def note_command(route: Route) -> None:
+        ended.append((route.request.post_data_json or {})["person"])
+        await route.fallback()
+
+    await page.route("**/commands/end-floor", note_command)
+    await page.set_viewport_size(DESKTOP)
+    session = Session(page)
+    await session.enter("phat-bieu", "chu-tri")
+    end_turn = page.locator(".speaker").get_by_role("button", name="Kết thúc lượt")
+    await end_turn.hover()
+    await page.clock.pause_at(await page.evaluate("Date.now() / 1000 + 5"))
+
+    await session.move_to("phat-bieu", lambda view: view["floor"].update(person="p03"))
+    await expect(page.locator(".speaker")).to_contain_text("Lường Thị Sen")
+    await page.mouse.down()
+    await page.mouse.up()
+    await session.move_to("phat-bieu", lambda view: view.update(floor=None))
+    await expect(end_turn).to_have_count(0)
+    await page.mouse.down()
+    await page.mouse.up()
+    await page.clock.resume()
+    await expect(page.get_by_role("dialog")).to_have_count(0)
+
+    await session.move_to("phat-bieu")
+    async with page.expect_response("**/commands/end-floor"):
+        await end_turn.click()
+    assert ended == ["p02"]
+
+
+async def test_guest_has_a_tile_in_every_layout(page: Page) -> None:
+    def admit_guest(view: dict[str, Any]) -> None:
+        guest = {"id": "g1", "name": "Điêu Chính Quyết (thú y xã)", "place": "remote"}
+        view["guest_people"] = [view["people"][0] | guest]
+
+    session = Session(page)
+    await session.enter("phat-bieu", "chu-tri")
+    guest_tile = page.get_by_role("figure").filter(has_text="Quyết, khách")
+    for size, scene in ((PHONE, "phat-bieu"), (DESKTOP, "phat-bieu"), (DESKTOP, "sua-du-thao")):
+        await page.set_viewport_size(size)
+        await session.move_to(scene, admit_guest)
+        await settled(page)
+        await expect(guest_tile).to_be_in_viewport()
+
+
+async def test_lasting_silence_at_the_roll_call_is_reported_with_a_button(page: Page) -> None:
+    await page.set_viewport_size(DESKTOP)
+    session = Session(page)
+    await session.enter("diem-danh-truc-tuyen", "chu-tri")
+    await session.move_to(
+        "diem-danh-truc-tuyen", lambda view: view["recorder"].update(media=["picture"])
+    )
+    repair = page.get_by_role("button", name="Bật tiếng của tôi")
+    await unfold_notices(page, page.get_by_text("Bản ghi đang không có tiếng."))
+    await expect(repair).to_be_visible()
+    await expect(page.get_by_role("banner").get_by_role("status")).to_have_text("Đang ghi")

@@ -143,6 +143,14 @@
   {:else if work}<Work {controller} {live} {work} />{/if}
 {/snippet}
 
+{#snippet openPanel()}
+  {#if panel}
+    {#key panel}
+      <SidePanel {controller} {live} {notebook} name={panel} onclose={closePanel} />
+    {/key}
+  {/if}
+{/snippet}
+
 {#snippet rollTile()}<RollTile {controller} />{/snippet}
 
 <div class={['console', { compact, landscape, shared, writes: writing }]}>
@@ -183,6 +191,7 @@
             subject={writesOnStage ? 'writing' : (work ?? '')}
             facesFirst={!writesOnStage && work === 'roll'}
             staysInSight={writesOnStage}
+            panel={compact ? undefined : openPanel}
             lastTile={callsRoll ? rollTile : undefined}
             {compact}
             {hand}
@@ -196,11 +205,7 @@
           </div>{/if}
         {#if !ended && !['draft', 'convened'].includes(view.stage)}<ReadAlong {live} />{/if}
       </div>
-      {#if panel}
-        {#key panel}
-          <SidePanel {controller} {live} {notebook} name={panel} onclose={closePanel} />
-        {/key}
-      {/if}
+      {#if compact || !hasMedia}{@render openPanel()}{/if}
     </div>
   </main>
   <div class="next">

@@ -33,11 +33,12 @@
       text={h('droppedWhy')}
     />
   {:else if admitted}
-    <PostNotice
-      priority="info"
-      title={t('in', { name, committee })}
-      actions={answer(h('dismiss'), id, false)}
-    />
+    <!-- A guest who is connected has a tile, with the same action. -->
+    {#if !view.guest_people?.some((one) => one.id === id && one.connected)}<PostNotice
+        priority="info"
+        title={t('in', { name, committee })}
+        actions={answer(h('dismiss'), id, false)}
+      />{/if}
   {:else if decides && !bar && in_room}
     <PostNotice
       priority="info"

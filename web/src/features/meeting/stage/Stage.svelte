@@ -49,6 +49,8 @@
     staysInSight?: boolean;
     /** A tile after everybody's faces. With it, a narrow stage shows everybody too. */
     lastTile?: Snippet;
+    /** A panel beside what the stage shows. It leaves the row of controls as it is. */
+    panel?: Snippet;
     /** The page's own controls, after microphone and camera. */
     controls?: readonly Control[];
     /** Between microphone and camera. */
@@ -78,6 +80,7 @@
     facesFirst = false,
     staysInSight = false,
     lastTile,
+    panel,
     controls: own = [],
     hand,
     leave,
@@ -103,14 +106,14 @@
     media?.publisher.sent.microphone || media?.publisher.sent.camera || media?.publisher.sharing,
   );
 
-  let [width, height, screen] = $state([0, 0, 0]);
+  let [width, height, screen, rowWidth] = $state([0, 0, 0, 0]);
   const space = $derived.by(() => {
     const rem = parseFloat(getComputedStyle(document.documentElement).fontSize) || 16;
-    return { width: width / rem, height: height / rem, screen: screen / rem };
+    return { width: width / rem, height: height / rem, screen: screen / rem, row: rowWidth / rem };
   });
 
   /** There is room for a shared screen with faces beside it, and for everybody at once. */
-  const wide = $derived(!compact && space.width >= 40);
+  const wide = $derived(!compact && space.row >= 40);
   const shared = $derived(seats.some((seat) => seat.screen));
   /** A wide stage shows a shared screen as content, a narrow one among the faces. */
   const share = $derived(wide && shared ? layout(view, seats).large : null);
@@ -324,7 +327,7 @@
       sides={short ? [] : sides}
       compact={short}
       covered={!inSheet && sheets.open.length > 0}
-      width={space.width + 0.75}
+      width={space.row + 0.75}
     />
   {/if}
 {/snippet}
@@ -342,81 +345,84 @@
   <PostNotice priority="session" title={t('recessRecorded')} />
 {/if}
 
-<section class={['stage', { roomy: space.width >= 48, compact }]} aria-label={t('title')}>
+<section class={['stage', { roomy: space.row >= 48, compact }]} aria-label={t('title')}>
   {#if note && !noteOnPicture}{@render note()}{/if}
-  <div class="space" bind:clientWidth={width} bind:clientHeight={height}>
-    <div
-      class={[
-        'body',
-        { upright: front && !stripShape.column, 'with-share': shareInFront, settling },
-      ]}
-      tabindex="-1"
-      bind:this={body}
-    >
-      <div class="work" hidden={!front}>
-        {#if share && shareInFront}
-          <div class="share on-stage">
-            <PersonTile {view} spot={share} as="large" actions={onperson && actions} />
-            {#if chosen && !staysInSight}
-              <button class="swap" onclick={() => (shareAside = true)}>{t('stepContent')}</button>
+  <div class="beside-panel" bind:clientWidth={rowWidth}>
+    <div class="space" bind:clientWidth={width} bind:clientHeight={height}>
+      <div
+        class={[
+          'body',
+          { upright: front && !stripShape.column, 'with-share': shareInFront, settling },
+        ]}
+        tabindex="-1"
+        bind:this={body}
+      >
+        <div class="work" hidden={!front}>
+          {#if share && shareInFront}
+            <div class="share on-stage">
+              <PersonTile {view} spot={share} as="large" actions={onperson && actions} />
+              {#if chosen && !staysInSight}
+                <button class="swap" onclick={() => (shareAside = true)}>{t('stepContent')}</button>
+              {/if}
+            </div>
+          {/if}
+          {#if chosen}
+            <!-- Hidden, not removed: a look at the faces keeps one's place in the text. -->
+            <div class="content" hidden={!contentInSight}>
+              {#if content}{@render content()}{:else}<Content {live} />{/if}
+            </div>
+          {/if}
+        </div>
+        {#if cover && !front}{@render cover()}
+        {:else if !faceless && width && !(compact && front)}
+          <div class={['faces', 'on-stage', { beside: front }]}>
+            {#if front}
+              <Lazy
+                of={() => import('./Strip.svelte')}
+                given={{
+                  view,
+                  seats: shareInFront ? cameras : seats,
+                  shape: stripShape,
+                  small: space.width < 48,
+                  pinned,
+                  actions,
+                  now: () => live.now(),
+                  ongallery: () => showFaces(true),
+                }}
+              />
+            {:else if equalTiles}
+              <Lazy
+                of={() => import('./Gallery.svelte')}
+                given={{ ...ofGallery, onclose: hasLarge ? () => showFaces(false) : undefined }}
+              />
+            {:else}
+              <Speaker
+                {view}
+                seats={wide ? cameras : seats}
+                space={faces}
+                line={media?.state === 'on' && !offline ? media.quality : null}
+                {saving}
+                now={() => live.now()}
+                counts={!listed}
+                {pinned}
+                {actions}
+                beside={fitsBeside ? galleryBeside : undefined}
+                ongallery={() => showFaces(true)}
+              />
+              {#if note && noteOnPicture}<div class="over">{@render note()}</div>{/if}
             {/if}
           </div>
         {/if}
-        {#if chosen}
-          <!-- Hidden, not removed: a look at the faces keeps one's place in the text. -->
-          <div class="content" hidden={!contentInSight}>
-            {#if content}{@render content()}{:else}<Content {live} />{/if}
+        {#if listed}
+          <!-- A scrolling region must be reachable by keyboard. -->
+          <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+          <div class="queue on-stage" tabindex="0" role="region" aria-label={t('queueTitle')}>
+            <Queue {view} />
           </div>
         {/if}
       </div>
-      {#if cover && !front}{@render cover()}
-      {:else if !faceless && width && !(compact && front)}
-        <div class={['faces', 'on-stage', { beside: front }]}>
-          {#if front}
-            <Lazy
-              of={() => import('./Strip.svelte')}
-              given={{
-                view,
-                seats: shareInFront ? cameras : seats,
-                shape: stripShape,
-                small: space.width < 48,
-                pinned,
-                actions,
-                now: () => live.now(),
-                ongallery: () => showFaces(true),
-              }}
-            />
-          {:else if equalTiles}
-            <Lazy
-              of={() => import('./Gallery.svelte')}
-              given={{ ...ofGallery, onclose: hasLarge ? () => showFaces(false) : undefined }}
-            />
-          {:else}
-            <Speaker
-              {view}
-              seats={wide ? cameras : seats}
-              space={faces}
-              line={media?.state === 'on' && !offline ? media.quality : null}
-              {saving}
-              now={() => live.now()}
-              counts={!listed}
-              {pinned}
-              {actions}
-              beside={fitsBeside ? galleryBeside : undefined}
-              ongallery={() => showFaces(true)}
-            />
-            {#if note && noteOnPicture}<div class="over">{@render note()}</div>{/if}
-          {/if}
-        </div>
-      {/if}
-      {#if listed}
-        <!-- A scrolling region must be reachable by keyboard. -->
-        <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-        <div class="queue on-stage" tabindex="0" role="region" aria-label={t('queueTitle')}>
-          <Queue {view} />
-        </div>
-      {/if}
     </div>
+    {@render panel?.()}
   </div>
   {#if floating === 'refused'}<p class="wrong" role="alert">{t('floatingRefused')}</p>{/if}
   {#if !detached}{@render row(false)}{/if}
@@ -466,6 +472,17 @@
   }
   .compact .content {
     border-radius: 0;
+  }
+  .beside-panel {
+    flex: 1;
+    display: flex;
+    gap: var(--gap);
+  }
+  .beside-panel > :global(.panel) {
+    contain: size;
+    overflow: hidden;
+    border: 0;
+    border-radius: var(--r-tile);
   }
   /* What is shown fits the space and never enlarges it. */
   .space {
