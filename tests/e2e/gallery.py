@@ -11,7 +11,7 @@ SCREENS = {
     "xem-tai-lieu": ("/phien/dang-vien-xem-tai-lieu/phong",),
     "chieu-tai-lieu": ("/phien/chieu-tai-lieu/chu-tri", "Thêm", "Tài liệu"),
     "da-chieu": ("/ho-so/da-chieu?phan=ban-ghi", "Mở bản ghi", "Xét báo cáo của chi bộ"),
-    "luoi": ("/phien/dang-vien-hop/phong", "Mọi người trong buổi họp"),
+    "luoi": ("/phien/dang-vien-hop/phong", "Xem tất cả"),
     "thiet-bi": ("/phien/dang-vien-hop/phong", "Thêm", "Thiết bị, nền"),
     "thao-luan-tiep": ("/phien/dang-vien-thao-luan-tiep/phong",),
     "ma-goi-dien": ("/phien/dang-vien-goi-dien", "Lấy mã"),

@@ -20,6 +20,7 @@ export const roomStage = {
   controls: 'Controls',
   content: 'Content',
   everybody: 'Everybody',
+  showAll: 'Show all',
   stepContent: 'Show current business',
   endTurn: 'End turn',
   actionsFor: 'Actions for {name}',

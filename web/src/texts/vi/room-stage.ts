@@ -21,6 +21,7 @@ export const roomStage = {
   controls: 'Điều khiển',
   content: 'Nội dung',
   everybody: 'Mọi người',
+  showAll: 'Xem tất cả',
   stepContent: 'Xem việc đang làm',
   endTurn: 'Kết thúc lượt',
   actionsFor: 'Thao tác với {name}',

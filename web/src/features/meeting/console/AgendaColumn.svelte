@@ -13,6 +13,7 @@
   import { expectedEnd, inOrder } from '$features/session/console/clock';
   import type { ConsoleController } from '$features/session/console/controller.svelte';
   import { thresholds } from '$features/accounts/rules/thresholds.svelte';
+  import { labelsOf } from './labels';
 
   let { controller }: { controller: ConsoleController } = $props();
   let unfolded = $state('');
@@ -20,6 +21,8 @@
   const telephones = $derived(controller.view.telephones);
   const end = $derived(expectedEnd(controller.view, controller.now));
   const over = $derived(['closed', 'adjourned', 'abandoned'].includes(controller.view.stage));
+
+  const back = $derived(controller.view.next.others.find((act) => act.code === 'previous_item'));
 
   const startOf = (state: ItemState) =>
     state.state === 'done' || state.state === 'current'
@@ -70,6 +73,13 @@
 </script>
 
 <div class="column">
+  {#if back}
+    <div class="back">
+      <Button small kind="quiet" onclick={() => controller.press(back)}>
+        {labelsOf(controller, back).button}
+      </Button>
+    </div>
+  {/if}
   <ol>
     {#each items as state (state.item.id)}
       {@const acts = actsOf(state)}
@@ -145,6 +155,9 @@
 </div>
 
 <style>
+  .back {
+    padding: 8px 20px;
+  }
   .column {
     display: flex;
     flex-direction: column;

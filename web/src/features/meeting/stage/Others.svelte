@@ -8,7 +8,7 @@
 </script>
 
 <button class="others" onclick={onpress}>
-  {t('others', { count })}<span class="sr">: {t('everybodyTitle')}</span>
+  {t('others', { count })}<span class="sr">: {t('showAll')}</span>
 </button>
 
 <style>
