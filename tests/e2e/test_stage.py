@@ -173,7 +173,7 @@ async def test_roll_call_marks_each_face_and_keeps_the_absent_reachable(page: Pa
     await expect(page.get_by_role("button", name="Cử làm thư ký")).to_have_count(0)
 
     await faces.get_by_role("button", name="Thao tác với Lầu A Páo").click()
-    actions = page.get_by_role("dialog", name="Lầu A Páo")
+    actions = page.get_by_role("dialog", name="Lầu A Páo", exact=True)
     await expect(actions).to_contain_text(re.compile("đã vào, chưa điểm danh", re.I))
     await actions.get_by_role("button", name="Vắng có lý do").click()
     await expect(actions).to_have_count(0)
