@@ -10,7 +10,7 @@ from server.demo.cues import has_floor, is_discussing, row_of
 from server.demo.dialogue import Dialogue
 from server.demo.headless import HeadlessMember
 from server.demo.members import SimulatedMember, seconds_since
-from server.demo.people import MINUTE_TAKER, TOUR_CAST, FictionalPerson
+from server.demo.people import CHAIR, MINUTE_TAKER, TOUR_CAST, FictionalPerson
 from server.demo.script import OBJECTOR, RANGER, SUPPORTER, Line
 
 REACTION_SECONDS = 0.15
@@ -120,6 +120,11 @@ class MinuteTaker(ScriptedMember):
     def __init__(self, config: Config, person: FictionalPerson, dialogue: Dialogue) -> None:
         super().__init__(config, person, dialogue)
         self._noted_lines: set[Line] = set()
+
+    def keeps_microphone_on(self) -> bool:
+        """She reads out for a visiting chair, whose console warns while no microphone is on."""
+        is_reader = self.dialogue.visitor == CHAIR and self.view["stage"] in ("roll_call", "items")
+        return is_reader or super().keeps_microphone_on()
 
     async def act(self, phone: BoxPhone) -> None:
         await super().act(phone)

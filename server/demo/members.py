@@ -79,7 +79,7 @@ class SimulatedMember:
             self.devices = devices
             phone = BoxPhone(member)
             while member.view["stage"] not in ENDED:
-                devices.keep_unmuted("leave-floor" in member.view["may"])
+                devices.keep_unmuted(self.keeps_microphone_on())
                 member.show_microphone(devices.is_unmuted)
                 try:
                     await self.act(phone)
@@ -92,6 +92,9 @@ class SimulatedMember:
     def say(self, sound: Sequence[Frame]) -> None:
         if self.devices:
             self.devices.say(sound)
+
+    def keeps_microphone_on(self) -> bool:
+        return "leave-floor" in self.view["may"]
 
     def reaction_seconds(self) -> float:
         return self._random.uniform(0.4, 1.2)

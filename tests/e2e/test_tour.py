@@ -207,6 +207,7 @@ async def test_chair_without_a_microphone_decides_the_vote_and_earns_three_green
     assert await subtitles(page).bounding_box() == band_without_line
 
     await visitor.follow_to("take_amendment")
+    assert await page.get_by_text("The recording has no audio").count() == 0
     await expect_gloss(page.locator("main"), script.MONEY_POINT)
     await expect_gloss(page.locator("main"), script.AMENDED_POINT)
     await visitor.follow_to("adopted")
