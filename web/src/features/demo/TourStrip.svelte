@@ -10,15 +10,18 @@
   import { LEAD_MS, skipPause } from './playback';
   import { Routine } from './routine.svelte';
   import { everyRefresh, findVisible, liveSession, shows } from './screen.svelte';
-  import { linesOf, reportLine, script } from './script';
+  import { linesOf, quotedLines, script } from './script';
   import { chairStep, memberStep, signingStep } from './session-steps';
   import { factorStep, factsOf, STEP_COUNT, type Step } from './steps';
   import { entryLink, language, pageOf, ROLES, t } from './tour';
+
+  const MINUTES_STEPS = ['minutes', 'agree_minutes', 'paper'];
 
   let { tour, onend }: { tour: DemoTour; onend: () => void } = $props();
   let step = $state.raw<Step>({ name: 'loading', number: 0 });
   let sentence = $state('');
   let button = $state.raw<HTMLElement>();
+  let firstQuote = $state.raw<HTMLElement>();
   let label = $state('');
   let height = $state(0);
   let strip: HTMLElement;
@@ -37,7 +40,7 @@
       return officer && { to: `${entryLink(officer, 'officer')}&watched`, text: t('audit') };
     }
     if (!showsAnswers) return undefined;
-    const start = reportLine(tour.session_id)?.starts_at ?? tour.vote_at;
+    const start = quotedLines(tour.session_id)[0]?.starts_at ?? tour.vote_at;
     const moment = start ? `&luc=${Date.parse(start) - LEAD_MS}&nghe` : '';
     return { to: `${pageOf(tour)}?phan=ban-ghi${moment}`, text: t('hear') };
   });
@@ -66,6 +69,12 @@
     return tour.role === 'chair' ? chairStep(view, isSpeaking) : memberStep(view, isSpeaking);
   }
 
+  function findFirstQuote(): HTMLElement | undefined {
+    const lines = quotedLines(tour.session_id);
+    const paragraphs = [...document.querySelectorAll<HTMLElement>('p:not([data-subtitles] p)')];
+    return paragraphs.find(({ textContent }) => lines.some(({ vi }) => textContent.includes(vi)));
+  }
+
   everyRefresh(() => {
     if (shows('.bar .busy')) return; // one press can give several commands
     const view = liveSession(tour.session_id)?.view;
@@ -74,6 +83,7 @@
     button = step.button ? findVisible(step.button) : undefined;
     label = button && !button.ariaDisabled ? button.innerText.trim().replace(/\n.*/s, '') : '';
     if (step.name === 'paper') hasOpenedMinutes = true;
+    firstQuote = MINUTES_STEPS.includes(step.name) ? findFirstQuote() : undefined;
     if (step.isSpoken) skipPause(linesOf(tour.session_id));
   });
 
@@ -91,12 +101,7 @@
   });
 
   // The minutes begin with formalities, so the tour goes to the first speech that they quote.
-  $effect(() => {
-    const report = name === 'paper' && reportLine(tour.session_id);
-    if (!report) return;
-    const paragraphs = [...document.querySelectorAll('dialog[open] .paper p')];
-    paragraphs.find(({ textContent }) => textContent.includes(report.vi))?.scrollIntoView();
-  });
+  $effect(() => firstQuote?.scrollIntoView());
 
   $effect(() => {
     const root = document.documentElement;

@@ -7,6 +7,6 @@ export const script = new Resource(() => get('/api/demo/script'));
 export const linesOf = (sessionId: string) =>
   script.value?.lines.filter((line) => line.session_id === sessionId) ?? [];
 
-/** The deputy's report is the first line that the minutes quote, and so the first with a gloss. */
-export const reportLine = (sessionId: string) =>
-  linesOf(sessionId).find(({ vi }) => script.value?.glosses[vi]);
+/** The lines that the minutes quote are those with a gloss. The deputy's report is the first. */
+export const quotedLines = (sessionId: string) =>
+  linesOf(sessionId).filter(({ vi }) => script.value?.glosses[vi]);

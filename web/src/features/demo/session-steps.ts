@@ -61,7 +61,10 @@ export function chairStep(view: SessionView, isSpeaking: boolean): Step {
   const code = (first ?? act)?.code ?? '';
   if (code === 'own_check_in') return step(1, 'own_check_in', BAR_BUTTON);
   if (isSpeaking || view.floor) return listeningStep(view);
-  if (!first && blocked) return view.stage === 'roll_call' ? partOf(view) : step(0, 'blocked');
+  if (!first && blocked) {
+    const endsByItself = view.stage === 'roll_call' || view.queue.length > 0;
+    return endsByItself ? partOf(view) : step(0, 'blocked');
+  }
   if (code === 'close_vote' && act?.params?.not_voted) return partOf(view);
   if (code === 'finish_item') return step(5, resultOf(view), BAR_BUTTON);
   if (code === 'give_floor') {
