@@ -171,8 +171,9 @@ async def test_member_on_a_phone_follows_the_debate_and_defeats_the_draft(visito
     await expect_subtitle(page, script.REPORT)
     await expect_subtitle(page, script.OBJECTION)
 
-    await visitor.follow_to("send")
+    await visitor.follow_to("readBallot")
     await expect_gloss(page.get_by_role("dialog"), script.AMENDED_POINT)
+    await visitor.follow_to("send")
     # The button's name in the strip can be pressed too, even behind the modal ballot.
     await expect(visitor.strip.locator(".named")).to_contain_text("Against")
     name = await visitor.strip.locator(".named").bounding_box()
