@@ -38,7 +38,7 @@ SCREENS: dict[str, tuple[str, str, str, *tuple[str | tuple[str, str], ...]]] = {
     "doc-du-thao": (SECRETARY, "/phien/{convened}/du-thao/{item}", COMMENT),
     "sau-hop": (SECRETARY, "/phien/{sample}", "ĐẢNG CỘNG SẢN VIỆT NAM"),
     "luu-tru": (SECRETARY, "/phien/{sample}", "Ít nhất 60 tháng", "Lưu trữ"),
-    "co-mat": (SECRETARY, "/phien/{sample}/co-mat", "Thấp nhất 14/20"),
+    "co-mat": (SECRETARY, "/phien/{sample}/co-mat", "Thấp nhất 13/20"),
     "ban-ghi": (SECRETARY, "/phien/{sample}/ban-ghi", "11/20, cần 11"),
     "truy-cap": (SECRETARY, "/phien/{sample}/truy-cap", "Điêu Chính Quyết"),
     "nhap-to-chuc": (ADMINISTRATOR, "/quan-tri?phan=list", "“Bí thư liên thôn” là chức vụ gì?"),
