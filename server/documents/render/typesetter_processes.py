@@ -42,11 +42,13 @@ def compile_pdf(arguments: typesetter.Arguments) -> bytes:
 
 
 def _start() -> Process:
+    # Some builds of Python find their own shared library only through this variable.
+    environment = {name: value for name, value in os.environ.items() if name == "LD_LIBRARY_PATH"}
     return subprocess.Popen(
         [*COMMAND, *sys.path],
         stdin=subprocess.PIPE,
         stdout=subprocess.PIPE,
-        env={},
+        env=environment,
         process_group=0,  # Ctrl-C is for the parent, whose end closes the child's input
     )
 
