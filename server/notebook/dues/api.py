@@ -3,7 +3,7 @@
 from datetime import date, timedelta
 
 from server.base.errors import BadInput, Conflict, NotFound
-from server.base.months import month_of, month_of_year
+from server.base.months import month_of
 from server.base.texts import say
 from server.http.call import Call
 from server.notebook.dues import queries
@@ -95,13 +95,11 @@ def _record(conn: Connection, actor: Actor, cell_id: str, year: int, body: DuesB
             continue  # sent again, or entered by the other leader too
         if stored != change.before:
             label = say(f"dues.state.{stored}")
-            raise Conflict(
-                "dues_changed", name=line.name, month=month_of_year(change.month), state=label
-            )
+            raise Conflict("dues_changed", name=line.name, month=change.month, state=label)
         if change.state == "unpaid":
             queries.clear_mark(conn, line.id, month)
         elif change.month > line.last_month:
-            raise BadInput("dues_left", name=line.name, month=month_of_year(change.month))
+            raise BadInput("dues_left", name=line.name, month=change.month)
         else:
             by = actor.required_account_id
             queries.put_mark(conn, DuesMarkRow(line.id, month, change.state, by, actor.now))
