@@ -72,11 +72,11 @@ export const demo: Record<keyof typeof vietnamese, string> = {
   'step.report': 'Report: The draft makes every member pay 500,000 đồng for the pipe.',
   'step.first_hand': 'Debate: Should everybody pay 500,000 đồng? A hand is up.',
   'step.second_hand': 'Debate: Another hand is up.',
-  'step.put_draft': 'Vote: The resolution needs {needed} of all {base} members.',
+  'step.put_draft': 'Vote: The resolution needs {needed} of all {base} {base|member|members}.',
   'step.cast_ballot': 'Vote: You have a ballot too.',
   'step.readBallot': 'Vote: The ballot shows what you vote on.',
   'step.choose':
-    'Vote: Ten simulated members vote for it and {needed} are needed, so your ballot decides. Choose.',
+    'Vote: Ten simulated members vote for it and {needed} {needed|is|are} needed, so your ballot decides. Choose.',
   'step.send': 'Vote: Your device signs your ballot.',
   'step.receipt': 'Vote: This receipt shows that your ballot is in the log.',
   'step.voting': 'Vote: {cast} {cast|member|members} {cast|has|have} voted.',

@@ -115,7 +115,7 @@ export const demo = {
   'step.documents': 'Văn bản: Đầu tiên là biên bản, kèm kết quả kiểm chữ ký.',
   'step.paper': 'Văn bản: Biên bản ghi ý kiến hai bên và kết quả biểu quyết.',
   'step.checked': 'Văn bản: Liệu chi bộ có sửa được gì sau buổi họp?',
-  'step.alter': 'Bằng chứng: Cắt ý kiến phản đối khỏi một bản sao, xem máy có phát hiện không.',
+  'step.alter': 'Bằng chứng: Cắt ý kiến không đồng ý khỏi một bản sao, xem máy có phát hiện không.',
   'step.found': 'Xong: Máy phát hiện chỗ cắt, vì tiếng không còn khớp niêm phong.',
   'step.audited': 'Xong: Có thể tải bản sao về và tự kiểm bằng chibo verify.',
 
@@ -126,7 +126,7 @@ export const demo = {
   'alter.ballot.how': 'Đổi “{before}” thành “{after}”',
   'alter.ballot.what': 'Phiếu của {name}',
   'alter.speech': 'Cắt lời phát biểu',
-  'alter.speech.how': 'Bỏ ý kiến phản đối khỏi bản ghi',
+  'alter.speech.how': 'Bỏ ý kiến không đồng ý khỏi bản ghi',
   'alter.speech.what': 'Bản ghi · tiếng của {name}',
   'alter.minutes': 'Sửa biên bản',
   'alter.minutes.how': 'Nâng kết quả từ {before} lên {after}',
