@@ -6,7 +6,7 @@
   import { language, t } from './tour';
 
   /** The stage, a guest's stage and the playback. The styles keep the band free under each. */
-  const HOSTS = '.stage > .space, .room > .work > [data-in-use], section.player > .pictures';
+  const HOSTS = '.stage .space, .room > .work > [data-in-use], section.player > .pictures';
   /** A line stays this long after its sound, unless the next one begins. */
   const LINGER_MS = 1200;
 
@@ -60,7 +60,7 @@
   :global(.subtitled.translated) {
     --subtitle-height: 5rem;
   }
-  :global(.subtitled .stage > .space),
+  :global(.subtitled .stage .space),
   :global(.subtitled .room > .work > [data-in-use]),
   :global(.subtitled section.player > .pictures) {
     position: relative;
