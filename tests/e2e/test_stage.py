@@ -216,6 +216,14 @@ async def test_end_turn_names_its_speaker_and_a_late_press_does_nothing(page: Pa
     assert ended == ["p02"]
 
 
+async def test_end_turn_stays_when_all_faces_are_shown(page: Page) -> None:
+    await page.set_viewport_size({"width": 1024, "height": 768})
+    await Session(page).enter("phat-bieu", "chu-tri")
+    await page.get_by_role("button", name=re.compile(r"^\+\d+")).click()
+    await expect(page.locator(".speaker")).to_have_count(0)
+    await expect(page.locator("[data-control=end-turn]")).to_be_in_viewport(ratio=1)
+
+
 async def test_guest_has_a_tile_in_every_layout(page: Page) -> None:
     def admit_guest(view: dict[str, Any]) -> None:
         guest = {"id": "g1", "name": "Điêu Chính Quyết (thú y xã)", "place": "remote"}

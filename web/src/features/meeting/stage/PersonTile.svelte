@@ -90,7 +90,7 @@
   speaking={!spot.screen && speaks(view, spot)}
   empty={spot.person?.attendance === 'dropped'}
   corner={onRoll ? rollMark : corner}
-  button={large ? endTurn : undefined}
+  button={holder ? endTurn : undefined}
   {pressed}
   {act}
   onpress={actions && (() => actions.press(spot))}

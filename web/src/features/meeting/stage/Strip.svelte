@@ -31,6 +31,7 @@
   const { column } = $derived(shape);
   // The speaker's button takes the place of one tile.
   const places = $derived(shape.places - (view.floor && actions.endTurn ? 1 : 0));
+  const tileActions = $derived({ ...actions, endTurn: undefined });
   const { large, strip, others } = $derived(layout(view, seats, Math.max(1, places - 1), pinned));
   const time = $derived.by(() => {
     reactiveNow();
@@ -39,7 +40,7 @@
 </script>
 
 {#snippet tile(spot: Spot)}
-  <PersonTile {view} {spot} {actions} as={small && column ? 'tiny' : 'small'} />
+  <PersonTile {view} {spot} actions={tileActions} as={small && column ? 'tiny' : 'small'} />
 {/snippet}
 
 <div class={['strip', { column, small }]}>
