@@ -42,7 +42,7 @@ export const chairVote = {
   'step.time_up': 'Item {number} has used its planned time.',
   'step.time_over': 'Item {number} is {n} min over.',
   'step.floor_ends': '{speaker}’s turn will end.',
-  'step.too_soon': 'The last press came too soon and did nothing.',
+  'step.too_soon': 'That press came too soon. Wait a second, then press once.',
   'step.speaking': '{name} is speaking',
   'step.step_ends_turn': 'Going on ends {speaker}’s turn.',
   'step.record_first': 'First record the names that you have marked.',
