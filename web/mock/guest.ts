@@ -24,6 +24,7 @@ export function guestScreen(): GuestScreen {
     },
     media: { url: '/api/guest', token: 'mock', ice_servers: [] },
     media_down: false,
+    recorded: true,
     paper: null,
     closed: null,
     recess: null,

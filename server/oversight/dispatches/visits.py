@@ -17,6 +17,7 @@ from server.documents.papers.text import PaperText
 from server.http.call import Call
 from server.http.rate_limits import RateLimit
 from server.http.security_events import log_failure
+from server.meeting.live.context import last_recorder_facts
 from server.meeting.live.guest_invitations import (
     accept_key,
     append,
@@ -32,10 +33,11 @@ from server.oversight.dispatches import sending
 from server.oversight.dispatches.content import Content
 from server.oversight.dispatches.sender import Sender
 from server.session.law import guests
+from server.session.law.recording import unlogged_outage_reason
 from server.session.log import events
 from server.session.log.guest_access import readable_paper
 from server.session.log.stages import RUNNING
-from server.session.log.state import State
+from server.session.log.state import RecorderStage, State
 from server.session.view.guest_screen import GuestScreen, KeyFault, guest_screen
 from server.store import waiting_guests
 from server.store.accounts import assignments
@@ -163,10 +165,19 @@ async def attend(call: Call[GuestBody]) -> GuestScreen:
         await write(waiting_guests.renew, request.guest, guests.WAITING_TIMEOUT)
     media = media_ticket(call.services, state, request.guest)
     down = session_service(call.services).media.down
-    recess = await running_recess(call.services.database, state) if screen.stage == "in" else None
-    return screen.model_copy(
-        update={"media": media, "media_down": down, "recess": recess, "now": call.now}
-    )
+    screen = screen.model_copy(update={"media": media, "media_down": down, "now": call.now})
+    if screen.stage != "in":
+        return screen
+    recess = await running_recess(call.services.database, state)
+    is_recorded = await _is_recorded(call, state)
+    return screen.model_copy(update={"recess": recess, "recorded": is_recorded})
+
+
+async def _is_recorded(call: Call[GuestBody], state: State) -> bool:
+    if state.recorder.stage is not RecorderStage.RECORDING:
+        return False
+    status = await call.services.database.read(last_recorder_facts, state.session)
+    return not unlogged_outage_reason(state, status, call.now)
 
 
 async def _act(call: Call[GuestBody], state: State, request: events.GuestAsked) -> State:

@@ -46,6 +46,7 @@ class GuestScreen(Model):
     turn: GuestTurn | None = None
     media: MediaToken | None = None
     media_down: bool = False  # the media engine does not answer
+    recorded: bool = False  # the recorder runs; told only to an admitted guest
     paper: GuestPaper | None = None
     chair: str | None = None
     closed: ClosedPart | None = None  # why the chair cannot admit a waiting guest

@@ -26,6 +26,7 @@ from tests.recording.recorder_rig import KEY, SECRET, Process, livekit_server, o
 from tests.server.session.law.scripted import after
 from tests.support.live_session import SESSION, Person, begin_first_item, inhabited, recorder
 from tests.support.meeting import START
+from tests.support.online_guest import OnlineGuest
 from tests.support.settings import settings
 from tests.support.waiting import until
 
@@ -47,16 +48,7 @@ def test_link_ends_after_twelve_hours_and_when_the_time_is_changed():
     assert link_is_valid(m.state, replace(link, moves=1), START)
 
 
-class Visitor:
-    def __init__(self, chair: Person, invitation: dict[str, str]) -> None:
-        self.chair, self.origin = chair, f"http://{chair.address}"
-        self.id, self.key = invitation["guest"], invitation["link"].partition("#")[2]
-
-    async def screen(self, wish: str = "look") -> dict:
-        body, headers = {"key": self.key, "wish": wish}, {"Origin": self.origin}
-        answer = await self.chair.http.post(f"{self.origin}/api/guest", json=body, headers=headers)
-        return answer.raise_for_status().json()
-
+class Visitor(OnlineGuest):
     def socket(self, ticket: str, base: str = "") -> connect:
         base = base or f"ws://{self.chair.address}/api/guest"
         url = f"{base}/rtc?protocol=15&publish=other&access_token={ticket}"

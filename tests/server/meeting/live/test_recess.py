@@ -12,7 +12,6 @@ from server.app import build_services
 from server.config import Config
 from server.http.services import Services
 from server.session.view.context import Viewer
-from tests.server.meeting.live.test_guest_media import Visitor
 from tests.support.live_session import (
     SESSION,
     Person,
@@ -20,6 +19,7 @@ from tests.support.live_session import (
     inhabited,
     recorder,
 )
+from tests.support.online_guest import OnlineGuest
 from tests.support.settings import settings
 
 Sitting = tuple[dict[str, Person], Services]
@@ -82,7 +82,7 @@ async def test_only_a_guest_who_stays_learns_of_the_recess(
     people, _ = sitting
     chair = people["p01"]
     invitation = {"name": "An", "organisation": "Xã", "kind": kind, "place": "remote"}
-    guest = Visitor(chair, (await chair.post("guests", invitation)).raise_for_status().json())
+    guest = OnlineGuest(chair, (await chair.post("guests", invitation)).raise_for_status().json())
     await guest.screen("ask")
     await chair.give("answer-guest", guest=guest.id, admitted=True)
     await chair.give("recess", minutes=5)

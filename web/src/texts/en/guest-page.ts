@@ -22,7 +22,6 @@ export const guestPage = {
   listens: 'Everybody sees your name. You listen and watch; this device sends no audio or video.',
   enter: 'Ask to join',
   enterUnseen: 'Ask to join, video off',
-  recording: 'Recorded session',
   role: 'Guest',
   reconnecting: 'Connection lost. This device is reconnecting.',
   handRaised: 'Please wait for the chair to call on you.',

@@ -22,7 +22,6 @@ export const guestPage = {
   listens: 'Mọi người thấy tên đồng chí. Đồng chí nghe và xem; máy này không gửi tiếng, hình.',
   enter: 'Xin vào họp',
   enterUnseen: 'Xin vào, tắt hình',
-  recording: 'Có ghi âm, ghi hình',
   role: 'Khách mời',
   reconnecting: 'Mất kết nối. Máy đang tự nối lại.',
   handRaised: 'Xin chờ chủ trì mời phát biểu.',

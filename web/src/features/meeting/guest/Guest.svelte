@@ -2,6 +2,7 @@
 <script lang="ts">
   import { post } from '$lib/api/client';
   import type { GuestWish } from '$lib/api/types';
+  import { keepFocus } from '$lib/browser/focus';
   import { inApp } from '$lib/browser/in-app';
   import { texts } from '$lib/i18n';
   import { clock, day } from '$lib/i18n/format';
@@ -39,6 +40,8 @@
   const error = $derived(
     visit.code === 'network' ? t('reconnecting') : visit.error || action.error,
   );
+
+  $effect(keepFocus);
 
   // A guest who waits in another tab is to hear the session as soon as the chair admits them.
   visit.poll(() => stage !== 'ended' && POLL_MS, { whileHidden: true });

@@ -9,6 +9,7 @@
   import BlurFailure from '$lib/media/blur/BlurFailure.svelte';
   import DeviceChoice from '$lib/media/DeviceChoice.svelte';
   import { MediaRoom } from '$lib/media/room.svelte';
+  import RecordingChip from '$lib/ui/RecordingChip.svelte';
   import Tile from '$lib/ui/Tile.svelte';
   import type { GuestCredentials } from '$features/documents/papers/paper';
   import KeepAwake from '$features/session/KeepAwake.svelte';
@@ -58,6 +59,7 @@
   const hand = $derived(turn?.hand ?? 'unavailable');
   const hasFloor = $derived(hand === 'floor');
   const clockOffset = $derived(screen.now ? Date.parse(screen.now) - Date.now() : 0);
+  const recorder = $derived({ state: screen.recorded ? 'recording' : 'stopped' } as const);
   const ownSeat = $derived(media.seats.find((seat) => seat.own));
   let dialog = $state<'' | 'devices' | 'finish'>('');
   const closeDialog = () => (dialog = '');
@@ -149,7 +151,7 @@
 <RoomFrame>
   {#snippet head()}
     <div class="head on-stage">
-      <b>{t('recording')}</b>
+      <b><RecordingChip {recorder} lost={!online} plain /></b>
       <span>{t('role')}</span>
       {#if turn && (!wide.current || screen.recess)}
         <HeaderPicture>{@render ownPicture('')}</HeaderPicture>
@@ -165,7 +167,7 @@
       recess={screen.recess}
       now={() => Date.now() + clockOffset}
       next={screen.item}
-      recorded={!!turn}
+      recorded={!!turn && !!screen.recorded}
     />
   {:else}
     <GuestStage
