@@ -21,7 +21,8 @@ def month_of(when: date | int) -> str:
 
 def month_vi(month: str) -> str:
     """Writes "2027-01" as "01/2027", which an English text shows as "January 2027"."""
-    year, number = month[:4], month[5:]
+    year = month[:4]
+    number = month[5:]
     return Translatable.of(f"{number}/{year}", lambda: f"{month_name[int(number)]} {year}")
 
 
