@@ -35,7 +35,7 @@ class Visitor:
         self._step = ""
 
     async def start(self, role: str) -> None:
-        await self.page.get_by_role("link", name=f"Start as {role}").click()
+        await self.page.locator(f'a[href$="&tour={role}"]').first.click()
         self.presses = [["start", role]]
         await self.strip.wait_for(timeout=5 * PATIENCE)
 
