@@ -217,6 +217,11 @@ def committee_heading(name: str) -> str:
     return name if names_a_committee(name) else UNNAMED_COMMITTEE
 
 
+def known_committee(name: str) -> str:
+    """Returns what a form proposes as an issuer: the committee's name, or nothing if unknown."""
+    return name if names_a_committee(name) else ""
+
+
 def _tone_last(word: str) -> str:
     parts = unicodedata.normalize("NFD", word)
     tones = "".join(c for c in parts if c in _TONES)

@@ -13,6 +13,7 @@ export const cells: Cell[] = [
     revision: '1',
     probationary: 2,
     body_id: '',
+    issuer: 'Đảng ủy xã Mường Tha',
   },
 ];
 

@@ -15,7 +15,7 @@ from server.accounts.people.party_dates import probation_ends
 from server.accounts.people.roster import eligibility_view, in_roster_order
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.model import Done
-from server.base.names import name_order, title_order
+from server.base.names import known_committee, name_order, title_order
 from server.base.revisions import require_revision, revision_of
 from server.base.texts import say
 from server.base.times import VIETNAM
@@ -248,7 +248,9 @@ async def _import(call: Call[models.CsvBody], *, keep: bool) -> models.CsvPrevie
 
 def _cell(row: CountedCell, body_id: str, root: str) -> models.Cell:
     below_root = "" if body_id == root else body_id
-    return models.Cell.from_row(row, revision=_cell_revision(row), body_id=below_root)
+    issuer = known_committee(row.committee)
+    revision = _cell_revision(row)
+    return models.Cell.from_row(row, revision=revision, body_id=below_root, issuer=issuer)
 
 
 def _cell_revision(row: CountedCell) -> str:

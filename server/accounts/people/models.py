@@ -26,6 +26,7 @@ class Cell(Model):
     probationary: int
     revision: str
     body_id: str = ""  # empty: the root, where `committee` is free text
+    issuer: str = ""  # what forms propose: `committee`, or empty if that names no committee
 
 
 class Cells(Model):

@@ -6,6 +6,7 @@ from datetime import datetime, time, timedelta
 from starlette.responses import Response
 
 from server.base.errors import BadInput, Conflict, NotFound
+from server.base.names import committee_heading
 from server.base.revisions import require_revision, revision_of
 from server.base.threads import in_thread_pool
 from server.base.times import VIETNAM
@@ -203,4 +204,5 @@ def _document(conn: Connection, call: Call, today: datetime) -> Document:
     cell = people.cell_by_id(conn, call.path["cell_id"])
     assert cell is not None
     sections = {section.key: section.text for section in year_summary.sections}
-    return summary.summary_document(figures, sections, cell.name, cell.committee, today)
+    committee = committee_heading(cell.committee)
+    return summary.summary_document(figures, sections, cell.name, committee, today)

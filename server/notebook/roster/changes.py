@@ -14,6 +14,7 @@ from server.accounts.people.roster import in_roster_order
 from server.accounts.people.tables import RosterChangeRow
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.model import Done
+from server.base.names import known_committee
 from server.documents.issuing.open_signatures import open_signatures
 from server.http.call import Call
 from server.meeting.followup.open_tasks import open_tasks
@@ -34,7 +35,7 @@ async def list_changes(call: Call) -> models.RosterChanges:
         names = {member.id: member.name for member in people.members(conn, cell_id)}
         cell = people.cell_by_id(conn, cell_id)
         return models.RosterChanges(
-            issuer=cell.committee if cell else "",
+            issuer=known_committee(cell.committee) if cell else "",
             proposals=[
                 proposal.model_copy(update={"waiting": waiting.get(proposal.id)})
                 for proposal in open_proposals(conn, cell_id, call.actor.today)
@@ -185,7 +186,7 @@ async def show_handover(call: Call) -> models.SecretaryHandover:
         pending_offices = waiting_offices(conn, cell_id, call.now)
         return models.SecretaryHandover(
             secretary=secretary.name if secretary else "",
-            issuer=cell.committee,
+            issuer=known_committee(cell.committee),
             successors=[
                 models.Successor.from_row(member, can_sign_in=offices.can_sign_in(conn, member))
                 for member in in_roster_order(_members_except_secretary(conn, cell_id), ())

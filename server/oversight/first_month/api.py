@@ -6,6 +6,7 @@ from itertools import islice
 from server.accounts.people import first_answers
 from server.accounts.people.models import FirstAnswersBody, RulesInForce
 from server.base.errors import NotFound
+from server.base.names import committee_heading
 from server.base.tree import Cell
 from server.federation.queries import register
 from server.http.call import Call
@@ -60,7 +61,7 @@ async def answer_questions(call: Call[FirstAnswersBody]) -> RulesInForce:
     body_id = call.path["body_id"]
 
     def write(conn: Connection) -> None:
-        issuer = Sender(conn, call).name_of(body_id)
+        issuer = committee_heading(Sender(conn, call).name_of(body_id))
         first_answers.record(conn, call.actor, body_id, issuer, call.body)
 
     await call.services.database.write(write)
@@ -84,7 +85,7 @@ class _Progress:
             cell_id=cell[1],
             cell_name=name,
             body_id=body_id,
-            body_name=self._sender.name_of(body_id),
+            body_name=committee_heading(self._sender.name_of(body_id)),
             open_questions=self._open_questions(body_id),
             authorisation=self._authorisation(cell),
             members=len(members),

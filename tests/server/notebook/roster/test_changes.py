@@ -7,8 +7,10 @@ from typing import Any
 import pytest
 
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound
+from server.base.names import DEFAULT_INSTALLATION_NAME
 from server.notebook.checklist.api import needs_attention
 from server.store.accounts import permissions
+from server.store.tables.people import cell as cell_table
 from tests.server.notebook.roster.cell import DOCUMENT, TODAY, Cell
 from tests.support.hall import hall, people
 
@@ -157,3 +159,16 @@ async def test_member_belongs_to_at_most_one_party_group(cell: Cell) -> None:
     (saved,) = (await cell("PUT", path, mended, group_id=group.id)).groups
     assert (saved.head_id, saved.member_ids) == ("member4", ["member10"])
     assert (await cell("DELETE", path, group_id=group.id)).groups == []
+
+
+@pytest.mark.parametrize(
+    ("stored", "proposed"), [(DEFAULT_INSTALLATION_NAME, ""), ("Đảng ủy xã", "Đảng ủy xã")]
+)
+async def test_forms_propose_only_a_committee_as_issuer(
+    cell: Cell, stored: str, proposed: str
+) -> None:
+    rename = cell_table.update().values(committee=stored)
+    await cell.desk.services.database.write(lambda conn: conn.execute(rename))
+    assert (await cell("GET", "roster-changes")).issuer == proposed
+    assert (await cell("GET", "handover")).issuer == proposed
+    assert (await cell.desk("GET", "/api/cells")).cells[0].issuer == proposed

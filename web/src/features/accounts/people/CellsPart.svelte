@@ -55,7 +55,7 @@
   }
 
   function open(cell: Cell | null) {
-    const committee = cells.value?.cells.find((one) => !one.body_id)?.committee ?? '';
+    const committee = cells.value?.cells.find((one) => !one.body_id)?.issuer ?? '';
     return new Edit(cell, {
       formOf: (one) => ({
         name: one?.name ?? '',

@@ -8,7 +8,7 @@
 
   let { cell }: { cell: string } = $props();
   const cells = resource(() => get('/api/cells'));
-  const issuer = $derived(cells.value?.cells.find((one) => one.id === cell)?.committee ?? '');
+  const issuer = $derived(cells.value?.cells.find((one) => one.id === cell)?.issuer ?? '');
   /** Permits entered since the page was opened: what they decide is asked for anew. */
   let permits = $state(0);
 </script>
