@@ -39,7 +39,9 @@ def test_opening_session_is_refused_until_recorder_is_recording():
     m.recording = None
     assert m.refused("p01", "open").code == "recorder_absent"
     m.hear_recorder().wait(8)
-    assert m.refused("p01", "open").code == "recorder_silent"
+    silent = m.refused("p01", "open")
+    assert silent.code == "recorder_silent"
+    assert not silent.arithmetic  # no view is sent during the silence, so a count would go stale
     m.hear_recorder("stopped")
     assert m.refused("p01", "open").code == "recorder_not_recording"
     m.hear_recorder().give("p01", "open")

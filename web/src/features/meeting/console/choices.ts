@@ -75,7 +75,7 @@ function remedyOf(
     return undefined;
   }
   const isSilent = ['on', 'lost'].includes(media.state) && !media.publisher.microphone;
-  if (controller.chairs && isSilent && /recorder|voice/.test(code)) {
+  if (controller.chairs && isSilent && code === 'voice_not_recorded') {
     return remedy(t('step.sound'), () => void media.publisher.setMicrophone(true));
   }
   const speaks = (view.floor?.person ?? view.chair) === view.me;
