@@ -175,6 +175,7 @@ export function baseView(): SessionView {
     witnessed: null,
     my_keys: [],
     upper_committee_connected: true,
+    needs_pairing: false,
     factor_fresh_until: at('20:40:00'),
     media_down: false,
     trouble: '',

@@ -20,7 +20,7 @@ from server.session.view.context import (
     ViewContext,
 )
 from server.store.database import Connection
-from server.store.federation import permits
+from server.store.federation import peers, permits
 from server.store.meeting import cell_boxes, presence
 from server.store.meeting import sessions as store
 
@@ -39,6 +39,7 @@ def load_view_contexts(conn: Connection, states: list[State]) -> list[ViewContex
     last_reminders = presence.last_reminders(conn, ids)
     excuses = store.excuses(conn, ids)
     without_part = cell_boxes.without_part(conn, ids)
+    is_paired = bool(peers.committees(conn))
     contexts = []
     for state, last in zip(states, store.last_checkpoints(conn, ids), strict=True):
         key = state.session
@@ -49,6 +50,7 @@ def load_view_contexts(conn: Connection, states: list[State]) -> list[ViewContex
                 recorder=recorder_facts(last.body, last.received_at) if last else None,
                 documents=tuple(documents[key]),
                 delivery=_delivery(conn, key) if ended else DeliveryFacts(),
+                upper_paired=is_paired,
                 certified=frozenset(certified_sign_ins[key]),
                 reminded={} if ended else last_reminders[key],
                 excuses={} if ended else excuses[key],

@@ -56,6 +56,7 @@ class ViewContext:
     documents: tuple[DocumentShown, ...] = ()
     delivery: DeliveryFacts = field(default_factory=DeliveryFacts)
     upper_connected: bool = False
+    upper_paired: bool = True
     serving_since: datetime | None = None  # this process: before that nobody could come in
     room_code: str | None = None
     certified: frozenset[tuple[str, str]] = frozenset()  # sign-ins and their device keys

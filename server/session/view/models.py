@@ -344,6 +344,7 @@ class SessionView(Model):
     witnessed_seq: int  # last head countersigned by the upper committee
     witnessed: Witnessed | None = None  # that countersignature, for the device to check
     upper_committee_connected: bool
+    needs_pairing: bool = False  # no committee is paired, so nothing can be sent to one
     media_down: bool = False  # the media engine does not answer; the session itself goes on
     trouble: InterfaceText = ""  # why nothing can be written into the log just now, as a sentence
     factor_fresh_until: datetime | None

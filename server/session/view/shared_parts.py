@@ -108,6 +108,7 @@ class SharedViewParts:
             "witnessed_seq": state.witnessed_seq,
             "witnessed": _countersignature(state),
             "upper_committee_connected": context.upper_connected,
+            "needs_pairing": not context.upper_paired,
             "media_down": context.media_down,
             "trouble": say(f"refused.{context.trouble}") if context.trouble else "",
         }

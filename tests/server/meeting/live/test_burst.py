@@ -66,3 +66,4 @@ async def test_concurrent_session_access_checks_each_return_their_callers_result
     database.close()
     assert answers == list(expected.values())
     assert [list(context.reminded) for context in contexts] == [[], ["p03"]]
+    assert not any(context.upper_paired for context in contexts)

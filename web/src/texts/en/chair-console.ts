@@ -50,6 +50,8 @@ export const chairConsole = {
     'The recorder restarts automatically. Ballots are still accepted, but results cannot be announced yet.',
   'banner.recorder.unknown': 'cause unknown',
   'banner.offline': 'Not connected to the upper committee.',
+  'banner.unpaired.more':
+    'The session goes on. To send reports, the administrator must pair this server with the committee’s.',
   'banner.offline.more':
     'The session goes on; the system sends what is outstanding when it reconnects.',
   'agenda.title': 'Agenda',
@@ -123,6 +125,8 @@ export const chairConsole = {
   'unrecorded.hall.more': 'Please connect the hall device, or ask a member there to join.',
   'ended.closed': 'The session has closed',
   'ended.closed.help': 'The log is sealed and sent to the upper committee automatically.',
+  'ended.closed.unpaired':
+    'The log is sealed. To send it, the administrator must pair this server with the committee’s.',
   'ended.open': 'View documents and receipt',
   'ended.sign': 'View and sign documents',
   'ended.making': 'Session documents',

@@ -44,6 +44,8 @@ export const desk = {
   'after.receipt.at': 'Received at',
   'after.receipt.number': 'Receipt number',
   'after.receipt.seal': 'The report’s seal: {hash}',
+  'after.receipt.unpaired':
+    'Not sent yet. The administrator must pair this server with the committee’s.',
   'after.receipt.none':
     'No receipt yet. The system keeps resending until the upper committee receives it.',
   'after.attempts': 'Times sent: {n}.',

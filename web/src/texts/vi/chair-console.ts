@@ -54,6 +54,8 @@ export const chairConsole = {
     'Máy ghi tự khởi động lại. Phiếu vẫn được nhận, nhưng chưa công bố được kết quả.',
   'banner.recorder.unknown': 'chưa rõ nguyên nhân',
   'banner.offline': 'Chưa kết nối với cấp trên.',
+  'banner.unpaired.more':
+    'Buổi họp vẫn tiến hành. Muốn gửi báo cáo, người quản trị cần ghép máy chủ này với cấp trên.',
   'banner.offline.more': 'Buổi họp vẫn tiến hành; hệ thống tự gửi bù khi kết nối lại.',
 
   'agenda.title': 'Chương trình',
@@ -130,6 +132,8 @@ export const chairConsole = {
   'unrecorded.hall.more': 'Xin nối máy phòng họp, hoặc mời một đồng chí trong phòng vào họp.',
   'ended.closed': 'Buổi họp đã bế mạc',
   'ended.closed.help': 'Nhật ký được niêm phong và gửi cấp trên tự động.',
+  'ended.closed.unpaired':
+    'Nhật ký được niêm phong. Muốn gửi đi, người quản trị cần ghép máy chủ này với cấp trên.',
   'ended.open': 'Xem văn bản và biên nhận',
   'ended.sign': 'Xem và ký văn bản',
   'ended.making': 'Văn bản của buổi họp',

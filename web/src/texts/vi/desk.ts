@@ -46,6 +46,7 @@ export const desk = {
   'after.receipt.at': 'Nhận lúc',
   'after.receipt.number': 'Số biên nhận',
   'after.receipt.seal': 'Mã niêm phong của báo cáo: {hash}',
+  'after.receipt.unpaired': 'Chưa gửi được. Người quản trị cần ghép máy chủ này với cấp trên.',
   'after.receipt.none': 'Chưa có biên nhận. Hệ thống tự gửi lại cho đến khi cấp trên nhận.',
   'after.attempts': 'Đã gửi {n} lần.',
   'after.next_try': 'Lần tới lúc {time}.',

@@ -218,7 +218,9 @@
             ><p>{t('after.receipt.seal', { hash: shortHash(receipt.sha256) })}</p></Technical
           >
         {:else}
-          <p class="second">{t('after.receipt.none')}</p>
+          <p class="second">
+            {t(view.needs_pairing ? 'after.receipt.unpaired' : 'after.receipt.none')}
+          </p>
           {#if delivery.attempts}
             <p>
               {t('after.attempts', { n: delivery.attempts })}

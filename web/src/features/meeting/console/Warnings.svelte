@@ -47,6 +47,9 @@
     if (minutes !== null && state === 'recording')
       return notice('session', t('banner.disk', { minutes }), t('banner.disk.more'));
     const reports = !ended && view.opened_at && view.kind !== 'rehearsal';
+    if (reports && view.needs_pairing) {
+      return notice('info', t('banner.offline'), t('banner.unpaired.more'));
+    }
     return (
       reports &&
       !view.upper_committee_connected &&

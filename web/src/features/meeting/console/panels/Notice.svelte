@@ -8,12 +8,15 @@
 
   let { controller }: { controller: ConsoleController } = $props();
   const stage = $derived(controller.view.stage);
+  const closedHelp = $derived(
+    t(controller.view.needs_pairing ? 'ended.closed.unpaired' : 'ended.closed.help'),
+  );
   const words = $derived(
     stage === 'adjourned'
       ? { title: t('ended.adjourned'), help: t('ended.adjourned.help') }
       : stage === 'abandoned'
         ? { title: t('ended.abandoned'), help: t('ended.abandoned.help') }
-        : { title: t('ended.closed'), help: t('ended.closed.help') },
+        : { title: t('ended.closed'), help: closedHelp },
   );
 </script>
 

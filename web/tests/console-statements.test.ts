@@ -1,0 +1,49 @@
+// @vitest-environment happy-dom
+/** The console promises and offers only what can happen. */
+import { mount, unmount } from 'svelte';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import type { SessionView } from '$lib/api/types';
+import type { MediaRoom } from '$lib/media/room.svelte';
+import { barOf } from '$features/meeting/console/bar';
+import { choicesOf } from '$features/meeting/console/choices';
+import Notice from '$features/meeting/console/panels/Notice.svelte';
+import Warnings from '$features/meeting/console/Warnings.svelte';
+import { ConsoleController } from '$features/session/console/controller.svelte';
+import type { LiveSession } from '$features/session/protocol/live.svelte';
+import { discussionView, oneRoomView } from '../mock/sequence';
+import { closedView } from '../mock/stages';
+
+function controllerOf(view: SessionView) {
+  return new ConsoleController({ view, give: vi.fn(), now: () => Date.parse(view.now) });
+}
+
+test.each([true, false])('asks for pairing only if it is needed: %s', (needsPairing) => {
+  const link = { needs_pairing: needsPairing, upper_committee_connected: false };
+  const running = controllerOf({ ...discussionView(), ...link });
+  const closed = controllerOf({ ...closedView(), ...link });
+  const banner = document.createElement('div');
+  const panel = document.createElement('div');
+  const props = { controller: running, live: {} as LiveSession, media: null };
+  const warnings = mount(Warnings, { target: banner, props });
+  const notice = mount(Notice, { target: panel, props: { controller: closed } });
+  onTestFinished(async () => {
+    await unmount(warnings);
+    await unmount(notice);
+  });
+  for (const { textContent } of [banner, panel]) {
+    expect(textContent.includes('người quản trị cần ghép')).toBe(needsPairing);
+    expect(/tự gửi|tự động/.test(textContent)).toBe(!needsPairing);
+  }
+});
+
+test.each([
+  ['voice_not_recorded', true],
+  ['recorder_silent', false],
+  ['recorder_disk_full', false],
+])('offers to unmute only if that lifts the block: %s', (code, isOffered) => {
+  const view = oneRoomView();
+  view.next.blocked = { code, reason: '', arithmetic: '', remedy: '' };
+  const media = { state: 'on', publisher: { microphone: false } } as MediaRoom;
+  const choices = choicesOf(controllerOf(view), barOf(view), media);
+  expect(choices.some((choice) => choice?.button === 'Bật tiếng')).toBe(isOffered);
+});
