@@ -23,5 +23,8 @@ test('a speaker without a device is shown in the hall while the hall is heard', 
 
 test('while nobody speaks the chair is shown, and not a camera without a name', () => {
   const seats = [seat('p09', { camera: {} }), seat('p01')];
-  expect(shownSpeaker(withoutFloor(), seats).name).toBe('Lò Văn Chung, chủ trì');
+  expect(shownSpeaker(withoutFloor(), seats)).toMatchObject({
+    name: 'Lò Văn Chung',
+    role: 'chủ trì',
+  });
 });

@@ -59,7 +59,7 @@
     <Tile
       name={speaker.name}
       plate={speaker.reason}
-      plateBold={speaker.name}
+      plateBold={speaker.role ? `${speaker.name}, ${speaker.role}` : speaker.name}
       picture={speaker.seat?.camera}
       paused={speaker.seat?.paused}
       own={speaker.seat?.own}

@@ -12,6 +12,8 @@ export interface ShownSpeaker {
   /** Undefined for somebody who sends no media, such as a caller. */
   seat: MediaParticipant | undefined;
   name: string;
+  /** Follows the name on the plate. */
+  role?: string;
   /** Why they are shown, if they speak. */
   reason: string;
 }
@@ -46,5 +48,5 @@ export function shownSpeaker(
   if (heard) return { seat: heard, name: nameOf(screen, heard), reason: stageText('speaking') };
   const chair = shownPerson(screen.chair ?? '', '');
   if (!chair.seat && hall) return { seat: hall, name: nameOf(screen, hall), reason: '' };
-  return { ...chair, name: `${chair.name}, ${stageText('chairRole')}` };
+  return { ...chair, role: stageText('chairRole') };
 }
