@@ -33,6 +33,7 @@ export const guestHosting = {
   unconnected: 'Admitted, not connected yet.',
   dropped: 'Guest {name} is disconnected.',
   droppedWhy: 'The chair can wait for the guest to return, or end the turn.',
+  waiting: 'Has asked to join and is waiting.',
   outside: 'Not joined yet.',
   admit: 'Admit',
   refuse: 'Do not admit yet',

@@ -33,6 +33,7 @@ export const guestHosting = {
   unconnected: 'Đã mời vào, chưa có kết nối.',
   dropped: 'Khách {name} mất kết nối.',
   droppedWhy: 'Chủ trì có thể chờ khách vào lại hoặc kết thúc lượt phát biểu.',
+  waiting: 'Đã xin vào, đang chờ.',
   outside: 'Chưa vào.',
   admit: 'Mời vào',
   refuse: 'Chưa mời vào',

@@ -29,7 +29,8 @@
   {#each guests as { id, name, committee, admitted, in_room, bar } (id)}
     {@const person = controller.person(id)}
     {@const inside = in_room || !person || person.connected ? 'attending' : 'unconnected'}
-    <GuestRow {name} details="{committee}. {t(admitted ? inside : 'outside')} {bar}">
+    {@const outside = in_room ? 'outside' : 'waiting'}
+    <GuestRow {name} details="{committee}. {t(admitted ? inside : outside)} {bar}">
       {#if admitted}
         {#if person}
           {@render act(t('floor'), 'give-floor', { person: id })}
