@@ -96,12 +96,12 @@ async def test_guests_speak_and_the_speaker_gets_nothing_of_the_next_item(
         await officer.sees("Nghỉ 5 phút")
         await officer.look("guest-recess")
         await give(chair, "resume")
-        await speaker.sees("đã chuyển qua phần có mời đồng chí")
+        await speaker.sees("Phần họp mời đồng chí dự đã kết thúc")
         assert await speaker.page.evaluate("peers.length") == connections
         told += " ".join([await answer.text() for answer in answers if "/api/" in answer.url])
         assert (THEIRS in told, NEXT in told, SECRETARY in told) == (True, False, False)
         await speaker.page.reload()
-        await speaker.sees("đã chuyển qua phần có mời đồng chí")
+        await speaker.sees("Phần họp mời đồng chí dự đã kết thúc")
 
         await give(chair, "finish-item", item=second)
         await give(chair, "conclude", text="Chi bộ nhất trí.")

@@ -13,7 +13,7 @@ export const guestPage = {
   'closed.private':
     'The meeting is in a part that is closed to you, or in recess, and cannot hear or see you. Please wait for your part.',
   'closed.over':
-    'The meeting has moved past the part that you were invited to. Thank you. If you have not spoken yet, keep this page open: the chair may return to it.',
+    'The part that you were invited to has ended. Thank you. If the chair plans to return to it, keep this page open.',
   askedEarly:
     'You are ready. Please keep this page open: when the session opens, this device asks to join automatically.',
   disconnected: 'This device has disconnected. Please press “Ask to join” to return.',

@@ -14,7 +14,7 @@ export const guestPage = {
   'closed.private':
     'Hội nghị đang ở phần không mời đồng chí dự, hoặc đang giải lao; không ai nghe, không ai thấy đồng chí. Xin chờ đến phần của đồng chí.',
   'closed.over':
-    'Hội nghị đã chuyển qua phần có mời đồng chí. Xin cảm ơn. Nếu đồng chí chưa phát biểu, xin để trang này mở: chủ trì có thể quay lại phần đó.',
+    'Phần họp mời đồng chí dự đã kết thúc. Xin cảm ơn. Nếu chủ trì hẹn quay lại phần đó, xin để trang này mở.',
   askedEarly: 'Đồng chí đã sẵn sàng. Xin để trang này mở: khi khai mạc, máy tự xin vào họp.',
   disconnected: 'Máy này đã ngắt kết nối. Mời đồng chí bấm “Xin vào họp” để vào lại.',
   ownSilenceWhy: 'Mời bật tiếng, nói gần máy hơn, hoặc tải lại trang rồi vào lại.',
