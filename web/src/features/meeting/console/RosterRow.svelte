@@ -286,11 +286,11 @@
       <div class="acts" role="group" aria-label={t('person.actions', { name: person.name })}>
         {#each more as act (act.label)}
           <Button small kind="quiet" onclick={act.press}>{act.label}</Button>
+          {#if act.label === t('roll.vouch')}
+            <p class="help">{t('roll.vouch.help')}</p>
+          {/if}
         {/each}
       </div>
-      {#if more.some((act) => act.label === t('roll.vouch'))}
-        <p class="help">{t('roll.vouch.help')}</p>
-      {/if}
       {#if person.key_id && !alone}
         <p class="help">{t('person.fingerprint', { key: inGroups(person.key_id) })}</p>
       {/if}
@@ -305,6 +305,7 @@
   }
   .alone {
     border: 0;
+    background: none;
   }
   .alone > div {
     min-height: 0;
@@ -377,5 +378,9 @@
     padding-top: 8px;
     font-size: 1rem;
     color: var(--ink-3);
+  }
+  .acts .help {
+    width: 100%;
+    padding: 0 0 8px;
   }
 </style>
