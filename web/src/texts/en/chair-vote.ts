@@ -58,6 +58,7 @@ export const chairVote = {
     'Postponed: item {postponed}. Once the conclusion is recorded, this session can no longer discuss it.',
   'step.prepare': 'Open preparation page',
   'step.counted': '{approve}/{base}, {needed} needed',
+  'step.resume_planned': 'Due to resume at {time}.',
   'step.all_voted': 'Everybody present has voted.',
   'step.amendment.change': 'change',
   'step.amendment.add': 'add',

@@ -31,6 +31,7 @@ export const room = {
   waitConclude: 'The chair is concluding.',
   waitMinutes: 'The minutes are being read and agreed.',
   waitClose: 'Please wait for the chair to close the session.',
+  resumePlanned: 'Due to resume at {time}.',
   waitResume: 'Waiting for the chair to resume.',
   voteOpen: 'Voting',
   goVote: 'Open my ballot',

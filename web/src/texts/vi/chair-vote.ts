@@ -60,6 +60,7 @@ export const chairVote = {
     'Đã chuyển xuống sau: mục {postponed}. Ghi kết luận rồi thì buổi họp này không bàn được nữa.',
   'step.prepare': 'Mở trang chuẩn bị',
   'step.counted': '{approve}/{base}, cần {needed}',
+  'step.resume_planned': 'Hẹn họp tiếp lúc {time}.',
   'step.all_voted': 'Mọi đồng chí có mặt đã biểu quyết.',
   'step.amendment.change': 'sửa',
   'step.amendment.add': 'thêm',

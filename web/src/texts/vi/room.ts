@@ -33,6 +33,7 @@ export const room = {
   waitConclude: 'Chủ trì đang kết luận.',
   waitMinutes: 'Đang đọc và thông qua biên bản.',
   waitClose: 'Mời đồng chí chờ chủ trì bế mạc.',
+  resumePlanned: 'Hẹn họp tiếp lúc {time}.',
   waitResume: 'Chờ chủ trì mời họp tiếp.',
   voteOpen: 'Đang biểu quyết',
   goVote: 'Mở phiếu biểu quyết',

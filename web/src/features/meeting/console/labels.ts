@@ -1,6 +1,7 @@
 /** The labels of a command: button, headline and description, filled in from the view. */
 import { amendmentOf } from '$features/session/protocol/question';
 import { interpolate } from '$lib/i18n';
+import { clock } from '$lib/i18n/format';
 import { inEnglish } from '$lib/i18n/language';
 import { givenName } from '$lib/i18n/written';
 import type { Act, Motion, Person } from '$lib/api/types';
@@ -103,6 +104,11 @@ export function labelsOf(controller: ConsoleController, act: Pressed): ActLabels
   if (next)
     return { ...ownLabels(controller, { ...next, code: 'next_item' }), line: timeLeft(controller) };
   const words = ownLabels(controller, act);
+  const plannedEnd = controller.view.recess?.planned_end;
+  if (act.command === 'resume' && plannedEnd) {
+    const planned = t('step.resume_planned', { time: clock(plannedEnd) });
+    return { ...words, line: `${planned} ${words.line}` };
+  }
   const motion = controller.view.motions.find(({ id }) => id === act.body.motion);
   if (opensVote(act.code) && motion && motion.id !== controller.view.motion?.id) {
     // The stage still shows a later motion's result.

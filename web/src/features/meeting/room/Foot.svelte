@@ -3,7 +3,7 @@
   import Button from '$lib/ui/Button.svelte';
   import type { SessionView } from '$lib/api/types';
   import { texts } from '$lib/i18n';
-  import { duration } from '$lib/i18n/format';
+  import { clock, duration } from '$lib/i18n/format';
   import type { MediaRoom } from '$lib/media/room.svelte';
   import type { LiveSession } from '$features/session/protocol/live.svelte';
   import { reactiveNow } from '$lib/state/clock.svelte';
@@ -69,6 +69,8 @@
           };
         return floorStep(media, () => ongive('leave-floor'));
       case 'wait':
+        if (now.text === 'waitResume' && view.recess?.planned_end)
+          return { status: t('resumePlanned', { time: clock(view.recess.planned_end) }) };
         return { status: t(now.text), tone: now.text === 'checkedIn' ? 'ok' : undefined };
       default:
         return { status: '' };
