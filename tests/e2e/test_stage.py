@@ -181,7 +181,7 @@ async def test_roll_call_marks_each_face_and_keeps_the_absent_reachable(page: Pa
     await expect(page.get_by_role("dialog")).to_have_count(0)
 
     await faces.get_by_role("button", name="12/20 có mặt").click()
-    await expect(page.get_by_role("heading", name="Chưa vào")).to_be_visible()
+    await expect(page.get_by_role("heading", name="Chưa vào")).to_be_in_viewport()
 
 
 async def test_end_turn_names_its_speaker_and_a_late_press_does_nothing(page: Page) -> None:

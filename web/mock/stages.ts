@@ -139,7 +139,7 @@ export function rollCallView(): SessionView {
         code: 'roll_call_unfinished',
         reason: 'Chưa xong điểm danh: còn 10 đồng chí chưa rõ có mặt hay vắng.',
         arithmetic: 'Đã điểm danh 12/22.',
-        remedy: 'Bấm tên từng đồng chí để ghi có mặt hoặc vắng.',
+        remedy: 'Mời đồng chí nhắc bấm “Có mặt”, hoặc ghi vắng.',
       },
       first: null,
       others: [],

@@ -71,6 +71,8 @@ class Person(Model):
     checked_in: bool
     # The member was noted as suspended, prosecuted or detained after the convening.
     barred: bool = False
+    # The member is not expected to attend, so the roll call records an absence with a reason.
+    excused_by_standing: bool = False
     # The chair or secretary checked the member in to the meeting room. The command
     # `strike-check-in` undoes that.
     entered: bool = False

@@ -29,7 +29,7 @@ from server.session.view.guests import guest_people, guests_shown
 from server.session.view.motions import MotionVisibility, motion_view
 from server.session.view.tasks import work_view
 from server.session.view.telephone import telephones_view
-from voting.electorate import may_vote
+from voting.electorate import may_vote, not_expected
 from voting.translatable import join
 
 _NOT_LIVE = PersonConnection(devices=0, line="none", microphone=False, camera=False)
@@ -177,6 +177,7 @@ def _person(state: State, member: Member, context: ViewContext) -> models.Person
         # Pages send a reason back unless the member is barred, so only a bar is translatable.
         reason=exclusion.text_vi if exclusion else str(member.reason) or _excuse(member, context),
         barred=exclusion is not None,
+        excused_by_standing=not_expected(member.standing) is not None,
         line=connection.line,
         key_id=member.certificates[-1].key_id if member.certificates else None,
         microphone=connection.microphone,

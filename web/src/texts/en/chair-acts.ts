@@ -37,7 +37,7 @@ export const acts = {
   finish_roll_call: {
     button: 'Finish roll call',
     head: 'Finish the roll call',
-    line: '{present} present, {absent} marked absent. Latecomers are still entered in the log.',
+    line: '{present} present, {absent} absent. {unexcused_line} Latecomers are still logged.',
   },
   approve_agenda: {
     button: 'Approve agenda',

@@ -59,6 +59,8 @@ export const chairVote = {
   'step.prepare': 'Open preparation page',
   'step.counted': '{approve}/{base}, {needed} needed',
   'step.resume_planned': 'Due to resume at {time}.',
+  'step.unexcused': 'To be marked absent without a reason: {names}.',
+  'step.unexcused.many': 'To be marked absent without a reason: {names} and {more} more.',
   'step.all_voted': 'Everybody present has voted.',
   'step.amendment.change': 'change',
   'step.amendment.add': 'add',

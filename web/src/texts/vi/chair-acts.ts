@@ -30,7 +30,7 @@ export const acts: Record<string, { button: string; head: string; line: string }
   finish_roll_call: {
     button: 'Xong điểm danh',
     head: 'Kết thúc điểm danh',
-    line: 'Có mặt {present}, ghi vắng {absent}. Đồng chí đến sau vẫn được ghi vào nhật ký.',
+    line: 'Có mặt {present}, vắng {absent}. {unexcused_line} Ai đến sau vẫn được ghi.',
   },
   approve_agenda: {
     button: 'Thông qua chương trình',

@@ -61,6 +61,8 @@ export const chairVote = {
   'step.prepare': 'Mở trang chuẩn bị',
   'step.counted': '{approve}/{base}, cần {needed}',
   'step.resume_planned': 'Hẹn họp tiếp lúc {time}.',
+  'step.unexcused': 'Sẽ ghi vắng không lý do: {names}.',
+  'step.unexcused.many': 'Sẽ ghi vắng không lý do: {names} và {more} đồng chí khác.',
   'step.all_voted': 'Mọi đồng chí có mặt đã biểu quyết.',
   'step.amendment.change': 'sửa',
   'step.amendment.add': 'thêm',

@@ -57,6 +57,8 @@ const ORDER: GroupKey[] = [
   'gone',
 ];
 
+const ROLL_CALL_ORDER = [...UNKNOWN, ...ORDER.filter((key) => !UNKNOWN.includes(key))];
+
 /** Empty groups are left out. The roster's own order is kept inside a group. */
 export function groupPeople(view: SessionView): Group[] {
   const motion = motionAtWork(view);
@@ -68,7 +70,8 @@ export function groupPeople(view: SessionView): Group[] {
     if (list) list.push(person);
     else groups.set(key, [person]);
   }
-  return ORDER.flatMap((key) => {
+  const order = view.stage === 'roll_call' ? ROLL_CALL_ORDER : ORDER;
+  return order.flatMap((key) => {
     const people = groups.get(key);
     if (!people) return [];
     return [{ key, people, withoutVote: people.filter((person) => !person.votes).length }];

@@ -47,6 +47,20 @@ function standing(late: readonly Person[], motion: Motion | null, me: string | n
   return `${own} ${rest || allVoted}`;
 }
 
+const MOST_ABSENT_NAMES = 3;
+
+/** Names those whom the end of the roll call marks absent without a reason. Empty if nobody. */
+function unexcusedLine(people: readonly Person[]): string {
+  const unexcused = people.filter(
+    (person) => person.attendance === 'expected' && !person.reason && !person.excused_by_standing,
+  );
+  if (!unexcused.length) return '';
+  const named = unexcused.slice(0, MOST_ABSENT_NAMES);
+  const names = named.map((person) => person.name).join(', ');
+  const more = unexcused.length - named.length;
+  return more ? t('step.unexcused.many', { names, more }) : t('step.unexcused', { names });
+}
+
 /** Before the announcement the server judges nothing yet, so only the count is said. */
 const counted = (motion: Motion): string =>
   t('step.counted', { approve: motion.approve ?? 0, base: motion.base, needed: motion.needed });
@@ -67,6 +81,7 @@ function parameters(controller: ConsoleController, act: Pick<Act, 'body'> & Part
     items: view.items.length,
     present: present.length,
     absent: view.people.length - present.length,
+    unexcused_line: unexcusedLine(view.people),
     name: person?.name ?? '',
     guest: person?.name ?? '',
     given: person ? givenName(person.name) : '',
