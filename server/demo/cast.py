@@ -115,7 +115,7 @@ class Debater(ScriptedMember):
 
 
 class MinuteTaker(ScriptedMember):
-    """Notes the report and the opinions once they have been said."""
+    """Notes the report, and each opinion once it has been said."""
 
     def __init__(self, config: Config, person: FictionalPerson, dialogue: Dialogue) -> None:
         super().__init__(config, person, dialogue)
@@ -130,8 +130,8 @@ class MinuteTaker(ScriptedMember):
         await super().act(phone)
         if self.view["stage"] != "items":  # a later note would have the minutes read again
             return
-        for line in self.dialogue.finished_lines:
-            if line.is_noted and line not in self._noted_lines:
+        for line in self._lines_to_note():
+            if line not in self._noted_lines:
                 self._noted_lines.add(line)
                 await phone.member.command(
                     "note",
@@ -139,6 +139,12 @@ class MinuteTaker(ScriptedMember):
                     person=row_of(line.speaker, self.view)["id"],
                     text=line.vi,
                 )
+
+    def _lines_to_note(self) -> list[Line]:
+        """Her own report is noted as she begins it, so that the next turn follows it in the log."""
+        lines = [line for line in self.dialogue.finished_lines if line.is_noted]
+        is_reporting = self.dialogue.sounding_line is script.REPORT
+        return [*lines, script.REPORT] if is_reporting else lines
 
 
 class Ranger(ScriptedMember):

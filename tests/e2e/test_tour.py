@@ -130,6 +130,9 @@ async def test_officer_watches_the_sample_hears_it_again_and_cuts_the_objection(
 
     await visitor.follow_to("paper")
     await expect_gloss(page.get_by_role("dialog"), script.OBJECTION.vi)
+    minutes = await page.get_by_role("dialog").inner_text()
+    spoken_lines = [script.REPORT, script.SUPPORT, script.OBJECTION]
+    assert sorted(spoken_lines, key=lambda line: minutes.index(line.vi)) == spoken_lines
 
     await visitor.follow_to("found")
     original = page.locator(".original h3")
@@ -223,4 +226,5 @@ async def test_chair_without_a_microphone_decides_the_vote_and_earns_three_green
     await page.locator("[data-tour-target]").click()
     await page.wait_for_url(f"**/ho-so/{session_id}", timeout=5 * PATIENCE)
     await visitor.follow_to("ownVerdict")
+    await expect(visitor.strip).to_contain_text("The demo added any signature or confirmation")
     await expect(page.locator(".answer.tone-good")).to_have_count(3)
