@@ -172,7 +172,7 @@
     justify-content: space-between;
     gap: 2px 16px;
     min-height: 44px;
-    padding: 2px var(--side);
+    padding: 4px var(--side);
     border-bottom: 2px solid var(--gold);
     background: var(--sunken);
     font-size: 0.9375rem;

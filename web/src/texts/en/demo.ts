@@ -65,14 +65,15 @@ export const demo: Record<keyof typeof vietnamese, string> = {
     'Roll call: You chair, and your deputy reads out for you. The members are checking in.',
   'step.check_in': 'Roll call: Your device signs that you are present.',
   'step.counting':
-    'Roll call: {present} of {base} {present|has|have} checked in, {needed} {needed|is|are} needed.',
+    'Roll call: Of the {base} {base|member|members} with a vote, {present} {present|has|have} checked in; {needed} {needed|is|are} needed.',
   'step.finish_roll_call':
-    'Roll call: {present} of {base} {present|is|are} present, {needed} {needed|is|are} needed.',
+    'Roll call: Of the {base} {base|member|members} with a vote, {present} {present|is|are} present; {needed} {needed|is|are} needed.',
   'step.agenda': 'Agenda: One item, who pays for a water pipe.',
   'step.report': 'Report: The draft makes every member pay 500,000 đồng for the pipe.',
   'step.first_hand': 'Debate: Should everybody pay 500,000 đồng? A hand is up.',
   'step.second_hand': 'Debate: Another hand is up.',
-  'step.put_draft': 'Vote: The resolution needs {needed} of all {base} {base|member|members}.',
+  'step.put_draft':
+    'Vote: The resolution needs {needed} of all {base} {base|voter|voters}, present or not.',
   'step.cast_ballot': 'Vote: You have a ballot too.',
   'step.readBallot': 'Vote: The ballot shows what you vote on.',
   'step.choose':
@@ -99,19 +100,21 @@ export const demo: Record<keyof typeof vietnamese, string> = {
   'step.read': 'Signatures: You sign only what has been on your screen.',
   'step.password': 'Signatures: Signing needs your password.',
   'step.sign': 'Signatures: One press signs them all.',
-  'step.signed': 'Done: The signed documents go to the committee. See how it checks your session.',
+  'step.signed':
+    'Done: The signed documents go to the committee. See how it checks them; the demo then confirms the session for you.',
   'step.waiting': 'Waiting: The chair is opening the session. Your camera and microphone are off.',
   'step.floor':
     'Your turn: You have the floor for a moment. The red button switches on your microphone.',
   'step.minutes': 'Minutes: They are read out, and the chair closes the session.',
-  'step.closed': 'Done: The report goes to the committee. See how it checks your session.',
+  'step.closed':
+    'Done: The report goes to the committee. See how it checks it; the demo then confirms the session for you.',
   'step.invited': 'Live: The session that you will audit is being held now. Attend it as a guest.',
   'step.watching':
     'Live: The cell decides who pays for a water pipe. You audit this session when it ends.',
   'step.watched': 'Live: The session is ending, and its record goes to the committee.',
   'step.verdict': 'Verdict: The committee’s own server has checked the sample session.',
   'step.ownVerdict':
-    'Verdict: The committee’s own server has checked the session that you attended.',
+    'Verdict: The committee’s own server has checked your session. The demo added any signature or confirmation that you left out.',
   'outcome.passed':
     'Must poor members pay for a pipe? The cell adopted, with {approve} of {base} for: “{point}”',
   'outcome.rejected':

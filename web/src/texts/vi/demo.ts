@@ -60,8 +60,10 @@ export const demo = {
   'step.own_check_in':
     'Điểm danh: Đồng chí chủ trì, phó bí thư đọc giúp. Mọi người đang điểm danh.',
   'step.check_in': 'Điểm danh: Máy của đồng chí sẽ ký xác nhận có mặt.',
-  'step.counting': 'Điểm danh: {present}/{base} đã điểm danh, cần {needed}.',
-  'step.finish_roll_call': 'Điểm danh: {present}/{base} có mặt, cần {needed}.',
+  'step.counting':
+    'Điểm danh: {present}/{base} người có quyền biểu quyết đã điểm danh, cần {needed}.',
+  'step.finish_roll_call':
+    'Điểm danh: {present}/{base} người có quyền biểu quyết có mặt, cần {needed}.',
   'step.agenda': 'Chương trình: Một nội dung, đóng góp làm đường ống nước.',
   'step.report': 'Báo cáo: Theo dự thảo, mỗi đảng viên góp 500.000 đồng.',
   'step.first_hand': 'Thảo luận: Ai cũng góp 500.000 đồng? Một đồng chí xin phát biểu.',
@@ -92,18 +94,21 @@ export const demo = {
   'step.read': 'Ký: Chỉ ký những văn bản đã xem.',
   'step.password': 'Ký: Cần mật khẩu.',
   'step.sign': 'Ký: Một lần cho mọi văn bản.',
-  'step.signed': 'Xong: Văn bản đã ký được gửi đi. Mời xem cách cấp trên kiểm tra.',
+  'step.signed':
+    'Xong: Văn bản đã ký được gửi đi. Mời xem cấp trên kiểm tra; khi đó bản chạy thử xác nhận thay đồng chí.',
   'step.waiting': 'Chờ: Chủ trì sắp khai mạc. Hình và tiếng của đồng chí đang tắt.',
   'step.floor': 'Phát biểu: Đến lượt đồng chí. Muốn nói thì bật tiếng bằng nút đỏ.',
   'step.minutes': 'Biên bản: Chủ trì cho đọc biên bản rồi bế mạc.',
-  'step.closed': 'Xong: Báo cáo được gửi đi. Mời xem cách cấp trên kiểm tra.',
+  'step.closed':
+    'Xong: Báo cáo được gửi đi. Mời xem cấp trên kiểm tra; khi đó bản chạy thử xác nhận thay đồng chí.',
   'step.invited':
     'Trực tiếp: Buổi họp đồng chí sẽ kiểm tra đang diễn ra. Mời dự với tư cách khách.',
   'step.watching':
     'Trực tiếp: Chi bộ bàn việc đóng góp làm đường ống nước. Họp xong, đồng chí kiểm tra hồ sơ.',
   'step.watched': 'Trực tiếp: Buổi họp kết thúc, hồ sơ được gửi lên cấp trên.',
   'step.verdict': 'Kết quả kiểm tra: Máy của cấp trên đã kiểm buổi họp mẫu.',
-  'step.ownVerdict': 'Kết quả kiểm tra: Máy của cấp trên đã kiểm buổi họp đồng chí vừa dự.',
+  'step.ownVerdict':
+    'Kết quả kiểm tra: Máy của cấp trên đã kiểm buổi họp đồng chí vừa dự. Chữ ký, xác nhận nào đồng chí chưa làm thì bản chạy thử đã làm thay.',
   'outcome.passed': 'Chi bộ đã thông qua, với {approve}/{base} tán thành: “{point}”',
   'outcome.rejected': 'Chi bộ không thông qua, với {approve}/{base} tán thành: “{point}”',
   'step.otherTab': 'Phần chỉ dẫn tiếp tục ở bản ghi.',
