@@ -21,7 +21,7 @@ export const witnesses = {
   'reach.waiting': 'Invitation waiting to be sent',
   'reach.failed': 'Invitation could not be sent',
   'reach.device': 'Has an enrolled device, no answer yet',
-  'reach.none': 'No way to send an invitation yet',
+  'reach.none': 'No invitation sent yet',
   demo: 'Open invitation (demo)',
   sample: 'To ask directly',
   'sample.why':

@@ -24,7 +24,7 @@ export const witnesses = {
   'reach.waiting': 'Đang chờ gửi lời mời',
   'reach.failed': 'Không gửi được lời mời',
   'reach.device': 'Có máy đã đăng ký, chưa trả lời',
-  'reach.none': 'Chưa có cách gửi lời mời',
+  'reach.none': 'Chưa gửi lời mời',
   demo: 'Mở lời mời (trình diễn)',
   sample: 'Cần hỏi trực tiếp',
   'sample.why':
