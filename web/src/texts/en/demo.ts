@@ -97,7 +97,7 @@ export const demo: Record<keyof typeof vietnamese, string> = {
   'step.toSigning': 'Signatures: The documents need yours.',
   'step.sealing':
     'Signatures: The documents are being made, and the session secretary signs first…',
-  'step.read': 'Signatures: You sign only what has been on your screen.',
+  'step.read': 'Signatures: Each document is opened before you sign it.',
   'step.password': 'Signatures: Signing needs your password.',
   'step.sign': 'Signatures: One press signs them all.',
   'step.signed':

@@ -91,7 +91,7 @@ export const demo = {
   'step.close': 'Biên bản: Bế mạc xong, báo cáo được gửi lên cấp trên.',
   'step.toSigning': 'Ký: Còn các văn bản cần ký.',
   'step.sealing': 'Ký: Máy đang lập văn bản, rồi thư ký ký trước…',
-  'step.read': 'Ký: Chỉ ký những văn bản đã xem.',
+  'step.read': 'Ký: Mỗi văn bản được mở ra trước khi ký.',
   'step.password': 'Ký: Cần mật khẩu.',
   'step.sign': 'Ký: Một lần cho mọi văn bản.',
   'step.signed':
