@@ -37,7 +37,7 @@ export const acts = {
   finish_roll_call: {
     button: 'Finish roll call',
     head: 'Finish the roll call',
-    line: '{present} present, {absent} absent. {unexcused_line} Latecomers are still logged.',
+    line: 'Of all members, with or without a vote: {present} present, {absent} absent. {unexcused_line} Latecomers are still logged.',
   },
   approve_agenda: {
     button: 'Approve agenda',
