@@ -1,4 +1,7 @@
-"""Writes a session's documents in the wording that it was convened with."""
+"""Writes a session's documents in the wording that it was convened with.
+
+`worded` is the one switch between the current code and the frozen code of earlier wordings.
+"""
 
 import hashlib
 from collections.abc import Callable, Iterable
@@ -14,15 +17,28 @@ from server.session.minutes.earlier import course as earlier_course
 from server.session.minutes.earlier import issued as earlier_issued
 from server.session.minutes.earlier import minutes as earlier_minutes
 from server.session.minutes.earlier import report as earlier_report
+from server.session.minutes.earlier.wording4 import annex as annex_4
+from server.session.minutes.earlier.wording4 import minutes as minutes_4
+from server.session.minutes.earlier.wording4 import report as report_4
+from server.session.minutes.earlier.wording4 import votes as votes_4
+from server.session.minutes.earlier.wording4 import work as work_4
 from server.session.minutes.facts import SessionFacts
 
 Passage = Callable[[SessionFacts], Iterable[Block]]
 
 
 @dataclass(frozen=True, slots=True)
-class Passages:
-    """What the other issued documents take from minutes and report."""
+class Wording:
+    """The functions that write one wording's documents."""
 
+    read_out: Callable[[State], str]
+    # The part of the minutes that only the cell can approve. If None, a flag in the state says
+    # whether it has changed.
+    substance: Callable[[State], list[Block]] | None
+    # Takes the facts at the end, and those at the approved reading.
+    minutes: Callable[[SessionFacts, SessionFacts | None], Document]
+    report: Callable[[SessionFacts], Document]
+    # What the other issued documents take from minutes and report:
     session: Passage
     introduction: Passage  # for all members to read, so without personal reasons
     attendance: Passage
@@ -33,7 +49,11 @@ class Passages:
     score: Passage
 
 
-_CURRENT = Passages(
+_CURRENT = Wording(
+    read_out=minutes.read_out,
+    substance=minutes.substance,
+    minutes=lambda facts, _: minutes.minutes_document(facts),
+    report=report.report_document,
     session=report.session_blocks,
     introduction=report.introduction,
     attendance=annex.attendance_list,
@@ -43,7 +63,25 @@ _CURRENT = Passages(
     tasks=work.task_blocks,
     score=work.score_blocks,
 )
-_EARLIER = Passages(
+_WORDING_4 = Wording(
+    read_out=minutes_4.read_out,
+    substance=minutes_4.substance,
+    minutes=lambda facts, _: minutes_4.minutes_document(facts),
+    report=report_4.report_document,
+    session=report_4.session_blocks,
+    introduction=report_4.introduction,
+    attendance=annex_4.attendance_list,
+    results=votes_4.result_blocks,
+    each_vote=votes_4.each_vote,
+    reviews=work_4.review_table,
+    tasks=work_4.task_blocks,
+    score=work_4.score_blocks,
+)
+_WORDINGS_0_TO_3 = Wording(
+    read_out=earlier_minutes.read_out,
+    substance=None,
+    minutes=earlier_minutes.minutes_document,
+    report=earlier_report.report_document,
     session=earlier_report.session_blocks,
     introduction=earlier_issued.introduction,
     attendance=earlier_issued.attendance_list,
@@ -55,9 +93,11 @@ _EARLIER = Passages(
 )
 
 
-def worded() -> Passages:
-    # Wording 4 rewrote the minutes and the report. The package `earlier` writes wordings 0 to 3.
-    return _EARLIER if wording_before(4) else _CURRENT
+def worded() -> Wording:
+    """Returns the functions of the wording that `in_wording` has selected."""
+    if wording_before(4):
+        return _WORDINGS_0_TO_3
+    return _WORDING_4 if wording_before(5) else _CURRENT
 
 
 def text_hash(words: str) -> str:
@@ -73,15 +113,14 @@ def minutes_to_read_out(state: State) -> str:
     if state.opened_at is None:
         return ""
     with in_wording(state.convened.wording):
-        # Wordings 0 to 3 have their own layout, which the package `earlier` writes.
-        return earlier_minutes.read_out(state) if wording_before(4) else minutes.read_out(state)
+        return worded().read_out(state)
 
 
 def must_read_again(state: State) -> bool:
     """Whether the minutes were read to too few, or changed in a way that the cell must approve."""
     with in_wording(state.convened.wording):
-        # Before wording 4, a flag in the state decides this, not a comparison with the reading.
-        if wording_before(4):
+        substance = worded().substance
+        if substance is None:
             return state.minutes_stale
         if state.at_reading is None or not state.minutes_text:
             return False
@@ -90,7 +129,7 @@ def must_read_again(state: State) -> bool:
             return True
         if state.minutes_agreed and not quorate:
             return False  # nobody could approve the change, so it is appended
-        read, now = (_substance(_Keyed(at.head, at)) for at in (state.at_reading, state))
+        read, now = (_cached(substance, _Keyed(at.head, at)) for at in (state.at_reading, state))
         return read != now
 
 
@@ -101,21 +140,16 @@ class _Keyed:
 
 
 @lru_cache(maxsize=32)  # each view of a console asks several times
-def _substance(key: _Keyed) -> list[Block]:
-    return minutes.substance(key.state)
+def _cached(substance: Callable[[State], list[Block]], key: _Keyed) -> list[Block]:
+    return substance(key.state)
 
 
 def minutes_document(facts: SessionFacts, read: SessionFacts | None = None) -> Document:
     """Builds the minutes. Earlier wordings need `read`, the facts as of the approved reading."""
     with in_wording(facts.record.state.convened.wording):
-        if wording_before(4):
-            return earlier_minutes.minutes_document(facts, read)
-        return minutes.minutes_document(facts)
+        return worded().minutes(facts, read)
 
 
 def report_document(facts: SessionFacts) -> Document:
     with in_wording(facts.record.state.convened.wording):
-        # Wordings 0 to 3 have their own layout, which the package `earlier` writes.
-        if wording_before(4):
-            return earlier_report.report_document(facts)
-        return report.report_document(facts)
+        return worded().report(facts)

@@ -35,7 +35,16 @@ def answers(
     recording: list[dict[str, Any]] | None = None,
     more: Iterable[Finding] = (),
 ) -> Answers:
-    findings, data = Findings(), lines(m.entries)
+    return answers_to_log(lines(m.entries), outside, recording, more)
+
+
+def answers_to_log(
+    data: bytes,
+    outside: Outside | None = ASKED,
+    recording: list[dict[str, Any]] | None = None,
+    more: Iterable[Finding] = (),
+) -> Answers:
+    findings = Findings()
     log = read_log(data.splitlines(), findings)
     read_session(log, findings)
     checks = [*findings.found, *replay_findings(data), *more]

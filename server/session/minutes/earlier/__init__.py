@@ -1,1 +1,1 @@
-"""Wordings 0 to 3. Never change their output: sealed documents are checked against it."""
+"""Wordings 0 to 4. Never change their output: sealed documents are checked against it."""

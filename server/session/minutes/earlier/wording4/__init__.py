@@ -1,0 +1,1 @@
+"""Wording 4, of release 0.5.0."""

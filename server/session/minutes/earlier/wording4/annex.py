@@ -1,0 +1,185 @@
+"""The annex of the minutes: attendance, corrected slips, the recording and the codes."""
+
+from collections.abc import Iterator
+
+from server.base.texts import say
+from server.session.log import events
+from server.session.log.decided import adopted_texts
+from server.session.log.resolution import ResolutionText, labels
+from server.session.log.state import Attendance
+from server.session.minutes import drafts
+from server.session.minutes.corrections import correction_sentence
+from server.session.minutes.document import Block, Heading, Table, paragraph, time_vi
+from server.session.minutes.earlier.wording4.attendance import (
+    absence_clause,
+    delay_sentences,
+    reconnects_clause,
+    roll_mistakes,
+)
+from server.session.minutes.earlier.wording4.sentences import (
+    capital,
+    closed_period_text,
+    day_text,
+    during_votes,
+    head,
+    in_quotes,
+    joined,
+    length_text,
+    text,
+    vote_names,
+)
+from server.session.minutes.facts import SessionFacts
+from server.session.minutes.numbers import cited_number
+from server.session.minutes.phrases import group_hex_digits
+from server.session.minutes.table_layout import document_table
+from server.session.record.people import Person
+from server.session.record.periods import Period, duration
+from server.session.record.record import SessionRecord
+
+_NOT_ATTENDED = {
+    Attendance.ABSENT: "absent",
+    Attendance.ABSENT_REASON: "absent_with_reason",
+    Attendance.REMOVED: "turned_away",
+}
+
+
+def annex_blocks(facts: SessionFacts) -> Iterator[Block]:
+    record = facts.record
+    number = cited_number("minutes", facts.numbers)
+    subtitle = text("annex.of", number=number, day=f"{record.day:%d/%m/%Y}")
+    yield Heading(text("annex.title"), subtitle, centred=True)
+    parts: dict[str, list[Block]] = {
+        "attendance": list(attendance_list(facts)),
+        "corrections": list(map(paragraph, correction_sentences(record))),
+        "recording": [paragraph(joined(recorded_sentence(facts), *recording_faults(facts)))],
+        "texts": list(_adopted_texts(facts)),
+        "codes": [Table((2, 3), head("document", "code"), tuple(_codes(facts)))],
+    }
+    for n, key in enumerate(filter(parts.get, parts), 1):
+        yield from (Heading(f"{n}. {text(f'annex.{key}')}"), *parts[key])
+
+
+def attendance_list(facts: SessionFacts) -> Iterator[Block]:
+    record = facts.record
+    rows = tuple(
+        (str(n), person.name, str(person.minutes), ". ".join(map(capital, _notes(record, person))))
+        for n, person in enumerate(record.people.values(), 1)
+    )
+    yield paragraph(joined(text("annex.minutes", minutes=record.minutes), *delay_sentences(record)))
+    yield Table((2, 9, 5, 17), head("n", "name", "minutes", "remarks"), rows)
+
+
+def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
+    state = record.state
+    member = person.member
+    line = person.member.line
+    if person.id in (state.chair, *state.chairs):
+        yield text("by_chair")
+    if person.id in (state.secretary, *state.secretaries):
+        yield text("by_secretary")
+    absence_key = _NOT_ATTENDED.get(member.attendance, "uncalled")
+    facts = {
+        "probationary": not line.official,
+        "exempt": line.exempt,
+        line.temporary: line.temporary != "none",
+        "in_room": member.place == "in_room" and not state.convened.one_room,
+        "telephone": state.attended_by_telephone(person.id),
+        absence_key if person.expected else "not_counted": not person.attended,
+    }
+    yield from (say(f"issuing.roll.{key}") for key, applies in facts.items() if applies)
+    if member.reason and not person.attended:
+        yield text("noted_reason", reason=in_quotes(member.reason))
+    yield from (absence_clause(record, absence) for absence in person.absences)
+    if person.reconnects:
+        yield reconnects_clause(person)
+
+
+def correction_sentences(record: SessionRecord) -> Iterator[str]:
+    state = record.state
+    yield from (words for words, _ in roll_mistakes(record))
+    for step in state.corrected_steps:
+        if not isinstance(step.event, events.ItemAdded | events.HandLowered):
+            yield correction_sentence(state, step)
+    for approval in record.steps(events.MinutesAgreed):
+        if approval is not record.approval:
+            yield text("approved_earlier", time=time_vi(approval.at))
+
+
+def recorded_sentence(facts: SessionFacts) -> str:
+    record = facts.record
+    if record.state.convened.one_room:
+        return say("course.minutes.unrecorded")
+    sound = record.recorded("sound")
+    picture = record.recorded("picture")
+    lengths = {"sound": sound, "picture": picture, "working": record.working}
+    figures = {key: length_text(duration(periods)) for key, periods in lengths.items()}
+    media = [medium for medium in ("sound", "picture") if lengths[medium]]
+    was_paused = any(vote.box and vote.box.paused for vote in facts.votes)
+    sentence = text(f"recorded.{'_and_'.join(media) or 'nothing'}", **figures)
+    return joined(sentence, say("ballots.minutes.box.evidence_paused") if was_paused else "")
+
+
+def recording_faults(facts: SessionFacts) -> Iterator[str]:
+    """Yields the recorder's outages, and the votes of which neither sound nor picture exists."""
+    record = facts.record
+    for gap in (gap for gap in facts.recording.gaps if gap.start < record.ended_at):
+        period = Period(gap.start, min(gap.end or record.ended_at, record.ended_at))
+        reason = gap.reason or say("recordings.gap.unknown")
+        gap_sentence = text("gap", when=closed_period_text(period), reason=reason)
+        yield joined(gap_sentence, during_votes(record, period))
+    if unrecorded_motions := record.unrecorded_votes:
+        yield text("votes_unrecorded", votes=vote_names(record, unrecorded_motions))
+
+
+def _adopted_texts(facts: SessionFacts) -> Iterator[Block]:
+    """Yields the adopted drafts, which the committee must see before a resolution is signed."""
+    state = facts.record.state
+    for adoption in adopted_texts(state):
+        adopted_text = adoption.text
+        title = adopted_text.title.rstrip(".")
+        if state.convened.round:
+            yield paragraph("", text("group_text", title=title, version=adoption.version))
+        else:
+            yield paragraph("", drafts.text("adopted", title=title, version=adoption.version))
+        yield from _text_blocks(adopted_text)
+        tasks = (
+            (t.text, state.name(t.person), day_text(t.due) if t.due else "")
+            for t in adopted_text.tasks
+        )
+        if rows := tuple(tasks):
+            yield Table((11, 5, 3), head("adopted_task", "who", "due"), rows)
+        yield paragraph(drafts.text("end", version=adoption.version))
+
+
+def _text_blocks(adopted_text: ResolutionText) -> Iterator[Block]:
+    numbers = labels(adopted_text.parts)
+    for part in adopted_text.parts:
+        if part.rows:
+            yield document_table(part.rows)
+            continue
+        for line in filter(None, f"{numbers[part.id]} {part.text}".strip().split("\n")):
+            yield paragraph("", line) if part.kind == "section" else paragraph(line)
+
+
+def _codes(facts: SessionFacts) -> Iterator[tuple[str, str]]:
+    record = facts.record
+    if facts.minutes_hash:
+        yield text("code.minutes"), _digits(facts.minutes_hash)
+    for draft in facts.drafts:
+        if draft.motion:
+            name = vote_names(record, [draft.motion])
+            yield text("code.text", name=name, version=draft.version), _digits(draft.hash)
+    for vote in facts.votes:
+        if vote.paper and vote.paper.photo:
+            name = vote_names(record, [vote.motion])
+            yield (
+                text("code.photo", name=name, line=vote.paper.photo_seq),
+                _digits(vote.paper.photo),
+            )
+    yield text("code.log", lines=facts.head_seq), _digits(facts.head)
+    yield text("code.session"), facts.session
+    yield text("code.rules"), facts.rule_version
+
+
+def _digits(digest: str) -> str:
+    return f"{group_hex_digits(digest[:32])}\n{group_hex_digits(digest[32:])}"

@@ -1,0 +1,369 @@
+"""Sentences on who held office, who attended, and who was away when."""
+
+from collections import defaultdict
+from collections.abc import Callable, Iterator
+from datetime import timedelta
+from itertools import groupby
+from typing import Literal
+
+from server.base.texts import say
+from server.base.times import from_text
+from server.session.log import events
+from server.session.log.history import Step
+from server.session.log.state import Attendance, Place, State
+from server.session.minutes.amendments import amendment_sentence
+from server.session.minutes.corrections import correction_sentence
+from server.session.minutes.document import Paragraph, paragraph, time_vi
+from server.session.minutes.earlier.wording4.sentences import (
+    capital,
+    circumstance,
+    closed_period_text,
+    comrades,
+    day_text,
+    during_votes,
+    in_quotes,
+    joined,
+    period_text,
+    text,
+    time_and_day,
+    time_in,
+    vote_names,
+)
+from server.session.minutes.origins import cite, noted
+from server.session.minutes.phrases import comrade, manner_of, quoted
+from server.session.minutes.telephone import call_sentences
+from server.session.record.people import Absence, Person
+from server.session.record.periods import Period, duration, whole_minutes
+from server.session.record.record import SessionRecord
+
+# A removal that was undone sooner, and touched no vote or quorum, appears only in the annex.
+BRIEF_REMOVAL = timedelta(minutes=5)
+
+Office = Literal["chair", "secretary"]
+
+
+def attendance_paragraphs(record: SessionRecord) -> Iterator[Paragraph]:
+    for line in office_sentences(record):
+        yield circumstance(f"- {line}")
+    for line in _headcount_sentences(record):
+        yield paragraph(f"- {line}")
+    for line in standing_sentences(record.state):
+        yield paragraph(line)
+    for line in _circumstance_sentences(record):
+        yield circumstance(line)
+    for line, had_effect in roll_mistakes(record):
+        if had_effect:
+            yield paragraph(line)
+
+
+def _headcount_sentences(record: SessionRecord) -> Iterator[str]:
+    yield from guest_sentences(record.state)
+    yield _totals_sentence(record)
+    yield from _attendance_lists(record)
+
+
+def _circumstance_sentences(record: SessionRecord) -> Iterator[str]:
+    """Yields who was away when, from where members took part, and what interrupted the session."""
+
+    def is_worth_mention(absence: Absence) -> bool:
+        return not _is_brief_removal(record, absence)
+
+    # Minutes are approved before the session ends. Like the minutes of a running session, they
+    # therefore say that an absent member is "not back yet", not away "until the end".
+    so_far = record.running or record.approval is not None
+    yield from absence_sentences(record, is_worth_mention, so_far)
+    yield from guest_departures(record)
+    yield from _place_sentences(record)
+    yield from call_sentences(record.state)
+    yield from recovery_sentences(record.state)
+    yield from interruption_sentences(record)
+
+
+def _is_brief_removal(record: SessionRecord, absence: Absence) -> bool:
+    was_undone = absence.cause == "removed" and not absence.lasting
+    return was_undone and _is_harmless(record, absence.period)
+
+
+def _is_harmless(record: SessionRecord, removal: Period) -> bool:
+    had_effect = record.votes_during(removal) or any(map(removal.overlaps, record.without_quorum))
+    return duration([removal]) < BRIEF_REMOVAL and not had_effect
+
+
+def office_sentences(record: SessionRecord) -> Iterator[str]:
+    """Yields who presided since the opening, and who took the minutes since the roll call."""
+    state = record.state
+    opening_seq = record.steps(events.Opened)[0].seq
+    roll_call_seq = state.roll_seq or state.history.steps[-1].seq
+    yield _office_sentence(state, "chair", opening_seq)
+    yield _office_sentence(state, "secretary", roll_call_seq)
+
+
+def _holder_of(office: Office, step: Step) -> str | None:
+    return step.chair if office == "chair" else step.secretary
+
+
+def _office_sentence(state: State, office: Office, first_seq: int) -> str:
+    """Names the successive holders of an office, from the log entry `first_seq` on."""
+    steps = [step for step in state.history.steps if step.seq >= first_seq]
+    steps_with_holder = [step for step in steps if _holder_of(office, step)]
+    holders: list[str] = []
+    for person, term in groupby(steps_with_holder, lambda step: _holder_of(office, step)):
+        assert person is not None
+        line = state.members[person].line
+        holder = comrade(line.name, line.title if office == "chair" else "")
+        start_time = time_vi(next(term).at)
+        holders.append(text("successor", who=holder, time=start_time) if holders else holder)
+    return text(office, who="; ".join(holders) or say("reports.none"))
+
+
+def guest_sentences(state: State) -> Iterator[str]:
+    for guest in state.guests.values():
+        if guest.came_at is None:
+            continue
+        guest_fields = {
+            "name": guest.name,
+            "committee": guest.committee,
+            "time": time_vi(guest.came_at),
+        }
+        if (invitation := guest.invitation) is None:
+            yield say("desk.sat_in", **guest_fields)
+            continue
+        labels = ", ".join(str(state.items[item].label) for item in guest.attended)
+        items = text("guest.items", labels=labels) if labels else ""
+        place = text(f"guest.{invitation.place}")
+        yield text(f"guest.{invitation.kind}", **guest_fields, place=place, items=items)
+
+
+def guest_departures(record: SessionRecord) -> Iterator[str]:
+    for guest in record.state.guests.values():
+        departure_key = "guest.left" if guest.invitation else "guest_left"
+        return_key = "guest.back" if guest.invitation else "guest_back"
+        bar_keys = {index: f"guest.barred.{bar}" for index, bar in guest.barred}
+        for index, stay in enumerate(guest.stays):
+            if index and stay.start <= record.ended_at:
+                yield text(return_key, name=guest.name, time=time_vi(stay.start))
+            if stay.end and stay.end <= record.ended_at:
+                yield text(
+                    bar_keys.get(index, departure_key), name=guest.name, time=time_vi(stay.end)
+                )
+
+
+def _membership_counts(people: list[Person]) -> dict[str, int]:
+    official = sum(person.member.line.official for person in people)
+    return {"count": len(people), "official": official, "probationary": len(people) - official}
+
+
+def _own_members(record: SessionRecord) -> list[Person]:
+    """Returns the cell's own members, without those who attend it temporarily."""
+    return [person for person in record.people.values() if person.member.line.temporary != "here"]
+
+
+def _totals_sentence(record: SessionRecord) -> str:
+    exempt = sum(person.member.line.exempt for person in _own_members(record))
+    totals = text("totals", **_membership_counts(_own_members(record)))
+    return joined(totals, text("exempt", count=exempt) if exempt else "")
+
+
+def _attendance_lists(record: SessionRecord) -> Iterator[str]:
+    if record.state.roll_seq:
+        expected_people = record.expected
+        yield text(
+            "attended", **_membership_counts(record.attendees), expected=len(expected_people)
+        )
+        yield text("excused", who=_with_reasons([p for p in expected_people if p.excused]))
+        yield text("unexcused", who=_with_reasons([p for p in expected_people if p.unexcused]))
+        if unexpected_people := [person for person in _own_members(record) if not person.expected]:
+            yield text("not_expected", who=_with_reasons(unexpected_people))
+    yield from uncounted_sentences(record)
+
+
+def roll_sentences(record: SessionRecord) -> Iterator[str]:
+    for step in record.steps(events.RollCallFinished):
+        count = record.count_at(step)
+        figures = {"present": count.present, "base": count.base, "needed": count.needed}
+        yield text("roll", time=time_vi(step.at), **figures)
+
+
+def uncounted_sentences(record: SessionRecord) -> Iterator[str]:
+    """Yields sentences on those who count neither as attending nor as absent."""
+    yield from _uncalled_sentences(record)
+    yield from _turned_away_sentences(record)
+    yield from _readmission_sentences(record)
+    people = record.people.values()
+    if visitors := [person for person in people if person.member.line.temporary == "here"]:
+        attendee_names = comrades(person.name for person in visitors if person.attended)
+        yield text("visitors", count=len(visitors), who=attendee_names)
+
+
+def _uncalled_sentences(record: SessionRecord) -> Iterator[str]:
+    names = [p.name for p in record.expected if p.member.attendance is Attendance.EXPECTED]
+    if not record.state.roll_seq and not record.running:
+        yield say("reports.minutes.no_roll")
+    elif record.state.roll_seq and names:
+        yield say("reports.minutes.not_yet_called", names=comrades(names))
+
+
+def _turned_away_sentences(record: SessionRecord) -> Iterator[str]:
+    """Yields a sentence for each member who was removed without having attended."""
+    for person in record.people.values():
+        member = person.member
+        if not person.attended and member.attendance is Attendance.REMOVED and member.since:
+            params = {"name": member.line.name, "time": time_vi(member.since)}
+            yield text("turned_away", **params, reason=in_quotes(member.reason))
+
+
+def _readmission_sentences(record: SessionRecord) -> Iterator[str]:
+    """Yields the undone removals of members who had not yet been present, unless harmless."""
+    for step in record.state.corrected_steps:
+        if isinstance(step.event, events.Readmitted) and step.removed_at:
+            stays = record.state.members[step.event.person].intervals
+            period = Period(step.removed_at, step.at)
+            was_uncounted = not stays or stays[0].start > step.removed_at
+            if was_uncounted and not _is_harmless(record, period):
+                yield joined(correction_sentence(record.state, step), during_votes(record, period))
+
+
+def _with_reasons(people: list[Person]) -> str:
+    if not any(person.member.reason for person in people):
+        return comrades(person.name for person in people)
+    return "; ".join(
+        text("with_reason", name=person.name, reason=in_quotes(person.member.reason))
+        if person.member.reason
+        else comrade(person.name)
+        for person in people
+    )
+
+
+def absence_clause(record: SessionRecord, absence: Absence, so_far: bool = False) -> str:
+    period = absence.period
+    open_period_text = text("so_far" if so_far else "lasting", begin=time_in(record, period.start))
+    period_words = open_period_text if absence.lasting else closed_period_text(period)
+    clauses = [text(f"away.{absence.cause}", when=period_words, end=time_in(record, period.end))]
+    if absence.reason:
+        key = "chairs_reason" if absence.cause == "removed" else "noted_reason"
+        clauses.append(text(key, reason=in_quotes(absence.reason)))
+    if absence.readmitted_at:
+        clauses.append(text("readmitted", time=time_vi(absence.readmitted_at)))
+    if absence.missed:
+        clauses.append(text("missed", votes=vote_names(record, absence.missed)))
+    return "; ".join(clauses)
+
+
+def absence_sentences(
+    record: SessionRecord, is_wanted: Callable[[Absence], bool], so_far: bool = False
+) -> Iterator[str]:
+    """Yields the absences in time order. Those who were away together share a sentence."""
+    absences = ((a, p.name) for p in record.people.values() for a in p.absences if is_wanted(a))
+    names_by_clause = defaultdict(list)
+    for absence, name in sorted(absences, key=lambda pair: pair[0].period.start):
+        names_by_clause[absence_clause(record, absence, so_far)].append(name)
+    for clause, group in names_by_clause.items():
+        yield capital(f"{comrades(dict.fromkeys(group))} {clause}.")
+    for person in (person for person in record.people.values() if person.reconnects):
+        yield capital(f"{comrade(person.name)} {reconnects_clause(person)}.")
+
+
+def reconnects_clause(person: Person) -> str:
+    return text(
+        "reconnects", count=len(person.reconnects), minutes=whole_minutes(person.reconnects)
+    )
+
+
+def interruption_sentences(record: SessionRecord) -> Iterator[str]:
+    for key, periods, holds_now in (
+        ("server_down", record.outages, False),
+        ("rejoining", record.rejoining, False),
+        ("no_quorum", record.quorum_lost, record.lacks_quorum_now),
+        ("hall_lost", record.hall_outages, record.state.history.hall_cut_off),
+        ("idle", record.idle, False),
+    ):
+        for period in periods:
+            votes = list(record.votes_during(period))
+            all_began_earlier = all(vote.period.start < period.start for vote in votes)
+            earlier_vote_note = text("vote_begun") if votes and all_began_earlier else ""
+            period_words = period_text(record, period, holds_now=holds_now)
+            yield joined(
+                text(key, when=period_words), during_votes(record, period), earlier_vote_note
+            )
+
+
+def _place_sentences(record: SessionRecord) -> Iterator[str]:
+    members = [person.member for person in record.people.values() if person.attended]
+    in_room_count = sum(member.arrivals[0].place is Place.IN_ROOM for member in members)
+    if in_room_count and not record.state.convened.one_room:
+        yield text("in_room", count=in_room_count)
+    for member in members:
+        for move in member.moves:
+            time = time_vi(move.at)
+            yield say(f"reports.minutes.to_{move.place}", name=member.line.name, time=time)
+    if vouched_names := [member.line.name for member in members if member.vouched]:
+        yield say("reports.minutes.vouched", names=comrades(vouched_names))
+
+
+def standing_sentences(state: State) -> Iterator[str]:
+    """Yields sentences on changes since the convening: of the roster, and of members' standing.
+
+    A standing is a change of a member's status that a `standing-noted` entry logs.
+    """
+    yield from map(amendment_sentence, state.amendments)
+    for at, note in state.standings:
+        yield cite(
+            f"reports.standing.{note.standing}",
+            time=time_vi(at),
+            name=state.name(note.person),
+            document=quoted(noted(state, "standing", (note.person, at), note.document).brief()),
+            since=note.since and day_text(note.since),
+        )
+
+
+def recovery_sentences(state: State) -> Iterator[str]:
+    return (_recovery_sentence(state, recovery) for recovery in state.recoveries)
+
+
+def _recovery_sentence(state: State, recovery: events.AccountRecovered) -> str:
+    people = text("recovered.on_host")
+    if recovery.verifier and recovery.approver:
+        people = text(
+            "recovered.two_people",
+            verifier=recovery.verifier,
+            how=text(f"recovered.{recovery.how or 'unstated'}"),
+            approver=recovery.approver,
+        )
+    time = time_and_day(from_text(recovery.at))
+    return text("recovered.sentence", name=state.name(recovery.person), time=time, people=people)
+
+
+def roll_mistakes(record: SessionRecord) -> Iterator[tuple[str, bool]]:
+    """Yields each mistake in the roll, and whether it touched a vote or the quorum."""
+    for person, mistaken_presence in record.state.struck:
+        period = Period(mistaken_presence.start, mistaken_presence.end or record.ended_at)
+        times = {"since": time_vi(period.start), "until": time_vi(period.end)}
+        struck_sentence = say("reports.minutes.struck", name=record.state.name(person), **times)
+        votes = during_votes(record, period)
+        yield (
+            joined(struck_sentence, votes),
+            bool(votes) or any(map(period.overlaps, record.without_quorum)),
+        )
+    for member in record.state.members.values():
+        if at := record.state.absence_corrected_at(member):
+            correction = say("reports.minutes.misnoted", name=member.line.name, time=time_vi(at))
+            votes = during_votes(record, Period(record.opened_at, at))
+            yield joined(correction, votes), bool(votes)
+
+
+def manner_held(record: SessionRecord) -> str:
+    """Says how the cell met. A hybrid session may have had nobody in one of its two places."""
+    state = record.state
+    read_at = next((step.at for step in record.steps(events.MinutesRead)), state.time)
+    arrivals = (arrival for member in state.members.values() for arrival in member.arrivals)
+    # Only arrivals up to the first reading of the minutes count.
+    places = {arrival.place for arrival in arrivals if arrival.at <= read_at}
+    if state.convened.mode == "hybrid" and len(places) == 1:
+        return text(f"only.{places.pop()}", place=state.place)
+    return manner_of(state.convened.mode, state.place)
+
+
+def delay_sentences(record: SessionRecord) -> Iterator[str]:
+    absences = (absence for person in record.people.values() for absence in person.absences)
+    if any(absence.cause == "disconnected" for absence in absences):
+        yield text("annex.delay")

@@ -1,0 +1,140 @@
+"""Builds the minutes (biên bản) with the fields of 42-HD/BTCTW and 05-HD/VPTW.
+
+Approved minutes have exactly the text that was read out. Whatever differs from it at the end is
+found by comparison and appended.
+"""
+
+import re
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from server.base.texts import say
+from server.session.log.state import State
+from server.session.minutes.course_facts import CourseFacts
+from server.session.minutes.document import (
+    Block,
+    Document,
+    Heading,
+    Paragraph,
+    Run,
+    Signature,
+    Table,
+    date_vi,
+    paragraph,
+    plain,
+    superior_of,
+    time_vi,
+)
+from server.session.minutes.earlier.wording4 import summons, work
+from server.session.minutes.earlier.wording4.annex import annex_blocks
+from server.session.minutes.earlier.wording4.attendance import attendance_paragraphs, manner_held
+from server.session.minutes.earlier.wording4.proceedings import Proceedings, conclusion_sentence
+from server.session.minutes.earlier.wording4.sentences import (
+    Circumstance,
+    day_text,
+    in_quotes,
+    joined,
+    text,
+    vote_names,
+)
+from server.session.minutes.facts import SessionFacts
+from server.session.minutes.numbers import cited_number, format_document_number
+from server.session.minutes.phrases import footer, quoted, within_sentence
+from server.session.record.record import SessionRecord
+
+
+def minutes_document(facts: SessionFacts) -> Document:
+    record = facts.record
+    blocks = list(_body(record))
+    if record.approval and record.state.at_reading:
+        read = _to_read(record.state.at_reading)
+        blocks = [*read, *_appended(read, blocks)]
+    end = joined(summons.approval_sentence(record), *summons.ending_sentences(record))
+    resolution = cited_number("resolution", facts.numbers)
+    key = "attached_with_resolution" if facts.resolved else "attached"
+    return Document(
+        kind="minutes",
+        superior=superior_of(facts.committee),
+        issuer=facts.cell_name.upper(),
+        number=format_document_number("minutes", facts.numbers),
+        place_date="",
+        title=say("reports.minutes.title"),
+        subject=within_sentence(facts.title),
+        addressee="",
+        blocks=(*blocks, paragraph(joined(end, text(key, resolution=resolution)))),
+        left=Signature((say("reports.minutes.scribe"),), facts.secretary),
+        recipients=(),
+        right=Signature((say("reports.minutes.presiding"),), facts.chair),
+        footer=footer(record.state),
+        annex=tuple(annex_blocks(facts)),
+    )
+
+
+def read_out(state: State) -> str:
+    """Returns the minutes as text. Blank lines separate blocks, and tabs a table's cells."""
+    parts = [f"{say('reports.minutes.title')}\n{within_sentence(state.convened.title)}"]
+    for block in _to_read(state):
+        if isinstance(block, Table):
+            rows = ((" ".join(cell.split()) for cell in row) for row in (block.head, *block.rows))
+            parts.append("\n".join(map("\t".join, rows)))
+        elif isinstance(block, Paragraph | Heading):
+            parts.append(re.sub(r"\n\s*\n", "\n", plain(block)).replace("\t", " ").strip())
+    return "\n\n".join(parts) + "\n"
+
+
+def substance(state: State) -> list[Block]:
+    """Returns the part of the minutes that only the cell can approve."""
+    return [block for block in _to_read(state) if not isinstance(block, Circumstance)]
+
+
+def _to_read(state: State) -> list[Block]:
+    return list(_body(SessionRecord(replace(state, minutes_agreed=False))))
+
+
+def _appended(read: Sequence[Block], final: Sequence[Block]) -> list[Block]:
+    before = Counter(read)
+    after = Counter(final)
+    changes = list((after - before).elements())
+    for gone in before - after:
+        if isinstance(gone, Paragraph) and not isinstance(gone, Circumstance):
+            changes.append(paragraph(plain(gone).removeprefix("- "), text("no_longer")))
+    return [Heading(text("part.appended"), text("not_read")), *changes] if changes else []
+
+
+def _body(record: SessionRecord) -> Iterator[Block]:
+    state = record.state
+    proceedings = Proceedings(record)
+    opening = text(
+        "opening",
+        time=time_vi(record.opened_at),
+        date=date_vi(record.opened_at),
+        cell=summons.body_that_met(state),
+        manner=manner_held(record),
+    )
+    yield paragraph(joined(opening, *summons.summons_sentences(record)))
+    yield from map(paragraph, summons.kind_sentences(state))
+    yield Heading(text("part.attendance"))
+    yield from attendance_paragraphs(record)
+    yield Heading(text("part.proceedings"))
+    yield Paragraph((Run(text("legend"), italic=True),))
+    yield from proceedings.blocks()
+    yield Heading(text("part.conclusion"))
+    yield from map(paragraph, _conclusions(record, proceedings.course))
+
+
+def _conclusions(record: SessionRecord, course: CourseFacts) -> Iterator[str]:
+    results = {key: vote.motion.result for key, vote in record.votes.items()}
+    passed = [key for key, result in results.items() if result and result.passed]
+    reserved = sum(note.kind == "reserved" for note in record.state.notes)
+    key = "passed" if passed else "none_passed"
+    decided = text(key, count=len(passed), votes=vote_names(record, passed))
+    yield joined(decided, text("reserved", count=reserved) if reserved else "")
+    if record.state.conclusion:
+        yield conclusion_sentence(record.state.conclusion)
+    for task in (task for task in course.reviewed if not task.outcome):
+        yield text("unreviewed", text=quoted(task.text), name=task.name, due=day_text(task.due))
+    for answer in course.answers:
+        yield text("answer", text=quoted(answer.text), answer=in_quotes(answer.answer))
+    if course.score:
+        yield work.score_sentence(course.score)

@@ -1,0 +1,214 @@
+"""Builds the report (báo cáo) to the upper committee; it has no official form."""
+
+from collections.abc import Iterable, Iterator
+
+from server.base.texts import say
+from server.session.log import events
+from server.session.log.history import BRIEF
+from server.session.log.stages import Stage
+from server.session.minutes.corrections import correction_sentence
+from server.session.minutes.document import (
+    Block,
+    Document,
+    Heading,
+    Signature,
+    paragraph,
+    place_date,
+    superior_of,
+)
+from server.session.minutes.earlier.wording4 import annex, attendance, summons, votes, work
+from server.session.minutes.earlier.wording4.proceedings import (
+    conclusion_sentence,
+    unfinished_sentence,
+)
+from server.session.minutes.earlier.wording4.sentences import (
+    item_title,
+    joined,
+    length_text,
+    text,
+    time_and_day,
+    time_in,
+)
+from server.session.minutes.facts import SessionFacts
+from server.session.minutes.numbers import cited_number, format_document_number
+from server.session.minutes.phrases import footer, on_behalf, within_sentence
+from server.session.minutes.telephone import call_sentences
+from server.session.record.periods import duration, whole_minutes
+from server.session.record.record import SessionRecord
+
+
+def report_document(facts: SessionFacts) -> Document:
+    signature_lines = (on_behalf(facts.course.kind), facts.chair_title.upper())
+    return Document(
+        kind="report",
+        superior=superior_of(facts.committee),
+        issuer=facts.cell_name.upper(),
+        number=format_document_number("report", facts.numbers),
+        place_date=place_date(facts.committee, facts.ended_at),
+        title=say("reports.report.title"),
+        subject=say("reports.report.subject", title=within_sentence(facts.title)),
+        addressee=say("reports.report.to", committee=facts.committee),
+        blocks=tuple(_blocks(facts)),
+        left=None,
+        recipients=(
+            say("reports.report.recipients"),
+            text("as_above"),
+            say("reports.report.recipient_keep"),
+        ),
+        right=Signature(tuple(filter(None, signature_lines)), facts.chair),
+        footer=footer(facts.record.state),
+    )
+
+
+def _blocks(facts: SessionFacts) -> Iterator[Block]:
+    record = facts.record
+    state = facts.record.state
+    score = facts.course.score
+    titles = "; ".join(
+        f"({item.label}) {item_title(record, key)}" for key, item in state.items.items()
+    )
+    vote_count = sum(vote.motion.result is not None for vote in record.votes.values())
+    results = text("votes", count=vote_count) if vote_count else text("no_votes")
+    points = [paragraph(f"- {point}") for point in _points_to_note(facts)]
+    points += map(paragraph, attendance.delay_sentences(record) if points else ())
+    # Each part has the sentences that follow its title, and further blocks.
+    parts: dict[str, tuple[str, Iterable[Block]]] = {
+        "session": (_session_summary(record), map(paragraph, summons.kind_sentences(state))),
+        "agenda": (titles and f"{titles}.", ()),
+        "results": (
+            joined(work.score_sentence(score) if score else "", results),
+            votes.result_blocks(facts),
+        ),
+        "points": ("" if points else text("nothing"), points),
+        "recording": (annex.recorded_sentence(facts), ()),
+        "petitions": ("", map(paragraph, map(work.petition_sentence, facts.course.petitions))),
+        "opinions": ("", map(paragraph, _opinions(record))),
+        "tasks": ("", _tasks(facts)),
+        "score": ("", work.score_blocks(facts)),
+        "grounds": (joined(*summons.summons_sentences(record), *_quorum_sentences(record)), ()),
+    }
+    number = 0  # empty parts are left out and take no number
+    for key, (words, further_blocks) in parts.items():
+        if (blocks := list(further_blocks)) or words:
+            number += 1
+            title = f"{number}. {text(f'report.{key}')}"
+            yield from (paragraph(words, f"{title}.") if words else Heading(title), *blocks)
+    numbers = {kind: cited_number(kind, facts.numbers) for kind in ("minutes", "resolution")}
+    yield paragraph(text("sent_with_resolution" if facts.resolved else "sent", **numbers))
+
+
+def introduction(facts: SessionFacts) -> Iterator[Block]:
+    record = facts.record
+    yield paragraph(_session_summary(record))
+    yield from map(paragraph, summons.kind_sentences(record.state))
+    if record.state.stage is not Stage.CLOSED:
+        yield paragraph(text("broken_off"))
+
+
+def session_blocks(facts: SessionFacts) -> Iterator[Block]:
+    yield from introduction(facts)
+    yield from map(paragraph, attendance.uncounted_sentences(facts.record))
+    yield from map(paragraph, attendance.standing_sentences(facts.record.state))
+
+
+def _session_summary(record: SessionRecord) -> str:
+    state = record.state
+    recess_minutes = round(duration(record.recesses).total_seconds()) // 60
+    meeting_sentence = text(
+        "held",
+        cell=summons.body_that_met(state),
+        manner=attendance.manner_held(record),
+        begin=time_and_day(record.opened_at),
+        end=time_in(record, record.ended_at),
+        minutes=record.minutes,
+        recess=text("recess_minutes", n=recess_minutes) if recess_minutes else "",
+    )
+    partly_present_count = len(record.partly_present)
+    meaning = text("partly_means", length=length_text(BRIEF))
+    attendance_sentence = text(
+        "came",
+        count=len(record.attendees),
+        expected=len(record.expected),
+        partly=f", {text('partly', count=partly_present_count)} {meaning}"
+        if partly_present_count
+        else "",
+        excused=sum(person.excused for person in record.expected),
+        unexcused=sum(person.unexcused for person in record.expected),
+    )
+    own_member_count = sum(member.line.temporary != "here" for member in state.members.values())
+    uncounted_count = own_member_count - len(record.expected)
+    uncounted_sentence = (
+        text("not_counted", count=uncounted_count) if uncounted_count and state.roll_seq else ""
+    )
+    offices = attendance.office_sentences(record)
+    guests = attendance.guest_sentences(state)
+    minutes_without_quorum = whole_minutes(record.without_quorum)
+    return joined(
+        meeting_sentence,
+        text("minutes_without_quorum", n=minutes_without_quorum) if minutes_without_quorum else "",
+        *offices,
+        attendance_sentence if state.roll_seq else "",
+        uncounted_sentence,
+        *guests,
+        *attendance.guest_departures(record),
+    )
+
+
+def _points_to_note(facts: SessionFacts) -> Iterator[str]:
+    """Yields what an officer should know, the most serious first."""
+    record = facts.record
+    state = facts.record.state
+    if state.stage is not Stage.CLOSED or state.ended_at != record.ended_at:
+        yield joined(*summons.ending_sentences(record))
+    if record.approval is None or not record.count_at(record.approval).quorate:
+        yield summons.approval_sentence(record)
+    yield from attendance.interruption_sentences(record)
+    for vote, vote_details in votes.held_votes(record):
+        yield from votes.remarks_on(record, vote, vote_details)
+    sound_duration = duration(record.recorded("sound"))
+    if 2 * sound_duration < duration(record.working) and not state.convened.one_room:
+        yield text("little_sound" if sound_duration else "no_sound")
+    yield from annex.recording_faults(facts)
+    if unfinished_items := joined(
+        *(unfinished_sentence(record, item) for item in state.items.values())
+    ):
+        yield unfinished_items
+    yield from attendance.absence_sentences(record, record.before_approval)
+    yield from attendance.uncounted_sentences(record)
+    yield from attendance.standing_sentences(state)
+    yield from attendance.recovery_sentences(state)
+    yield from (words for words, had_effect in attendance.roll_mistakes(record) if had_effect)
+    lowered_hands = (s for s in state.corrected_steps if isinstance(s.event, events.HandLowered))
+    yield from (correction_sentence(state, step) for step in lowered_hands)
+    yield from call_sentences(state)
+
+
+def _opinions(record: SessionRecord) -> Iterator[str]:
+    state = record.state
+    opinions = [(n.item, work.note_sentence(state, n)) for n in state.notes if n.kind == "reserved"]
+    for vote, vote_details in votes.held_votes(record):
+        opinions += ((vote.motion.item, words) for words in votes.objections_to(vote_details))
+    for item, words in opinions:
+        yield joined(text("at_item", label=state.items[item].label) if item else "", words)
+
+
+def _tasks(facts: SessionFacts) -> Iterator[Block]:
+    state = facts.record.state
+    for item in (item for item in state.items.values() if item.conclusion):
+        yield paragraph(
+            joined(text("at_item", label=item.label), conclusion_sentence(item.conclusion))
+        )
+    for note in (note for note in state.notes if note.kind == "conclusion"):
+        yield paragraph(work.note_sentence(state, note))
+    if state.conclusion:
+        yield paragraph(joined(text("overall"), conclusion_sentence(state.conclusion)))
+    if adopted_count := sum(len(draft.tasks) for draft in facts.drafts):
+        yield paragraph(text("adopted_tasks", count=adopted_count))
+    yield from work.review_table(facts)
+    yield from work.task_blocks(facts, with_adopted=False)
+
+
+def _quorum_sentences(record: SessionRecord) -> Iterator[str]:
+    yield from attendance.roll_sentences(record)
+    if record.approval:
+        yield summons.approval_sentence(record)

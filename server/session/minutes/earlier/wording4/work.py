@@ -1,0 +1,78 @@
+"""The passages on notes, tasks, petitions and the score."""
+
+from collections.abc import Iterator
+
+from server.base.texts import say
+from server.session.log.state import Note, State
+from server.session.minutes.course_facts import PetitionFacts, ReviewFacts, ScoreFacts
+from server.session.minutes.document import Block, Table, paragraph, sentence
+from server.session.minutes.earlier.wording4.sentences import capital, day_text, head, joined, text
+from server.session.minutes.facts import SessionFacts, note_text
+from server.session.minutes.origins import Origin
+from voting.score import FRAME, ScoreLine
+
+
+def note_sentence(state: State, note: Note, *stated: Origin) -> str:
+    """Words a note. `stated` are the origins that the document explains once for all notes."""
+    key = f"note.{note.kind}" if note.person else f"unnamed_note.{note.kind}"
+    words = sentence(note_text(state, note)).unlabelled(*stated)
+    name = state.name(note.person)
+    member = state.member(note.person or "")
+    if member and not member.attended:
+        name = text("not_attending", name=name)
+    return text(key, name=name, text=words)
+
+
+def petition_sentence(petition: PetitionFacts) -> str:
+    key = "petition_of" if petition.name else "petition"
+    return text(key, name=petition.name, text=sentence(petition.text))
+
+
+def review_outcome(task: ReviewFacts) -> str:
+    later = say("course.minutes.new_due", due=day_text(task.new_due)) if task.new_due else ""
+    outcome = say(f"course.minutes.outcome.{task.outcome or 'none'}")
+    return joined(outcome, later, sentence(task.result).brief().cited())
+
+
+def review_table(facts: SessionFacts) -> Iterator[Block]:
+    tasks = facts.course.reviewed
+    if rows := tuple((t.text, t.name, day_text(t.due), review_outcome(t)) for t in tasks):
+        yield Table((6, 4, 3, 6), head("earlier_task", "who", "due", "outcome"), rows)
+
+
+def task_blocks(facts: SessionFacts, with_adopted: bool = True) -> Iterator[Block]:
+    for column, adopted in (("adopted_task", True), ("unvoted_task", False)):
+        tasks = (task for task in facts.course.tasks if task.text.voted == adopted)
+        rows = tuple((task.text.brief().cited(), task.name, day_text(task.due)) for task in tasks)
+        if rows and (with_adopted or not adopted):
+            yield Table((11, 5, 3), head(column, "who", "due"), rows)
+    state = facts.record.state
+    yield from (paragraph(note_sentence(state, n)) for n in state.notes if n.kind == "task")
+
+
+def score_sentence(score: ScoreFacts) -> str:
+    grade = say(f"course.minutes.grade.{score.grade}")
+    return text("score" if score.agreed else "score_proposed", total=score.total, grade=grade)
+
+
+def score_blocks(facts: SessionFacts) -> Iterator[Block]:
+    if (score := facts.course.score) is None:
+        return
+    rows = []
+    for group in FRAME:
+        lines = [line for line in score.lines if line.group == group]
+        measured = [_ground(facts, line) for line in lines if line.whole]
+        judged = text("ground.rest_judged" if measured else "ground.judged")
+        grounds = "; ".join(measured if len(measured) == len(lines) else [*measured, judged])
+        points = f"{sum(line.points for line in lines)}/{sum(line.most for line in lines)}"
+        rows.append((capital(say(f"course.minutes.group.{group}")), capital(grounds), points))
+    rows.append((text("total"), score_sentence(score), f"{score.total}/100"))
+    yield Table((6, 11, 2), head("criterion", "ground", "points"), tuple(rows))
+
+
+def _ground(facts: SessionFacts, line: ScoreLine) -> str:
+    clauses = [text(f"ground.{line.key}", part=line.part, whole=line.whole)]
+    same_people = line.key == "present" and line.part == len(facts.record.attendees)
+    if same_people and (partly := facts.record.partly_present):
+        clauses.append(text("partly_in_all", count=len(partly)))
+    return ", ".join([*clauses, text("ground.unexcused")] if line.forfeited else clauses)
