@@ -330,6 +330,10 @@ _NOTES = {
         "A chair who is asked and does not answer within this time counts as away."
     ),
     "chair.answer_recess_seconds": "During a recess: how long to wait for the chair's answer.",
+    "closing.idle_minutes": (
+        "If nobody acts for this long after the minutes were approved, the server closes the "
+        "session and sends the report."
+    ),
     "leaderless.secretary_minutes": (
         "After this time with nobody in the room who may chair, the session secretary may end the "
         "session, without a resolution."

@@ -194,6 +194,12 @@ PRODUCT: tuple[Rule, ...] = (
         "Trong lúc nghỉ giải lao: thời gian chờ chủ trì trả lời.",
     ),
     _choice(
+        "closing.idle_minutes",
+        30,
+        "Biên bản đã thông qua mà không ai thao tác trong thời gian này thì hệ thống tự bế mạc và "
+        "gửi báo cáo.",
+    ),
+    _choice(
         "leaderless.secretary_minutes",
         15,
         "Không còn ai được quyền chủ trì trong phòng họp quá thời gian này thì thư ký được kết "

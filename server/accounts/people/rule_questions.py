@@ -49,6 +49,7 @@ TECHNICAL = frozenset(
         "archive.check_days",
         "box.most_marks",
         *("chair.answer_recess_seconds", "chair.answer_seconds", "chair.takeover_seconds"),
+        "closing.idle_minutes",
         *("desk.attendance_percent", "desk.fall_percent", "desk.left_percent"),
         *("desk.length_percent", "desk.speakers_percent"),
         *("factor.fresh_minutes", "factor.step_up_minutes"),

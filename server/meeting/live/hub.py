@@ -27,8 +27,9 @@ from server.meeting.live.writer import SessionLog
 from server.session.law import guests, recording, system
 from server.session.law.chair import question_allowed_at, takeover_allowed_at
 from server.session.law.context import ExternalFacts
-from server.session.law.leaderless import leaderless_deadlines, leaderless_timeout_events
+from server.session.law.leaderless import leaderless_deadlines
 from server.session.law.opening import may_open_at
+from server.session.law.timeouts import timeout_events
 from server.session.log.events import SYSTEM
 from server.session.log.history import BRIEF
 from server.session.log.stages import ENDED, GATHERING
@@ -109,7 +110,9 @@ class SessionHub:
         self._woken = False  # during the current tick
         self.unwatched: Callable[[str], None] = lambda _session_id: None
         self.serving_since = clock()
-        self.lapsed: Callable[[str], Awaitable[None]] = _no_op  # called for a leaderless session
+        self.lapsed: Callable[[str], Awaitable[None]] = (
+            _no_op  # called when a session times out
+        )
 
     def start(self) -> None:
         parts = (self._run, self._listen, self._keep_leases)
@@ -224,7 +227,7 @@ class SessionHub:
     async def reconcile_presence(self, session_id: str) -> None:
         """Logs who has joined or dropped out of a session, and whether its recorder timed out.
 
-        It also ends a session that has been without a leader for too long.
+        It also ends a session that has been idle or without a leader for too long.
         """
         state = await self.log.state(session_id)
         if state.stage in ENDED:
@@ -233,7 +236,7 @@ class SessionHub:
         if decide(state, self._clock()):
             await self.log.append(session_id, SYSTEM, None, self._clock(), decide)
         state = self.log.cached(session_id) or state
-        if leaderless_timeout_events(state, self.serving_since, self._clock()):
+        if timeout_events(state, self.serving_since, self._clock()):
             await self.lapsed(session_id)
 
     async def drop_leases(self, session_id: str, person: str) -> None:
@@ -325,7 +328,7 @@ class SessionHub:
         deciders = await self._database.read(self._event_deciders, session_ids)
         now = self._clock()
         for state, decide in zip(states, deciders, strict=True):
-            if decide(state, now) or leaderless_timeout_events(state, self.serving_since, now):
+            if decide(state, now) or timeout_events(state, self.serving_since, now):
                 await self.reconcile_presence(state.session)
 
     async def _keep_leases(self) -> None:

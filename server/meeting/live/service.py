@@ -36,11 +36,11 @@ from server.session.law.commands import LAWS, decide_once
 from server.session.law.context import CommandContext, Events, ExternalFacts, Lookup, RecorderFacts
 from server.session.law.convened import require_convenable
 from server.session.law.devices import require_below_key_limit, require_not_revoked, revocations
-from server.session.law.leaderless import leaderless_timeout_events
 from server.session.law.opening import require_factor, with_sign_in
 from server.session.law.recording import checkpoint_events, statement_events
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import Command
+from server.session.law.timeouts import timeout_events
 from server.session.log import events
 from server.session.log.stages import ENDED, GATHERING
 from server.session.log.state import State
@@ -92,7 +92,7 @@ class SessionService:
         )
         self.screens = ViewThrottle(self.hub.version, self._edition, self._is_crowded)
         self.hub.unwatched = self._forget_session
-        self.hub.lapsed = self._end_leaderless
+        self.hub.lapsed = self._end_after_timeout
         self._database = database
         self._clock = clock
         self._new_id = new_id
@@ -334,12 +334,12 @@ class SessionService:
 
     # ---- input from other parts of the application
 
-    async def _end_leaderless(self, session_id: str) -> None:
-        """Ends a leaderless session, unless somebody entitled to chair it has arrived."""
+    async def _end_after_timeout(self, session_id: str) -> None:
+        """Ends an idle or leaderless session, unless somebody has acted or arrived meanwhile."""
         now = self._clock()
 
         def decided(state: State, time: datetime) -> Events:
-            return leaderless_timeout_events(state, self.hub.serving_since, time)
+            return timeout_events(state, self.hub.serving_since, time)
 
         def notify(conn: Connection, state: State) -> None:
             if state.stage in ENDED:

@@ -14,7 +14,7 @@ from server.base.texts import say
 from server.base.times import clock_vi, date_vi, hour_vi, to_text
 from server.session.law.agenda import end_turn
 from server.session.law.chair import answer_due, chair_away_since
-from server.session.law.closing import closing_events, void_pending_vote
+from server.session.law.closing import closing_events, idle_close_at, void_pending_vote
 from server.session.law.context import CommandContext, Events, require_here
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import Reason
@@ -148,11 +148,13 @@ def leaderless_notice(state: State, reachable_since: datetime | None, now: datet
     deadlines = leaderless_deadlines(state, reachable_since)
     if deadlines is None or now < deadlines.since:
         return ""
-    end = _moment(deadlines.ends_at, deadlines)
+    idle_at = idle_close_at(state, reachable_since)
+    ends_at = min(deadlines.ends_at, idle_at or deadlines.ends_at)
+    end = _moment(ends_at, deadlines)
     if state.stage in GATHERING:
         return say("session.leaderless.not_held", end=end)
     end_sentence = say("session.leaderless.ends", end=end)
-    if state.secretary is None:
+    if state.secretary is None or ends_at <= deadlines.secretary_at:
         return end_sentence
     begin = _moment(deadlines.secretary_at, deadlines)
     return join((say("session.leaderless.secretary", begin=begin), end_sentence))

@@ -7,6 +7,7 @@ RECORDER = "recorder"
 UPPER = "upper"
 ITSELF = (SYSTEM, RECORDER, UPPER)
 LEADERLESS = "leaderless"
+IDLE = "idle"  # the application, once no member has acted for long enough after the approval
 CONVENER = "convener"  # a leader of the cell who is not of the party group that meets
 
 # chair, secretary (of the session), deputy: as the entries before say; self: its subject;
@@ -52,7 +53,7 @@ AUTHORS: Mapping[str, tuple[str, ...]] = {
     "concluded": ("chair",),
     "minutes-read": ("chair",),
     "minutes-agreed": ("chair",),
-    "closed": ("chair", LEADERLESS),
+    "closed": ("chair", LEADERLESS, IDLE),
     "adjourned": ("chair",),
     "abandoned": ("chair", "leader before the opening", LEADERLESS),
     "chair-asked": ("deputy", "secretary"),
@@ -70,7 +71,7 @@ AUTHORS: Mapping[str, tuple[str, ...]] = {
     "floor-withdrawn": ("self",),
     "hand-lowered": ("chair",),
     "floor-given": ("chair",),
-    "floor-ended": ("chair", "self", LEADERLESS),
+    "floor-ended": ("chair", "self", LEADERLESS, IDLE),
     "muted": ("chair",),
     "all-muted": ("chair",),
     "connected": (SYSTEM,),

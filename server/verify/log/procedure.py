@@ -11,6 +11,7 @@ from server.verify.log.authors import AUTHORS, CONVENER, ITSELF, SYSTEM
 from server.verify.log.box_reader import CELL, COMMITTEE
 from server.verify.log.drafts import DraftChecker
 from server.verify.log.guests import SPEECH_ENTRY_TYPES, GuestList
+from server.verify.log.idleness import IdlenessChecker
 from server.verify.log.people import AttendanceChecker
 from server.verify.log.vacancy import BEFORE_OPENING, ChairVacancyChecker
 from server.verify.values import parse_log_time
@@ -102,6 +103,7 @@ class ProcedureChecker:
         self.deputy = first["deputy"]
         self.convened_chair = self.chair
         self.vacancy = ChairVacancyChecker(first, roll)
+        self.idleness = IdlenessChecker(first, roll)
         self.work = tasks.WorkChecker(first, roll, self.vacancy)
         self.scores_in_items = first.get("law", 0) >= _SCORE_IN_ITEMS_LAW
         self.closes_itself = first.get("law", 0) >= _LEADERLESS_CLOSE_LAW
@@ -162,6 +164,7 @@ class ProcedureChecker:
         self.drafts.follow(entry, data)
         self.guests.follow(entry)
         self.vacancy.read(entry, data)
+        self.idleness.read(entry)
         if entry.type == "summons-amended":
             self.chair = self.vacancy.chair
             self.deputy = self.vacancy.deputy
@@ -203,6 +206,9 @@ class ProcedureChecker:
                     is_allowed = entry.actor == (SYSTEM if is_server else data["trustee"])
                 case "leaderless":
                     is_allowed = self.vacancy.may_end_session(entry, self.stage, self.secretary)
+                    self.breaking_off = self.breaking_off or is_allowed
+                case "idle":
+                    is_allowed = self.idleness.may_close(entry)
                     self.breaking_off = self.breaking_off or is_allowed
                 case _:
                     is_allowed = author in ITSELF and entry.actor == author

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from server.base.months import month_of
 from server.base.texts import say
 from server.base.times import from_text
+from server.session.log.events import SYSTEM
 from server.session.log.stages import Stage
 from server.session.log.state import State
 from server.session.minutes.course_facts import course_facts
@@ -97,5 +98,7 @@ def ending_sentences(record: SessionRecord) -> Iterator[str]:
         name = state.name(state.ended_by)
         key = "ended_by_secretary" if name else "ended_by_itself"
         yield text(key, since=since, name=name, time=logged)
+    elif state.ended_by == SYSTEM:
+        yield text("ended_idle", time=logged)
     elif state.ended_at != record.ended_at:
         yield text("ended_later", time=logged)
