@@ -35,7 +35,7 @@ def apply_guest_event(state: State, logged: LoggedEvent) -> State | None:
             guest = _end_stay(state.guests[key], "out", now)
         case _:
             return None
-    return _with_guest(state, key, guest)
+    return _with_guest(state, key, guest, now)
 
 
 def update_guests(state: State, now: datetime) -> State:
@@ -48,11 +48,11 @@ def update_guests(state: State, now: datetime) -> State:
             continue
         if not guest.in_room and (bar := bar_of(state, guest)):
             bars = (*guest.barred, (len(guest.stays) - 1, bar))
-            state = _with_guest(state, key, replace(_end_stay(guest, "asking", now), barred=bars))
+            barred_guest = replace(_end_stay(guest, "asking", now), barred=bars)
+            state = _with_guest(state, key, barred_guest, now)
         elif state.current and state.current not in guest.attended:
-            state = _with_guest(
-                state, key, replace(guest, attended=(*guest.attended, state.current))
-            )
+            attended_items = (*guest.attended, state.current)
+            state = _with_guest(state, key, replace(guest, attended=attended_items), now)
     return state
 
 
@@ -61,7 +61,17 @@ def _end_stay(guest: Guest, stage: GuestStage, now: datetime) -> Guest:
     return replace(guest, stage=stage, stays=stays)
 
 
-def _with_guest(state: State, key: str, guest: Guest) -> State:
+def _with_wait_noted(guest: Guest, now: datetime) -> Guest:
+    was_waiting = bool(guest.waits) and guest.waits[-1].end is None
+    if was_waiting == (guest.stage == "asking"):
+        return guest
+    if was_waiting:
+        return replace(guest, waits=(*guest.waits[:-1], Interval(guest.waits[-1].start, now)))
+    return replace(guest, waits=(*guest.waits, Interval(now, None)))
+
+
+def _with_guest(state: State, key: str, guest: Guest, now: datetime) -> State:
     """Stores the guest. A guest who is not in the session loses their place in the queue."""
+    guest = _with_wait_noted(guest, now)
     queue = tuple(person for person in state.queue if person != key or guest.stage == "in")
     return replace(state, guests={**state.guests, key: guest}, queue=queue)

@@ -8,6 +8,7 @@ from server.session.log import events
 from server.session.log.attendance import headcount
 from server.session.log.copying import replace
 from server.session.log.events import LoggedEvent
+from server.session.log.fold_people import with_link_noted
 from server.session.log.history import Headcount, History, Step
 from server.session.log.stages import CALLED, ENDED
 from server.session.log.state import Attendance, Member, Place, RecorderStage, State, Status
@@ -34,14 +35,14 @@ def with_statuses(before: State, after: State, now: datetime) -> Mapping[str, Me
     if after.members is before.members:
         return after.members
     changed_members = {
-        person: replace(member, statuses=(*member.statuses, status))
+        person: with_link_noted(_with_status_noted(member, now), now)
         for person, member in after.members.items()
-        if member is not before.members.get(person) and (status := _new_status(member, now))
+        if member is not before.members.get(person)
     }
     return {**after.members, **changed_members} if changed_members else after.members
 
 
-def _new_status(member: Member, now: datetime) -> Status | None:
+def _with_status_noted(member: Member, now: datetime) -> Member:
     is_on_hold = member.attendance is Attendance.DROPPED and bool(member.call and member.call.held)
     status = Status(
         at=now,
@@ -51,8 +52,8 @@ def _new_status(member: Member, now: datetime) -> Status | None:
         barred=member.barred is not None,
     )
     if member.statuses and replace(member.statuses[-1], at=now) == status:
-        return None
-    return status
+        return member
+    return replace(member, statuses=(*member.statuses, status))
 
 
 def history_after(before: State, after: State, logged: LoggedEvent) -> History:

@@ -13,6 +13,7 @@ from server.session.log.state import (
     Attendance,
     Certificate,
     Interval,
+    Link,
     Member,
     Place,
     State,
@@ -218,6 +219,15 @@ def _check_in(state: State, event: events.CheckedIn, logged: LoggedEvent) -> Sta
     )
 
 
+def with_link_noted(member: Member, now: datetime) -> Member:
+    """Notes a change of the member's connection or call, from which their waits are known."""
+    link = Link(now, member.connected, member.call.stage if member.call else None)
+    last_link = member.links[-1] if member.links else Link(now)
+    if (link.connected, link.call) == (last_link.connected, last_link.call):
+        return member
+    return replace(member, links=(*member.links, link))
+
+
 def _undo_check_in(member: Member, now: datetime) -> Member:
     """Restores a member's attendance to before a mistaken check-in, keeping device data."""
     if member.unmarked is None:
@@ -226,6 +236,7 @@ def _undo_check_in(member: Member, now: datetime) -> Member:
         member.unmarked,
         connected=member.connected,
         call=member.call,
+        links=member.links,
         came_at=member.came_at,
         cut_off_at=member.cut_off_at,
         vouched_by=member.vouched_by,

@@ -14,7 +14,7 @@ from server.base.months import month_of
 from server.base.texts import say
 from server.session.log.ballot_ledger import LogLedger
 from server.session.log.box_state import Box, PaperCountProgress
-from server.session.log.call_state import CallStep, TelephoneCall
+from server.session.log.call_state import CallStage, CallStep, TelephoneCall
 from server.session.log.drafts import Draft
 from server.session.log.events import (
     AbsenceExplained,
@@ -89,6 +89,15 @@ class Status:
 
 
 @dataclass(frozen=True, slots=True)
+class Link:
+    """Whether a browser of a member is connected, and how their call stands, from `at` on."""
+
+    at: datetime
+    connected: bool = False
+    call: CallStage | None = None
+
+
+@dataclass(frozen=True, slots=True)
 class Arrival:
     """One check-in of a member: the first, a return, or a move between room and remote."""
 
@@ -148,6 +157,7 @@ class Member:
     noted: StandingNoted | None = None  # since the convening; `line` has it
     call: TelephoneCall | None = None  # `connected` is about browsers only
     statuses: tuple[Status, ...] = ()
+    links: tuple[Link, ...] = ()
     explanations: Mapping[str, AbsenceExplained] = field(default_factory=dict)  # by `since`
 
     @property
@@ -357,6 +367,7 @@ class Guest:
     asked: int = 0  # times
     asked_at: datetime | None = None  # the last time
     stays: tuple[Interval, ...] = ()
+    waits: tuple[Interval, ...] = ()  # to be let in
     admission: str = ""  # from the hash of the entry that last let them in
     attended: tuple[str, ...] = ()  # items
     barred: tuple[tuple[int, str], ...] = ()  # (index of a stay, the `Bar` that ended it)

@@ -8,6 +8,7 @@ from itertools import zip_longest
 from typing import Literal
 
 from server.base.texts import say
+from server.base.times import to_text
 from server.session.log.call_state import CallStep
 from server.session.log.history import BRIEF
 from server.session.log.state import Attendance, Member, Place, State, Status
@@ -111,6 +112,17 @@ def all_absences(state: State, member: Member, end: datetime) -> Iterator[Absenc
         if CallStep("ended_by_chair", member.line.id, stay.end) in state.call_steps:
             parts[0] = replace(parts[0], cause="call_ended")
         yield from (*parts[:-1], replace(parts[-1], lasting=lasting))
+
+
+def with_explanation(member: Member, absence: Absence) -> Absence:
+    """Returns the absence with the cause that the chair or the minute-taker stated for it."""
+    explanation = member.explanations.get(to_text(absence.period.start))
+    # An explanation of a lost connection is out of date if the member has since been noted as
+    # having left.
+    if explanation is None or (explanation.cause, absence.cause) == ("disconnected", "left"):
+        return absence
+    reason = explanation.reason or absence.reason
+    return replace(absence, cause=explanation.cause, reason=reason, explained=True)
 
 
 def _late_arrival(state: State, member: Member, opened_at: datetime) -> datetime | None:

@@ -8,11 +8,17 @@ from itertools import pairwise
 
 from pydantic_core import core_schema
 
-from server.base.times import from_text, to_text, vietnam_day
+from server.base.times import from_text, vietnam_day
 from server.session.log import events
 from server.session.log.history import BRIEF, Headcount, Step
 from server.session.log.state import Member, Motion, Place, State
-from server.session.record.people import Absence, Person, all_absences, with_distinct_names
+from server.session.record.people import (
+    Absence,
+    Person,
+    all_absences,
+    with_distinct_names,
+    with_explanation,
+)
 from server.session.record.periods import (
     Period,
     duration,
@@ -21,6 +27,7 @@ from server.session.record.periods import (
     within,
     without,
 )
+from server.session.record.whereabouts import Span, is_reconnection, whereabouts
 from voting.electorate import Exclusion
 
 LONG = timedelta(minutes=10)  # short reconnects are stated once they add up to this
@@ -56,6 +63,7 @@ class SessionRecord:
         self.opened_at = state.opened_at
         self.logged = state  # with the names as the roster has them
         self._steps: dict[tuple[type, ...], list[Step]] = {}
+        self._whereabouts: dict[str, list[Span]] = {}
         self.running = state.ended_at is None
 
     @classmethod
@@ -141,14 +149,7 @@ class SessionRecord:
         return self.outages_until(self.ended_at)
 
     def is_reconnection(self, absence: Absence) -> bool:
-        """Whether a restart disconnected a member, who was soon back."""
-        period = absence.period
-        outages = self.state.history.outages
-        was_soon_back = any(
-            outage_start <= period.start and period.end <= outage_end + BRIEF
-            for outage_start, outage_end in outages
-        )
-        return was_soon_back and absence.cause == "disconnected" and not absence.lasting
+        return is_reconnection(self.state, absence)
 
     @cached_property
     def _reconnections(self) -> list[Period]:
@@ -277,6 +278,12 @@ class SessionRecord:
 
     # People
 
+    def whereabouts(self, person: str) -> list[Span]:
+        """Where a member or guest was, from the opening to the end of the work."""
+        if person not in self._whereabouts:
+            self._whereabouts[person] = whereabouts(self.state, person, self.ended_at)
+        return self._whereabouts[person]
+
     @cached_property
     def people(self) -> dict[str, Person]:
         """Everybody on the roster, in its order."""
@@ -354,16 +361,7 @@ class SessionRecord:
             missed_motions = tuple(
                 vote.motion.id for vote in decided_votes if has_missed_vote(vote, absence.period)
             )
-            stated_absence = replace(absence, missed=missed_motions)
-            explanation = member.explanations.get(to_text(absence.period.start))
-            # An explanation of a lost connection is out of date if the member has since been
-            # noted as having left.
-            if explanation and (explanation.cause, absence.cause) != ("disconnected", "left"):
-                reason = explanation.reason or absence.reason
-                stated_absence = replace(
-                    stated_absence, cause=explanation.cause, reason=reason, explained=True
-                )
-            yield stated_absence
+            yield with_explanation(member, replace(absence, missed=missed_motions))
 
     def _is_worth_mentioning(self, person: str, absence: Absence) -> bool:
         """Whether to mention an absence. One that was read out stays mentioned."""

@@ -1,0 +1,208 @@
+"""The one account of where each member, caller and guest was, and of how the log knows it.
+
+A person's account is a list of spans that covers the session from its opening without a gap.
+"""
+
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime
+from itertools import pairwise
+from typing import Literal
+
+from server.session.log.history import BRIEF
+from server.session.log.state import Attendance, Guest, Interval, Link, Member, Place, State
+from server.session.record.people import Absence, Cause, all_absences, with_explanation
+from server.session.record.periods import Period
+
+Presence = Literal["present", "waiting", "unreachable", "absent"]
+# The person's own device or call, what somebody entered about them, or the server's outage.
+Source = Literal["device", "word", "outage"]
+Wait = Literal["awaiting_admission", "awaiting_check_in", "awaiting_recovery", "server_down"]
+SpanCause = Cause | Wait | Literal["", "never_came"]
+
+_BY_CAUSE: dict[SpanCause, tuple[Presence, Source]] = {
+    "never_came": ("absent", "word"),
+    "late": ("absent", "device"),
+    "left": ("absent", "device"),
+    "permitted": ("absent", "word"),
+    "unpermitted": ("absent", "word"),
+    "removed": ("absent", "word"),
+    "barred": ("absent", "word"),
+    "disconnected": ("unreachable", "device"),
+    "call_ended": ("unreachable", "word"),
+    "server_down": ("unreachable", "outage"),
+    "on_hold": ("waiting", "device"),
+    "awaiting_admission": ("waiting", "device"),
+    "awaiting_check_in": ("waiting", "device"),
+    "awaiting_recovery": ("waiting", "word"),
+}
+_EXCLUDED = ("removed", "barred")
+_GONE = ("left", "permitted", "unpermitted")
+
+
+@dataclass(frozen=True, slots=True)
+class Span:
+    period: Period
+    presence: Presence
+    source: Source
+    cause: SpanCause = ""  # empty while present
+
+
+def whereabouts(state: State, person: str, end: datetime) -> list[Span]:
+    """Returns where a member or guest was from the opening until `end`."""
+    if state.opened_at is None:
+        return []
+    session = Period(state.opened_at, end)
+    if person in state.guests:
+        return _guest_spans(state, state.guests[person], session)
+    return _member_spans(state, state.members[person], session)
+
+
+def periods_of(spans: Iterable[Span], presence: Presence) -> list[Period]:
+    """Returns the periods in one state, whatever their source and cause."""
+    periods: list[Period] = []
+    for period in (span.period for span in spans if span.presence == presence):
+        if periods and periods[-1].end == period.start:
+            periods[-1] = Period(periods[-1].start, period.end)
+        else:
+            periods.append(period)
+    return periods
+
+
+def span_at(spans: Sequence[Span], at: datetime) -> Span | None:
+    """Returns the span that holds at this moment; at the end of the account, its last."""
+    return next((span for span in reversed(spans) if span.period.start <= at), None)
+
+
+def _spans(
+    session: Period, changes: Iterable[datetime], span_of: Callable[[Period], Span]
+) -> list[Span]:
+    """Cuts the session at each change, and joins the neighbouring parts that say the same."""
+    inner_changes = (at for at in changes if session.start < at < session.end)
+    spans: list[Span] = []
+    for start, end in pairwise(sorted({session.start, *inner_changes, session.end})):
+        span = span_of(Period(start, end))
+        if spans and replace(spans[-1], period=span.period) == span:
+            spans[-1] = replace(span, period=Period(spans[-1].period.start, end))
+        else:
+            spans.append(span)
+    return spans
+
+
+def _edges(periods: Iterable[Period]) -> list[datetime]:
+    return [at for period in periods for at in (period.start, period.end)]
+
+
+def _closed(intervals: Iterable[Interval], end: datetime) -> list[Period]:
+    return [Period(interval.start, interval.end or end) for interval in intervals]
+
+
+def _outages(state: State) -> list[Period]:
+    return [Period(*outage) for outage in state.history.outages]
+
+
+def _away(period: Period, cause: SpanCause) -> Span:
+    return Span(period, *_BY_CAUSE[cause], cause)
+
+
+# Members
+
+
+def _member_spans(state: State, member: Member, session: Period) -> list[Span]:
+    logged_absences = all_absences(state, member, session.end)
+    absences = [with_explanation(member, absence) for absence in logged_absences]
+    outages = _outages(state)
+    reconnections = [
+        Period(outage.start, absence.period.end)
+        for outage in outages
+        for absence in absences
+        if _follows(outage, absence)
+    ]
+    downtimes = [*outages, *reconnections]
+
+    def span_of(period: Period) -> Span:
+        link = _link_at(member, period.start)
+        absence = next((a for a in absences if a.period.overlaps(period)), None)
+        is_server_down = any(map(period.overlaps, downtimes))
+        if member.attended and absence is None:
+            return _present(member, link, period, is_server_down)
+        cause = absence.cause if absence else _cause_before_coming(member, period.start)
+        if cause in _EXCLUDED:
+            return _away(period, cause)
+        if wait := _wait(link, cause):
+            return _away(period, "server_down" if is_server_down else wait)
+        if is_server_down and cause not in _GONE:
+            return _away(period, "server_down")
+        span = _away(period, cause)
+        return replace(span, source="word") if absence and absence.explained else span
+
+    changes = [
+        *_edges(absence.period for absence in absences),
+        *_edges(outages),
+        *(change.at for change in (*member.links, *member.statuses, *member.arrivals)),
+    ]
+    return _spans(session, changes, span_of)
+
+
+def is_reconnection(state: State, absence: Absence) -> bool:
+    """Whether a restart disconnected a member, who was soon back."""
+    return any(_follows(outage, absence) for outage in _outages(state))
+
+
+def _follows(outage: Period, absence: Absence) -> bool:
+    period = absence.period
+    was_soon_back = outage.start <= period.start and period.end <= outage.end + BRIEF
+    return was_soon_back and absence.cause == "disconnected" and not absence.lasting
+
+
+def _link_at(member: Member, at: datetime) -> Link:
+    return next((link for link in reversed(member.links) if link.at <= at), Link(at))
+
+
+def _present(member: Member, link: Link, period: Period, is_server_down: bool) -> Span:
+    """Somebody in the meeting room stays present without a device, and without the server."""
+    earlier_arrivals = [arrival for arrival in member.arrivals if arrival.at <= period.start]
+    place = (earlier_arrivals or member.arrivals[:1])[-1].place
+    if is_server_down and place is Place.REMOTE:
+        return _away(period, "server_down")
+    has_device = (link.connected or link.call is not None) and not is_server_down
+    return Span(period, "present", "device" if has_device else "word")
+
+
+def _cause_before_coming(member: Member, at: datetime) -> SpanCause:
+    status = next((status for status in reversed(member.statuses) if status.at <= at), None)
+    if status.barred if status else member.barred:
+        return "barred"
+    return "removed" if status and status.attendance is Attendance.REMOVED else "never_came"
+
+
+def _wait(link: Link, cause: SpanCause) -> SpanCause | None:
+    """Returns what a member who is not counted waits for, if they are asking to take part."""
+    if link.call == "held":
+        return "on_hold"
+    if link.call in ("waiting", "identifying"):
+        return "awaiting_admission"
+    # The page of somebody who has left may stay open.
+    return "awaiting_check_in" if link.connected and cause not in _GONE else None
+
+
+# Guests
+
+
+def _guest_spans(state: State, guest: Guest, session: Period) -> list[Span]:
+    stays = _closed(guest.stays, session.end)
+    waits = _closed(guest.waits, session.end)
+    outages = [] if guest.in_room else _outages(state)
+
+    def span_of(period: Period) -> Span:
+        source: Source = "word" if guest.in_room else "device"
+        is_inside = any(map(period.overlaps, stays))
+        if not is_inside and not any(map(period.overlaps, waits)):
+            has_come = guest.came_at is not None and guest.came_at <= period.start
+            before_coming: SpanCause = "late" if guest.came_at else "never_came"
+            return Span(period, "absent", source, "left" if has_come else before_coming)
+        if any(map(period.overlaps, outages)):
+            return _away(period, "server_down")
+        return Span(period, "present", source) if is_inside else _away(period, "awaiting_admission")
+
+    return _spans(session, _edges([*stays, *waits, *outages]), span_of)
