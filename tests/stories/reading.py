@@ -8,7 +8,7 @@ from tests.stories.truth import Facts
 
 CLOCK = r"\d\d giờ \d\d"
 DAY = r" ngày \d\d/\d\d/\d{4}"
-PERIOD = rf"(?:từ {CLOCK} đến {CLOCK}|trong \d+ giây lúc {CLOCK})"
+PERIOD = rf"(?:từ {CLOCK} đến {CLOCK}|trong chưa đầy một phút lúc {CLOCK})"
 CAUSES = {
     "vào họp": "late",
     "mất kết nối": "disconnected",
@@ -37,8 +37,8 @@ def _names(words: str) -> list[str]:
 
 
 def _period(words: str) -> tuple[str, str]:
-    start = _last(rf"(?:(?<!vào lại )từ|giây lúc) ({CLOCK})", words)
-    return start, _last(r"\d+ giây", words) or _last(rf"(?:đến|họp lúc) ({CLOCK})", words)
+    start = _last(rf"(?:(?<!vào lại )từ|một phút lúc) ({CLOCK})", words)
+    return start, _last("chưa đầy một phút", words) or _last(rf"(?:đến|họp lúc) ({CLOCK})", words)
 
 
 def _absences(name: str, words: str) -> Iterator[tuple[str, ...]]:
@@ -52,7 +52,7 @@ def _stated_absences(text: str) -> set[tuple[str, ...]]:
 
 
 def _in_both(text: str) -> Facts:
-    lengths = (r"Trong ([\w ]+) làm việc", r"tiếng khoảng ([\w ]+)", r"hình khoảng ([\w ]+)")
+    lengths = (r"Trong ([\w ]+) làm việc", r"có tiếng trong ([\w ]+)", r"có hình trong ([\w ]+)")
     chair = rf"(?:từ ({CLOCK}) là )?đồng chí ([^,;]+)"
     return {
         "chairs": _all(chair, _last(r"Chủ trì: ([^.]+)", text)),
@@ -67,10 +67,7 @@ def _in_both(text: str) -> Facts:
         "postponed": _all(r"Mục (\w+) chưa giải quyết", text),
         "void": _all(rf"Lần biểu quyết lúc ({CLOCK}) ở mục (.*?) về .* đã hủy", text),
         "unrecorded votes": _last(r"tiếng hay hình lúc biểu quyết mục ([^.]+)", text),
-        "recorded": tuple(
-            60 * _number(r"(\d+) phút", words) + _number(r"(\d+) giây", words)
-            for words in (_last(pattern, text) for pattern in lengths)
-        ),
+        "recorded": tuple(_number(r"(\d+) phút", _last(pattern, text)) for pattern in lengths),
     }
 
 

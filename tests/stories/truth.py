@@ -69,8 +69,8 @@ class Truth:
         return f"{self.story.time(at):%H giờ %M}"
 
     def period(self, start: int, end: int) -> tuple[str, str]:
-        """A period under a minute is given by its length."""
-        return self.clock(start), f"{end - start} giây" if end - start < 60 else self.clock(end)
+        """A period under a minute is given without its end."""
+        return self.clock(start), "chưa đầy một phút" if end - start < 60 else self.clock(end)
 
     def presence(self, at: int) -> str:
         return f"{len(self.story.voters_present(at))}/{len(self.story.voters(at))}"
@@ -158,7 +158,7 @@ class Truth:
             "length": len(self.working) // 60,
             "recesses": {self.period(span.start, span.stop) for span in story.recesses},
             "recess minutes": sum(map(len, story.recesses)) // 60,
-            "recorded": (len(self.working), len(sound), len(picture)),
+            "recorded": (len(self.working) // 60, len(sound) // 60, len(picture) // 60),
             "unrecorded votes": ", ".join(map(self.vote_name, unrecorded)),
             "approved": approved,
             "approval": (self.clock(story.approval), self.presence(story.approval))

@@ -4,7 +4,6 @@ from collections.abc import Iterable, Iterator
 
 from server.base.texts import say
 from server.session.log import events
-from server.session.log.history import BRIEF
 from server.session.log.stages import Stage
 from server.session.minutes.corrections import correction_sentence
 from server.session.minutes.current import annex, attendance, summons, votes, work
@@ -12,7 +11,6 @@ from server.session.minutes.current.proceedings import conclusion_sentence, unfi
 from server.session.minutes.current.sentences import (
     item_title,
     joined,
-    length_text,
     text,
     time_and_day,
     time_in,
@@ -67,7 +65,6 @@ def _blocks(facts: SessionFacts) -> Iterator[Block]:
     vote_count = sum(vote.motion.result is not None for vote in record.votes.values())
     results = text("votes", count=vote_count) if vote_count else text("no_votes")
     points = [paragraph(f"- {point}") for point in _points_to_note(facts)]
-    points += map(paragraph, attendance.delay_sentences(record) if points else ())
     # Each part has the sentences that follow its title, and further blocks.
     parts: dict[str, tuple[str, Iterable[Block]]] = {
         "session": (_session_summary(record), map(paragraph, summons.kind_sentences(state))),
@@ -121,14 +118,11 @@ def _session_summary(record: SessionRecord) -> str:
         recess=text("recess_minutes", n=recess_minutes) if recess_minutes else "",
     )
     partly_present_count = len(record.partly_present)
-    meaning = text("partly_means", length=length_text(BRIEF))
     attendance_sentence = text(
         "came",
         count=len(record.attendees),
         expected=len(record.expected),
-        partly=f", {text('partly', count=partly_present_count)} {meaning}"
-        if partly_present_count
-        else "",
+        partly=f", {text('partly', count=partly_present_count)}" if partly_present_count else "",
         excused=sum(person.excused for person in record.expected),
         unexcused=sum(person.unexcused for person in record.expected),
     )

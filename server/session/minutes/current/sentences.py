@@ -64,12 +64,9 @@ def time_in(record: SessionRecord, at: datetime) -> str:
 
 
 def length_text(length: timedelta) -> str:
-    """Words a length in whole seconds. Less than a second is stated as one."""
-    minutes, seconds = divmod(max(int(length.total_seconds()), 1) if length else 0, 60)
-    return joined(
-        text("minutes", n=minutes) if minutes else "",
-        text("seconds", n=seconds) if seconds or not minutes else "",
-    )
+    """Words a length in whole minutes, rounded down. The documents never state seconds."""
+    minutes = length // timedelta(minutes=1)
+    return text("under_a_minute") if length and not minutes else text("minutes", n=minutes)
 
 
 def period_text(record: SessionRecord, period: Period, *, holds_now: bool) -> str:

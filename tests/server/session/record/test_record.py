@@ -213,7 +213,7 @@ def test_member_who_was_read_out_as_disconnected_is_stated_to_be_back():
     m = after("concluded, at 21:00, drop p04, read-minutes, later 20, connect p04, agree-minutes")
     read, appended = sealed_texts(m.play("close"))[0].split("SAU KHI ĐỌC BIÊN BẢN")
     assert "mất kết nối từ 21 giờ 00, chưa vào lại" in read
-    assert "Đảng viên 04 mất kết nối trong 20 giây" in appended
+    assert "Đảng viên 04 mất kết nối trong chưa đầy một phút" in appended
 
 
 def test_move_is_stated_with_its_time_and_reason():
@@ -247,7 +247,7 @@ def test_recorded_time_is_what_the_recorder_confirmed_outside_recesses():
     m = after("items").confirm(SOUND).play("later 20, recess, later 300, resume, later 15")
     m.confirm(replace(SOUND, muted=True)).play("at 19:51, abandon")
     assert SessionRecord(m.state).ended_at == clock("19:51")
-    in_both(m, "Trong 16 phút làm việc, máy ghi xác nhận ghi được tiếng khoảng 35 giây")
+    in_both(m, "Trong 16 phút làm việc, máy ghi xác nhận có tiếng trong chưa đầy một phút")
 
 
 def test_adopted_item_is_never_called_unsettled():
@@ -426,8 +426,8 @@ def test_server_outage_is_stated_once_and_is_nobodys_absence():
     m = voted(m).to_close()
     in_both(
         m,
-        "Máy chủ ngừng hoạt động trong 41 giây lúc 19 giờ 40",
-        "kết nối lại nên hội nghị chưa đủ số lượng có mặt trong 15 giây",  # five are needed
+        "Máy chủ ngừng hoạt động trong chưa đầy một phút lúc 19 giờ 40",
+        "kết nối lại nên hội nghị chưa đủ số lượng có mặt trong chưa đầy một phút",
     )
     record = SessionRecord(m.state)
     assert [person.absences for person in record.attendees] == [()] * 9
@@ -444,8 +444,14 @@ def test_recording_gap_in_a_server_outage_is_not_blamed_on_the_recorder():
 
 @pytest.mark.parametrize(("seconds", "stated"), [(0, 0), (0.3, 1), (33.7, 33)])
 def test_only_no_time_at_all_is_stated_as_zero_seconds(seconds, stated):
-    length = timedelta(seconds=seconds)
-    assert length_text(length) == rough_length(length) == f"{stated} giây"
+    assert rough_length(timedelta(seconds=seconds)) == f"{stated} giây"
+
+
+@pytest.mark.parametrize(
+    ("seconds", "stated"), [(0, "0 phút"), (54, "chưa đầy một phút"), (539, "8 phút")]
+)
+def test_documents_state_lengths_in_whole_minutes(seconds, stated):
+    assert length_text(timedelta(seconds=seconds)) == stated
 
 
 def test_member_who_does_not_return_after_a_server_outage_is_named():
@@ -464,7 +470,7 @@ def test_repeated_crashes_are_stated_as_one_outage(heard_ago):
     heard_at = m.server_down(20).wait(19).now - timedelta(seconds=heard_ago)
     m.append(system.restart_events(m.state, m.now, heard_at, LEASE), events.SYSTEM)
     m = voted(reconnect_one_by_one(m, everybody)).to_close()
-    in_both(m, "Máy chủ ngừng hoạt động trong 40 giây lúc 19 giờ 40")
+    in_both(m, "Máy chủ ngừng hoạt động trong chưa đầy một phút lúc 19 giờ 40")
     assert [person.absences for person in SessionRecord(m.state).attendees] == [()] * 9
     assert faults(m.entries) == []
 
@@ -593,4 +599,4 @@ def test_vote_that_closed_without_the_quorum_says_how_many_were_left():
     m.wait(30).alive("p01", "p03").wait(600)
     m.give("p01", "close-vote", motion="m1", despite_disconnected=True)
     m.give("p01", "announce", motion="m1").give("p01", "abandon", reason="Mất mạng")
-    in_both(m, "còn 2/9 đảng viên", "thời gian vắng có thể dài hơn số đã ghi")
+    in_both(m, "còn 2/9 đảng viên")
