@@ -48,7 +48,7 @@ def note_rule_differences(rules: RuleSet, day: date, findings: Findings, law: in
 def note_decision_mismatches(
     log: Iterable[VerifiedEntry], rules: RuleSet, findings: Findings
 ) -> None:
-    """Flags agenda items whose vote used another decision type (majority) than was planned."""
+    """Flags items that were decided by another majority than planned, or only prepared."""
     payloads = [entry.data or {} for entry in log if entry.type in ("convened", "motion-proposed")]
     results = (entry for entry in log if entry.type in ("vote-announced", "count-announced"))
     result_seqs = {(entry.data or {}).get("motion"): entry.seq for entry in results}
@@ -58,15 +58,22 @@ def note_decision_mismatches(
         item_motions = [motion for motion in motions if motion["item"] == item["id"]]
         kinds = [motion["decision"] for motion in item_motions]
         planned_kind = item.get("decision") or ""
-        if planned_kind and kinds and planned_kind not in kinds:
-            all_preliminary = all(map(_is_preliminary, item_motions))
+        if not planned_kind or not kinds or planned_kind in kinds:
+            continue
+        last_seq = result_seqs[item_motions[-1]["motion"]]
+        deciding_motions = [motion for motion in item_motions if not _is_preliminary(motion)]
+        if deciding_motions:
             findings.add(
-                "log_rules.preliminary_majority" if all_preliminary else "log_rules.other_majority",
-                result_seqs[item_motions[-1]["motion"]],
+                "log_rules.other_majority",
+                last_seq,
                 item=item["number"],
                 planned=_majority_title(rules, planned_kind),
-                used=_majority_title(rules, kinds[-1]),
+                used=_majority_title(rules, deciding_motions[-1]["decision"]),
             )
+        elif any(motion.get("draft") for motion in item_motions):
+            findings.add("log_rules.draft_undecided", last_seq, item=item["number"])
+        else:
+            findings.add("log_rules.preliminary_majority", last_seq, item=item["number"])
 
 
 def _is_preliminary(motion: Mapping[str, Any]) -> bool:

@@ -8,6 +8,8 @@ from server.verify.chain import read_log
 from server.verify.findings import Findings
 from server.verify.log.rules import note_rule_differences
 from server.verify.log.session import read_session
+from tests.server.verify.answering import answers
+from tests.support import drafting
 from tests.support.evidence import lines
 from tests.support.meeting import START, Meeting, at_vote, convened
 from voting.rules import RuleSet, rules_at, rules_of_log
@@ -115,3 +117,12 @@ def test_verifier_warns_when_admission_is_voted_as_ordinary_resolution() -> None
     [note] = [finding.sentence for finding in findings.found if "Mục 3" in finding.sentence]
     assert "ít nhất hai phần ba" in note
     assert "Nghị quyết: hơn một nửa" in note
+
+
+def test_vote_on_an_amendment_alone_leaves_the_draft_undecided() -> None:
+    m = drafting.amend(drafting.at_draft()).give("p01", "put-amendment", amendment="a1")
+    drafting.decide(m, passes=True).give("p01", "abandon", reason="Mất điện")
+    sentences = " ".join(ground.sentence for ground in answers(m).lawful.grounds)
+    assert "cần hỏi lại" not in sentences
+    assert "Ở mục 2 mới biểu quyết về đề nghị sửa" in sentences
+    assert "dự thảo chưa được quyết định" in sentences
