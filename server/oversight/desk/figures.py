@@ -12,6 +12,7 @@ from server.meeting.followup.task_counting import CountedTask, fingerprint
 from server.oversight.desk.models import SessionFigures
 from server.session.law.scoring import measured_tasks, papers_sent_at, score_sheet
 from server.session.log.state import State
+from server.session.record.opinions import opinions
 from server.session.record.record import SessionRecord
 from voting.errors import RuleMissing
 from voting.kinds import PARTIAL, least_minutes
@@ -138,14 +139,9 @@ def _score_and_task_figures(state: State, ended_at: datetime) -> dict[str, int]:
 
 
 def _first_contribution_time(state: State) -> datetime | None:
-    """Returns when a member first spoke, by the speaking turns and the secretary's notes."""
-    note_times = [
-        note.at
-        for note in state.notes
-        if note.kind not in ("task", "conclusion") and note.person not in state.guests
-    ]
-    turn_times = [turn.began_at for turn in state.turns if turn.person not in state.guests]
-    return min(note_times + turn_times, default=None)
+    """Returns the time of the first opinion on record that is not a guest's."""
+    times = (opinion.at for opinion in opinions(state) if opinion.person not in state.guests)
+    return min(times, default=None)
 
 
 def _undiscussed_votes(state: State) -> list[tuple[datetime, int | str, int]]:

@@ -12,6 +12,7 @@ from server.base.times import from_text, vietnam_day
 from server.session.log import events
 from server.session.log.history import BRIEF, Headcount, Step
 from server.session.log.state import Member, Motion, Place, State
+from server.session.record.opinions import opinions
 from server.session.record.people import (
     Absence,
     Person,
@@ -314,9 +315,8 @@ class SessionRecord:
 
     @cached_property
     def speakers(self) -> set[str]:
-        """Those who had the floor, or whose words were noted, as they are in a hall."""
-        notes = (note for note in self.state.notes if note.kind not in ("task", "conclusion"))
-        speaker_ids = {note.person for note in notes} | {turn.person for turn in self.state.turns}
+        """The attendees who have an opinion on record."""
+        speaker_ids = {opinion.person for opinion in opinions(self.state)}
         return {
             p for p, member in self.state.members.items() if member.attended and p in speaker_ids
         }

@@ -23,6 +23,8 @@ WORK_ENTRY_TYPES = frozenset(
 # From this law version on, the score leaves out idle time and members who were not expected, and
 # no paper counts as sent before the summons.
 _STRICT_SCORE_LAW = 4
+# From this law version on, whoever the minutes quote counts as a speaker.
+_QUOTED_SPEAKERS_LAW = 5
 # The letter with which the id of a task or a petition begins.
 _LETTERS = {"task-given": "t", "petition-made": "k"}
 Data = Mapping[str, Any]
@@ -43,7 +45,7 @@ class WorkChecker:
         self.standing: set[str] = set()  # tasks, petitions and notes that may be taken back
         self.passed: set[str] = set()
         self.drafted: set[str] = set()  # motions about a draft, whose tasks drafts.py checks
-        self.speakers: dict[str, str] = {}  # keyed by person for a turn, else by note id
+        self.speakers: dict[str, str] = {}  # keyed by note or petition id, or else by person
         self.time = WorkingTime(counts_idle=self.law < _STRICT_SCORE_LAW)
         self.summoned_at: datetime | None = None  # only set from `_STRICT_SCORE_LAW` on
         self.total: int | None = None
@@ -124,6 +126,8 @@ class WorkChecker:
 
     def follow(self, entry: VerifiedEntry, data: Data) -> None:
         self.time.follow(entry, self.roll.people)
+        if self.law >= _QUOTED_SPEAKERS_LAW:
+            self._follow_quotation(entry, data)
         match entry.type:
             case "convened" if self.law >= _STRICT_SCORE_LAW:
                 self.summoned_at = entry.time
@@ -152,6 +156,17 @@ class WorkChecker:
                 self.outcomes[data["task"]] = data["outcome"]
             case "score-claimed":
                 self.total = data["total"]
+            case _:
+                pass
+
+    def _follow_quotation(self, entry: VerifiedEntry, data: Data) -> None:
+        match entry.type:
+            case "amendment-proposed" | "objection-raised":
+                self.speakers[data["person"]] = data["person"]
+            case "draft-revised" if data.get("asked_by"):
+                self.speakers[data["asked_by"]] = data["asked_by"]
+            case "petition-made":
+                self.speakers[data["id"]] = data["person"]
             case _:
                 pass
 
