@@ -1,4 +1,4 @@
-"""E-mail and SMS from the committee to members without an account on its installation.
+"""E-mail and SMS from the committee to its officers, and to members without an account there.
 
 They contain at most a link, and no content.
 """
@@ -19,7 +19,9 @@ from server.store.database import Connection
 from server.store.tables.messages import MessageRow
 
 TOKEN_LENGTH = 32  # hex digits: 128 bits
-Kind = Literal["confirm", "code", "write", "answered"]  # the last two lead to the opinions page
+# `write` and `answered` lead to the opinions page; `reports` goes to an officer.
+Kind = Literal["confirm", "code", "write", "answered", "reports"]
+OFFICER_PAGE = "/cap-tren"
 
 
 def channels(config: Config) -> list[str]:
@@ -35,6 +37,8 @@ def token_of(keys: Keyring, message_id: str) -> str:
 
 def link_of(services: CoreServices, message_id: str, kind: str = "confirm") -> str:
     """The token follows `#`, which browsers do not send, so no proxy can log it."""
+    if kind == "reports":  # the officer signs in, so the link has no token
+        return f"{services.config.public_url}{OFFICER_PAGE}"
     page = "/xac-nhan" if kind == "confirm" else "/gop-y"
     return f"{services.config.public_url}{page}#{token_of(services.keys, message_id)}"
 

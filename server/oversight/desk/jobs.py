@@ -1,6 +1,9 @@
-"""Background jobs for officers' figures and search."""
+"""Background jobs for officers' figures, search and daily notice."""
+
+from functools import partial
 
 from server.jobs.scheduler import Job
+from server.oversight.desk.daily_notice import send_daily_notices
 from server.oversight.desk.indexing import Indexer
 from server.store.core import CoreServices
 
@@ -13,5 +16,6 @@ def jobs(services: CoreServices) -> list[Job]:
             woken_by=["session", "inbox"],
             max_interval=300,
             min_interval=2,
-        )
+        ),
+        Job("daily_notices", partial(send_daily_notices, services), max_interval=3600),
     ]

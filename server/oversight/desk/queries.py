@@ -6,16 +6,17 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
 
-from sqlalchemy import Connection, delete, exists, insert, literal, select
+from sqlalchemy import Connection, delete, exists, func, insert, literal, select
 
 from server.base.access_scope import AccessScope, Cell
 from server.meeting.rounds.month import RoundPart, sessions_meeting_month, stored_part
 from server.oversight.desk.tables import session_figures
 from server.session.log.stages import BROKEN_OFF, ENDED
-from server.store.accounts.scopes import cell_filter, figures_filter
+from server.store.accounts.scopes import cell_filter, figures_filter, work_filter
 from server.store.federation.verdicts import IDS_PER_QUERY
 from server.store.rows import fetch_all, insert_if_absent, one_of
 from server.store.tables.meeting import session
+from server.store.tables.messages import notice
 from server.store.tables.oversight import (
     InboxRow,
     ReviewState,
@@ -69,6 +70,27 @@ def reports_without_summary(
         )
     )
     return fetch_all(conn, UnsummarisedReport, query.order_by(inbox.c.number).limit(most))
+
+
+def has_unreviewed_report(
+    conn: Connection, scope: AccessScope, since: datetime | None, until: datetime
+) -> bool:
+    """Whether a report that arrived in this period awaits the officer's review."""
+    same = (followed.c.peer_id == inbox.c.peer_id) & (followed.c.session_id == inbox.c.session_id)
+    query = (
+        select(inbox.c.number)
+        .join_from(inbox, followed, same)
+        .where(inbox.c.state == "received", inbox.c.received_at < until)
+        .where(work_filter(scope, followed))
+    )
+    if since is not None:
+        query = query.where(inbox.c.received_at >= since)
+    return conn.scalar(query.limit(1)) is not None
+
+
+def last_notice_at(conn: Connection, account_id: str, code: str) -> datetime | None:
+    query = select(func.max(notice.c.created_at)).filter_by(account_id=account_id, code=code)
+    return conn.scalar(query)
 
 
 def own_sessions_without_summary(
