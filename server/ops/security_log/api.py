@@ -71,7 +71,7 @@ def _selection(conn: Connection, log_filter: SecurityLogFilter) -> Selection:
     if first_day and last_day and first_day > last_day:
         raise BadInput("log_period")
     if person := log_filter.person.strip():
-        matches.append(Match(("account_id", "about_id"), _account_ids(conn, person)))
+        matches.append(_person_match(conn, person))
     if address := log_filter.address.strip():
         matches.append(Match(("address",), _address_forms(conn, address)))
     if log_filter.kind:
@@ -80,7 +80,35 @@ def _selection(conn: Connection, log_filter: SecurityLogFilter) -> Selection:
     return Selection(matches, _midnight(first_day), _midnight(last_day, days_later=1))
 
 
-def _account_ids(conn: Connection, person: str) -> list[str]:
+def _person_match(conn: Connection, person: str) -> Match:
+    """Selects the entries of the accounts that match, and of deleted members of that name."""
+    deletions = _deletions_of(conn, person)
+    ids = _account_ids(conn, person) | {row.about_id for row in deletions if row.about_id}
+    # A member who never had an account is named only in the subjects of the roster's entries.
+    names = {row.subject for row in deletions if not row.about_id}
+    if len(ids) + len(names) > MAX_PEOPLE:
+        raise BadInput("log_many_people")
+    if not ids and not names:
+        raise BadInput("log_unknown_person")
+    if not names:
+        return Match(("account_id", "about_id"), sorted(ids))
+    subjects = queries.roster_subjects(conn, names)
+    return Match(("account_id", "about_id", "subject"), [*sorted(ids), *subjects])
+
+
+def _deletions_of(conn: Connection, person: str) -> list[AuditRow]:
+    """Finds the deletions of members by name. Their subject is the name, then the cell's."""
+    folded_name = fold_for_matching(person)
+    if not folded_name[:1].isalpha():
+        return []
+    return [
+        row
+        for row in queries.member_deletions(conn)
+        if folded_name in fold_for_matching(row.subject.partition(" (")[0])
+    ]
+
+
+def _account_ids(conn: Connection, person: str) -> set[str]:
     """Finds accounts by number or name. Accents are ignored if none are typed or none match."""
     numbers = stored_phone_forms(sign_in_number(person))
     ids = {*queries.find_accounts(conn, numbers, normalise_name(person) or person, MAX_PEOPLE + 1)}
@@ -89,13 +117,11 @@ def _account_ids(conn: Connection, person: str) -> list[str]:
         fold = cache(fold_for_matching)  # names share few words
         names = queries.account_names(conn)
         ids |= {id_ for id_, name in names if folded_name in " ".join(map(fold, name.split()))}
-    if len(ids) > MAX_PEOPLE:
-        raise BadInput("log_many_people")
     if ids:
-        return sorted(ids)
+        return ids
     if queries.latest(conn, about_id=person) or queries.latest(conn, account_id=person):
-        return [person]  # the id of a deleted account
-    raise BadInput("log_unknown_person")
+        return {person}  # the id of a deleted account
+    return set()
 
 
 def _address_forms(conn: Connection, typed_address: str) -> list[str]:

@@ -116,6 +116,18 @@ def account_names(conn: Connection) -> Iterator[tuple[str, str]]:
     return ((id_, name) for id_, name in conn.execute(select(account.c.id, account.c.name)).all())
 
 
+def member_deletions(conn: Connection) -> list[AuditRow]:
+    return fetch_all(conn, AuditRow, select(audit).filter_by(action="member.delete"))
+
+
+def roster_subjects(conn: Connection, beginnings: Collection[str]) -> list[str]:
+    """Returns the distinct subjects of the roster's entries that begin with one of these texts."""
+    roster_actions = [action for action in actions(conn) if action.startswith("member.")]
+    conditions = (audit.c.subject.startswith(text, autoescape=True) for text in beginnings)
+    query = select(audit.c.subject).where(audit.c.action.in_(roster_actions), or_(*conditions))
+    return list(conn.scalars(query.distinct()))
+
+
 def accounts(conn: Connection, ids: Collection[str]) -> list[AccountRow]:
     return fetch_all(conn, AccountRow, select(account).where(one_of(account.c.id, ids)))
 

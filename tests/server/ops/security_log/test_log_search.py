@@ -69,6 +69,16 @@ async def test_filters_and_paging(
             await found(desk, address=address)
 
 
+@pytest.mark.parametrize("phone", ["0912000114", ""])
+async def test_deleted_member_is_found_by_name(desk: Desk, cell_id: str, phone: str) -> None:
+    body = {"name": "Lò Thị Hòa", "phone": phone, "kind": "official"}
+    member = await desk("POST", "/api/cells/{cell_id}/members", body, cell_id=cell_id)
+    await desk("DELETE", "/api/members/{member_id}", member_id=member.id)
+    for typed in ("Lò Thị Hòa", "thi hoa"):
+        lines = await found(desk, person=typed)
+        assert [line.action for line in lines] == ["member.delete", "member.create"]
+
+
 async def test_roster_entries_are_found_by_their_member(desk: Desk, cell_id: str) -> None:
     body = {"name": "Cà Văn Bình", "phone": "0912000114", "kind": "official"}
     member = await desk("POST", "/api/cells/{cell_id}/members", body, cell_id=cell_id)
