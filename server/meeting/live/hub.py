@@ -110,9 +110,7 @@ class SessionHub:
         self._woken = False  # during the current tick
         self.unwatched: Callable[[str], None] = lambda _session_id: None
         self.serving_since = clock()
-        self.lapsed: Callable[[str], Awaitable[None]] = (
-            _no_op  # called when a session times out
-        )
+        self.lapsed: Callable[[str], Awaitable[None]] = _no_op  # called when a session times out
 
     def start(self) -> None:
         parts = (self._run, self._listen, self._keep_leases)

@@ -13,11 +13,13 @@ from voting.eligibility import Circumstance
 KINDS: Mapping[str, MemberKind] = {
     "chinh thuc": "official",
     "ct": "official",
+    "c thuc": "official",
     "dang vien chinh thuc": "official",
     "dv chinh thuc": "official",
     "dvct": "official",
     "du bi": "probationary",
     "db": "probationary",
+    "d bi": "probationary",
     "dang vien du bi": "probationary",
     "dv du bi": "probationary",
     "dvdb": "probationary",

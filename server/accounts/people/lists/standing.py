@@ -39,9 +39,12 @@ class MemberKindResolver:
 
         self._has_official_dates = has_dates("official")
         self._has_date_pairs = has_dates("dates", 2)
-        self._has_probation_marks = any(
-            lists_cells.is_mark(row.cells.get("probationary", "")) for row in table.rows
-        )
+
+        def has_marks(field: str) -> bool:
+            return any(lists_cells.is_mark(row.cells.get(field, "")) for row in table.rows)
+
+        # If both standings are marked, a person without a mark may have either.
+        self._marks_only_probation = has_marks("probationary") and not has_marks("official")
         self.by_date = self._has_official_dates or self._has_date_pairs
 
     def resolve(self, row: Row, section: MemberKind | None, errors: list[str]) -> MemberKind | None:
@@ -66,7 +69,7 @@ class MemberKindResolver:
             return "official"
         if lists_cells.is_mark(row.cells.get("probationary", "")) or official_on:
             return "probationary"
-        has_other_source = section or self._has_probation_marks or self._default_kind
+        has_other_source = section or self._marks_only_probation or self._default_kind
         depends_on_dates = self.by_date or not has_other_source
         if depends_on_dates and (unreadable_date := _unread_date(row)):
             self.asked |= not self.by_date
@@ -86,7 +89,7 @@ class MemberKindResolver:
     ) -> MemberKind | None:
         """Returns the kind that the section, the marks or the default give, or adds an error."""
         stated_kind = next(iter(_stated_kinds(row, section)), None)
-        kind = stated_kind or ("official" if self._has_probation_marks else self._default_kind)
+        kind = stated_kind or ("official" if self._marks_only_probation else self._default_kind)
         if kind is None:
             self.asked = True
             errors.append(say("csv.kind_missing"))

@@ -7,11 +7,11 @@ import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
-from itertools import islice
+from itertools import islice, pairwise
 from typing import NamedTuple
 
 from server.accounts.people.lists import cells as lists_cells
-from server.accounts.people.lists import party_cells
+from server.accounts.people.lists import party_cells, remarks
 from server.accounts.people.lists.legacy_fonts import (
     CONVERT,
     Font,
@@ -31,6 +31,7 @@ MAX_TEXT_LENGTH = 300  # characters of a spreadsheet cell that are examined
 _COLUMN_NUMBER = re.compile(r"\(?(\d{1,2}|[a-hA-H])\)?")  # the numbers or letters below a header
 _DIGITS = re.compile(r"\d")
 _MEMBERSHIP = re.compile(r"\b(dang vien|dv|dang tich)\b")
+_STANDING_TITLES = {"official": "Chính thức", "probationary": "Dự bị"}
 # Each of these fields is read from one column only, even if several titles suggest it.
 _SINGLE_COLUMN_FIELDS: tuple[Field, ...] = (
     *PLACE_FIELDS,
@@ -143,8 +144,16 @@ def _continues_header(titles: list[str], lower_row: list[str]) -> bool:
     title_pairs = [
         (titles[n] if n < len(titles) else "", text) for n, text in enumerate(lower_row) if text
     ]
-    if any(field_of(upper_title) in ("name", "number") for upper_title, _ in title_pairs):
+    standing_titles = _standing_subtitles(lower_row)
+    other_upper_titles = [
+        titles[n]
+        for n, text in enumerate(lower_row[: len(titles)])
+        if text and n not in standing_titles
+    ]
+    if any(field_of(upper_title) in ("name", "number") for upper_title in other_upper_titles):
         return False
+    if standing_titles:
+        return True
     pairs_with_digits = [
         (upper_title, text) for upper_title, text in title_pairs if _DIGITS.search(text)
     ]
@@ -154,6 +163,18 @@ def _continues_header(titles: list[str], lower_row: list[str]) -> bool:
     if any(field_of(upper_title) and not field_of(text) for upper_title, text in pairs_with_digits):
         return False
     return any(not upper_title or field_of(text) for upper_title, text in title_pairs)
+
+
+def _standing_subtitles(row: list[str]) -> dict[int, str]:
+    """Finds neighbouring subtitles for the two standings, such as “CT” and “DB”.
+
+    Returns each one's plain title by its column, since the heading above them may say anything.
+    """
+    kinds = [lists_cells.KINDS.get(fold_for_matching(text)) for text in row]
+    for index, (left, right) in enumerate(pairwise(kinds)):
+        if left and right and left != right:
+            return {index: _STANDING_TITLES[left], index + 1: _STANDING_TITLES[right]}
+    return {}
 
 
 def _join_header_rows(titles: list[str], subtitles: list[str]) -> list[str]:
@@ -166,6 +187,9 @@ def _join_header_rows(titles: list[str], subtitles: list[str]) -> list[str]:
     for title, subtitle in zip(titles, subtitles, strict=True):
         parent_title = title or (parent_title if subtitle else "")
         joined_titles.append(f"{parent_title} {subtitle}".strip())
+    for index, plain_title in _standing_subtitles(subtitles).items():
+        if field_of(joined_titles[index]) != "left":
+            joined_titles[index] = plain_title
     return joined_titles
 
 
@@ -178,7 +202,11 @@ def _read_table(
 ) -> Table:
     while rows and _numbers_the_columns(rows[0]):
         rows = rows[1:]
-    fields, repeated_title = _fields(titles, rows, font, organisation)
+    remark_lines = remarks.lines_of_remarks(
+        (line, [_decode_text(text, font) for text in row[:MAX_COLUMNS]]) for line, row in rows
+    )
+    other_rows = [(line, row) for line, row in rows if line not in remark_lines]
+    fields, repeated_title = _fields(titles, other_rows, font, organisation)
     merged_fields = _fill_merged(sheet, fields, rows) if organisation else frozenset()
     ignored_titles = [
         " ".join(title.split())
@@ -194,7 +222,8 @@ def _read_table(
         # In a list that is mostly Unicode, only the rows with garbled text are converted.
         is_unicode_row = has_mixed_fonts and not any(map(is_strange, row))
         row_font = None if is_unicode_row else font
-        table_rows.append(_read_row(line, row, fields, row_font, samples))
+        row_fields = [None for _ in row] if line in remark_lines else fields
+        table_rows.append(_read_row(line, row, row_fields, row_font, samples))
     found_fields = frozenset(column for column in fields if column is not None)
     return Table(
         sheet.name,

@@ -71,3 +71,41 @@ def test_contradictory_standing_is_refused(rows: str) -> None:
     listed = read(rows)
     assert kinds(listed) == ["official", None]
     assert "có chỗ dự bị" in listed.lines[1].errors[0]
+
+
+@pytest.mark.parametrize("subtitles", ["Chính thức;Dự bị", "CT;DB", "C.thức;D.bị"])
+@pytest.mark.parametrize(
+    "heading",
+    ["Đảng viên", "Loại đảng viên", "Chính thức/Dự bị", "Đảng tịch", "Chính thức hay dự bị"],
+)
+def test_two_marked_columns_under_one_heading_give_the_standing(
+    heading: str, subtitles: str
+) -> None:
+    listed = read(f"TT;Họ tên;{heading};|;;{subtitles}" + "|1;{a};x;|2;{b};;x")
+    assert kinds(listed) == ["official", "probationary"]
+
+
+def test_person_with_neither_of_two_marks_is_asked_for() -> None:
+    rows = "TT;Họ tên;Đảng viên;|;;CT;DB|1;{a};x;|2;{b};;x|3;Lò Văn An;;"
+    listed = read(rows)
+    assert (listed.asks_kind, listed.lines[2].member) == (True, None)
+
+
+@pytest.mark.parametrize(
+    "remark",
+    [
+        "Ghi chú:;Số liệu đến cuối năm;",
+        "GHI CHÚ;;|1;Số liệu đến cuối năm;|2;Không kể người đã chuyển đi;",
+        "(*) Lưu ý: số tạm tính;theo sổ đảng viên;|- Cột ba;ghi theo quyết định;",
+        "*;Đã trừ người chuyển đi;",
+    ],
+)
+def test_remark_below_the_table_is_neither_a_person_nor_a_cell(remark: str) -> None:
+    listed = read("Chi bộ;Họ tên;Loại|Nà Lầu;{a};CT|Nà Lầu;{b};DB|;;|" + remark)
+    assert kinds(listed) == ["official", "probationary"]
+    assert listed.party_cells == []
+
+
+def test_person_below_a_remark_is_still_read() -> None:
+    listed = read("TT;Họ tên;Loại|1;{a};CT|Ghi chú:;mới chuyển đến;|2;{b};DB")
+    assert kinds(listed) == ["official", "probationary"]
