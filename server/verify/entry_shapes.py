@@ -251,6 +251,7 @@ ENTRY_SHAPES: Mapping[str, Shape] = {
         "segments": NUMBER,
         "bytes": int,
         "media?": nullable([one_of("sound", "picture", "hall")]),
+        "room_devices?": nullable([str]),
     },
     "closed": {
         "members": NUMBER,
@@ -513,6 +514,13 @@ ENTRY_SHAPES: Mapping[str, Shape] = {
     "secretary-named": {"person": str},
     "server-restarted": {"since": TIME},
     "sheet-photographed": {"motion": str, "sha256": str, "jpeg": BASE64},
+    "site-named": {
+        "site": str,
+        "name": str,
+        "people": [str],
+        "teller": nullable(str),
+        "devices": [str],
+    },
     "slip-hidden": {"motion": str, "person": str},
     "slip-shown": {"motion": str, "person": str},
     "standing-noted": {

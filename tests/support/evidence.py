@@ -6,7 +6,7 @@ from typing import Any
 
 from server.session.log import events
 from server.session.log.chain import Entry, make_entry
-from server.verify.chain import read_log
+from server.verify.chain import VerifiedEntry, read_log
 from server.verify.findings import Findings
 from server.verify.log.session import read_session
 from voting.signing import canonical_bytes
@@ -37,6 +37,10 @@ def forged(entries: list[Entry], change: Callable[[Entry, dict[str, Any]], bool]
             )
         )
     return rewritten
+
+
+def verified(entries: list[Entry]) -> list[VerifiedEntry]:
+    return list(read_log(lines(entries).split(b"\n")[:-1], Findings()))
 
 
 def faults(entries: list[Entry]) -> list[str]:

@@ -5,6 +5,7 @@ The data comes from the database and from this process.
 
 import json
 from datetime import datetime, timedelta
+from typing import Any
 
 from server.base.keys import Keyring
 from server.meeting.convening.amendments import preparation_of
@@ -76,14 +77,16 @@ def last_recorder_facts(conn: Connection, session_id: str) -> RecorderFacts | No
 def recorder_facts(statement: str, received_at: datetime) -> RecorderFacts:
     """Parses the recorder's periodic status report: its state, tracks and free disk space."""
     statement_fields = json.loads(statement)
-    tracks = tuple(
-        TrackFact(person_of(t["participant"]), t["source"], t["muted"], t["fresh"])
-        for t in statement_fields["tracks"]
-    )
+    tracks = tuple(map(_track_fact, statement_fields["tracks"]))
     problem = statement_fields.get("problem", "")
     return RecorderFacts(
         received_at, statement_fields["state"], tracks, statement_fields["disk_free"], problem
     )
+
+
+def _track_fact(track: dict[str, Any]) -> TrackFact:
+    person, _, device = track["participant"].partition(".")
+    return TrackFact(person, track["source"], track["muted"], track["fresh"], device)
 
 
 def person_of(identity: str) -> str:

@@ -28,6 +28,7 @@ from server.session.law import (
     secrets,
     sheets,
     showing,
+    sites,
     standing,
     tasks,
     telephone_commands,
@@ -143,6 +144,15 @@ LAWS = law_table(
             sheets.mark_all_in_room,
             ready=sheets.ready_for_sheet,
             undo="strike-check-in",
+        ),
+        "name-site": Law(
+            _BOTH,
+            GATHERING | RUNNING,
+            sites.NameSite,
+            sites.name_site,
+            ready=sites.ready_to_name_site,
+            makes=events.SiteNamed,
+            undo="name-site",
         ),
         "strike-check-in": Law(
             _BOTH,
@@ -537,7 +547,7 @@ LAWS = law_table(
             undo=Undo.PERSONAL,
         ),
         "enter-hand": Law(
-            _BOTH,
+            RequiredRole.TELLER,
             COUNTED,
             requests.EnterHand,
             votes.enter_hand,
@@ -546,7 +556,7 @@ LAWS = law_table(
             undo="enter-hands",
         ),
         "enter-hands": Law(
-            _BOTH,
+            RequiredRole.TELLER,
             COUNTED,
             sheets.EnterHands,
             sheets.enter_hands,

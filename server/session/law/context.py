@@ -23,6 +23,7 @@ from server.session.log.events import (
     RollCallFinished,
     SingleSignOn,
 )
+from server.session.log.sites import site_of_teller
 from server.session.log.stages import CALLED, COUNTED, ENDED, Stage
 from server.session.log.state import Attendance, Item, Member, Motion, State
 
@@ -34,6 +35,7 @@ class RequiredRole(Enum):
     CHAIR = "chair"
     SECRETARY = "secretary"  # named session secretary
     CHAIR_OR_SECRETARY = "chair_or_secretary"
+    TELLER = "teller"  # of a site; or the chair or session secretary
     DEPUTY = "deputy"  # or whoever the convening named as chair
     DEPUTY_OR_SECRETARY = "deputy_or_secretary"
 
@@ -52,6 +54,7 @@ class TrackFact:
     source: str  # camera, microphone, screen_share, ...
     muted: bool
     fresh: bool  # written to disk in the last seconds before the report
+    device: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -225,6 +228,9 @@ def check_role(role: RequiredRole, context: CommandContext) -> None:
                 raise Unlawful("not_chair_or_secretary")
             if state.stage in COUNTED and member.attendance in _NOT_PRESENT:
                 raise Unlawful("not_checked_in", name=member.line.name)
+        case RequiredRole.TELLER:
+            if site_of_teller(state, actor) is None:
+                check_role(RequiredRole.CHAIR_OR_SECRETARY, context)
         case RequiredRole.DEPUTY:
             # Whoever was convened to preside may do so again when the chair has passed on.
             if actor not in (state.deputy, state.convened.chair):

@@ -25,9 +25,11 @@ from server.session.law.requests import (
     NameSecretary,
     PersonCommand,
 )
+from server.session.law.sites import require_link
 from server.session.law.standing import require_fit_cell
 from server.session.log import events
 from server.session.log.attendance import base_now, needed_for_roll, quorum_now
+from server.session.log.sites import has_own_link, is_cut_off, site_of
 from server.session.log.stages import Stage
 from server.session.log.state import Attendance, Interval, Member, MotionStage, Place, State
 from voting.electorate import not_expected
@@ -235,6 +237,8 @@ def mark_in_room(context: CommandContext[MarkInRoom]) -> Events:
         if member.place is Place.IN_ROOM:
             return []
         raise Unlawful("present_remotely", name=member.line.name)
+    if not has_own_link(member):
+        require_link(context.state, body.person)
     return [events.CheckedIn(body.person, "in_room", "secretary", all_along=body.all_along)]
 
 
@@ -361,13 +365,21 @@ def abbreviate_names(names: list[str]) -> str:
 def finish_roll_call(context: CommandContext) -> Events:
     state = context.state
     absent: Events = [
-        _absence(m, context.facts.excuses.get(person, ""))
+        _absence(m, context.facts.excuses.get(person) or _site_excuse(state, person))
         for person, m in state.members.items()
         if m.attendance is Attendance.EXPECTED
     ]
     count = quorum_now(state)
     # Marking the rest absent does not touch the base: an absent official member stays in it.
     return [*absent, events.RollCallFinished(count.present, base_now(state).size)]
+
+
+def _site_excuse(state: State, person: str) -> str:
+    """Returns the reason why the roll could not be called at the person's named site, if any."""
+    site = state.sites.get(site_of(state, person))
+    if site is None or not is_cut_off(state, site.site):
+        return ""
+    return str(say("session.sites.not_called", site=site.name))
 
 
 def _absence(member: Member, excuse: str) -> events.MarkedAbsent:

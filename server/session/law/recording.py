@@ -133,9 +133,18 @@ def statement_events(
     is_checkpoint_due = (
         last_checkpoint_at is None or status.at - last_checkpoint_at >= CHECKPOINT_EVERY
     )
-    if changes or answers_nonce or is_checkpoint_due or media != state.history.media_now:
-        changes.append(replace(point, media=media))
+    room_devices = _connected_room_devices(status) if state.sites else None
+    has_news = media != state.history.media_now or room_devices not in (None, state.room_devices)
+    if changes or answers_nonce or is_checkpoint_due or has_news:
+        changes.append(replace(point, media=media, room_devices=room_devices))
     return changes
+
+
+def _connected_room_devices(status: RecorderFacts) -> tuple[str, ...] | None:
+    """Returns the room devices that have a track; None if the recorder cannot know them."""
+    if status.state != "recording":
+        return None
+    return tuple(sorted({track.device for track in status.tracks if track.person == ROOM}))
 
 
 def confirmed_media(status: RecorderFacts) -> tuple[Medium, ...]:

@@ -14,6 +14,7 @@ from server.session.law import opening, votes
 from server.session.law.context import CommandContext, Events, member_of, motion_of
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import Command, EnterHand, MarkInRoom, MotionCommand
+from server.session.law.sites import require_may_enter_hand
 from server.session.log.events import CheckedIn, Choice, Event, HandEntered, HandStruck
 from server.session.log.state import MotionStage
 
@@ -69,6 +70,7 @@ def enter_hands(context: CommandContext[EnterHands]) -> Events:
             )
             events += votes.enter_hand(context.with_body(single))
         elif line.person in motion.hands:
+            require_may_enter_hand(context, line.person)
             events.append(HandStruck(motion.id, line.person))
     return events
 

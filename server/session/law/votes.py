@@ -30,6 +30,7 @@ from server.session.law.requests import (
     VoidVote,
     VoteOpening,
 )
+from server.session.law.sites import require_link, require_may_enter_hand
 from server.session.law.standing import require_enough_members
 from server.session.log import events
 from server.session.log.attendance import (
@@ -335,7 +336,10 @@ def enter_hand(context: CommandContext[EnterHand]) -> Events:
     body = context.body
     state = context.state
     motion = motion_of(state, body.motion)
-    present_member(state, body.person)
+    member = present_member(state, body.person)
+    require_may_enter_hand(context, body.person)
+    if member.place is Place.IN_ROOM:
+        require_link(state, body.person)
     in_room = [p for p, m in state.members.items() if m.present and m.place is Place.IN_ROOM]
     opened_motion = _as_opened_by_name(state, motion)
     verdict = accept_hand(body.person, body.choice, state.ledger, opened_motion, in_room)

@@ -168,6 +168,21 @@ class AbsenceExplained:
     reason: str
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SiteNamed:
+    """A site was named or changed: a room in which `people` sit when they check in to a room.
+
+    `teller` is the one of them who may enter its hands, and `devices` are its room devices.
+    """
+
+    TYPE: ClassVar[str] = "site-named"
+    site: str
+    name: str
+    people: tuple[str, ...]
+    teller: str | None
+    devices: tuple[str, ...]
+
+
 PeopleEvent = (
     Connected
     | Disconnected
@@ -183,6 +198,7 @@ PeopleEvent = (
     | Readmitted
     | StandingNoted
     | AbsenceExplained
+    | SiteNamed
 )
 
 

@@ -58,6 +58,8 @@ class Checkpointed:
     segments: int
     bytes: int
     media: Annotated[tuple[Medium, ...] | None, OMITTED_IF_NONE] = None  # from law 4 on
+    # The connected room devices, while it is recording a session that has named a site.
+    room_devices: Annotated[tuple[str, ...] | None, OMITTED_IF_NONE] = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -21,6 +21,7 @@ from server.session.log.events import LoggedEvent
 from server.session.log.fold_history import history_after, with_statuses
 from server.session.log.fold_items import apply_showing_event, put_away_if_over
 from server.session.log.fold_people import amended
+from server.session.log.fold_sites import apply_site_event, update_sites
 from server.session.log.fold_telephone import apply_telephone_event, update_calls
 from server.session.log.stages import Stage, checked_transition
 from server.session.log.state import (
@@ -96,6 +97,7 @@ def apply(state: State, logged: LoggedEvent) -> State:
     new_state = _dispatch_event(state, logged)
     new_state = put_away_if_over(state, new_state, logged.time)
     new_state = update_calls(new_state, logged)
+    new_state = update_sites(new_state, logged)
     new_state = fold_guests.update_guests(new_state, logged.time)
     commands = new_state.commands
     if logged.command is not None:
@@ -144,6 +146,7 @@ def _dispatch_event(state: State, logged: LoggedEvent) -> State:
         fold_guests.apply_guest_event,
         apply_showing_event,
         apply_telephone_event,
+        apply_site_event,
     ):
         if (new_state := apply_event(state, logged)) is not None:
             return new_state

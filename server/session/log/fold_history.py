@@ -10,6 +10,7 @@ from server.session.log.copying import replace
 from server.session.log.events import LoggedEvent
 from server.session.log.fold_people import with_link_noted
 from server.session.log.history import Headcount, History, Step
+from server.session.log.sites import has_link, seated_at, site_of
 from server.session.log.stages import CALLED, ENDED
 from server.session.log.state import Attendance, Member, Place, RecorderStage, State, Status
 from voting.electorate import Category, MemberStanding
@@ -92,7 +93,8 @@ def _needs_recount(before: State, after: State, event: events.Event) -> bool:
         return False
     is_first_count = not before.history.counts
     have_members_changed = after.members is not before.members
-    return is_first_count or have_members_changed or _reported_media(event) is not None
+    may_change_link = _reported_media(event) is not None or bool(after.sites)
+    return is_first_count or have_members_changed or may_change_link
 
 
 def _with_headcount(history: History, state: State, logged: LoggedEvent) -> History:
@@ -143,6 +145,8 @@ def _with_outage(history: History, start: datetime, end: datetime) -> History:
 
 def _recount(state: State, logged: LoggedEvent) -> Headcount:
     """Counts again. The commonest change, an ordinary voter's connection, cannot move the base."""
+    if state.sites:  # one member's connection may be the link of several
+        return headcount(state, logged.time)
     if isinstance(logged.event, events.Connected | events.Disconnected) and state.history.counts:
         person = logged.event.person
         last_count = state.history.counts[-1]
@@ -156,7 +160,14 @@ def _recount(state: State, logged: LoggedEvent) -> Headcount:
 
 
 def _hall_is_cut_off(state: State, history: History) -> bool:
-    """Whether members sit in the hall, and neither its own device nor one of theirs is online."""
+    """Whether members sit in the hall, and neither its own device nor one of theirs is online.
+
+    Of several sites, this concerns the chair's. The members of the others drop out instead.
+    """
+    if state.sites:
+        site = site_of(state, state.chair)
+        chair_is_there = site in state.sites and state.members[state.chair].connected
+        return bool(seated_at(state, site)) and not (chair_is_there or has_link(state, site))
     members_in_room = [m for m in state.members.values() if m.present and m.place is Place.IN_ROOM]
     if (
         not members_in_room

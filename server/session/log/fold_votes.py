@@ -39,6 +39,7 @@ def apply_vote_event(state: State, logged: LoggedEvent) -> State | None:
                 ballot_hash=None,
                 changed=previous_hand is not None,
                 by_chair=by_chair,
+                teller=None if by_chair or logged.actor == state.secretary else logged.actor,
             )
             return _update_motion(
                 state, motion, hands={**state.motions[motion].hands, person: hand}

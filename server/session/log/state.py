@@ -37,10 +37,12 @@ from server.session.log.events import (
     ReportReceived,
     ReportReviewed,
     RosterLine,
+    SiteNamed,
     StandingNoted,
     SummonsAmended,
 )
 from server.session.log.history import History
+from server.session.log.site_state import SiteOutage
 from server.session.log.stages import Stage
 from server.session.log.typists import TextKey, Typist
 from server.session.log.work import Work
@@ -272,6 +274,7 @@ class CastChoice:
     changed: bool
     by_chair: bool = False  # a hand that the chair entered, and not the session secretary
     by_telephone: bool = False
+    teller: str | None = None  # who entered the hand, if neither chair nor session secretary
 
 
 @dataclass(frozen=True)  # without slots, for `copying.replace`
@@ -535,6 +538,9 @@ class State:
     drafts: Mapping[str, Draft] = field(default_factory=dict)  # by item; withdrawn ones too
     recorder: Recorder = field(default_factory=Recorder)
     guests: Mapping[str, Guest] = field(default_factory=dict)
+    sites: Mapping[str, SiteNamed] = field(default_factory=dict)  # without the main one
+    room_devices: tuple[str, ...] | None = None  # connected, as the recorder last reported
+    site_outages: tuple[SiteOutage, ...] = ()
     call_ids: frozenset[str] = frozenset()  # of all telephone calls so far
     call_steps: tuple[CallStep, ...] = ()
     telephones_held: bool = False  # by the chair
@@ -584,6 +590,10 @@ class State:
         """The telephone calls that are connected now, by person."""
         members = self.members.items() if self.call_ids else ()
         return {person: member.call for person, member in members if member.call}
+
+    def outage_of(self, site: str) -> SiteOutage | None:
+        """The site's outage that has not ended, if any."""
+        return next((o for o in self.site_outages if o.site == site and o.end is None), None)
 
     def attended_by_telephone(self, person: str) -> bool:
         return any((step.kind, step.person) == ("identified", person) for step in self.call_steps)

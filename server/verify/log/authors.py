@@ -17,6 +17,7 @@ CONVENER = "convener"  # a leader of the cell who is not of the party group that
 # leader: anybody on the roster, for the cell's roles are not in the log; the rest as above.
 # leader after it: the same, on the roster that the entry itself holds.
 # system as ordered: the application, if the chair asked for a box with the order to open it.
+# teller: the member who enters the hands of the subject's site, while present there.
 # trustee: the member of the counting board whom the entry names; for a server, the application.
 AUTHORS: Mapping[str, tuple[str, ...]] = {
     "convened": ("leader",),
@@ -81,6 +82,7 @@ AUTHORS: Mapping[str, tuple[str, ...]] = {
     "account-recovered": (SYSTEM,),
     "checked-in": ("self", "chair", "secretary"),
     "check-in-struck": ("chair", "secretary"),
+    "site-named": ("chair", "secretary"),
     "vouched": ("chair", "secretary"),
     "call-arrived": (SYSTEM,),
     "call-admitted": ("chair",),
@@ -123,8 +125,8 @@ AUTHORS: Mapping[str, tuple[str, ...]] = {
     "slip-shown": ("self",),
     "slip-hidden": ("self",),
     "box-ballot": ("self",),
-    "hand-entered": ("chair", "secretary"),
-    "hand-struck": ("chair", "secretary"),
+    "hand-entered": ("chair", "secretary", "teller"),
+    "hand-struck": ("chair", "secretary", "teller"),
     "vote-closed": ("chair",),
     "box-closed": ("chair",),
     "box-share": ("trustee",),

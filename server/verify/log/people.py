@@ -10,6 +10,7 @@ from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding, Findings, finding
 from server.verify.log.amendments import names_of
+from server.verify.log.sites import Sites
 from server.verify.log.telephone import CallChecker
 from server.verify.malformed import Known, Malformed
 from voting.attendance import Attendee
@@ -45,7 +46,8 @@ class Person:
     here: bool = False
     dropped: bool = False
     gone: bool = False
-    in_room: bool = False  # Their last check-in was in the meeting room, so they cannot drop.
+    in_room: bool = False  # Their last check-in was in a room, so they drop only with their site.
+    site_lost: int = 0  # The last entry before or after which their site was cut off; else 0.
     by_telephone: bool = False  # Their last check-in was by telephone; a browser does not count.
     attended: bool = False  # They checked in at some time. Leaving does not reset this.
     excused: bool = False  # They were last marked absent with a reason.
@@ -86,6 +88,7 @@ class AttendanceChecker:
         self.signed_check_ins = 0
         self.roll_seq = 0
         self.telephones = CallChecker(first)
+        self.sites = Sites()
 
     @property
     def present(self) -> list[str]:
@@ -118,6 +121,33 @@ class AttendanceChecker:
     def read(self, entry: VerifiedEntry, heads: list[str]) -> None:
         self._read_attendance(entry, heads)
         self._read_calls(entry)
+        self._read_sites(entry)
+
+    def may_enter_hand(self, teller: str, person_id: str) -> bool:
+        """Whether this is the teller of the member's site, and is present there."""
+        if not self.sites.is_teller_for(teller, person_id):
+            return False
+        return self.people[teller].here and self.people[teller].in_room
+
+    def _read_sites(self, entry: VerifiedEntry) -> None:
+        """Makes those who are checked in to a room present exactly if their site is reachable."""
+        self.sites.read(entry)
+        if not self.sites.names:
+            return
+        seated = {
+            person_id: person
+            for person_id, person in self.people.items()
+            if person.in_room and (person.here or person.dropped)
+        }
+        callers = self.telephones.counted
+        connected = [key for key, person in seated.items() if person.connected or key in callers]
+        reachable_sites = self.sites.reachable(connected)
+        for person_id, person in seated.items():
+            is_reachable = self.sites.of(person_id) in reachable_sites
+            if person.dropped or not is_reachable:
+                person.site_lost = entry.seq
+            person.here = is_reachable
+            person.dropped = not is_reachable
 
     def _read_calls(self, entry: VerifiedEntry) -> None:
         """Updates the attendance of members whose call began or ceased to count at this entry."""

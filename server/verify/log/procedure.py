@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding, finding
-from server.verify.log import tasks
+from server.verify.log import sites, tasks
 from server.verify.log.authors import AUTHORS, CONVENER, ITSELF, SYSTEM
 from server.verify.log.box_reader import CELL, COMMITTEE
 from server.verify.log.drafts import DraftChecker
@@ -86,7 +86,8 @@ _FOLLOWED = frozenset(
     """document-added document-withdrawn secretary-named chair-taken chair-handed item-started
     item-finished item-postponed floor-given floor-ended chat-allowed note-added vote-opened
     vote-closed vote-announced vote-voided left removed check-in-struck item-added
-    count-announced standing-noted summons-amended box-requested""".split()  # noqa: SIM905
+    count-announced standing-noted summons-amended box-requested
+    site-named""".split()  # noqa: SIM905
 )
 
 
@@ -110,6 +111,7 @@ class ProcedureChecker:
         self.drafts = DraftChecker(first)
         self.guests = GuestList(first)
         self.one_room = first["mode"] == ONE_ROOM
+        self.has_sites = first["mode"] == "hybrid" and first.get("law", 0) >= sites.FIRST_LAW
         self.conveners = {CONVENER} if first.get("kind") == "group" else set()
         self.leaders = {*roll.people, *self.conveners}
         self.breaking_off = False  # somebody without the chair has begun to end the session
@@ -201,6 +203,8 @@ class ProcedureChecker:
                 case "system as ordered":
                     is_allowed = entry.actor == SYSTEM and data.get("motion") in self.to_open
                     is_allowed = is_allowed and bool(data.get("box"))
+                case "teller":
+                    is_allowed = self.roll.may_enter_hand(entry.actor, person)
                 case "trustee":
                     is_server = data["trustee"] in (CELL, COMMITTEE)
                     is_allowed = entry.actor == (SYSTEM if is_server else data["trustee"])
@@ -271,6 +275,13 @@ class ProcedureChecker:
                         data["how"] == "vouch" and not is_vouched,
                         phrase("course.not_vouched"),
                     ),
+                ]
+            case "site-named":
+                is_teller_elsewhere = data["teller"] not in (None, *data["people"])
+                checks = [
+                    (not self.has_sites or data["site"] == sites.MAIN, phrase("course.no_sites")),
+                    (not set(data["people"]) <= set(self.roll.people), _STRANGER),
+                    (is_teller_elsewhere, phrase("course.teller_elsewhere")),
                 ]
             case "call-vouched" if data["identified"]:
                 call = self.roll.telephones.calls.get(person)

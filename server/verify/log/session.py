@@ -17,6 +17,7 @@ from server.verify.log.drafts import DRAFT_ENTRY_TYPES
 from server.verify.log.people import AttendanceChecker, report_passkey_alone, report_single_sign_on
 from server.verify.log.procedure import ProcedureChecker
 from server.verify.log.rules import note_decision_mismatches, note_rule_differences
+from server.verify.log.sites import LINK_ENTRY_TYPES
 from server.verify.log.telephone import HOLD_ENTRY_TYPES
 from server.verify.log.votes import VoteChecker
 from server.verify.malformed import REFUSALS, Malformed
@@ -65,7 +66,9 @@ class RecomputedSession:
 def uncounted_types(log: Sequence[VerifiedEntry]) -> frozenset[str]:
     """Returns the entry types whose content this log's attendance and votes do not depend on."""
     has_calls = any(entry.type == "call-arrived" for entry in log)
-    return UNCOUNTED - HOLD_ENTRY_TYPES if has_calls else UNCOUNTED
+    has_sites = any(entry.type == "site-named" for entry in log)
+    uncounted = UNCOUNTED - HOLD_ENTRY_TYPES if has_calls else UNCOUNTED
+    return uncounted - LINK_ENTRY_TYPES if has_sites else uncounted
 
 
 def read_session(log: Sequence[VerifiedEntry], findings: Findings) -> RecomputedSession | None:

@@ -358,6 +358,7 @@ def _end_voting(vote: HeldVote, at: datetime, history: History) -> None:
             if step.seq > vote.opening.seq or member not in vote.here_at_opening:
                 vote.put_out |= {member}
     vote.cut_off = (vote.there - vote.in_room) & _disconnected_members(vote, history)
+    vote.cut_off |= {name for name in vote.there if _lost_site_during(vote, history, name)}
     vote.why_gone = {
         name: str((entry.data or {})["reason"]).rstrip(". ")
         for name, entry in history.noted_gone.items()
@@ -365,6 +366,10 @@ def _end_voting(vote: HeldVote, at: datetime, history: History) -> None:
     }
     not_checked_in = {name for name, person in people if person.connected and not person.attended}
     vote.marked_away = frozenset(vote.why_gone.keys() | not_checked_in) - vote.there - vote.put_out
+
+
+def _lost_site_during(vote: HeldVote, history: History, person: str) -> bool:
+    return history.roll.people[person].site_lost >= vote.opening.seq
 
 
 def _disconnected_members(vote: HeldVote, history: History) -> set[str]:

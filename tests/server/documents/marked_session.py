@@ -11,12 +11,13 @@ from tests.support.drafting import decide, seen
 from tests.support.meeting import Meeting, convened
 
 CHAIR, SECRETARY, MEMBER = "p01", "p03", "p04"
-# String fields that hold an id, a code or a signed statement. Any other counts as free text.
+# String fields that hold an id, a name, a code or a signed statement. Any other is free text.
 NOT_TEXT = frozenset(
     """amendment asked_by ballot code command_id comment decision guest id item key_id minutes_hash
     motion names note of part people person petition photo revision signature statement task
     without add-item.before claim-score.points photograph-sheet.jpeg show-paper.document
-    show-paper.mark edit-draft.text.parts.parent call""".split()  # noqa: SIM905
+    show-paper.mark edit-draft.text.parts.parent call name-site.site name-site.teller
+    name-site.devices name-site.name""".split()  # noqa: SIM905
 )
 DUE = "2026-12-20"
 # The law asks why a vote on these words is an ordinary one; for the second, it insists.

@@ -44,7 +44,8 @@ def test_every_step_of_the_chair_has_a_correction_or_says_why_not(command: str):
     law = LAWS[command]
     assert (law.undo is Undo.PERSONAL) == (law.role is RequiredRole.PARTICIPANT)
     if isinstance(law.undo, str):
-        assert LAWS[law.undo].role in (RequiredRole.CHAIR, RequiredRole.CHAIR_OR_SECRETARY)
+        roles = (RequiredRole.CHAIR, RequiredRole.CHAIR_OR_SECRETARY, RequiredRole.TELLER)
+        assert LAWS[law.undo].role in roles
 
 
 def test_member_readmitted_during_a_vote_votes_and_the_base_stays():

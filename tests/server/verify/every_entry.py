@@ -12,6 +12,7 @@ from tests.support.callers import called
 from tests.support.drafting import debated
 from tests.support.hall import classified
 from tests.support.meeting import Meeting, at_vote, convened
+from tests.support.sites import at_three_sites
 from tests.support.working import BROUGHT, worked
 
 PAPER = events.DocumentLine(
@@ -127,4 +128,4 @@ def sessions() -> tuple[tuple[Entry, ...], ...]:
     put_off = begun().give("p01", "adjourn", reason="Mất điện", until=LATER)
     broken_off = begun().give("p01", "abandon", reason="Không còn ai")
     held = (reported(), put_off, broken_off, worked(), classified(), debated(), voted_secretly())
-    return tuple(tuple(m.entries) for m in (*held, corrected(), called()))
+    return tuple(tuple(m.entries) for m in (*held, corrected(), called(), at_three_sites()))

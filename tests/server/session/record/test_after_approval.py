@@ -58,6 +58,7 @@ UNCHANGED = (
     "mute p04, mute-all, put-paper-away, allow-chat, p04 say",
     "at 21:14, p02 ask-chair, answer",
     "revoke_device p04, show-task task=s0:t1",
+    "name_site",
     "knock g1 | answer-guest g1 admitted=no",
 )
 
@@ -65,6 +66,9 @@ UNCHANGED = (
 class Session(Scripted):
     def mark_all_in_room(self, *people):
         self.give("p01", "mark-all-in-room", people=people)
+
+    def name_site(self, *people):
+        self.give("p01", "name-site", name="Điểm trường", people=people)
 
     def claim_score(self):
         lines = score_sheet(self.state, self.now, {})

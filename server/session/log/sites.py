@@ -1,0 +1,56 @@
+"""Where members sit, and which sites have a link, computed from the session's state."""
+
+from server.base.texts import say
+from server.session.log.site_state import MAIN_SITE
+from server.session.log.state import Member, Place, State
+
+
+def site_of(state: State, person: str) -> str:
+    """Returns the site at which the person sits when they are checked in to a room."""
+    return next((key for key, site in state.sites.items() if person in site.people), MAIN_SITE)
+
+
+def site_of_device(state: State, device: str) -> str:
+    return next((key for key, site in state.sites.items() if device in site.devices), MAIN_SITE)
+
+
+def site_name(state: State, site: str) -> str:
+    return say("session.names.main_site") if site == MAIN_SITE else state.sites[site].name
+
+
+def seated_at(state: State, site: str) -> list[str]:
+    """Returns the members who are checked in at this site, whether it has a link or not."""
+    return [
+        person
+        for person, member in state.members.items()
+        if member.checked_in and member.place is Place.IN_ROOM and site_of(state, person) == site
+    ]
+
+
+def has_own_link(member: Member) -> bool:
+    return member.connected or member.on_telephone
+
+
+def has_link(state: State, site: str) -> bool:
+    """Whether a room device of the site, or the own device of a member there, is connected.
+
+    A site is taken to have a link until the recorder has reported on the room devices.
+    """
+    if state.room_devices is None:
+        return True
+    if any(site_of_device(state, device) == site for device in state.room_devices):
+        return True
+    return any(has_own_link(state.members[person]) for person in seated_at(state, site))
+
+
+def is_cut_off(state: State, site: str) -> bool:
+    """Whether the site has lost every link to the chair's site."""
+    return site != site_of(state, state.chair) and not has_link(state, site)
+
+
+def site_of_teller(state: State, person: str) -> str | None:
+    """Returns the site whose hands the person may enter now, because they sit there."""
+    site = state.sites.get(site_of(state, person))
+    member = state.members[person]
+    is_seated = member.present and member.place is Place.IN_ROOM
+    return site.site if site and site.teller == person and is_seated else None
