@@ -26,7 +26,9 @@ def _opens_remark(row: Sequence[str]) -> bool:
     first_text = normalized("NFC", next(filter(None, row), ""))
     if _LABEL.match(first_text):
         return not _has_member_data(row)
-    return bool(_FOOTNOTE_MARK.match(first_text)) and not _may_be_person(row)
+    has_later_label = any(_LABEL.match(text) for text in row if text.endswith(":"))
+    is_marked = has_later_label or bool(_FOOTNOTE_MARK.match(first_text))
+    return is_marked and not _may_be_person(row)
 
 
 def _may_be_person(row: Sequence[str]) -> bool:

@@ -97,6 +97,7 @@ def test_person_with_neither_of_two_marks_is_asked_for() -> None:
         "Ghi chú:;Số liệu đến cuối năm;",
         "GHI CHÚ;;|1;Số liệu đến cuối năm;|2;Không kể người đã chuyển đi;",
         "(*) Lưu ý: số tạm tính;theo sổ đảng viên;|- Cột ba;ghi theo quyết định;",
+        ";Số liệu đến cuối năm;Ghi chú:",
         "*;Đã trừ người chuyển đi;",
     ],
 )
