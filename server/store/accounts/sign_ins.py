@@ -15,6 +15,7 @@ from server.store.tables.people import member
 IDLE = timedelta(hours=12)
 USUAL = timedelta(days=7)  # exceeded only after a fresh second factor, or around a session
 LONGEST = timedelta(days=14)
+LONGEST_BY_FACTOR = timedelta(days=13)  # the last day is left for a session that is about to begin
 
 
 def create(
@@ -64,7 +65,8 @@ def touch(conn: Connection, sign_in_id: str, now: datetime) -> None:
     row = conn.execute(query).first()
     if row is None:
         return
-    limit = max(row.created_at + USUAL, (row.factor_at or row.created_at) + IDLE)
+    by_factor = min((row.factor_at or row.created_at) + IDLE, row.created_at + LONGEST_BY_FACTOR)
+    limit = max(row.created_at + USUAL, by_factor)
     expires_at = now + IDLE
     if expires_at > limit and not _has_session_near(conn, row.account_id, now):
         expires_at = max(limit, row.expires_at)  # what a session has granted is kept

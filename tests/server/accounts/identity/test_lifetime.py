@@ -20,10 +20,10 @@ async def test_fresh_second_factor_renews_a_sign_in_up_to_a_limit(
     village: Village, path: str
 ) -> None:
     browser = await village.signed_in(SECRETARY)
-    for _ in range(33):  # 330 hours, just under 14 days
+    for _ in range(31):  # 310 hours, just under the 13 days that leave one for a session
         village.clock.forward(hours=10)
         await browser.ok("POST", path, {"kind": "totp", "code": village.code(SECRETARY)})
-    village.clock.forward(hours=7)
+    village.clock.forward(hours=3)
     assert (await browser("GET", "/api/me")).status_code == 401
 
 
