@@ -17,6 +17,11 @@ from tests.support.meeting import Meeting
 from tests.support.sealed import sealed_texts
 
 Differences = dict[str, dict[str, Any]]
+# The minutes list these under their items, so a return to an item changes their order.
+BY_ITEM = {
+    *("speeches", "speeches of guests"),
+    *("results", "other ballots", "present at openings", "void"),
+}
 
 
 def compare(story: Story, **sources: Facts) -> Differences:
@@ -24,7 +29,10 @@ def compare(story: Story, **sources: Facts) -> Differences:
     truth, found = Truth(story).facts(), {}
     for source, facts in sources.items():
         for fact, stated in facts.items():
-            if stated != (true := truth[fact]):
+            true = truth[fact]
+            if source == "minutes" and fact in BY_ITEM:
+                stated, true = sorted(stated), sorted(true)
+            if stated != true:
                 if isinstance(true, set):
                     stated, true = stated - true, true - stated
                 found[f"{source}: {fact}"] = {"stated": stated, "true": true}

@@ -108,7 +108,7 @@ def read_minutes(text: str) -> Facts:
         "minutes of each": {(name, int(minutes)) for name, minutes, _ in rows},
         "absences": {absence for name, _, notes in rows for absence in _absences(name, notes)},
         "recesses": set(map(_period, _all(f"giải lao ({PERIOD})", text))),
-        "items": _all(rf"^(\d\w?)\. .* \((?:bàn tiếp )?từ ({CLOCK})(?:{DAY})?\)", text),
+        "items": _all(rf"^(\d\w?)\. .* \(từ ({CLOCK})(?:{DAY})?\)", text),
         "adopted": _last(r"nội dung, nêu tại mục ([^.]+)", text),
         "speeches": _all("Đồng chí (?!Khách )(.*?) phát biểu: “(.*?)”", text),
         "speeches of guests": _all(r"Đồng chí (.*?) \(khách mời\) phát biểu: “(.*?)”", text),

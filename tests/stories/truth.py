@@ -169,7 +169,7 @@ class Truth:
     def _proceedings(self) -> Facts:
         story, results = self.story, [self.result(vote) for vote in self.decided]
         return {
-            "items": [(label, self.clock(at)) for at, label in story.items],
+            "items": sorted({label: self.clock(at) for at, label in story.items[::-1]}.items()),
             "postponed": story.postponed,
             "results": results,
             "present at openings": [self.presence(vote.start) for vote in self.decided],

@@ -55,6 +55,7 @@ export function scoringView(): SessionView {
         },
       ],
       without_notes: ['m2'],
+      unnoted_turns: [],
       recorded: null,
     },
     work: {

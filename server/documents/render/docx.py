@@ -185,6 +185,8 @@ def _add_block(file: Any, block: Block, heading: str) -> None:
             paragraph = file.add_paragraph(style="Body Text")
             for run in runs:
                 paragraph.add_run(_text(run.text), _character_style(run))
+            if block.leads_in:
+                paragraph.paragraph_format.keep_with_next = True
         case Heading(words, note, centred):
             paragraph = file.add_paragraph(_text(words), "Enacting" if centred else heading)
             if note:

@@ -130,7 +130,7 @@
 // What is sealed keeps its bytes, for the committee makes it anew and compares.
 #let sealed = doc.kind in ("minutes", "report", "addendum")
 #let flow(parts) = for (part, next) in parts.zip(parts.slice(1)) {
-  let introduces = part.type == "paragraph" and next.type == "table"
+  let introduces = part.type == "paragraph" and (part.leads_in or next.type == "table")
   if part.type == "heading" and doc.kind == "decision" {
     set par(justify: false)
     block(sticky: true, width: 100%, spacing: 1.2em, align(center, text(weight: "bold", fit(part.text, 165mm))))

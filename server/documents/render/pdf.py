@@ -87,8 +87,8 @@ def _data(document: Document) -> dict[str, object]:
 
 def _block(block: Block) -> dict[str, object]:
     match block:
-        case Paragraph(runs):
-            return {"type": "paragraph", "runs": [asdict(run) for run in runs]}
+        case Paragraph():
+            return {"type": "paragraph", **asdict(block)}
         case Heading():
             return {"type": "heading", **asdict(block)}
         case Table(weights, (), rows):

@@ -28,6 +28,7 @@ class Run:
 @dataclass(frozen=True, slots=True)
 class Paragraph:
     runs: tuple[Run, ...]
+    leads_in: bool = False  # it stays on one page with the next block
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,6 +9,7 @@ from server.session.log.events import Medium, StatedCause, TaskReviewed
 from server.session.log.stages import Stage
 from server.session.log.state import ItemStage, State
 from server.session.minutes.current.sentences import vote_names
+from server.session.minutes.unnoted_turns import unnoted_speakers
 from server.session.record.people import Absence, Cause, Person, all_absences
 from server.session.record.periods import duration
 from server.session.record.record import SessionRecord
@@ -31,6 +32,12 @@ class AbsenceShown(Model):
     missed: list[InterfaceText]  # the votes that the member missed, named as in the minutes
 
 
+class UnnotedTurn(Model):
+    item: str
+    person: str
+    name: str
+
+
 class RecordedSeconds(Model):
     working: int
     sound: int
@@ -40,6 +47,7 @@ class RecordedSeconds(Model):
 class ClosingCheck(Model):
     absences: list[AbsenceShown]
     without_notes: list[str]  # ids of items
+    unnoted_turns: list[UnnotedTurn]
     recorded: RecordedSeconds | None  # None: not recorded, or not measured
 
 
@@ -53,6 +61,7 @@ def closing_check(state: State) -> ClosingCheck | None:
             _absence(record, person, absence) for person in people for absence in person.absences
         ],
         without_notes=_without_notes(state),
+        unnoted_turns=_unnoted_turns(record.state),
         recorded=_recorded_seconds(record),
     )
 
@@ -98,6 +107,14 @@ def _without_notes(state: State) -> list[str]:
         if item.stage in (ItemStage.CURRENT, ItemStage.DONE)
         and not (key in documented_items or item.conclusion or item.line.secret)
         and not (item.line == score_item(state) or is_only_minutes(item.line))
+    ]
+
+
+def _unnoted_turns(state: State) -> list[UnnotedTurn]:
+    return [
+        UnnotedTurn(item=item, person=person, name=state.name(person))
+        for item, person in unnoted_speakers(state)
+        if item and not state.items[item].line.secret
     ]
 
 

@@ -1,6 +1,7 @@
 """The annex of the minutes: attendance, corrected slips, the recording and the codes."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from server.base.texts import say
 from server.session.log import events
@@ -9,6 +10,7 @@ from server.session.log.resolution import ResolutionText, labels
 from server.session.log.state import Attendance
 from server.session.minutes import drafts
 from server.session.minutes.corrections import correction_sentence
+from server.session.minutes.current import slips
 from server.session.minutes.current.attendance import (
     absence_clause,
     delay_sentences,
@@ -27,7 +29,15 @@ from server.session.minutes.current.sentences import (
     text,
     vote_names,
 )
-from server.session.minutes.document import Block, Heading, Table, paragraph, time_vi
+from server.session.minutes.document import (
+    Block,
+    Heading,
+    Paragraph,
+    Table,
+    paragraph,
+    plain,
+    time_vi,
+)
 from server.session.minutes.facts import SessionFacts
 from server.session.minutes.numbers import cited_number
 from server.session.minutes.phrases import group_hex_digits
@@ -35,6 +45,7 @@ from server.session.minutes.table_layout import document_table
 from server.session.record.people import Person
 from server.session.record.periods import Period, duration
 from server.session.record.record import SessionRecord
+from voting.decision import DecisionKind
 
 _NOT_ATTENDED = {
     Attendance.ABSENT: "absent",
@@ -43,14 +54,15 @@ _NOT_ATTENDED = {
 }
 
 
-def annex_blocks(facts: SessionFacts) -> Iterator[Block]:
+def annex_blocks(facts: SessionFacts, body: Sequence[Block]) -> Iterator[Block]:
+    """Yields the annex of minutes whose main text is `body`."""
     record = facts.record
     number = cited_number("minutes", facts.numbers)
     subtitle = text("annex.of", number=number, day=f"{record.day:%d/%m/%Y}")
     yield Heading(text("annex.title"), subtitle, centred=True)
     parts: dict[str, list[Block]] = {
         "attendance": list(attendance_list(facts)),
-        "corrections": list(map(paragraph, correction_sentences(record))),
+        "corrections": list(map(paragraph, _corrections_not_in(body, record))),
         "recording": [paragraph(joined(recorded_sentence(facts), *recording_faults(facts)))],
         "texts": list(_adopted_texts(facts)),
         "codes": [Table((2, 3), head("document", "code"), tuple(_codes(facts)))],
@@ -94,12 +106,22 @@ def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
         yield reconnects_clause(person)
 
 
-def correction_sentences(record: SessionRecord) -> Iterator[str]:
+def _corrections_not_in(body: Sequence[Block], record: SessionRecord) -> Iterator[str]:
+    paragraphs = [plain(block).removeprefix("- ") for block in body if isinstance(block, Paragraph)]
+    for correction in dict.fromkeys(_correction_sentences(record)):
+        if not any(words.startswith(correction) for words in paragraphs):
+            yield correction
+
+
+def _correction_sentences(record: SessionRecord) -> Iterator[str]:
     state = record.state
     yield from (words for words, _ in roll_mistakes(record))
     for step in state.corrected_steps:
-        if not isinstance(step.event, events.ItemAdded | events.HandLowered):
+        if not isinstance(step.event, events.ItemAdded):
             yield correction_sentence(state, step)
+    for recess in record.recesses:
+        if slips.is_mistaken_recess(record, recess):
+            yield slips.recess_sentence(record, recess)
     for approval in record.steps(events.MinutesAgreed):
         if approval is not record.approval:
             yield text("approved_earlier", time=time_vi(approval.at))
@@ -132,22 +154,27 @@ def recording_faults(facts: SessionFacts) -> Iterator[str]:
 
 
 def _adopted_texts(facts: SessionFacts) -> Iterator[Block]:
-    """Yields the adopted drafts, which the committee must see before a resolution is signed."""
+    """Yields the drafts that passed, except those that the attached resolution prints."""
     state = facts.record.state
+    is_group = state.convened.kind == "group"
+    resolutions = {vote.motion for vote in facts.votes if vote.decision == DecisionKind.RESOLUTION}
     for adoption in adopted_texts(state):
+        if adoption.motion in resolutions:
+            continue
         adopted_text = adoption.text
         title = adopted_text.title.rstrip(".")
-        if state.convened.round:
-            yield paragraph("", text("group_text", title=title, version=adoption.version))
+        if is_group:
+            yield Heading(text("group_text", title=title, version=adoption.version))
         else:
-            yield paragraph("", drafts.text("adopted", title=title, version=adoption.version))
+            yield Heading(drafts.text("adopted", title=title, version=adoption.version))
         yield from _text_blocks(adopted_text)
         tasks = (
             (t.text, state.name(t.person), day_text(t.due) if t.due else "")
             for t in adopted_text.tasks
         )
         if rows := tuple(tasks):
-            yield Table((11, 5, 3), head("adopted_task", "who", "due"), rows)
+            task_column = "drafted_task" if is_group else "adopted_task"
+            yield Table((11, 5, 3), head(task_column, "who", "due"), rows)
         yield paragraph(drafts.text("end", version=adoption.version))
 
 
@@ -158,7 +185,8 @@ def _text_blocks(adopted_text: ResolutionText) -> Iterator[Block]:
             yield document_table(part.rows)
             continue
         for line in filter(None, f"{numbers[part.id]} {part.text}".strip().split("\n")):
-            yield paragraph("", line) if part.kind == "section" else paragraph(line)
+            is_heading = part.kind == "section" or not part.text
+            yield Heading(line) if is_heading else replace(paragraph(line), leads_in=line.isupper())
 
 
 def _codes(facts: SessionFacts) -> Iterator[tuple[str, str]]:

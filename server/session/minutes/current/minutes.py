@@ -67,7 +67,7 @@ def minutes_document(facts: SessionFacts) -> Document:
         recipients=(),
         right=Signature((say("reports.minutes.presiding"),), facts.chair),
         footer=footer(record.state),
-        annex=tuple(annex_blocks(facts)),
+        annex=tuple(annex_blocks(facts, blocks)),
     )
 
 

@@ -1,27 +1,27 @@
-"""The proceedings of the minutes, in the order of the clock."""
+"""The proceedings of the minutes: each item once, and under it what happened, by the clock."""
 
 from collections.abc import Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
+from datetime import datetime
 from itertools import groupby
-from typing import NamedTuple
 
 from server.base.texts import say
 from server.session.log import events
-from server.session.log.history import Step
+from server.session.log.history import BRIEF, Step
 from server.session.log.state import Item, ItemStage
 from server.session.minutes import drafts
 from server.session.minutes.corrections import correction_sentence
 from server.session.minutes.course_facts import course_facts
-from server.session.minutes.current import work
+from server.session.minutes.current import slips, work
 from server.session.minutes.current.attendance import roll_sentences
 from server.session.minutes.current.sentences import (
+    capital,
     circumstance,
     comrades,
     day_text,
     in_quotes,
     item_title,
     joined,
-    period_text,
     text,
     time_in,
 )
@@ -29,20 +29,31 @@ from server.session.minutes.current.votes import held_votes, vote_blocks
 from server.session.minutes.document import Block, Heading, paragraph, sentence, time_vi
 from server.session.minutes.origins import Origin, said_by_chair
 from server.session.minutes.phrases import quoted
+from server.session.minutes.unnoted_turns import unnoted_speakers
 from server.session.record.record import SessionRecord
 
 
-class _Part(NamedTuple):
-    heading: list[Block]
-    content: list[Block]
+@dataclass(frozen=True, slots=True)
+class _Speaker:
+    """Marks where somebody was given the floor."""
+
+    person: str
 
 
-@dataclass(slots=True)
+@dataclass(slots=True, eq=False)
 class Section:
     """A stretch of the session under one item, or between two."""
 
     first: Step
-    content: list[Block | str] = field(default_factory=list)  # a string is a speaker's name
+    end: datetime | None = None
+    content: list[Block | _Speaker] = field(default_factory=list)
+    has_conclusion: bool = False
+
+    @property
+    def is_slip(self) -> bool:
+        """Whether the session moved on at once, and nothing happened in between."""
+        is_brief = self.end is not None and self.end - self.first.at < BRIEF
+        return is_brief and not (self.content or self.has_conclusion)
 
 
 class Proceedings:
@@ -56,62 +67,68 @@ class Proceedings:
             vote.motion.id: (vote, vote_details) for vote, vote_details in held_votes(record)
         }
         self.notes = {note.id: note for note in self.state.notes}
+        self.unnoted_speakers = set(unnoted_speakers(self.state))
         item_ids_by_number = {item.line.number: key for key, item in self.state.items.items()}
         self.drafts = {
             item_ids_by_number[draft.item]: draft for draft in drafts.draft_facts(self.state)
         }
 
     def blocks(self) -> Iterator[Block]:
-        for heading, content in self._parts():
-            yield from (*heading, *(content or [circumstance(text("no_notes"))]))
+        opening, *sections = self._sections()
+        yield from self._content(opening)
         if self.state.agenda_approved_at is None:
             yield paragraph(say("reports.minutes.agenda_open"))
-        discussed_items = {step.item for step in self.state.history.steps}
-        for key, item in self.state.items.items():
-            if key not in discussed_items:
-                yield self._heading(item)
-                yield from (*self._introduction(item), *self._outcome(item, concluded=False))
+        item_sections = _without_slips([section for section in sections if section.first.item])
+        for item in self.state.items.values():
+            yield from self._item_blocks(item, item_sections)
+        between_items = (section for section in sections if section.first.item is None)
+        if other_blocks := [block for section in between_items for block in self._content(section)]:
+            yield replace(circumstance(text("between_items")), leads_in=True)
+            yield from other_blocks
 
-    def _parts(self) -> list[_Part]:
-        """Returns the heading and the content of each section that has something to tell."""
-        sections = self._sections()
-        parts: list[_Part] = []
-        section_items = [section.first.item for section in sections]
-        empty_item = None
-        for index, (section, key) in enumerate(zip(sections, section_items, strict=True)):
-            content = list(_with_speakers(section.content))
-            if key is None:
-                if content:
-                    heading: list[Block] = [circumstance(text("between_items"))] if index else []
-                    parts.append(_Part(heading, content))
-                    empty_item = None
-                continue
-            is_resumed = key in section_items[:index]
-            item = self.state.items[key]
-            opening = () if is_resumed else self._introduction(item)
-            content = [*opening, *content, *self._item_ending(item, section, sections)]
-            if is_resumed and not content:
-                continue
-            if key == empty_item:  # the item's previous heading has nothing under it yet
-                parts[-1].content.extend(content)
+    def _item_blocks(self, item: Item, sections: list[Section]) -> Iterator[Block]:
+        """Yields an item's heading, and under it all its sections among `sections`."""
+        own_sections = [section for section in sections if section.first.item == item.line.id]
+        blocks = list(self._introduction(item))
+        for section in own_sections:
+            if section is not own_sections[0]:
+                previous_section = sections[sections.index(section) - 1]
+                if previous_section not in own_sections:
+                    blocks.append(paragraph(self._return_sentence(section.first)))
+            blocks += self._content(section)
+            if section.has_conclusion and section is not own_sections[-1]:
+                blocks.append(paragraph(conclusion_sentence(item.conclusion)))
+        is_concluded_last = bool(own_sections) and own_sections[-1].has_conclusion
+        blocks += self._outcome(item, is_concluded_last)
+        if own_sections:
+            time = time_in(self.record, own_sections[0].first.at)
+            yield self._heading(item, text("begun_at", time=time))
+        else:
+            yield self._heading(item)
+        yield from blocks or [circumstance(text("no_notes"))]
+
+    def _return_sentence(self, step: Step) -> str:
+        for correction in self.state.corrected_steps:
+            if correction.event is step.event:
+                return correction_sentence(self.state, correction)
+        return text("resumed", time=time_in(self.record, step.at))
+
+    def _content(self, section: Section) -> Iterator[Block]:
+        for are_speakers, run in groupby(section.content, lambda part: isinstance(part, _Speaker)):
+            parts = list(run)
+            if are_speakers:
+                people = dict.fromkeys(part.person for part in parts if isinstance(part, _Speaker))
+                unnoted = [p for p in people if (section.first.item, p) in self.unnoted_speakers]
+                if unnoted:
+                    names = comrades(map(self.state.name, unnoted))
+                    yield circumstance(capital(text("unnoted_turn", names=names)))
             else:
-                time = time_in(self.record, section.first.at)
-                time_note = text("resumed_at" if is_resumed else "begun_at", time=time)
-                parts.append(_Part([self._heading(item, time_note)], content))
-            empty_item = None if content else key
-        return parts
+                yield from (part for part in parts if not isinstance(part, _Speaker))
 
-    def _item_ending(self, item: Item, section: Section, sections: list[Section]) -> list[Block]:
-        """Returns an item's outcome in its last section, and its conclusion where it was given."""
-        is_concluded_here = section is self._concluded_in(sections, item)
-        if section is [other for other in sections if other.first.item == item.line.id][-1]:
-            return list(self._outcome(item, is_concluded_here))
-        return [paragraph(conclusion_sentence(item.conclusion))] if is_concluded_here else []
+    def _concluding_step(self, item: Item) -> Step | None:
+        """Returns the step in which the item got its final conclusion, if it has one.
 
-    def _concluded_in(self, sections: list[Section], item: Item) -> Section | None:
-        """Returns the section in which the item got its final conclusion, if it has one.
-
-        If the item was finished again with the same conclusion, the earlier section counts.
+        If the item was finished again with the same conclusion, the earlier step counts.
         """
         concluding_step: Step | None = None
         for step in self.record.steps(events.ItemFinished):
@@ -119,20 +136,24 @@ class Proceedings:
                 concluding_step = (
                     (concluding_step or step) if step.event.conclusion == item.conclusion else None
                 )
-        if concluding_step is None or not item.conclusion:
-            return None
-        return [section for section in sections if section.first.seq < concluding_step.seq][-1]
+        return concluding_step if item.conclusion else None
 
     def _sections(self) -> list[Section]:
-        sections: list[Section] = []
-        for step in self.state.history.steps:
-            if not sections or sections[-1].first.item != step.item:
+        steps = self.state.history.steps
+        concluding_steps = filter(None, map(self._concluding_step, self.state.items.values()))
+        concluding_seqs = {step.seq for step in concluding_steps}
+        sections = [Section(steps[0])]
+        for step in steps:
+            if step.seq in concluding_seqs:
+                sections[-1].has_conclusion = True
+            if sections[-1].first.item != step.item:
+                sections[-1].end = step.at
                 sections.append(Section(step))
             if isinstance(step.event, events.NoteAdded):
                 self._add_note(sections, step.event.id)
             elif isinstance(step.event, events.RecessBegun):  # it needs no section of its own
-                visible_sections = (s for s in reversed(sections) if s.first.item or s.content)
-                next(visible_sections).content += self._procedure(step)
+                item_sections = (section for section in reversed(sections) if section.first.item)
+                next(item_sections, sections[0]).content += self._procedure(step)
             else:
                 sections[-1].content += (*self._procedure(step), *self._work(step))
         return sections
@@ -142,20 +163,22 @@ class Proceedings:
         if (note := self.notes.get(note_id)) is None:
             return
         words = work.note_sentence(self.state, note, Origin.NOTED_BY_SECRETARY)
-        item_sections = [section for section in sections if note.item in (None, section.first.item)]
-        if note.item and note.item != sections[-1].first.item:
+        section = sections[-1]
+        if note.item and note.item != section.first.item:
             label = self.state.items[note.item].label
             words = joined(words, text("noted_at", label=label, time=time_vi(note.at)))
-        content = (item_sections or sections)[-1].content
-        name = self.state.name(note.person)
-        if name in content and note.kind not in ("task", "conclusion", "reserved"):
-            # The note replaces the last bare mention of its speaker.
-            last_mention = len(content) - 1 - content[::-1].index(name)
-            content[last_mention] = paragraph(words)
+            item_sections = [other for other in sections if other.first.item == note.item]
+            section = (_without_slips(item_sections) or sections)[-1]
+        content = section.content
+        speaker = _Speaker(note.person or "")
+        if speaker in content and note.kind not in ("task", "conclusion", "reserved"):
+            # The note takes the place of its speaker's last turn.
+            last_turn = len(content) - 1 - content[::-1].index(speaker)
+            content[last_turn] = paragraph(words)
         else:
             content.append(paragraph(words))
 
-    def _procedure(self, step: Step) -> Iterator[Block | str]:
+    def _procedure(self, step: Step) -> Iterator[Block | _Speaker]:
         record = self.record
         time = time_vi(step.at)
         match step.event:
@@ -165,10 +188,8 @@ class Proceedings:
                 yield paragraph(text("agenda", count=len(self.state.convened.items)))
             case events.RecessBegun():
                 for recess in (pause for pause in record.recesses if pause.start == step.at):
-                    period_words = period_text(
-                        record, recess, holds_now=not self.state.recesses[-1].end
-                    )
-                    yield circumstance(text("recess", when=period_words))
+                    if not slips.is_mistaken_recess(record, recess):
+                        yield circumstance(slips.recess_sentence(record, recess))
             case events.StepBegun(_, kind):
                 yield paragraph(say(f"course.minutes.step.{kind}", time=time))
             case events.ChairTaken() | events.ChairHanded() if step.item:
@@ -177,7 +198,7 @@ class Proceedings:
             case events.HandLowered():
                 corrections = (
                     correction
-                    for correction in self.state.corrected_steps
+                    for correction in slips.denied_requests(self.state)
                     if correction.event is step.event
                 )
                 yield from (
@@ -185,7 +206,7 @@ class Proceedings:
                     for correction in corrections
                 )
             case events.FloorGiven(person):
-                yield self.state.name(person)
+                yield _Speaker(person)
             case events.VoteOpened(motion=motion) if motion in self.votes:
                 yield from vote_blocks(record, *self.votes[motion])
             case events.AmendmentProposed(id=key, item=item) if item in self.drafts:
@@ -261,7 +282,7 @@ class Proceedings:
     def _outcome(self, item: Item, concluded: bool) -> Iterator[Block]:
         if draft := self.drafts.get(item.line.id):
             fate = "withdrawn" if draft.withdrawn else "unadopted"
-            key = "group_text_attached" if self.state.convened.round else "text_attached"
+            key = "group_text_attached" if self.state.convened.kind == "group" else "text_attached"
             attachment_sentence = text(key, version=draft.version)
             yield paragraph(
                 attachment_sentence if draft.motion else drafts.text(fate, version=draft.version)
@@ -295,10 +316,12 @@ def unfinished_sentence(record: SessionRecord, item: Item) -> str:
     return text("unfinished" if item.started_at else "not_reached", label=item.label)
 
 
-def _with_speakers(content: list[Block | str]) -> Iterator[Block]:
-    for are_names, run in groupby(content, lambda part: isinstance(part, str)):
-        if are_names:
-            names = comrades(dict.fromkeys(map(str, run)))
-            yield circumstance(say("reports.minutes.spoke", names=names))
-        else:
-            yield from (part for part in run if not isinstance(part, str))
+def _without_slips(sections: list[Section]) -> list[Section]:
+    """Leaves out the slips. An item that has nothing else keeps its first section."""
+    stated_items = {section.first.item for section in sections if not section.is_slip}
+    kept_sections = []
+    for section in sections:
+        if not section.is_slip or section.first.item not in stated_items:
+            kept_sections.append(section)
+            stated_items.add(section.first.item)
+    return kept_sections

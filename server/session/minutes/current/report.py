@@ -3,10 +3,9 @@
 from collections.abc import Iterable, Iterator
 
 from server.base.texts import say
-from server.session.log import events
 from server.session.log.stages import Stage
 from server.session.minutes.corrections import correction_sentence
-from server.session.minutes.current import annex, attendance, summons, votes, work
+from server.session.minutes.current import annex, attendance, slips, summons, votes, work
 from server.session.minutes.current.proceedings import conclusion_sentence, unfinished_sentence
 from server.session.minutes.current.sentences import (
     item_title,
@@ -169,8 +168,7 @@ def _points_to_note(facts: SessionFacts) -> Iterator[str]:
     yield from attendance.standing_sentences(state)
     yield from attendance.recovery_sentences(state)
     yield from (words for words, had_effect in attendance.roll_mistakes(record) if had_effect)
-    lowered_hands = (s for s in state.corrected_steps if isinstance(s.event, events.HandLowered))
-    yield from (correction_sentence(state, step) for step in lowered_hands)
+    yield from (correction_sentence(state, step) for step in slips.denied_requests(state))
     yield from call_sentences(state)
 
 
@@ -193,7 +191,8 @@ def _tasks(facts: SessionFacts) -> Iterator[Block]:
         yield paragraph(work.note_sentence(state, note))
     if state.conclusion:
         yield paragraph(joined(text("overall"), conclusion_sentence(state.conclusion)))
-    if adopted_count := sum(len(draft.tasks) for draft in facts.drafts):
+    adopted_count = sum(len(draft.tasks) for draft in facts.drafts)
+    if adopted_count and state.convened.kind != "group":
         yield paragraph(text("adopted_tasks", count=adopted_count))
     yield from work.review_table(facts)
     yield from work.task_blocks(facts, with_adopted=False)

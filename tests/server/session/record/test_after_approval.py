@@ -37,7 +37,7 @@ APPENDED = {
     "hand-chair p02": "01, Bí thư; từ 21 giờ 01 là đồng chí Đảng viên 02",
     "drop p01, at 21:12, p02 take-chair": "từ 21 giờ 12 là đồng chí Đảng viên 02",
     "name-secretary p04": "03; từ 21 giờ 01 là đồng chí Đảng viên 04",
-    "give-floor p04": "Phát biểu: đồng chí Đảng viên 04",
+    "give-floor p04": "Đồng chí Đảng viên 04 được mời phát biểu",
     "remove p04": "04 được chủ trì mời rời phòng họp",
     "remove p04 | readmit p04": "được vào lại từ 21 giờ 01",
     "p04 leave, give-floor p02": "04 rời họp từ 21 giờ 01",

@@ -160,15 +160,6 @@ def test_chair_sees_while_the_hall_has_no_link():
     assert not m.view("p01").recorder.hall_cut_off
 
 
-def test_item_gets_a_further_heading_only_if_something_stands_under_it():
-    m = voted(nine()).give("p01", "finish-item", item="i2")
-    m.give("p01", "reopen-item", item="i2").give("p01", "finish-item", item="i2")
-    assert "bàn tiếp từ" not in sealed_texts(m)[0]
-    m.give("p01", "reopen-item", item="i2")
-    m.give("p03", "note", item="i2", person="p04", text="Cần thêm kinh phí")
-    assert sealed_texts(m)[0].count("bàn tiếp từ") == 1
-
-
 def test_every_act_in_the_cells_name_needs_the_quorum():
     assert {name for name, law in LAWS.items() if law.needs is not Needs.NOBODY} == {
         *("finish-roll-call", "approve-agenda", "add-item", "agree-score", "agree-minutes"),
@@ -237,7 +228,7 @@ def test_namesakes_are_told_apart():
     m = nine(*FIVE, names=dict.fromkeys((4, 5, 9), "Lò Văn An")).to_vote()
     m.give("p01", "give-floor", person="p04").give("p01", "give-floor", person="p05")
     minutes, _ = sealed_texts(m)
-    assert "Phát biểu: các đồng chí Lò Văn An (số 4), Lò Văn An (số 5)." in minutes
+    assert "Các đồng chí Lò Văn An (số 4), Lò Văn An (số 5) được mời phát biểu" in minutes
     assert minutes.count("Lò Văn An") == minutes.count("Lò Văn An (số ")
     shown = m.view("p02").model_dump_json()
     assert shown.count("Lò Văn An") == shown.count("Lò Văn An (số ") >= 3
@@ -509,27 +500,6 @@ def test_server_outage_is_no_working_time(in_recess):
     assert "30 phút, cần 90" in report
     assert ("Máy chủ ngừng hoạt động từ 20 giờ 00" in report) != in_recess
     assert faults(m.entries) == []
-
-
-@pytest.mark.parametrize(("again", "under_second_heading"), [("Nhất trí", False), ("Hoãn", True)])
-def test_conclusion_of_a_reopened_item_stands_where_it_was_given(again, under_second_heading):
-    m = nine().item("i1").give("p01", "finish-item", item="i1", conclusion="Nhất trí")
-    m.item("i2").voted(**FIVE).give("p01", "reopen-item", item="i1")
-    m.give("p03", "note", text="Xin nói thêm", person="p04", item="i1")
-    m.give("p01", "finish-item", item="i1", conclusion=again).item("i2")
-    first, second = texts(m.to_close())[0].split("(bàn tiếp từ", 1)
-    conclusion = f"không đưa ra biểu quyết: “{again}"
-    assert (conclusion in first, conclusion in second) == (
-        not under_second_heading,
-        under_second_heading,
-    )
-
-
-def test_item_that_was_begun_too_early_has_one_heading():
-    m = nine().item("i1").give("p01", "finish-item", item="i1").item("i2")
-    m.give("p01", "reopen-item", item="i1").give("p01", "finish-item", item="i1")
-    minutes, _ = texts(m.item("i2").voted(**FIVE).to_close())
-    assert minutes.count("2. Nghị quyết tháng 12") == 1
 
 
 def test_waiting_item_is_expected_after_a_postponed_or_reopened_item():

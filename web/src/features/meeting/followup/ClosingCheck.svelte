@@ -25,6 +25,7 @@
   const items = $derived(
     check?.without_notes.flatMap((id) => controller.item(id)?.item ?? []) ?? [],
   );
+  const turns = $derived(check?.unnoted_turns ?? []);
   const absences = $derived(
     [...(check?.absences ?? [])].sort((a, b) => +!a.choices.length - +!b.choices.length),
   );
@@ -74,13 +75,25 @@
         {:else}{t('tasks.done', { n: work.reviewed.length })}{/each}
       </CheckRow>
     {/if}
-    <CheckRow title={t('notes')} open={items.length > 0}>
+    <CheckRow title={t('notes')} open={items.length + turns.length > 0}>
       {#if items.length}
         <div>
           <p>{t('notes.open', { items: items.map(({ label }) => label).join(', ') })}</p>
           {@render button(t('notes.write'), t('notes'), { Form: NoteDialog, given: { items } })}
         </div>
-      {:else}{t('notes.done')}{/if}
+      {:else if !turns.length}{t('notes.done')}{/if}
+      {#each turns as { item: id, person, name } (`${id} ${person}`)}
+        {@const item = controller.item(id)?.item}
+        {#if item}
+          <div>
+            <p>{t('notes.turn', { name, item: item.label })}</p>
+            {@render button(t('notes.write'), name, {
+              Form: NoteDialog,
+              given: { items: [item], person },
+            })}
+          </div>
+        {/if}
+      {/each}
     </CheckRow>
     {#if untracked.length}
       <CheckRow title={t('untracked')} open>

@@ -1,4 +1,4 @@
-<!-- The dialog that adds a note to an item which has none. -->
+<!-- The dialog that adds a note to an item or a turn which has none. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { LabelledItem } from '$lib/api/types';
@@ -15,14 +15,15 @@
   interface Props {
     controller: ConsoleController;
     items: LabelledItem[];
+    person?: string;
     onclose: () => void;
   }
-  let { controller, items, onclose }: Props = $props();
+  let { controller, items, person = '', onclose }: Props = $props();
   const options = untrack(() => items).map(({ id, label, title }) => ({
     value: id,
     label: `${label}. ${title}`,
   }));
-  const note = $state({ item: options[0]?.value ?? '', person: '', text: '' });
+  const note = $state({ item: options[0]?.value ?? '', person: untrack(() => person), text: '' });
   const body = () => ({ ...note, person: note.person || null });
 
   keepUnsent(
@@ -35,7 +36,7 @@
 <ActDialog {controller} title={t('notes')} command="note" {body} {onclose}>
   <Select label={t('notes.item')} {options} bind:value={note.item} />
   <PersonSelect
-    people={controller.view.people}
+    people={[...controller.view.people, ...(controller.view.guest_people ?? [])]}
     label={course('note.who')}
     empty={course('note.nobody')}
     bind:value={note.person}

@@ -4,7 +4,7 @@
   import Select from '$lib/ui/Select.svelte';
 
   interface Props {
-    people: Person[];
+    people: Pick<Person, 'id' | 'name'>[];
     label: string;
     empty: string;
     value: string;
