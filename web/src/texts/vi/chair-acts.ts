@@ -30,7 +30,7 @@ export const acts: Record<string, { button: string; head: string; line: string }
   finish_roll_call: {
     button: 'Xong điểm danh',
     head: 'Kết thúc điểm danh',
-    line: 'Toàn chi bộ: có mặt {present}, vắng {absent}. {unexcused_line} Ai đến sau vẫn được ghi.',
+    line: 'Tổng số: có mặt {present}, vắng {absent}. {unexcused_line} Ai đến sau vẫn được ghi.',
   },
   approve_agenda: {
     button: 'Thông qua chương trình',
