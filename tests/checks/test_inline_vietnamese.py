@@ -30,7 +30,8 @@ ALLOWED = {
     "parser of Vietnamese text": {
         "server/accounts/messages": "wording",
         "server/accounts/people/lists": (
-            "cells decoding legacy_fonts organisation party_cells places rows syllables titles"
+            "cells decoding legacy_fonts organisation party_cells places remarks rows "
+            "syllables titles"
         ),
         "server/base": "names search_terms user_text",
         "server/documents/issuing": "corrections decided text_check",

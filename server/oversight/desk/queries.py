@@ -90,7 +90,8 @@ def has_unreviewed_report(
 
 def last_notice_at(conn: Connection, account_id: str, code: str) -> datetime | None:
     query = select(func.max(notice.c.created_at)).filter_by(account_id=account_id, code=code)
-    return conn.scalar(query)
+    notified_at: datetime | None = conn.scalar(query)
+    return notified_at
 
 
 def own_sessions_without_summary(

@@ -21,7 +21,13 @@ from server.accounts.people.lists.legacy_fonts import (
     to_unicode,
 )
 from server.accounts.people.lists.sheets import Sheet
-from server.accounts.people.lists.titles import PLACE_FIELDS, Field, field_of, organisation_field_of
+from server.accounts.people.lists.titles import (
+    PLACE_FIELDS,
+    STANDING_TITLES,
+    Field,
+    field_of,
+    organisation_field_of,
+)
 from server.base.names import fold_for_matching, normalise_name
 
 HEADER_SEARCH_ROWS = 60  # rows in which the header is looked for
@@ -31,7 +37,6 @@ MAX_TEXT_LENGTH = 300  # characters of a spreadsheet cell that are examined
 _COLUMN_NUMBER = re.compile(r"\(?(\d{1,2}|[a-hA-H])\)?")  # the numbers or letters below a header
 _DIGITS = re.compile(r"\d")
 _MEMBERSHIP = re.compile(r"\b(dang vien|dv|dang tich)\b")
-_STANDING_TITLES = {"official": "Chính thức", "probationary": "Dự bị"}
 # Each of these fields is read from one column only, even if several titles suggest it.
 _SINGLE_COLUMN_FIELDS: tuple[Field, ...] = (
     *PLACE_FIELDS,
@@ -173,7 +178,7 @@ def _standing_subtitles(row: list[str]) -> dict[int, str]:
     kinds = [lists_cells.KINDS.get(fold_for_matching(text)) for text in row]
     for index, (left, right) in enumerate(pairwise(kinds)):
         if left and right and left != right:
-            return {index: _STANDING_TITLES[left], index + 1: _STANDING_TITLES[right]}
+            return {index: STANDING_TITLES[left], index + 1: STANDING_TITLES[right]}
     return {}
 
 
@@ -222,7 +227,7 @@ def _read_table(
         # In a list that is mostly Unicode, only the rows with garbled text are converted.
         is_unicode_row = has_mixed_fonts and not any(map(is_strange, row))
         row_font = None if is_unicode_row else font
-        row_fields = [None for _ in row] if line in remark_lines else fields
+        row_fields: list[Field | None] = [None for _ in row] if line in remark_lines else fields
         table_rows.append(_read_row(line, row, row_fields, row_font, samples))
     found_fields = frozenset(column for column in fields if column is not None)
     return Table(

@@ -34,6 +34,7 @@ PLACE_FIELDS: tuple[Field, ...] = (
     *("commune", "base", "party_cell"),
     *("commune_code", "base_code", "code"),
 )
+STANDING_TITLES = {"official": "Chính thức", "probationary": "Dự bị"}
 
 _RELATIVE = re.compile(r"\b(cha|me|(?<!can )bo|vo|chong|con|than nhan|nguoi)\b")
 _ADMITTED = r"\b(vao dang|ket nap|du bi)\b"
