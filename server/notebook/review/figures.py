@@ -38,6 +38,7 @@ class HeldSession:
     excused: int
     score: log_events.ScoreClaimed | None  # if the cell agreed to it
     part: RoundPart | None = None
+    kept_out: int = 0  # waited to be let in, and were never counted
 
 
 @dataclass(frozen=True, slots=True)
@@ -134,6 +135,7 @@ def _held_session(
         stored.excused or 0,
         score,
         row.part,
+        stored.kept_out,
     )
 
 

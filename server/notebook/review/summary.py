@@ -73,6 +73,7 @@ def _attendance_sentences(figures: YearFigures) -> Iterator[str]:
     attended_count = sum(row.attended for row in counted_sessions)
     if expected_count:
         excused_count = sum(row.excused for row in counted_sessions)
+        kept_out_count = sum(row.kept_out for row in counted_sessions)
         share = percent_vi(attended_count, expected_count)
         yield text(
             "attendance",
@@ -80,8 +81,10 @@ def _attendance_sentences(figures: YearFigures) -> Iterator[str]:
             members=expected_count,
             share=share,
             excused=excused_count,
-            unexcused=expected_count - attended_count - excused_count,
+            unexcused=expected_count - attended_count - excused_count - kept_out_count,
         )
+        if kept_out_count:
+            yield text("kept_out", count=kept_out_count)
 
 
 def _score_sentence(figures: YearFigures) -> str:

@@ -11,7 +11,8 @@ from server.base.model import Model
 from server.base.times import to_text
 from server.base.user_text import one_line, paragraphs, shorten
 from server.session.log.resolution import MAX_CHARACTERS, PartKind, labels
-from server.session.log.state import Attendance, Member, Motion, MotionStage, Place, State
+from server.session.log.state import Attendance, Motion, MotionStage, Place, State
+from server.session.record.people import Person
 from server.session.record.record import SessionRecord, left_out
 from server.verify.verdict.vote_witnesses import STATE_SECRET
 from voting.electorate import Exclusion
@@ -22,7 +23,7 @@ from voting.tally import Tally
 MAX_NAME = 200  # characters
 MAX_MOTION = 2000  # a motion's full length, so that no member confirms a truncated one
 
-Part = Literal["attended", "put_out", "absent", "excused", "barred", "not_summoned"]
+Part = Literal["attended", "put_out", "absent", "kept_out", "excused", "barred", "not_summoned"]
 # voted: the choice is not shown. paper: in the room during a secret ballot on paper.
 # secret: cast a secret ballot on a device.
 OwnVote = Literal["approve", "disapprove", "abstain", "voted", "paper", "secret", "none"]
@@ -151,7 +152,7 @@ class MemberStatement(Model):
     @property
     def questions(self) -> set[str]:
         """What the member may say that they were unable to take part in."""
-        was_absent = self.record and self.part in ("absent", "excused")
+        was_absent = self.record and self.part in ("absent", "kept_out", "excused")
         return {WHOLE_SESSION} if was_absent else {vote.at for vote in self.votes if vote.missed}
 
     def only_adds_to(self, old: "MemberStatement") -> bool:
@@ -210,7 +211,8 @@ def statement_of(state: State, person: str, record: SessionRecord | None = None)
         cast_votes = tuple(
             _stated_vote(record, vote, person) for vote in opened_motions if vote.has_voted(person)
         )
-        return statement.model_copy(update={"part": _kind_of_absence(member), "votes": cast_votes})
+        part = _kind_of_absence(record.people[person])
+        return statement.model_copy(update={"part": part, "votes": cast_votes})
     return statement.model_copy(update=_attendance_fields(state, record, person, opened_motions))
 
 
@@ -240,11 +242,14 @@ def _was_opened_before(motion: Motion, time: datetime) -> bool:
     return motion.opened_at is not None and motion.opened_at < time
 
 
-def _kind_of_absence(member: Member) -> Part:
+def _kind_of_absence(person: Person) -> Part:
+    member = person.member
     if member.attendance is Attendance.REMOVED:
         return "put_out"
     if member.barred is not None:
         return "barred"
+    if person.kept_out:
+        return "kept_out"
     return "excused" if member.attendance is Attendance.ABSENT_REASON else "absent"
 
 

@@ -34,6 +34,7 @@ class StoredFigures(Model):
     # In an old row, `month` and `excused` are None until it is indexed again.
     month: str | None = None
     excused: int | None = None
+    kept_out: int = 0  # waited to be let in, and were never counted
     roll: Roll | None = None  # for the calendar
     whole_cell: bool = True  # only sessions of the whole cell are compared
     recorded: bool = True
@@ -79,6 +80,7 @@ def compute_figures(state: State) -> StoredFigures:
         ended_at=ended_at,
         month=fitting_month(state.month, state.starts_at) or month_of(opened_at),
         excused=sum(person.excused for person in record.expected),
+        kept_out=sum(person.kept_out for person in record.expected),
         roll=roll_of(record),
         least_minutes=least_minutes(state.convened.kind, state.rules),
         whole_cell=state.convened.kind not in PARTIAL,

@@ -3,7 +3,7 @@
 Times are milliseconds since the opening.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime, timedelta
 from typing import Literal, TypedDict
 
@@ -13,12 +13,12 @@ from server.recordings.chapters import result_summary
 from server.recordings.timeline import gap_reason, section_title, sections
 from server.session.log.state import Attendance
 from server.session.minutes.current.sentences import vote_names
-from server.session.record.people import Cause, Person, all_absences
-from server.session.record.periods import Period, within
+from server.session.record.people import Absence, Cause, Person, WaitCause, all_absences
+from server.session.record.periods import Period, within, without
 from server.session.record.record import SessionRecord, Vote
 from server.verify.log.vote_history import short_title
 
-NeverCame = Literal["excused", "unexcused", "turned_away", "uncalled", "not_counted"]
+NeverCame = Literal["excused", "unexcused", "kept_out", "turned_away", "uncalled", "not_counted"]
 Standing = Literal["official", "probationary", "exempt", "visitor"]
 Outcome = Literal["", "passed", "rejected", "void"]
 
@@ -56,7 +56,7 @@ class ChartVote(ChartSpan):
 
 
 class ChartAbsence(ChartSpan):
-    cause: Cause | NeverCame
+    cause: Cause | WaitCause | NeverCame
     reason: str = ""
     missed: InterfaceText = ""  # names of votes
     brief: bool = False  # the minutes do not list it, but the headcount shows it
@@ -186,19 +186,37 @@ def _standing(person: Person) -> Standing:
 
 
 def _absences(record: SessionRecord, person: Person) -> Iterator[ChartAbsence]:
-    member = person.member
+    """Yields the member's waits, and the rest of the time in which they were away."""
+    wait_periods = [wait.period for wait in person.waits]
+    for wait in person.waits:
+        missed = _missed_in(record, person.absences, wait.period)
+        yield ChartAbsence(**_times(record, wait.period), cause=wait.cause, missed=missed)
     if not person.attended:
-        cause = _NEVER_CAME.get(member.attendance, "uncalled")
-        yield ChartAbsence(
-            **_times(record, Period(record.opened_at, record.ended_at)),
-            cause=cause if person.expected else "not_counted",
-            reason=member.reason,
-        )
+        cause = _why_never_counted(person)
+        for period in _outside(Period(record.opened_at, record.ended_at), wait_periods):
+            yield ChartAbsence(**_times(record, period), cause=cause, reason=person.member.reason)
         return
     for absence in person.absences:
-        missed = vote_names(record, absence.missed)
-        yield ChartAbsence.from_row(absence, **_times(record, absence.period), missed=missed)
+        for period in _outside(absence.period, wait_periods):
+            missed = _missed_in(record, [absence], period)
+            yield ChartAbsence.from_row(absence, **_times(record, period), missed=missed)
     listed = {absence.period for absence in person.absences}
-    for absence in all_absences(record.state, member, record.ended_at):
+    for absence in all_absences(record.state, person.member, record.ended_at):
         if absence.period not in listed and not record.is_reconnection(absence):
             yield ChartAbsence(**_times(record, absence.period), cause=absence.cause, brief=True)
+
+
+def _outside(period: Period, waits: Sequence[Period]) -> list[Period]:
+    """Returns the parts of a period outside the waits. One without length is kept."""
+    return without([period], waits) if any(map(period.overlaps, waits)) else [period]
+
+
+def _missed_in(record: SessionRecord, absences: Iterable[Absence], period: Period) -> str:
+    motions = dict.fromkeys(motion for absence in absences for motion in absence.missed)
+    return vote_names(record, (m for m in motions if record.votes[m].period.overlaps(period)))
+
+
+def _why_never_counted(person: Person) -> NeverCame:
+    if not person.expected:
+        return "not_counted"
+    return "kept_out" if person.kept_out else _NEVER_CAME.get(person.member.attendance, "uncalled")

@@ -4,10 +4,11 @@ from collections.abc import Iterator
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
+from server.base.times import clock_vi
 from server.session.log import events
 from server.session.log.state import ItemStage
 from server.session.minutes.current.sentences import vote_names
-from server.session.record.people import Absence
+from server.session.record.people import Absence, Person, Wait
 from server.session.record.periods import Period, duration, within, without
 from server.session.record.record import SessionRecord
 from server.verify.answers import Fact, Ground, ground
@@ -28,6 +29,7 @@ class _AbsenceGroup(NamedTuple):
 
 
 def record_grounds(record: SessionRecord) -> Iterator[Ground]:
+    yield from _wait_grounds(record)
     yield from _absence_grounds(record)
     yield from _interruption_grounds(record)
     yield from _recording_grounds(record)
@@ -88,6 +90,26 @@ def _votes_during_phrase(record: SessionRecord, period: Period) -> str:
     return phrase("record.during", votes=vote_names(record, motions)) if motions else ""
 
 
+def _wait_grounds(record: SessionRecord) -> Iterator[Ground]:
+    """Yields one point for each group of members who waited in the same minutes."""
+    groups: dict[tuple[object, ...], list[tuple[Person, Wait]]] = {}
+    for person in record.people.values():
+        for wait in person.waits:
+            minutes = _minute(wait.period.start), _minute(wait.period.end)
+            groups.setdefault((minutes, wait.cause, person.attended), []).append((person, wait))
+    for group in groups.values():
+        person, wait = group[0]
+        yield ground(
+            "record.waited" if person.attended else "record.kept_out",
+            wait.period.start,
+            who=_subject(list(dict.fromkeys(member.name for member, _ in group))),
+            what=phrase(f"record.wait_{wait.cause}"),
+            begin=clock_vi(wait.period.start),
+            end=clock_vi(wait.period.end),
+            votes=_votes_during_phrase(record, wait.period),
+        )
+
+
 def _absence_grounds(record: SessionRecord) -> Iterator[Ground]:
     """Yields one point for each group of members who were away together.
 
@@ -121,20 +143,24 @@ def _minute(at: datetime) -> int:
     return int(at.timestamp()) // 60
 
 
-def _absence_ground(record: SessionRecord, names: list[str], absence: Absence) -> Ground:
+def _subject(names: list[str]) -> str:
     if len(names) > MAX_NAMED:
         subject_key = "many"
     elif len(names) > 1:
         subject_key = "members"
     else:
         subject_key = "member"
+    return phrase(f"record.{subject_key}", names=", ".join(names), count=len(names))
+
+
+def _absence_ground(record: SessionRecord, names: list[str], absence: Absence) -> Ground:
     length = rough_length(duration([absence.period]))
     length = phrase("record.last", length=length) if absence.lasting else length
     votes = vote_names(record, absence.missed)
     return ground(
         "record.absence",
         absence.period.end if absence.cause == "late" else absence.period.start,
-        who=phrase(f"record.{subject_key}", names=", ".join(names), count=len(names)),
+        who=_subject(names),
         what=phrase(f"record.{absence.cause}", length=length),
         reason=absence.reason and f" (“{absence.reason}”)",
         missed=votes and phrase("record.missed", votes=votes),

@@ -26,6 +26,9 @@ Cause = Literal[
     "removed",
     "barred",
 ]
+# A call that is not yet counted, a page that is not checked in, an account that is being
+# recovered, and any of these while the server is down.
+WaitCause = Literal["awaiting_admission", "awaiting_check_in", "awaiting_recovery", "server_down"]
 _EXCLUDED = ("removed", "barred")
 
 
@@ -43,11 +46,21 @@ class Absence:
 
 
 @dataclass(frozen=True, slots=True)
+class Wait:
+    """A period in which a member asked to take part, and was not counted."""
+
+    period: Period
+    cause: WaitCause
+    lasting: bool  # until the minutes were approved, the session ended, or now
+
+
+@dataclass(frozen=True, slots=True)
 class Person:
     member: Member
     minutes: int  # of working time in which they were present
     absences: tuple[Absence, ...]  # without the short reconnects that cost nothing
     reconnects: tuple[Period, ...]  # those, if they add up to much
+    waits: tuple[Wait, ...] = ()  # from law 5 on
 
     @property
     def id(self) -> str:
@@ -71,7 +84,16 @@ class Person:
         return not self.attended and self.member.attendance is Attendance.ABSENT_REASON
 
     @property
+    def kept_out(self) -> bool:
+        """Whether the member was marked absent, but asked to take part and was never counted."""
+        return self._marked_absent and bool(self.waits)
+
+    @property
     def unexcused(self) -> bool:
+        return self._marked_absent and not self.waits
+
+    @property
+    def _marked_absent(self) -> bool:
         return not self.attended and self.member.attendance is Attendance.ABSENT
 
 

@@ -28,6 +28,7 @@ from server.session.record.periods import (
     within,
     without,
 )
+from server.session.record.waits import stated_waits
 from server.session.record.whereabouts import Span, is_reconnection, whereabouts
 from voting.electorate import Exclusion
 
@@ -288,7 +289,8 @@ class SessionRecord:
     @cached_property
     def people(self) -> dict[str, Person]:
         """Everybody on the roster, in its order."""
-        return {person: self._person(member) for person, member in self.state.members.items()}
+        people = map(self._person, self.state.members.values())
+        return {person.id: self._with_waits(person) for person in people}
 
     @cached_property
     def expected(self) -> list[Person]:
@@ -343,6 +345,15 @@ class SessionRecord:
         return Person(
             member, whole_minutes(present_periods) * member.attended, absences, reconnects
         )
+
+    def _with_waits(self, person: Person) -> Person:
+        # Before law 5, a member who was never counted was absent like any other.
+        if not self.state.convened.under_law(5) or (person.attended and not person.absences):
+            return person
+        spans = self.whereabouts(person.id)
+        votes = [vote.period for vote in self.votes.values()]
+        waits = stated_waits(person.member, spans, votes, self.business_ended_at)
+        return replace(person, waits=waits)
 
     def _absences(self, member: Member) -> Iterator[Absence]:
         def has_missed_vote(vote: Vote, absence_period: Period) -> bool:

@@ -11,14 +11,13 @@ from typing import Literal
 
 from server.session.log.history import BRIEF
 from server.session.log.state import Attendance, Guest, Interval, Link, Member, Place, State
-from server.session.record.people import Absence, Cause, all_absences, with_explanation
+from server.session.record.people import Absence, Cause, WaitCause, all_absences, with_explanation
 from server.session.record.periods import Period
 
 Presence = Literal["present", "waiting", "unreachable", "absent"]
 # The person's own device or call, what somebody entered about them, or the server's outage.
 Source = Literal["device", "word", "outage"]
-Wait = Literal["awaiting_admission", "awaiting_check_in", "awaiting_recovery", "server_down"]
-SpanCause = Cause | Wait | Literal["", "never_came"]
+SpanCause = Cause | WaitCause | Literal["", "never_came"]
 
 _BY_CAUSE: dict[SpanCause, tuple[Presence, Source]] = {
     "never_came": ("absent", "word"),
@@ -38,6 +37,7 @@ _BY_CAUSE: dict[SpanCause, tuple[Presence, Source]] = {
 }
 _EXCLUDED = ("removed", "barred")
 _GONE = ("left", "permitted", "unpermitted")
+_NOT_YET_THERE = ("never_came", "late")
 
 
 @dataclass(frozen=True, slots=True)
@@ -131,7 +131,7 @@ def _member_spans(state: State, member: Member, session: Period) -> list[Span]:
             return _away(period, cause)
         if wait := _wait(link, cause):
             return _away(period, "server_down" if is_server_down else wait)
-        if is_server_down and cause not in _GONE:
+        if is_server_down and cause not in (*_GONE, *_NOT_YET_THERE):
             return _away(period, "server_down")
         span = _away(period, cause)
         return replace(span, source="word") if absence and absence.explained else span
@@ -178,10 +178,10 @@ def _cause_before_coming(member: Member, at: datetime) -> SpanCause:
 
 def _wait(link: Link, cause: SpanCause) -> SpanCause | None:
     """Returns what a member who is not counted waits for, if they are asking to take part."""
+    if link.call in ("waiting", "identifying") or (link.call and cause in _NOT_YET_THERE):
+        return "awaiting_admission"
     if link.call == "held":
         return "on_hold"
-    if link.call in ("waiting", "identifying"):
-        return "awaiting_admission"
     # The page of somebody who has left may stay open.
     return "awaiting_check_in" if link.connected and cause not in _GONE else None
 

@@ -38,6 +38,14 @@ class UnnotedTurn(Model):
     name: str
 
 
+class NeverCounted(Model):
+    """A member whom the minutes will name as absent without a reason, or as kept waiting."""
+
+    person: str
+    name: str
+    waited: bool
+
+
 class RecordedSeconds(Model):
     working: int
     sound: int
@@ -46,6 +54,7 @@ class RecordedSeconds(Model):
 
 class ClosingCheck(Model):
     absences: list[AbsenceShown]
+    never_counted: list[NeverCounted]
     without_notes: list[str]  # ids of items
     unnoted_turns: list[UnnotedTurn]
     recorded: RecordedSeconds | None  # None: not recorded, or not measured
@@ -59,6 +68,11 @@ def closing_check(state: State) -> ClosingCheck | None:
     return ClosingCheck(
         absences=[
             _absence(record, person, absence) for person in people for absence in person.absences
+        ],
+        never_counted=[
+            NeverCounted(person=person.id, name=person.name, waited=person.kept_out)
+            for person in record.expected
+            if person.unexcused or person.kept_out
         ],
         without_notes=_without_notes(state),
         unnoted_turns=_unnoted_turns(record.state),

@@ -12,6 +12,7 @@ from server.verify.findings import Finding, Findings, finding
 from server.verify.log.amendments import names_of
 from server.verify.log.sites import Sites
 from server.verify.log.telephone import CallChecker
+from server.verify.log.waits import Attempts
 from server.verify.malformed import Known, Malformed
 from voting.attendance import Attendee
 from voting.electorate import Category, MemberStanding, barred_from_attending
@@ -89,6 +90,7 @@ class AttendanceChecker:
         self.roll_seq = 0
         self.telephones = CallChecker(first)
         self.sites = Sites()
+        self.attempts = Attempts(first.get("law", 0))
 
     @property
     def present(self) -> list[str]:
@@ -122,6 +124,7 @@ class AttendanceChecker:
         self._read_attendance(entry, heads)
         self._read_calls(entry)
         self._read_sites(entry)
+        self._read_attempts(entry)
 
     def may_enter_hand(self, teller: str, person_id: str) -> bool:
         """Whether this is the teller of the member's site, and is present there."""
@@ -148,6 +151,14 @@ class AttendanceChecker:
                 person.site_lost = entry.seq
             person.here = is_reachable
             person.dropped = not is_reachable
+
+    def _read_attempts(self, entry: VerifiedEntry) -> None:
+        connected_members = [
+            person_id
+            for person_id, person in self.people.items()
+            if person.connected and not person.removed
+        ]
+        self.attempts.follow(entry, connected_members, self.telephones.calls)
 
     def _read_calls(self, entry: VerifiedEntry) -> None:
         """Updates the attendance of members whose call began or ceased to count at this entry."""

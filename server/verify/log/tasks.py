@@ -104,7 +104,11 @@ class WorkChecker:
             if self.law >= _STRICT_SCORE_LAW or not not_expected(p.standing)
         ]
         absentees = [person for person in expected_members if not person.attended]
-        has_unexcused = any(not (person.excused or person.removed) for person in absentees)
+        kept_out = self.roll.attempts.members
+        has_unexcused = any(
+            not (person.excused or person.removed or person.standing.member in kept_out)
+            for person in absentees
+        )
         attendees = {name for name, person in people.items() if person.attended}
         papers_deadline = starts_at - timedelta(days=rules.number("materials.lead_days"))
         day = starts_at.astimezone(VIETNAM).date().isoformat()

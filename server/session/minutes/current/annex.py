@@ -16,6 +16,7 @@ from server.session.minutes.current.attendance import (
     delay_sentences,
     reconnects_clause,
     roll_mistakes,
+    wait_clause,
 )
 from server.session.minutes.current.sentences import (
     capital,
@@ -89,7 +90,9 @@ def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
         yield text("by_chair")
     if person.id in (state.secretary, *state.secretaries):
         yield text("by_secretary")
-    absence_key = _NOT_ATTENDED.get(member.attendance, "uncalled")
+    absence_key = (
+        "kept_out" if person.kept_out else _NOT_ATTENDED.get(member.attendance, "uncalled")
+    )
     facts = {
         "probationary": not line.official,
         "exempt": line.exempt,
@@ -102,6 +105,7 @@ def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
     if member.reason and not person.attended:
         yield text("noted_reason", reason=in_quotes(member.reason))
     yield from (absence_clause(record, absence) for absence in person.absences)
+    yield from (wait_clause(record, wait) for wait in person.waits)
     if person.reconnects:
         yield reconnects_clause(person)
 

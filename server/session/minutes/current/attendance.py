@@ -32,7 +32,7 @@ from server.session.minutes.document import Paragraph, paragraph, time_vi
 from server.session.minutes.origins import cite, noted
 from server.session.minutes.phrases import comrade, manner_of, quoted
 from server.session.minutes.telephone import call_sentences
-from server.session.record.people import Absence, Person
+from server.session.record.people import Absence, Person, Wait
 from server.session.record.periods import Period, duration, whole_minutes
 from server.session.record.record import SessionRecord
 
@@ -72,6 +72,7 @@ def _circumstance_sentences(record: SessionRecord) -> Iterator[str]:
     # therefore say that an absent member is "not back yet", not away "until the end".
     so_far = record.running or record.approval is not None
     yield from absence_sentences(record, is_worth_mention, so_far)
+    yield from wait_sentences(record, so_far)
     yield from guest_departures(record)
     yield from _place_sentences(record)
     yield from call_sentences(record.state)
@@ -172,6 +173,8 @@ def _attendance_lists(record: SessionRecord) -> Iterator[str]:
         )
         yield text("excused", who=_with_reasons([p for p in expected_people if p.excused]))
         yield text("unexcused", who=_with_reasons([p for p in expected_people if p.unexcused]))
+        if kept_out_people := [person for person in expected_people if person.kept_out]:
+            yield text("kept_out", who=comrades(person.name for person in kept_out_people))
         if unexpected_people := [person for person in _own_members(record) if not person.expected]:
             yield text("not_expected", who=_with_reasons(unexpected_people))
     yield from uncounted_sentences(record)
@@ -261,6 +264,31 @@ def absence_sentences(
         yield capital(f"{comrades(dict.fromkeys(group))} {clause}.")
     for person in (person for person in record.people.values() if person.reconnects):
         yield capital(f"{comrade(person.name)} {reconnects_clause(person)}.")
+
+
+def wait_clause(record: SessionRecord, wait: Wait, so_far: bool = False) -> str:
+    period_words = closed_period_text(wait.period)
+    if wait.lasting and so_far:
+        period_words = text("still_waiting", begin=time_in(record, wait.period.start))
+    clause = text(f"wait.{wait.cause}", when=period_words)
+    if motions := [vote.motion.id for vote in record.votes_during(wait.period)]:
+        return f"{clause}; {text('wait.votes', votes=vote_names(record, motions))}"
+    return clause
+
+
+def wait_sentences(record: SessionRecord, so_far: bool = False) -> Iterator[str]:
+    """Yields the waits in time order. Those who waited together share a sentence."""
+    waits = ((wait, person.name) for person in record.people.values() for wait in person.waits)
+    names_by_clause = defaultdict(list)
+    for wait, name in sorted(waits, key=lambda pair: pair[0].period.start):
+        names_by_clause[wait_clause(record, wait, so_far)].append(name)
+    for clause, group in names_by_clause.items():
+        yield capital(f"{comrades(dict.fromkeys(group))} {clause}.")
+
+
+def unexcused_sentences(record: SessionRecord) -> Iterator[str]:
+    if unexcused_people := [person for person in record.expected if person.unexcused]:
+        yield text("unexcused", who=_with_reasons(unexcused_people))
 
 
 def reconnects_clause(person: Person) -> str:

@@ -125,6 +125,7 @@ def _session_summary(record: SessionRecord) -> str:
         excused=sum(person.excused for person in record.expected),
         unexcused=sum(person.unexcused for person in record.expected),
     )
+    kept_out_count = sum(person.kept_out for person in record.expected)
     own_member_count = sum(member.line.temporary != "here" for member in state.members.values())
     uncounted_count = own_member_count - len(record.expected)
     uncounted_sentence = (
@@ -138,6 +139,7 @@ def _session_summary(record: SessionRecord) -> str:
         text("minutes_without_quorum", n=minutes_without_quorum) if minutes_without_quorum else "",
         *offices,
         attendance_sentence if state.roll_seq else "",
+        text("kept_out_count", count=kept_out_count) if kept_out_count else "",
         uncounted_sentence,
         *guests,
         *attendance.guest_departures(record),
@@ -163,6 +165,8 @@ def _points_to_note(facts: SessionFacts) -> Iterator[str]:
         *(unfinished_sentence(record, item) for item in state.items.values())
     ):
         yield unfinished_items
+    yield from attendance.wait_sentences(record)
+    yield from attendance.unexcused_sentences(record)
     yield from attendance.absence_sentences(record, record.before_approval)
     yield from attendance.uncounted_sentences(record)
     yield from attendance.standing_sentences(state)

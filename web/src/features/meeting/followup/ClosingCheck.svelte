@@ -126,7 +126,25 @@
         })}
       </CheckRow>
     {/if}
-    <!-- Last, because this list can be long. -->
+    <!-- Last, because these lists can be long. -->
+    {#if check.never_counted.length}
+      <CheckRow title={t('absent')} open>
+        {#each check.never_counted as { person, name, waited } (person)}
+          <div>
+            <p><b>{name}</b><br />{t(waited ? 'absent.waited' : 'absent.unexcused')}</p>
+            {#if !waited && controller.may('mark-absent')}
+              <Button
+                small
+                kind="quiet"
+                onclick={() => controller.do('mark-absent', { person, with_reason: true })}
+              >
+                {t('explain')}<span class="sr">: {name}</span>
+              </Button>
+            {/if}
+          </div>
+        {/each}
+      </CheckRow>
+    {/if}
     <CheckRow title={t('absences')} open={check.absences.some(isUnexplained)}>
       {#each absences as away, at (at)}
         {@const title = titleOf(away)}

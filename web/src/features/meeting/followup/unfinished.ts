@@ -11,7 +11,10 @@ export function unfinished({ work, check }: SessionView, now: number): string[] 
   const n = work.reviewed.filter((task) => !task.outcome).length;
   const unexplained = check?.absences.filter(isUnexplained).length;
   const unnoted = check?.without_notes.length;
+  const unexcused = check?.never_counted.filter(({ waited }) => !waited) ?? [];
+  const names = unexcused.map(({ name }) => name).join(', ');
   return [
+    names ? t('unexcused', { names }) : '',
     minutes < work.least_minutes ? t('short', { minutes, least: work.least_minutes }) : '',
     n ? t('unreviewed', { n }) : '',
     unexplained ? t('unexplained', { n: unexplained }) : '',

@@ -21,7 +21,8 @@ export const nameOf = ({ name, standing }: Member) =>
 export function absenceLabel(chart: Chart, member: Member, absence: Absence): string {
   const [from, to] = [timeAt(chart, absence.start_ms), timeAt(chart, absence.end_ms)];
   const cause = t(absence.cause);
-  if (!member.attended) return cause;
+  const isWait = absence.cause.startsWith('awaiting_') || absence.cause === 'server_down';
+  if (!member.attended && !isWait) return cause;
   if (absence.cause === 'late' || from === to) return `${cause} ${to}`;
   return `${cause} ${absence.end_ms < chart.length_ms ? `${from}–${to}` : t('since', { time: from })}`;
 }

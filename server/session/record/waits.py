@@ -1,0 +1,56 @@
+"""The waits of a member that the documents, the chart, the score and the verdict state."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from datetime import datetime
+
+from server.session.log.history import BRIEF
+from server.session.log.state import Attendance, Member
+from server.session.record.people import Wait
+from server.session.record.periods import Period, duration
+from server.session.record.whereabouts import Span
+
+
+def stated_waits(
+    member: Member, spans: Iterable[Span], votes: Sequence[Period], end: datetime
+) -> tuple[Wait, ...]:
+    """Returns the member's waits before `end`, without the moment that any check-in takes."""
+    if member.attendance is Attendance.EXPECTED:  # the roll call has not come to them
+        return ()
+    waits = list(_waits(spans, end))
+    if member.attended:
+        # An outage is stated once for all who attended.
+        own_waits = (wait for wait in waits if wait.cause != "server_down")
+        return tuple(
+            wait for wait in own_waits if _is_long([wait]) or any(map(wait.period.overlaps, votes))
+        )
+    attempts = (run for run in _unbroken_runs(waits) if _is_long(run) or _was_deliberate(run))
+    return tuple(wait for run in attempts for wait in run)
+
+
+def _waits(spans: Iterable[Span], end: datetime) -> Iterator[Wait]:
+    for span in (span for span in spans if span.period.start < end):
+        match span.cause:
+            case "awaiting_admission" | "awaiting_check_in" | "awaiting_recovery" | "server_down":
+                period = Period(span.period.start, min(span.period.end, end))
+                yield Wait(period, span.cause, lasting=period.end == end)
+            case _:
+                pass
+
+
+def _unbroken_runs(waits: Iterable[Wait]) -> list[list[Wait]]:
+    runs: list[list[Wait]] = []
+    for wait in waits:
+        if runs and runs[-1][-1].period.end == wait.period.start:
+            runs[-1].append(wait)
+        else:
+            runs.append([wait])
+    return runs
+
+
+def _is_long(run: Sequence[Wait]) -> bool:
+    return run[-1].lasting or duration(wait.period for wait in run) >= BRIEF
+
+
+def _was_deliberate(run: Iterable[Wait]) -> bool:
+    """A page may be opened in passing. A call or a recovery asks somebody else to act."""
+    return any(wait.cause in ("awaiting_admission", "awaiting_recovery") for wait in run)

@@ -1,0 +1,65 @@
+"""The verifier's independent account of who asked to take part, for the attendance score."""
+
+from collections.abc import Collection
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from server.verify.chain import VerifiedEntry
+
+_WAITS_LAW = 5  # before it, a member who was never counted was absent like any other
+_BRIEF = timedelta(minutes=2)  # a page that was open for less time is no attempt to attend
+
+
+@dataclass(slots=True)
+class _Attempt:
+    """An unbroken time in which a member had a page open or a call."""
+
+    since: datetime
+    was_call: bool = False
+
+
+class Attempts:
+    """Follows who asked to take part between the opening and the approval of the minutes."""
+
+    def __init__(self, law: int) -> None:
+        self._applies = law >= _WAITS_LAW
+        self._time: datetime | None = None  # of the last entry, from the opening on
+        self._connected: set[str] = set()
+        self._callers: set[str] = set()
+        self._running: dict[str, _Attempt] = {}
+        self._finished: set[str] = set()
+        self._at_approval: set[str] | None = None
+
+    @property
+    def members(self) -> set[str]:
+        """Those who called, had a page open for more than a moment, or still have."""
+        if self._at_approval is not None:
+            return self._at_approval
+        return self._finished | self._running.keys()
+
+    def follow(
+        self, entry: VerifiedEntry, connected: Collection[str], callers: Collection[str]
+    ) -> None:
+        """Takes in an entry, and who has a page open or a call after it."""
+        if not self._applies or (self._time is None and entry.type != "opened"):
+            return
+        if self._time is not None and self._time < entry.time:
+            self._pass_time(self._time)
+        self._time = entry.time
+        self._connected = set(connected)
+        self._callers = set(callers)
+        if entry.type == "minutes-agreed":
+            self._at_approval = self.members
+        elif entry.type in ("minutes-read", "item-reopened"):
+            self._at_approval = None
+
+    def _pass_time(self, since: datetime) -> None:
+        """Accounts for the time from the previous entry on, in which nothing changed."""
+        asking_members = self._connected | self._callers
+        for person in self._running.keys() - asking_members:
+            attempt = self._running.pop(person)
+            if attempt.was_call or since - attempt.since >= _BRIEF:
+                self._finished.add(person)
+        for person in asking_members:
+            attempt = self._running.setdefault(person, _Attempt(since))
+            attempt.was_call = attempt.was_call or person in self._callers

@@ -1,0 +1,150 @@
+"""A member who waited to be let in is never recorded as absent without a reason.
+
+Each session opens at 19:30. Member 7 is marked absent at its roll call.
+"""
+
+from collections.abc import Callable
+
+import pytest
+
+from server.oversight.confirmations.statement import statement_of
+from server.oversight.desk.figures import compute_figures
+from server.oversight.portal.attendance import attendance_chart
+from server.oversight.verdict.record_points import record_grounds
+from server.session.law.scoring import score_sheet
+from server.session.record.record import SessionRecord
+from server.session.view.closing_check import closing_check
+from tests.server.verify.answering import answers
+from tests.support import callers
+from tests.support.hall import people
+from tests.support.meeting import Meeting, meeting
+from tests.support.sealed import sealed_texts
+
+MINUTE = 60
+LAST = "Đảng viên 07"
+
+
+def begun() -> Meeting:
+    """Returns the session at 19:35."""
+    m = meeting(official=7, probationary=0, mode="online", rules=callers.TELEPHONE_RULING)
+    m.gather(*people(1, 6)).wait(10 * MINUTE)
+    return m.open().roll_call().to_items().wait(5 * MINUTE)
+
+
+def concluded(m: Meeting) -> Meeting:
+    m.wait(MINUTE).to_vote().voted(**dict.fromkeys(people(1, 6), "approve"))
+    m.give("p01", "finish-item", item="i2").give("p01", "postpone-item", item="i3", reason="Để sau")
+    return m.give("p01", "conclude", text="Xong.")
+
+
+def closed(m: Meeting) -> Meeting:
+    sheet = score_sheet(concluded(m).state, m.now, {})
+    m.give("p01", "claim-score", points={line.key: line.most for line in sheet if not line.whole})
+    m.give("p01", "agree-score", total=m.state.work.score.total).give("p01", "read-minutes")
+    return m.give("p01", "agree-minutes", minutes_hash=m.state.minutes_hash).give("p01", "close")
+
+
+def call_that_nobody_admits(m: Meeting) -> Meeting:
+    return callers.hang_up(callers.dial(m, "p07").wait(20 * MINUTE), "p07")
+
+
+def call_that_nobody_vouches_for(m: Meeting) -> Meeting:
+    m.give("p01", "admit-call", **callers.call(callers.dial(m, "p07"), "p07"))
+    return callers.hang_up(m.wait(3 * MINUTE), "p07")
+
+
+def page_that_is_never_checked_in(m: Meeting) -> Meeting:
+    return m.connect("p07").wait(20 * MINUTE).drop("p07")
+
+
+def page_that_an_outage_cuts_off(m: Meeting) -> Meeting:
+    return m.connect("p07").server_down(20 * MINUTE).alive(*people(1, 6))
+
+
+WAITS = [
+    (call_that_nobody_admits, "có cuộc gọi chờ chủ trì và thư ký xác nhận", 55),
+    (call_that_nobody_vouches_for, "có cuộc gọi chờ chủ trì và thư ký xác nhận", 38),
+    (page_that_is_never_checked_in, "đã kết nối, chờ được điểm danh", 55),
+    (page_that_an_outage_cuts_off, "chờ máy chủ chạy lại", 55),
+]
+
+
+def verdict_points(m: Meeting) -> str:
+    return "\n".join(ground.sentence for ground in record_grounds(SessionRecord(m.state)))
+
+
+def attendance_points(m: Meeting) -> int:
+    return next(line.points for line in m.state.work.score.lines if line.key == "present")
+
+
+def assert_score_is_verified(m: Meeting) -> None:
+    assert [g.sentence for g in answers(m).lawful.grounds if g.tone == "bad"] == []
+    assert [g.sentence for g in answers(m).intact.grounds if g.tone == "bad"] == []
+
+
+@pytest.mark.parametrize(("wait", "words", "until"), WAITS)
+def test_wait_is_stated_and_is_no_absence_without_reason(
+    wait: Callable[[Meeting], Meeting], words: str, until: int
+) -> None:
+    m = closed(wait(begun()))
+    minutes, report = sealed_texts(m)
+    sentence = f"Đồng chí {LAST} {words} từ 19 giờ 35 đến 19 giờ {until}."
+    assert sentence in minutes
+    assert sentence in report
+    assert "Vắng không lý do: không." in minutes
+    assert f"Chờ vào họp nhưng không được điểm danh: đồng chí {LAST}." in minutes
+    assert "vắng không lý do 0" in report
+    assert f"từ 19:35 đến 19:{until}, và không được điểm danh." in verdict_points(m)
+
+    figures = compute_figures(m.state)
+    assert (figures.unexcused, figures.kept_out, figures.roll.absent) == ([], 1, {})
+    (row,) = (row for row in attendance_chart(SessionRecord(m.state)).members if row.name == LAST)
+    assert row.absences[0].cause == row.absences[-1].cause == "kept_out"
+    assert row.absences[1].start_ms // 60_000 == 5
+    assert statement_of(m.state, "p07").part == "kept_out"
+    assert attendance_points(m) > 1
+    assert_score_is_verified(m)
+
+
+def test_caller_who_still_waits_at_the_end_is_stated_with_the_vote() -> None:
+    m = closed(callers.dial(begun(), "p07").wait(90 * MINUTE))
+    minutes, report = sealed_texts(m)
+    votes = "trong thời gian đó có biểu quyết mục 2."
+    assert f"xác nhận từ 19 giờ 35, chưa được vào họp; {votes}" in minutes
+    assert f"xác nhận từ 19 giờ 35 đến 21 giờ 06; {votes}" in report
+    assert_score_is_verified(m)
+
+
+def test_wait_of_a_member_who_is_admitted_in_the_end_is_stated() -> None:
+    m = begun().connect("p07").wait(20 * MINUTE).check_in("p07")
+    _, report = sealed_texts(closed(m))
+    assert f"{LAST} đã kết nối, chờ được điểm danh từ 19 giờ 35 đến 19 giờ 55." in report
+    assert f"{LAST} đã kết nối, chờ được điểm danh từ 19:35 đến 19:55." in verdict_points(m)
+
+
+def test_moment_that_a_latecomers_check_in_takes_is_no_wait() -> None:
+    m = closed(begun().connect("p07").wait(30).check_in("p07"))
+    assert "chờ được điểm danh" not in "".join(sealed_texts(m))
+
+
+@pytest.mark.parametrize("seconds_online", [0, 30])
+def test_member_who_stayed_away_is_absent_without_reason(seconds_online: int) -> None:
+    m = begun()
+    if seconds_online:
+        m.connect("p07").wait(seconds_online).drop("p07")
+    closed(m.wait(MINUTE).server_down(5 * MINUTE).alive(*people(1, 6)))
+    for document in sealed_texts(m):
+        assert f"Vắng không lý do: đồng chí {LAST}." in document
+    assert compute_figures(m.state).unexcused == ["member7"]
+    assert attendance_points(m) == 1  # the lowest step
+    assert_score_is_verified(m)
+
+
+def test_closing_review_names_whoever_was_never_counted() -> None:
+    def named(m: Meeting) -> list[tuple[str, bool]]:
+        return [(row.name, row.waited) for row in closing_check(m.state).never_counted]
+
+    m = concluded(begun())
+    assert named(m) == [(LAST, False)]
+    assert named(m.give("p03", "mark-absent", person="p07", with_reason=True, reason="Ốm")) == []
+    assert named(concluded(call_that_nobody_admits(begun()))) == [(LAST, True)]
