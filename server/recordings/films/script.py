@@ -52,7 +52,7 @@ class Part:
 
 
 class EditList:
-    """Chooses the shots: a shared screen, else whoever has the floor, else the last speaker.
+    """Chooses the shots: the newest screen, else whoever has the floor, else the last speaker.
 
     All audio tracks are mixed.
     """
@@ -133,7 +133,7 @@ class EditList:
 
     def _shot(self, at: int, end: int) -> Shot:
         speaker = self._speaker(at)
-        picture = _first(self.screens, at)
+        picture = _newest_screen(self.screens, at)
         names = [speaker.label] if speaker else []
         if picture:
             names.append(say("film.screen", name=picture.who))
@@ -182,6 +182,22 @@ def _first(tracks: list[TrackListed], at: int) -> Clip | None:
             if at < last.start_ms + last.duration_ms + SEGMENT_GAP_MS:
                 return _clip(track, last)
     return None
+
+
+def _newest_screen(screens: list[TrackListed], at: int) -> Clip | None:
+    """Returns the screen whose sharing began last, of those that are shared at this time."""
+    shared_screens = [screen for screen in screens if _first([screen], at)]
+    return _first(sorted(shared_screens, key=lambda screen: -_shared_since(screen, at)), at)
+
+
+def _shared_since(screen: TrackListed, at: int) -> int:
+    """Returns when the unbroken run of segments began that is playing at this time."""
+    since = screen.segments[0].start_ms
+    for before, segment in pairwise(screen.segments):
+        is_resumed = segment.start_ms > before.start_ms + before.duration_ms + SEGMENT_GAP_MS
+        if is_resumed and segment.start_ms <= at:
+            since = segment.start_ms
+    return since
 
 
 def _clip(track: TrackListed, segment: SegmentListed) -> Clip:

@@ -55,6 +55,21 @@ def test_film_prefers_screen_share_then_floor_holder_then_speaker():
     ]
 
 
+@pytest.mark.parametrize("order", [1, -1])
+def test_film_shows_the_newer_of_two_shared_screens(order: int):
+    first = track("An", "screen_share", (0, 10_000), (10_000, 20_000), (26_000, 30_000))
+    second = track("Ba", "screen_share", (5000, 17_000), (22_000, 30_000))
+    shots = script(30_000, [first, second][::order], []).part(0).shots
+    assert [(shot.start, shot.name) for shot in shots] == [
+        (0, "Màn hình của An"),
+        (5000, "Màn hình của Ba"),
+        (17_500, "Màn hình của An"),
+        (20_500, ""),
+        (22_000, "Màn hình của Ba"),
+        (26_000, "Màn hình của An"),
+    ]
+
+
 @pytest.mark.needs("ffmpeg")
 async def test_film_keeps_audio_and_video_in_sync_across_cuts(tmp_path: Path):
     synthetic.flash_and_beep(tmp_path / "video", tmp_path / "audio", seconds=1)
