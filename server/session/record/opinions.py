@@ -11,20 +11,34 @@ from server.session.log.state import State
 class Opinion(NamedTuple):
     person: str | None  # None: the note names nobody
     at: datetime
+    item: str | None
 
 
 def opinions(state: State) -> Iterator[Opinion]:
     """Yields the opinions of members and guests, in no particular order."""
     for turn in state.turns:
-        yield Opinion(turn.person, turn.began_at)
+        yield Opinion(turn.person, turn.began_at, turn.item)
+    yield from _quotations(state)
+
+
+def unnoted_speakers(state: State) -> list[tuple[str | None, str]]:
+    """Returns each item and person of a turn, if nothing of that person is quoted in the item."""
+    quoted = {(quotation.item, quotation.person) for quotation in _quotations(state)}
+    turns = dict.fromkeys((turn.item, turn.person) for turn in state.turns)
+    return [turn for turn in turns if turn not in quoted]
+
+
+def _quotations(state: State) -> Iterator[Opinion]:
+    steps = state.history.steps
+    noted_in = {s.event.id: s.item for s in steps if isinstance(s.event, events.NoteAdded)}
     for note in state.notes:
         if note.kind not in ("task", "conclusion"):
-            yield Opinion(note.person, note.at)
+            yield Opinion(note.person, note.at, note.item or noted_in.get(note.id))
     # The score of an earlier session was logged with turns and notes only.
     if state.convened.under_law(5):
-        for step in state.history.steps:
+        for step in steps:
             if person := _quoted_person(state, step.event):
-                yield Opinion(person, step.at)
+                yield Opinion(person, step.at, step.item)
 
 
 def _quoted_person(state: State, event: events.Event) -> str | None:

@@ -9,7 +9,7 @@ from server.session.log.events import Medium, StatedCause, TaskReviewed
 from server.session.log.stages import Stage
 from server.session.log.state import ItemStage, State
 from server.session.minutes.current.sentences import vote_names
-from server.session.minutes.unnoted_turns import unnoted_speakers
+from server.session.record.opinions import unnoted_speakers
 from server.session.record.people import Absence, Cause, Person, all_absences
 from server.session.record.periods import duration
 from server.session.record.record import SessionRecord

@@ -29,7 +29,7 @@ from server.session.minutes.current.votes import held_votes, vote_blocks
 from server.session.minutes.document import Block, Heading, paragraph, sentence, time_vi
 from server.session.minutes.origins import Origin, said_by_chair
 from server.session.minutes.phrases import quoted
-from server.session.minutes.unnoted_turns import unnoted_speakers
+from server.session.record.opinions import unnoted_speakers
 from server.session.record.record import SessionRecord
 
 
