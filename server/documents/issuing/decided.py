@@ -23,6 +23,7 @@ from server.session.minutes.document import (
     sentence,
 )
 from server.session.minutes.facts import SessionFacts
+from server.session.minutes.minutes import worded
 from server.session.minutes.numbers import cited_number
 from server.session.minutes.origins import Origin, TypedText, said_by_chair
 from server.session.minutes.phrases import places
@@ -90,7 +91,7 @@ class Passage:
 
 
 class TaskRow(NamedTuple):
-    task: Passage
+    task: Passage | str  # a string refers to the point that has the task's words
     assignee: str
     deadline: str
 
@@ -103,15 +104,15 @@ class TaskTable:
 
     @property
     def passages(self) -> list[Passage]:
-        return [row.task for row in self.rows]
+        return [row.task for row in self.rows if isinstance(row.task, Passage)]
 
     def blocks(self, texts: Mapping[str, str]) -> list[Block]:
         head = tuple(text(f"adopted.column.{key}") for key in ("n", "task", "who", "due"))
-        rows = tuple(
-            (row.task.label, row.task.marked(texts), row.assignee, row.deadline)
-            for row in self.rows
-        )
-        return [Table((3, 22, 11, 7), head, rows)]
+        rows = []
+        for number, (task, assignee, deadline) in enumerate(self.rows, 1):
+            words = task.marked(texts) if isinstance(task, Passage) else task
+            rows.append((str(number), words, assignee, deadline))
+        return [Table((3, 22, 11, 7), head, tuple(rows))]
 
 
 @dataclass(frozen=True, slots=True)
@@ -213,13 +214,13 @@ def _adopted_text(
             form = "lines"
         yield passage(f"part.{part.id}", names[part.id], part.text, form, numbers[part.id])
     rows = []
-    for number, task in enumerate(resolution.tasks, 1):
+    # From wording 4 on, members who share a name are told apart by their roster numbers.
+    state = history.state if wording_before(4) else history.ended.record.state
+    for number, (task, reference) in enumerate(worded().task_rows(resolution, state), 1):
         task_name = text("name.task", label=number)
         task_passage = passage(f"task.{task.id}", task_name, task.text, "paragraph", str(number))
-        # From wording 4 on, members who share a name are told apart by their roster numbers.
-        state = history.state if wording_before(4) else history.ended.record.state
         deadline = f"{date.fromisoformat(task.due):%d/%m/%Y}" if task.due else ""
-        rows.append(TaskRow(task_passage, state.name(task.person), deadline))
+        rows.append(TaskRow(reference or task_passage, state.name(task.person), deadline))
     if rows:
         # Wording 3 added a heading above the tasks.
         if not wording_before(3) and resolution.parts[-1].kind != "section":

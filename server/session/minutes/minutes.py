@@ -10,8 +10,9 @@ from functools import lru_cache
 
 from server.base.texts import in_wording, wording_before
 from server.session.log.attendance import headcount
+from server.session.log.resolution import DraftTask, ResolutionText
 from server.session.log.state import State
-from server.session.minutes.current import annex, minutes, report, votes, work
+from server.session.minutes.current import annex, minutes, report, resolution, votes, work
 from server.session.minutes.document import Block, Document
 from server.session.minutes.earlier import course as earlier_course
 from server.session.minutes.earlier import issued as earlier_issued
@@ -47,6 +48,8 @@ class Wording:
     reviews: Passage
     tasks: Passage
     score: Passage
+    # The tasks that a resolution's table lists, each with a reference in place of its words, or "".
+    task_rows: Callable[[ResolutionText, State], Iterable[tuple[DraftTask, str]]]
 
 
 _CURRENT = Wording(
@@ -62,6 +65,7 @@ _CURRENT = Wording(
     reviews=work.review_table,
     tasks=work.task_blocks,
     score=work.score_blocks,
+    task_rows=resolution.task_rows,
 )
 _WORDING_4 = Wording(
     read_out=minutes_4.read_out,
@@ -76,6 +80,7 @@ _WORDING_4 = Wording(
     reviews=work_4.review_table,
     tasks=work_4.task_blocks,
     score=work_4.score_blocks,
+    task_rows=earlier_issued.task_rows,
 )
 _WORDINGS_0_TO_3 = Wording(
     read_out=earlier_minutes.read_out,
@@ -90,6 +95,7 @@ _WORDINGS_0_TO_3 = Wording(
     reviews=earlier_course.review_table,
     tasks=earlier_issued.task_blocks,
     score=earlier_course.score_blocks,
+    task_rows=earlier_issued.task_rows,
 )
 
 

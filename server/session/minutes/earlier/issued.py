@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from server.session.log.attendance import count_attendance
+from server.session.log.resolution import DraftTask, ResolutionText
 from server.session.log.state import Attendance, Member, State
 from server.session.minutes.document import (
     Block,
@@ -100,3 +101,7 @@ def _remarks(state: State, member: Member) -> Iterator[str]:
         yield text("roll.left", time=time_vi(member.since))
     if member.reason and (is_gone or not member.attended):
         yield reason_of(state, member).cited()
+
+
+def task_rows(resolution: ResolutionText, _state: State) -> list[tuple[DraftTask, str]]:
+    return [(task, "") for task in resolution.tasks]

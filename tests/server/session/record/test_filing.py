@@ -4,10 +4,11 @@ import re
 
 import pytest
 
+from server.session.log.resolution import DraftTask, Part, ResolutionText
 from tests.server.session.law.scripted import after
 from tests.support import drafting
 from tests.support.meeting import Meeting
-from tests.support.sealed import sealed_texts
+from tests.support.sealed import resolution_text, sealed_texts
 
 AT_ITEM_2 = "report, at 19:40, finish-item i1, start-item i2"
 RETURN = "Chủ trì cho quay lại mục 1 lúc"
@@ -140,3 +141,20 @@ def test_documents_state_no_seconds_and_the_report_no_caveat() -> None:
         ("", "8"),
     }
     assert "máy chủ nhận biết" not in minutes.partition("PHỤ LỤC")[0] + report
+
+
+@pytest.mark.parametrize(
+    ("point", "row"),
+    [
+        ("Giao đồng chí Đảng viên 04 mua ống, xong trước 20/12/2026.", None),
+        ("Giao đồng chí Đảng viên 04 mua ống trước ngày 20 tháng 12 năm 2026.", None),
+        ("Giao đồng chí Đảng viên 04 mua ống.", "1 · Nêu tại điểm 1 · Đảng viên 04 · 20/12/2026"),
+        ("Giao tổ 1 mua ống trước 20/12/2026.", "1 · Nêu tại điểm 1 · Đảng viên 04 · 20/12/2026"),
+    ],
+)
+def test_resolution_prints_a_tracked_point_once_and_loses_nothing(point, row):
+    task = DraftTask("t1", "p04", point, "2026-12-20")
+    text = ResolutionText("Nghị quyết tháng 12", (Part("pipe", "point", point),), (task,))
+    resolution = resolution_text(drafting.adopt(drafting.at_draft(text)).to_close())
+    assert resolution.count(point) == 1
+    assert re.findall(r"^1 · .*", resolution, re.MULTILINE) == ([row] if row else [])
