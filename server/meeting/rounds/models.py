@@ -29,6 +29,8 @@ class RoundOpinion(Model):
     item: str  # its title
     source: InterfaceText  # who said it and what it is, in words
     text: str
+    replaced: str = ""  # the words that `text` is to replace
+    outcome: InterfaceText = ""  # of a proposal or a change
 
 
 class GroupVote(Model):
@@ -52,6 +54,7 @@ class RoundSummary(Model):
     met: bool
     groups: list[RoundGroup]
     attendance: RoundAttendance  # of the groups that have closed, each member once
+    cell_size: InterfaceText = ""  # with the day on which it was counted
     warnings: list[InterfaceText]
     votes: list[RoundVote]
     opinions: list[RoundOpinion]

@@ -6,30 +6,31 @@ Both the cell and its committee use the summary.
 from collections import Counter
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
+from datetime import date
 from functools import cached_property
 
 from server.base.texts import say
+from server.base.times import date_vi
 from server.meeting.rounds.models import (
     GroupProgress,
     GroupVote,
     RoundAttendance,
     RoundGroup,
-    RoundOpinion,
     RoundSummary,
     RoundVote,
 )
 from server.meeting.rounds.month import RoundPart, part_of, sessions_meeting_month
+from server.meeting.rounds.opinions import GroupOpinions
 from server.session.law.opening import abbreviate_names
 from server.session.log.stages import BROKEN_OFF, RUNNING, Stage
 from server.session.log.state import Motion, State
-from server.session.minutes.phrases import place_at
+from server.session.minutes.course_facts import cell_counted_at
 from server.session.minutes.vote_facts import vote_facts
 from server.session.record.people import Person
 from server.session.record.record import SessionRecord
-from voting.translatable import join
+from server.store.accounts.member_history import MemberHistory
 
 VOTES_ADDED = "kind.group.votes_added"
-_OPINIONS = ("opinion", "reserved", "question", "reply")  # criticism stays in the group's minutes
 
 
 @dataclass(frozen=True)
@@ -83,7 +84,17 @@ class _VotedQuestion:
     votes_by_session: dict[str, GroupVote]
 
 
-def summarise_round(sessions: Sequence[GroupSession]) -> RoundSummary:
+@dataclass(frozen=True, slots=True)
+class CellRoster:
+    """The cell's members over time. Its committee does not have them."""
+
+    histories: Sequence[MemberHistory]
+    today: date
+
+
+def summarise_round(
+    sessions: Sequence[GroupSession], roster: CellRoster | None = None
+) -> RoundSummary:
     """Summarises the known sessions of one round; there must be at least one.
 
     Attendance and votes are those of each group's first closed session. Opinions also come from
@@ -99,9 +110,12 @@ def summarise_round(sessions: Sequence[GroupSession]) -> RoundSummary:
     is_month_met = bool(
         sessions_meeting_month(session for session in closed_sessions if session.reported)
     )
-    warnings = list(
-        _roster_warnings(closed_sessions, complete=len(closed_sessions) == len(round_line.groups))
-    )
+    is_complete = len(closed_sessions) == len(round_line.groups)
+    warnings = list(_roster_warnings(closed_sessions, is_complete))
+    obstacle = _obstacle_to_adding(warnings, is_month_met)
+    latest_state = max((session.state for session in sessions), key=cell_counted_at)
+    if len(group_sessions) == len(round_line.groups):
+        warnings += _missed_members(list(group_sessions.values()), latest_state, roster)
     return RoundSummary(
         month=sessions[0].state.month,
         met=is_month_met,
@@ -111,8 +125,13 @@ def summarise_round(sessions: Sequence[GroupSession]) -> RoundSummary:
         attendance=_attendance(
             person for session in closed_sessions for person in session.record.expected
         ),
-        warnings=warnings,
-        votes=list(_votes(closed_sessions, _obstacle_to_adding(warnings, is_month_met))),
+        cell_size=say(
+            "round.cell_size",
+            day=date_vi(cell_counted_at(latest_state)),
+            members=latest_state.convened.cell_members,
+        ),
+        warnings=list(dict.fromkeys(warnings)),
+        votes=list(_votes(closed_sessions, obstacle)),
         opinions=[
             opinion
             for session in sorted_sessions
@@ -179,6 +198,25 @@ def _roster_warnings(closed_sessions: Sequence[GroupSession], complete: bool) ->
         listed_count = len({line.member_id for line in lines if line.temporary != "here"})
         if listed_count < member_count:
             yield say("round.left_out", listed=listed_count, members=member_count)
+
+
+def _missed_members(
+    sessions: Sequence[GroupSession], latest_state: State, roster: CellRoster | None
+) -> Iterator[str]:
+    """Warns of members whom no group summoned: by name at the cell, and else by their number."""
+    lines = (line for session in sessions for line in session.state.convened.roster)
+    summoned = {line.member_id for line in lines if line.temporary != "here"}
+    if roster is None:
+        member_count = latest_state.convened.cell_members
+        if len(summoned) < member_count:
+            yield say("round.left_out", listed=len(summoned), members=member_count)
+        return
+    day = max(session.record.day if session.closed else roster.today for session in sessions)
+    members = [h.member for h in roster.histories if (standing := h.on(day)) and standing.is_own]
+    if names := [member.name for member in members if member.id not in summoned]:
+        yield say(
+            "round.missed", day=f"{day:%d/%m/%Y}", members=len(members), names=", ".join(names)
+        )
 
 
 def _question(state: State, motion: Motion) -> Hashable:
@@ -250,23 +288,6 @@ def _add_votes(motion: Motion, group_votes: list[GroupVote], state: State) -> Ro
     )
 
 
-def _opinions(session: GroupSession) -> Iterator[RoundOpinion]:
-    state = session.record.state
+def _opinions(session: GroupSession) -> GroupOpinions:
     group = session.name if session.closed else say("round.broken_off", group=session.name)
-
-    def opinion(item: str | None, person: str | None, description: str, text: str) -> RoundOpinion:
-        title = state.items[item].line.title if item and item in state.items else say("round.other")
-        source = join((state.name(person), description), ", ")
-        return RoundOpinion(group=group, item=title, source=source, text=text)
-
-    for note in state.notes:
-        if note.kind in _OPINIONS:
-            description = say(f"round.opinion.{'own' if note.own else note.kind}")
-            yield opinion(note.item, note.person, description, note.text)
-    for item, draft in state.drafts.items():
-        for change in draft.amendments:
-            if change.fate != "withdrawn":
-                description = say(f"round.opinion.{change.action}", place=place_at(change.position))
-                yield opinion(item, change.person, description, change.words)
-    for petition in state.work.petitions.values():
-        yield opinion(None, None, say("round.opinion.petition"), petition.text)
+    return GroupOpinions(session.record.state, group)

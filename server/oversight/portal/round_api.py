@@ -5,6 +5,7 @@ from dataclasses import replace
 from server.accounts.access.audit_log import log_access_once
 from server.base.errors import Conflict, Forbidden, NotFound
 from server.base.threads import in_thread_pool
+from server.base.times import vietnam_day
 from server.documents.issuing.kinds import fold_history
 from server.documents.reports.bundle import verify_report_package
 from server.federation.committee import dossiers
@@ -15,8 +16,9 @@ from server.http.call import Call
 from server.meeting.convening.resolution.views import find_session
 from server.meeting.rounds.groups import round_sessions
 from server.meeting.rounds.models import RoundSummary
-from server.meeting.rounds.summary import GroupSession, summarise_round
+from server.meeting.rounds.summary import CellRoster, GroupSession, summarise_round
 from server.oversight.desk.queries import group_reports_near
+from server.store.accounts.member_periods import cell_histories
 from server.store.federation import peer_keys
 from server.store.tables.oversight import InboxRow
 from server.verify.malformed import DATA_ERRORS
@@ -26,8 +28,9 @@ from voting.signing import PublicKey
 async def show_own_round(call: Call) -> RoundSummary:
     """Returns the summary of the session's round of party groups."""
     read = call.services.database.read
+    session = await read(find_session, call.path["session_id"])
     sessions = []
-    for _, row in await read(round_sessions, await read(find_session, call.path["session_id"])):
+    for _, row in await read(round_sessions, session):
         if row.stage != "draft":
             await _permitted_call(call, row.id)
             state = await call.services.session.state(row.id)
@@ -35,7 +38,8 @@ async def show_own_round(call: Call) -> RoundSummary:
             sessions.append(GroupSession(state, reported))
     if not sessions:
         raise Conflict("round_none")
-    return await in_thread_pool(summarise_round, sessions)
+    roster = CellRoster(await read(cell_histories, session.cell_id), vietnam_day(call.now))
+    return await in_thread_pool(summarise_round, sessions, roster)
 
 
 async def show_reported_round(call: Call) -> RoundSummary:

@@ -236,6 +236,8 @@ def result_events(state: State, motion: Motion, passed: bool) -> Events:
     if (question := motion.draft) is None:
         return []
     if question.whole:
+        if state.convened.round and state.convened.under_law(5):
+            return []  # a party group's vote assigns no task
         tasks = draft_text.cell_tasks(state.drafts[motion.item].current.text) if passed else []
         numbered_tasks = enumerate(tasks, state.work.tasks_given + 1)
         return [events.TaskGiven(f"t{number}", *task, motion.id) for number, task in numbered_tasks]

@@ -94,6 +94,11 @@ def course_facts(state: State) -> CourseFacts:
     )
 
 
+def cell_counted_at(state: State) -> datetime:
+    """Returns when `cell_members` was counted: at the summons, or at its last amendment."""
+    return state.amendments[-1].at if state.amendments else state.convened_at
+
+
 def _score(work: Work) -> ScoreFacts | None:
     claim = work.score
     return ScoreFacts(claim.lines, claim.total, claim.grade, work.score_agreed) if claim else None

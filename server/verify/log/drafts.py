@@ -19,6 +19,8 @@ DRAFT_ENTRY_TYPES = frozenset(
 )
 _RESULTS = ("vote-announced", "count-announced")
 _MAX_NAMED = 5
+# From this law version on, the vote of a party group in a round assigns no task.
+_GROUP_WITHOUT_TASKS_LAW = 5
 _NO_TEXT: "Data" = {"title": "", "parts": [], "tasks": []}
 Data = Mapping[str, Any]
 
@@ -75,6 +77,7 @@ class DraftChecker:
             row["id"] for row in first["items"] if "state_secret" not in row.get("contents", ())
         }
         self.in_round = "round" in first  # a party group's vote adopts no resolution
+        self.assigns_tasks = not self.in_round or first.get("law", 0) < _GROUP_WITHOUT_TASKS_LAW
         self.versions: dict[str, Version] = {}  # the last one, by item
         self.withdrawn: set[str] = set()
         self.amendments = Known[Data]()
@@ -260,7 +263,7 @@ class DraftChecker:
             self.tasks_owed = [
                 {"motion": motion["motion"], **{key: row[key] for key in ("person", "text", "due")}}
                 for row in version.text["tasks"]
-                if row["person"] and row["due"]
+                if row["person"] and row["due"] and self.assigns_tasks
             ]
 
 

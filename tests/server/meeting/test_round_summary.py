@@ -12,11 +12,15 @@ from server.meeting.rounds.summary import GroupSession, summarise_round
 from server.oversight.verdict.other_sessions import RelatedSessions, check_against_other_sessions
 from server.session.law.convened import require_convenable
 from server.session.law.drafts import circulate
-from server.session.log.events_convened import Convened, GroupLine, RoundLine
+from server.session.log.events_convened import LAW, Convened, GroupLine, RoundLine
 from server.verify.chain import read_log
 from server.verify.findings import Findings
-from tests.support.drafting import TEXT, adopt, taken
+from tests.support import drafting
+from tests.support.desk import Desk
+from tests.support.drafting import LABOUR, LEVY, TEXT, adopt, amend, decide, seen, taken
 from tests.support.meeting import AGENDA, START, Meeting, convened, refusal_code
+from tests.support.rounds import grouped_cell
+from tests.support.sealed import sealed_texts
 from voting.rules import rules_at
 
 A, B = (GroupLine(name, name, tuple(f"{name}{n}" for n in range(25))) for name in "AB")
@@ -90,4 +94,127 @@ def test_session_of_a_group_outside_a_round_does_not_meet_the_month():
 
 def test_report_of_a_round_waits_for_an_older_committee():
     older = own_formats().model_copy(update={"versions": {"law": 3, "wording": 3}})
-    assert "law 4" in older.lacks(formats_of_log(log_as_jsonl(Meeting(first("A")).entries)))
+    assert f"law {LAW}" in older.lacks(formats_of_log(log_as_jsonl(Meeting(first("A")).entries)))
+
+
+def at_draft() -> Meeting:
+    m = Meeting(first("A"))
+    m.append(circulate(m.state, "p01", "i2", replace(TEXT, tasks=TEXT.tasks[:1])), "p01")
+    return m.gather().open().roll_call().to_items().to_vote()
+
+
+def edit(m: Meeting, words: str = LABOUR, **more) -> Meeting:
+    return m.give("p01", "edit-draft", **drafting.edited(m, "levy", words), **more)
+
+
+def on_amendment(m: Meeting, command: str) -> Meeting:
+    return amend(m).give("p01", f"{command}-amendment", amendment="a1")
+
+
+def object_to_the_vote(m: Meeting) -> Meeting:
+    motion = m.give("p01", "put-draft", **seen(m)).state.pending.id
+    m.give("p01", "close-vote", motion=motion)
+    return m.give("p04", "object", motion=motion, text="Chưa bàn kỹ")
+
+
+PROPOSAL = ("Đảng viên 04, đề nghị sửa điểm 2", LABOUR, LEVY)
+KEPT = "Bản cuối của tổ giữ thay đổi này."
+BY_HEAD = "Đảng viên 01, đã sửa điểm 2"
+ON_REQUEST = f"{BY_HEAD} theo ý kiến của đồng chí Đảng viên 04"
+SAID_AND_CHANGED = {
+    "open": (amend, [(*PROPOSAL, "Tổ chưa xem xét.")]),
+    "taken": (
+        lambda m: on_amendment(m, "take"),
+        [(*PROPOSAL, "Đã tiếp thu, không biểu quyết riêng.")],
+    ),
+    "set aside": (
+        lambda m: on_amendment(m, "set-aside"),
+        [(*PROPOSAL, "Không tiếp thu, không biểu quyết riêng.")],
+    ),
+    "withdrawn": (
+        lambda m: amend(m).give("p04", "withdraw-amendment", amendment="a1"),
+        [(*PROPOSAL, "Đề nghị đã được rút.")],
+    ),
+    "adopted": (
+        lambda m: decide(on_amendment(m, "put"), passes=True),
+        [(*PROPOSAL, "Tổ biểu quyết và tán thành. Tán thành: 3/4.")],
+    ),
+    "rejected": (
+        lambda m: decide(on_amendment(m, "put"), passes=False),
+        [(*PROPOSAL, "Tổ biểu quyết và không tán thành. Tán thành: 0/4.")],
+    ),
+    "reworded": (
+        lambda m: edit(amend(m), "Góp 3 ngày.", amendment="a1"),
+        [(*PROPOSAL, "Đã tiếp thu, có chỉnh lý."), (ON_REQUEST, "Góp 3 ngày.", LEVY, KEPT)],
+    ),
+    "edited on request": (
+        lambda m: edit(m, asked_by="p04", reason="Thiếu tiền"),
+        [(ON_REQUEST, LABOUR, LEVY, KEPT), ("Đảng viên 01, lý do sửa", "Thiếu tiền", "", "")],
+    ),
+    "edited and restored": (
+        lambda m: edit(m).give("p01", "restore-part", **seen(m), part="levy"),
+        [(BY_HEAD, LABOUR, LEVY, "Chỗ này sau đó lại được sửa."), (BY_HEAD, LEVY, LABOUR, KEPT)],
+    ),
+    "point voted out": (
+        lambda m: decide(m.give("p01", "put-point", **seen(m), part="levy"), passes=False),
+        [
+            (
+                "biểu quyết riêng điểm 2",
+                LEVY,
+                "",
+                "Tổ biểu quyết và không tán thành. Tán thành: 0/4.",
+            ),
+            ("đã bỏ điểm 2", LEVY, "", KEPT),
+        ],
+    ),
+    "task changed": (
+        lambda m: m.give("p01", "edit-draft", **drafting.with_task(m, due="2026-12-25")),
+        [
+            (
+                "Đảng viên 01, đã sửa một việc trong bảng phân công",
+                "Mua ống nước · Đảng viên 04 · 25/12/2026",
+                "Mua ống nước · Đảng viên 04 · 20/12/2026",
+                KEPT,
+            )
+        ],
+    ),
+    "objection": (
+        object_to_the_vote,
+        [("Đảng viên 04, ý kiến khác về lần biểu quyết", "Chưa bàn kỹ", "", "")],
+    ),
+}
+
+
+@pytest.mark.parametrize("kind", SAID_AND_CHANGED)
+def test_summary_has_what_a_group_said_or_changed_with_author_and_outcome(kind):
+    act, expected = SAID_AND_CHANGED[kind]
+    m = act(at_draft()).give("p01", "abandon", reason="Mất điện")
+    opinions = summarise_round([GroupSession(m.state, True)]).opinions
+    assert [(o.source, o.text, o.replaced, o.outcome) for o in opinions] == expected
+
+
+def test_group_adopts_no_resolution_and_assigns_no_task():
+    m = adopt(at_draft()).to_close()
+    minutes, report = sealed_texts(m)
+    assert m.state.work.tasks == {}
+    assert LEVY in minutes
+    for claim in ("nghị quyết đã thông qua", "việc được phân công", "Toàn văn đã thông qua"):
+        assert claim not in minutes + report
+    assert "theo danh sách ngày 03/12/2026, chi bộ có 8 đảng viên" in minutes
+
+
+def test_committee_learns_of_a_newcomer_from_the_latest_summons():
+    early, late = held("s1", "A"), held("s2", "B", size=9)
+    late_state = replace(late.state, convened_at=START + timedelta(days=2))
+    summary = summarise_round([GroupSession(early.state, True), GroupSession(late_state, True)])
+    assert summary.cell_size == "Theo danh sách ngày 05/12/2026, chi bộ có 9 đảng viên."
+    assert summary.warnings == ["Danh sách của các tổ chỉ có 8 trong 9 đảng viên của chi bộ."]
+
+
+async def test_cell_sees_whom_the_round_misses(desk: Desk):
+    cell = await grouped_cell(desk, 51)
+    one, *_ = await cell.convene((await cell.round_draft()).id)
+    assert (await cell.summary(one)).warnings == []
+    await cell.add_member()
+    (warning,) = (await cell.summary(one)).warnings
+    assert warning.endswith("chi bộ có 52 đảng viên. Không tổ nào triệu tập: Lò G B.")

@@ -37,7 +37,7 @@ def test_committee_session_cannot_pass_cells_resolution() -> None:
     refusal = m.refused("p01", "propose-motion", **motion, decision="resolution")
     assert refusal.code == "for_the_whole_cell"
     m.give("p01", "propose-motion", **motion).voted(**YES).give("p01", "abandon", reason="Mất điện")
-    assert "3 đồng chí của chi ủy; chi bộ có 20" in reported(m)
+    assert "chi ủy; theo danh sách ngày 03/12/2026, chi bộ có 20" in reported(m)
 
 
 def test_text_about_state_secret_item_never_enters_log() -> None:

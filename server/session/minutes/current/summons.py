@@ -4,11 +4,11 @@ from collections.abc import Iterator
 
 from server.base.months import month_of
 from server.base.texts import say
-from server.base.times import from_text
+from server.base.times import from_text, vietnam_day
 from server.session.log.events import SYSTEM
 from server.session.log.stages import Stage
 from server.session.log.state import State
-from server.session.minutes.course_facts import course_facts
+from server.session.minutes.course_facts import cell_counted_at, course_facts
 from server.session.minutes.current.sentences import (
     day_text,
     in_quotes,
@@ -61,8 +61,9 @@ def kind_sentences(state: State) -> Iterator[str]:
     course = course_facts(state)
     if course.kind != "monthly":
         sizes = {"summoned": len(state.members), "members": course.cell_members}
+        day = f"{vietnam_day(cell_counted_at(state)):%d/%m/%Y}"
         quorum = course.quorum and say("course.minutes.quorum", share=course.quorum)
-        yield joined(say(f"course.minutes.kind.{course.kind}", **sizes), quorum)
+        yield joined(say(f"course.minutes.kind.{course.kind}", **sizes, day=day), quorum)
     if line := state.convened.round:
         yield say("course.minutes.round", group=line.group_name, groups=len(line.groups))
     if course.secretary_unelected:

@@ -14,6 +14,7 @@ export const t = {
   total: 'Total of the groups that met',
   votes: 'Votes',
   vote: '{group}: {approve}/{base} in favour',
+  replaced: 'Instead of: “{words}”',
   opinions: 'Opinions',
   choose: 'Choose the group’s time',
   again: 'Reconvene the group',

@@ -17,6 +17,7 @@ export const t = texts({
   total: 'Cộng các tổ đã họp',
   votes: 'Biểu quyết',
   vote: '{group}: {approve}/{base} tán thành',
+  replaced: 'Thay cho: “{words}”',
   opinions: 'Ý kiến',
   choose: 'Chọn giờ họp của tổ',
   again: 'Triệu tập lại tổ',

@@ -24,7 +24,7 @@
 </script>
 
 <Loaded of={summary}>
-  {#snippet children({ month, met, groups, attendance, warnings, votes })}
+  {#snippet children({ month, met, groups, attendance, cell_size, warnings, votes })}
     {@const n = groups.filter(({ progress }) => progress === 'reported').length}
     <div class={['round', { officer }]}>
       <Banner kind={met ? 'ok' : 'quiet'} title={t('progress', { n, groups: groups.length })}>
@@ -57,6 +57,7 @@
             <li>
               <b>{t('total')}</b>
               <p>{t('came', attendance)}</p>
+              <p class="meta">{cell_size}</p>
             </li>
           {/if}
         </ul>
@@ -78,6 +79,10 @@
               <li>
                 <p class="meta">{opinion.group}: {opinion.source}</p>
                 <p class="words">{opinion.text}</p>
+                {#if opinion.replaced}
+                  <p class="meta words">{t('replaced', { words: opinion.replaced })}</p>
+                {/if}
+                {#if opinion.outcome}<p><b>{opinion.outcome}</b></p>{/if}
               </li>
             {/each}
           </ul>
