@@ -34,10 +34,11 @@ from server.session.record.record import SessionRecord
 
 
 @dataclass(frozen=True, slots=True)
-class _Speaker:
+class _Turn:
     """Marks where somebody was given the floor."""
 
     person: str
+    is_unnoted: bool = field(default=False, compare=False)  # set on their first turn in the item
 
 
 @dataclass(slots=True, eq=False)
@@ -46,7 +47,7 @@ class Section:
 
     first: Step
     end: datetime | None = None
-    content: list[Block | _Speaker] = field(default_factory=list)
+    content: list[Block | _Turn] = field(default_factory=list)
     has_conclusion: bool = False
 
     @property
@@ -67,7 +68,7 @@ class Proceedings:
             vote.motion.id: (vote, vote_details) for vote, vote_details in held_votes(record)
         }
         self.notes = {note.id: note for note in self.state.notes}
-        self.unnoted_speakers = set(unnoted_speakers(self.state))
+        self.unnoted_turns = _first_unnoted_turns(record)
         item_ids_by_number = {item.line.number: key for key, item in self.state.items.items()}
         self.drafts = {
             item_ids_by_number[draft.item]: draft for draft in drafts.draft_facts(self.state)
@@ -114,16 +115,13 @@ class Proceedings:
         return text("resumed", time=time_in(self.record, step.at))
 
     def _content(self, section: Section) -> Iterator[Block]:
-        for are_speakers, run in groupby(section.content, lambda part: isinstance(part, _Speaker)):
+        for are_turns, run in groupby(section.content, lambda part: isinstance(part, _Turn)):
             parts = list(run)
-            if are_speakers:
-                people = dict.fromkeys(part.person for part in parts if isinstance(part, _Speaker))
-                unnoted = [p for p in people if (section.first.item, p) in self.unnoted_speakers]
-                if unnoted:
-                    names = comrades(map(self.state.name, unnoted))
-                    yield circumstance(capital(text("unnoted_turn", names=names)))
-            else:
-                yield from (part for part in parts if not isinstance(part, _Speaker))
+            if not are_turns:
+                yield from (part for part in parts if not isinstance(part, _Turn))
+            elif speakers := [p.person for p in parts if isinstance(p, _Turn) and p.is_unnoted]:
+                names = comrades(map(self.state.name, speakers))
+                yield circumstance(capital(text("unnoted_turn", names=names)))
 
     def _concluding_step(self, item: Item) -> Step | None:
         """Returns the step in which the item got its final conclusion, if it has one.
@@ -170,7 +168,7 @@ class Proceedings:
             item_sections = [other for other in sections if other.first.item == note.item]
             section = (_without_slips(item_sections) or sections)[-1]
         content = section.content
-        speaker = _Speaker(note.person or "")
+        speaker = _Turn(note.person or "")
         if speaker in content and note.kind not in ("task", "conclusion", "reserved"):
             # The note takes the place of its speaker's last turn.
             last_turn = len(content) - 1 - content[::-1].index(speaker)
@@ -178,7 +176,7 @@ class Proceedings:
         else:
             content.append(paragraph(words))
 
-    def _procedure(self, step: Step) -> Iterator[Block | _Speaker]:
+    def _procedure(self, step: Step) -> Iterator[Block | _Turn]:
         record = self.record
         time = time_vi(step.at)
         match step.event:
@@ -206,7 +204,7 @@ class Proceedings:
                     for correction in corrections
                 )
             case events.FloorGiven(person):
-                yield _Speaker(person)
+                yield _Turn(person, step.seq in self.unnoted_turns)
             case events.VoteOpened(motion=motion) if motion in self.votes:
                 yield from vote_blocks(record, *self.votes[motion])
             case events.AmendmentProposed(id=key, item=item) if item in self.drafts:
@@ -294,6 +292,15 @@ class Proceedings:
             yield paragraph(conclusion_sentence(item.conclusion))
         if unfinished := unfinished_sentence(self.record, item):
             yield paragraph(unfinished)
+
+
+def _first_unnoted_turns(record: SessionRecord) -> set[int]:
+    """Returns the entries in which an unnoted speaker first got the floor in an item."""
+    first_turns: dict[tuple[str | None, str], int] = {}
+    for step in record.steps(events.FloorGiven):
+        if isinstance(step.event, events.FloorGiven):
+            first_turns.setdefault((step.item, step.event.person), step.seq)
+    return {first_turns[speaker] for speaker in unnoted_speakers(record.state)}
 
 
 def _writer(step: Step) -> str:

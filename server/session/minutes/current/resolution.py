@@ -15,12 +15,14 @@ def task_rows(resolution: ResolutionText, state: State) -> Iterator[tuple[DraftT
 
     A task that repeats a point needs a row only for an assignee or deadline that the point lacks.
     """
+    # A heading at the end of the text is the table's, and must not be left without rows.
+    has_own_heading = any(part.kind == "section" for part in resolution.parts[-1:])
     for task in resolution.tasks:
         words = _comparable(task.text)
         points = (part for part in resolution.parts if _comparable(part.text) == words)
         if (point := next(points, None)) is None:
             yield task, ""
-        elif not _states_who_and_when(point.text, task, state):
+        elif has_own_heading or not _states_who_and_when(point.text, task, state):
             yield task, text("as_point", place=place_of(resolution, point.id))
 
 

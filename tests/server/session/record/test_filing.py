@@ -106,7 +106,7 @@ def test_slip_is_stated_in_the_annex_and_anything_else_in_the_body(steps, words,
     ("steps", "is_noted"),
     [
         ("give-floor p04", False),
-        ("give-floor p04, note i1 person=p02", False),
+        ("give-floor p04, note i1 person=p02, end-floor, give-floor p04", False),
         ("give-floor p04, note i1 person=p04 kind=task", False),
         ("give-floor p04, note i1 person=p04", True),
         ("note i1 person=p04, give-floor p04", True),
@@ -116,7 +116,7 @@ def test_slip_is_stated_in_the_annex_and_anything_else_in_the_body(steps, words,
 def test_minutes_and_closing_review_agree_on_a_turn_without_notes(steps, is_noted):
     m = after(f"report, {steps}, finish-item i1, postpone-item i2, postpone-item i3, conclude")
     sentence = "Đồng chí Đảng viên 04 được mời phát biểu; không có ghi chép nội dung."
-    assert (sentence in body_and_annex(m)[0]) != is_noted
+    assert body_and_annex(m)[0].count(sentence) == (not is_noted)
     turns = [(turn.item, turn.name) for turn in m.view("p01").check.unnoted_turns]
     assert turns == ([] if is_noted else [("i1", "Đảng viên 04")])
 
@@ -158,3 +158,10 @@ def test_resolution_prints_a_tracked_point_once_and_loses_nothing(point, row):
     resolution = resolution_text(drafting.adopt(drafting.at_draft(text)).to_close())
     assert resolution.count(point) == 1
     assert re.findall(r"^1 · .*", resolution, re.MULTILINE) == ([row] if row else [])
+
+
+def test_heading_of_the_task_table_keeps_its_rows() -> None:
+    point = "Giao đồng chí Đảng viên 04 mua ống, xong trước 20/12/2026."
+    parts = (Part("pipe", "point", point), Part("tasks", "section", "PHÂN CÔNG"))
+    text = ResolutionText("Nghị quyết", parts, (DraftTask("t1", "p04", point, "2026-12-20"),))
+    assert "\n1 · Nêu tại" in resolution_text(drafting.adopt(drafting.at_draft(text)).to_close())
