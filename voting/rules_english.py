@@ -233,6 +233,12 @@ _NOTES = {
     "waiting.opens_minutes": (
         "How long before the convened time the waiting room opens, for testing devices."
     ),
+    "vote.fair_seconds": (
+        "A member is recorded as not voting only if they had a link for this long, up to the close."
+    ),
+    "vote.drop_noticed_seconds": (
+        "A link whose loss is noticed within this time after a vote may have been lost before."
+    ),
     "floor.seconds": "Length of a turn to speak; the screen only reminds, and cuts nobody off.",
     "record.answer_days": (
         "Deadline for answering a member's request to correct their record. No Party rule has "

@@ -25,6 +25,20 @@ ONCE_FIXED: tuple[Rule, ...] = (
         300,
         "Thời gian mỗi lượt phát biểu; màn hình chỉ nhắc giờ, không ngắt lời ai.",
     ),
+    _choice(
+        "vote.fair_seconds",
+        20,
+        "Chỉ ghi là không biểu quyết khi đảng viên có kết nối liên tục trong thời gian này, tính "
+        "đến lúc kết thúc biểu quyết.",
+        adjustable=False,
+    ),
+    _choice(
+        "vote.drop_noticed_seconds",
+        20,
+        "Máy chủ nhận biết mất kết nối trong thời gian này sau khi kết thúc biểu quyết thì coi "
+        "như có thể đã mất từ trước.",
+        adjustable=False,
+    ),
 )
 
 # These govern administration and storage, not what a session may do. A log may lack them.

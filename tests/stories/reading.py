@@ -78,16 +78,18 @@ def _times(opened: str, ended: str) -> Facts:
 def _votes(minutes: str) -> Facts:
     passage = (
         rf"^Lúc ({CLOCK})(?:{DAY})?, với (\S+) .* ở mục (.*?): “?(.*)\.”?\nTán thành.*\n"
-        r"(\S+) \S+ · (.*)\n(.*(?:\nVắng lúc.*)?)"
+        r"(\S+) \S+ · (.*)\n"
+        r"(.*(?:\n(?:Được tính có mặt).*)?)"
     )
     results, others, presences = [], [], []
     for time, present, name, text, share, counts, rest in _all(passage, minutes):
         passed = "Nội dung được thông qua" in rest
         results.append((name, text, share, _number(r"cần có: (\d+)", rest), passed))
         presences.append(present)
-        labels = ("Không tán thành", "Không có ý kiến", "không biểu quyết", "Vắng lúc biểu quyết")
+        labels = ("Không tán thành", "Không có ý kiến", "không biểu quyết")
         named = (_names(_last(f"{label}: ([^.]+)", rest)) for label in labels)
-        others.append((time, *map(int, counts.split(" · ")), *named))
+        against, abstaining, silent, *without_ballot = map(int, counts.split(" · "))
+        others.append((time, against, abstaining, silent, sum(without_ballot), *named))
     return {"results": results, "other ballots": others, "present at openings": presences}
 
 

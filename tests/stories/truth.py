@@ -85,12 +85,20 @@ class Truth:
             [person for person, choice in vote.choices.items() if choice == wanted]
             for wanted in ("disapprove", "abstain")
         )
-        silent, away = (
-            set(self.story.voters_present(vote.end)) - {*vote.choices},
-            self.away_at(vote),
+        missing = [p for p in self.story.voters(vote.start) if p not in vote.choices]
+        silent = [person for person in missing if self._could_vote(vote, person)]
+        counts = len(against), len(abstaining), len(silent), len(missing) - len(silent)
+        return self.clock(vote.start), *counts, *map(self.names, (against, abstaining, silent))
+
+    def _could_vote(self, vote: Vote, person: str) -> bool:
+        """Whether they were there for the last 20 seconds, and did not drop just afterwards."""
+        last_seconds = range(vote.end - 20, vote.end + 1)
+        has_dropped = any(
+            (a.person, a.cause) == (person, "disconnected") and vote.end < a.start < vote.end + 20
+            for a in self.story.absences
         )
-        groups = against, abstaining, list(silent), away
-        return self.clock(vote.start), *map(len, groups), *map(self.names, groups)
+        was_there = all(person in self.story.present(at) for at in last_seconds)
+        return was_there and vote.start <= last_seconds.start and not has_dropped
 
     def _absence(self, absence: Absence) -> tuple[str, ...]:
         if absence.cause == "late":

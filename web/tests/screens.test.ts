@@ -134,11 +134,13 @@ test('a device belongs to its person, and the meeting room to nobody', () => {
 
 test('ticks stand after their pip, and votes keep their order', () => {
   expect(tickLeft(11, 20)).toBe(55);
-  expect(voteRuns(12, 1, 1, 20)).toEqual([
-    { kind: 'approve', count: 12 },
+  expect(voteRuns({ approve: 9, hindered: 3, disapprove: 1, abstain: 1, absent: 2 }, 20)).toEqual([
+    { kind: 'approve', count: 9 },
+    { kind: 'hindered', count: 3 },
     { kind: 'disapprove', count: 1 },
     { kind: 'abstain', count: 1 },
-    { kind: 'none', count: 6 },
+    { kind: 'none', count: 4 },
+    { kind: 'absent', count: 2 },
   ]);
 });
 

@@ -65,6 +65,7 @@ TECHNICAL = frozenset(
         *("recording.listeners_small", "recording.watching_minutes"),
         "register.recent_days",
         "signature.remind_hours",
+        *("vote.drop_noticed_seconds", "vote.fair_seconds"),
         "waiting.opens_minutes",
         "words.recognised",
     }

@@ -12,6 +12,7 @@ from server.base.times import to_text
 from server.base.user_text import one_line, paragraphs, shorten
 from server.session.log.resolution import MAX_CHARACTERS, PartKind, labels
 from server.session.log.state import Attendance, Motion, MotionStage, Place, State
+from server.session.record.missing_ballots import HINDRANCES
 from server.session.record.people import Person
 from server.session.record.record import SessionRecord, left_out
 from server.verify.verdict.vote_witnesses import STATE_SECRET
@@ -350,6 +351,9 @@ def _reason_for_missing(record: SessionRecord, motion: Motion, person: str) -> M
     excused_people = left_out(motion, Exclusion.EXCUSED_THROUGHOUT)
     if motion.on_paper or person not in (*record.votes[motion.id].not_cast, *excused_people):
         return None
+    # Members have already signed the statements of earlier laws.
+    if record.state.convened.under_law(5) and person in record.votes[motion.id].those(*HINDRANCES):
+        return "unable"
     causes = (
         absence.cause for absence in record.people[person].absences if motion.id in absence.missed
     )

@@ -43,6 +43,7 @@ from server.session.log.attendance import (
 )
 from server.session.log.decided import voters_now
 from server.session.log.state import Motion, MotionStage, Place, State
+from server.session.record.missing_ballots import kept_from_voting
 from voting.ballot import Accepted, Ballot, DeviceKey, SignedBallot, accept
 from voting.ballot import Motion as OpenedMotion
 from voting.decision import DecisionKind
@@ -358,16 +359,22 @@ def close_vote(context: CommandContext[CloseVote]) -> Events:
     motion = _open_motion(context.state, body.motion)
     if box := motion.box:
         secret_ballots.require_closable(context.state, motion, box)
-    dropped_voters = not_voted_and_dropped(context.state, motion)
-    if dropped_voters and not body.despite_disconnected:
-        names = ", ".join(context.state.name(person) for person in dropped_voters)
-        raise Unlawful("voters_disconnected", count=len(dropped_voters), names=names)
-    closing_event = events.VoteClosed(motion.id, dropped_voters)
+    if not body.despite_disconnected:
+        _require_fair_time(context, motion)
+    closing_event = events.VoteClosed(motion.id, not_voted_and_dropped(context.state, motion))
     return (
         [closing_event, events.BoxClosed(motion.id, box.id, box.counted)]
         if box
         else [closing_event]
     )
+
+
+def _require_fair_time(context: CommandContext, motion: Motion) -> None:
+    """Raises Unlawful if a voter has no link, or got it back too recently to have voted."""
+    state = context.state
+    names = [state.name(row.person) for row in kept_from_voting(state, motion, context.now)]
+    if names:
+        raise Unlawful("voters_disconnected", count=len(names), names=", ".join(names))
 
 
 def object_to_vote(context: CommandContext[Objection]) -> Events:

@@ -12,6 +12,7 @@ from server.base.times import from_text, vietnam_day
 from server.session.log import events
 from server.session.log.history import BRIEF, Headcount, Step
 from server.session.log.state import Member, Motion, Place, State
+from server.session.record.missing_ballots import MissingBallot, Outcome, missing_ballots
 from server.session.record.opinions import opinions
 from server.session.record.people import (
     Absence,
@@ -50,6 +51,10 @@ class Vote:
     not_cast: tuple[str, ...]  # all voters without a ballot, whether away or present
     base: int  # all voters, even if the majority is one of those present
     at_close: Headcount
+    missing: tuple[MissingBallot, ...]  # the voters of `not_cast`, each with their one outcome
+
+    def those(self, *outcomes: Outcome) -> list[str]:
+        return [missing.person for missing in self.missing if missing.outcome in outcomes]
 
 
 def left_out(motion: Motion, why: Exclusion) -> list[str]:
@@ -273,6 +278,7 @@ class SessionRecord:
             not_cast=not_cast,
             base=len(base),
             at_close=at_close,
+            missing=tuple(missing_ballots(self.state, motion, period.end)),
         )
 
     def votes_during(self, period: Period) -> list[Vote]:
@@ -357,6 +363,10 @@ class SessionRecord:
 
     def _absences(self, member: Member) -> Iterator[Absence]:
         def has_missed_vote(vote: Vote, absence_period: Period) -> bool:
+            # The documents of earlier laws were sealed with the judgement below.
+            if self.state.convened.under_law(5):
+                was_there = vote.those("silent", "remote", "late_drop")
+                return member.line.id in vote.not_cast and member.line.id not in was_there
             gets_ballot = not vote.motion.on_paper or member.place is Place.IN_ROOM
             was_mostly_away = 2 * duration(within([absence_period], [vote.period])) > duration(
                 [vote.period]

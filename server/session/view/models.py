@@ -118,6 +118,13 @@ class BallotShown(Model):
     seq: int
 
 
+class ShortOfTime(Model):
+    """A voter without a ballot who has not had the fair time with a link."""
+
+    person: str
+    until: datetime | None  # when they will have had it; None while they have no link
+
+
 class Motion(Model):
     id: str
     item_id: str
@@ -136,7 +143,11 @@ class Motion(Model):
     approve: int | None  # None while the viewer may not know
     disapprove: int | None
     abstain: int | None
-    not_voted: int
+    not_voted: int  # all voters without a ballot
+    # Of these, who have no link; after the close also who had too little time.
+    hindered: int = 0
+    absent: int = 0  # of these, who are not attending
+    short_of_time: tuple[ShortOfTime, ...] = ()  # for those who see the ballots by name
     cast: int
     passed: bool | None
     arithmetic: InterfaceText  # "12/20, cần 11: thông qua"

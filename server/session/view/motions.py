@@ -7,6 +7,7 @@ from server.session.law.context import CommandContext
 from server.session.log.attendance import base_now, not_voted_and_dropped, tally_of
 from server.session.log.decided import is_overtaken_by_draft
 from server.session.log.state import Motion, MotionStage, State
+from server.session.record.missing_ballots import MissingBallot, missing_from_count
 from server.session.view import models
 from server.session.view.paper_ballots import may_see_count, paper_vote_view, rule_text
 from server.session.view.secret_ballots import box_view, own_box_view
@@ -66,6 +67,11 @@ def motion_view(
     threshold = motion.rule.threshold
     slip = motion.slip
     box_ballot_count = len(motion.box.ballots) if motion.box else 0
+    missing = _missing_ballots(state, motion, now)
+    # Whoever counts only by voting is not in the tally's base.
+    uncounted = motion.base.if_voting if motion.base and tally else ()
+    counted_missing = [row for row in missing if row.person not in uncounted]
+    is_open = motion.stage is MotionStage.OPEN
     return models.Motion(
         id=motion.id,
         item_id=motion.item,
@@ -85,6 +91,13 @@ def motion_view(
         disapprove=tally.disapprove if tally and sees_counts else None,
         abstain=tally.abstain if tally and sees_counts else None,
         not_voted=tally.not_voted if tally else base - box_ballot_count,
+        hindered=sum(row.hindered and not (is_open and row.fair_at) for row in counted_missing),
+        absent=sum(row.outcome in ("absent", "left") for row in counted_missing),
+        short_of_time=tuple(
+            models.ShortOfTime(person=row.person, until=row.fair_at)
+            for row in missing
+            if row.hindered and sight is MotionVisibility.NAMES
+        ),
         cast=base - tally.not_voted if tally else box_ballot_count,
         passed=motion.result.passed if motion.result else None,
         arithmetic=motion.result.sentence_vi if motion.result else "",
@@ -100,6 +113,12 @@ def motion_view(
         box=box_view(state, motion, sight is MotionVisibility.NAMES, now),
         draft=motion.draft,
     )
+
+
+def _missing_ballots(state: State, motion: Motion, now: datetime) -> list[MissingBallot]:
+    if motion.stage is MotionStage.VOID:
+        return []
+    return missing_from_count(state, motion, motion.closed_at or now)
 
 
 def still_to_vote(motion: Motion) -> list[str]:

@@ -16,10 +16,10 @@ from server.session.law.guests import is_unheard
 from server.session.law.refusal import Unlawful
 from server.session.law.scoring import is_score_outdated
 from server.session.law.secrets import secret_item_of
-from server.session.log.attendance import not_voted_and_dropped
 from server.session.log.decided import is_item_decided
 from server.session.log.stages import COUNTED
 from server.session.log.state import ItemStage, Motion, State
+from server.session.record.missing_ballots import kept_from_voting
 from server.session.view.acts import make_act
 from server.session.view.closing_items import (
     is_only_minutes,
@@ -31,6 +31,7 @@ from server.session.view.missing_draft import with_resolution_stated
 from server.session.view.models import Act, NextStep
 from server.session.view.next_step import next_step
 from server.session.view.telephone import with_call_steps
+from server.session.view.vote_step import wait_for_voters
 from voting.kinds import MONTHLY
 
 
@@ -93,7 +94,9 @@ def _has_nothing_to_check(state: State) -> bool:
     motion = state.pending
     if state.convened.has_room or motion is None or motion.base is None or motion.slip:
         return False
-    if motion.objections or state.queue or state.floor or not_voted_and_dropped(state, motion):
+    if motion.objections or state.queue or state.floor:
+        return False
+    if kept_from_voting(state, motion, state.time):
         return False
     for person in motion.base.members:
         cast = motion.cast_of(person)
@@ -157,7 +160,9 @@ def _act_due_first(context: CommandContext, step: NextStep) -> Act | None:
     if motion := state.pending:
         if ballot_act := _own_ballot(context, motion):
             return ballot_act
-        return None if step.blocked else _floor_in_vote(context, motion)
+        if step.blocked:
+            return None
+        return _floor_in_vote(context, motion) or wait_for_voters(context, motion)
     if step.blocked and step.blocked.code != "floor_held":
         return None
     if speaker := _next_speaker(context) or _invited_speaker(context):

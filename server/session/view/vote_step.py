@@ -4,9 +4,10 @@ from server.session.law import motions, secret_ballots
 from server.session.law import votes as decide_votes
 from server.session.law.context import CommandContext, require_quorum
 from server.session.law.opening import abbreviate_names
-from server.session.log.attendance import not_voted_and_dropped
+from server.session.log.attendance import tally_of
 from server.session.log.decided import board_of, with_device
 from server.session.log.state import Motion, MotionStage, Place, State
+from server.session.record.missing_ballots import kept_from_voting
 from server.session.view.acts import checked_step, make_act, matter_act
 from server.session.view.models import Act, NextStep
 from server.session.view.secret_ballots import exposure_warning
@@ -56,7 +57,8 @@ def _closing_step(context: CommandContext, motion: Motion, void_act: Act) -> Nex
     """Returns the step that closes a vote on devices, with the names of those yet to vote."""
     state = context.state
     body = {"motion": motion.id}
-    dropped_voters = not_voted_and_dropped(state, motion)
+    kept_voters = kept_from_voting(state, motion, context.now)
+    unlinked_count = sum(row.fair_at is None for row in kept_voters)
     awaited_names = [
         state.name(p)
         for p in (motion.base.members if motion.base else ())
@@ -65,8 +67,8 @@ def _closing_step(context: CommandContext, motion: Motion, void_act: Act) -> Nex
     main_act = make_act(
         "close_box" if motion.box else "close_vote",
         "close-vote",
-        {**body, "despite_disconnected": bool(dropped_voters)},
-        disconnected=len(dropped_voters),
+        {**body, "despite_disconnected": bool(kept_voters)},
+        disconnected=unlinked_count,
         not_voted=len(awaited_names),
         names=", ".join(awaited_names),
     )
@@ -82,6 +84,19 @@ def _closing_step(context: CommandContext, motion: Motion, void_act: Act) -> Nex
         [extend_act, void_act],
         lambda: secret_ballots.require_closable(state, motion, box),
     )
+
+
+def wait_for_voters(context: CommandContext, motion: Motion) -> Act | None:
+    """Suggests more time while the voters without a link could turn an open vote's result."""
+    if motion.stage is not MotionStage.OPEN or motion.slip is not None:
+        return None
+    kept_voters = kept_from_voting(context.state, motion, context.now)
+    unlinked_count = sum(row.fair_at is None for row in kept_voters)
+    tally = tally_of(motion)
+    if not tally.approve < tally.needed <= tally.approve + unlinked_count:
+        return None
+    body = {"motion": motion.id, "seconds": _EXTENSION_SECONDS}
+    return make_act("await_voters", "extend-vote", body, n=unlinked_count)
 
 
 def require_ready_to_vote(

@@ -74,6 +74,10 @@ class HeldVote:
     marked_away: frozenset[str] = frozenset()
     why_gone: Mapping[str, str] = field(default_factory=dict)  # the noted reason, by member
     lasted: timedelta = timedelta(0)
+    # Since when each member who is present has been able to vote without a break.
+    linked_since: dict[str, datetime] = field(default_factory=dict)
+    # Without a link at the end, back or come too late, or noticed as cut off just afterwards.
+    hindered: frozenset[str] = frozenset()
 
     @property
     def title(self) -> str:
@@ -201,6 +205,9 @@ class History:
             standing.official and not is_excluded and not stayed_away
         )
 
+    def seconds(self, rule: str) -> timedelta:
+        return timedelta(seconds=self.roll.telephones.rules.number(rule))
+
     def names(self, people: Sequence[str]) -> str:
         all_people = self.roll.former | self.roll.people
         return ", ".join(all_people[person].name for person in people)
@@ -220,6 +227,9 @@ def read_history(log: Sequence[VerifiedEntry]) -> History:
         if (data := entry.data) is None:
             continue
         history.roll.read(entry, heads)
+        if entry.type not in ("ballot-cast", "box-ballot"):
+            for vote in history.votes.values():
+                _follow_links(history, vote, entry)
         match entry.type:
             case "rescheduled" | "summons-amended":
                 history.terms |= {name: value for name, value in data.items() if value}
@@ -266,7 +276,24 @@ def _open_vote(history: History, opening: VerifiedEntry, proposal: Data) -> Held
         here_at_opening=frozenset(history.roll.present),
         callers=history.roll.callers,
         callers_kept_out=_callers_kept_out(history),
+        linked_since=dict.fromkeys(history.roll.present, opening.time),
     )
+
+
+def _follow_links(history: History, vote: HeldVote, entry: VerifiedEntry) -> None:
+    """Notes who gains or loses their link while a vote is open, or loses it just afterwards."""
+    people = history.roll.people
+    if vote.state == "open":
+        unbroken_links = {} if entry.type == "server-restarted" else vote.linked_since
+        vote.linked_since = {
+            person: unbroken_links.get(person, entry.time) for person in history.roll.present
+        }
+    elif entry.actor not in people:
+        since_close = entry.time - vote.opening.time - vote.lasted
+        if since_close < history.seconds("vote.drop_noticed_seconds"):
+            calls = history.roll.telephones
+            dropped_members = {person for person in vote.here if people[person].dropped}
+            vote.hindered |= dropped_members - calls.kept_out - calls.barred
 
 
 def _add_open_ballot(history: History, seq: int, ballot: Data, key_seqs: Mapping[str, int]) -> None:
@@ -366,6 +393,10 @@ def _end_voting(vote: HeldVote, at: datetime, history: History) -> None:
     }
     not_checked_in = {name for name, person in people if person.connected and not person.attended}
     vote.marked_away = frozenset(vote.why_gone.keys() | not_checked_in) - vote.there - vote.put_out
+    fair_since = at - history.seconds("vote.fair_seconds")
+    short_of_time = {name for name, since in vote.linked_since.items() if since > fair_since}
+    waiting = {name for name, person in people if person.connected and not person.gone} - vote.here
+    vote.hindered = (vote.there - vote.here) | short_of_time | waiting
 
 
 def _lost_site_during(vote: HeldVote, history: History, person: str) -> bool:

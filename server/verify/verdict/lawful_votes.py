@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from datetime import timedelta
 
 from server.verify.answers import Ground, ground
 from server.verify.catalogue import Text, phrase
@@ -14,7 +13,8 @@ from voting.texts import logged_text
 from voting.translatable import join
 
 RESEMBLING = 2 / 3  # share of common words from which two motions count as similar
-HASTY = timedelta(seconds=20)  # a vote that was open for less than this counts as closed early
+# From this law version on, a result that voters without the fair time could change is in doubt.
+_FAIR_TIME_LAW = 5
 
 
 def vote_grounds(history: History) -> Iterator[Ground]:
@@ -216,20 +216,26 @@ def missing_ballot_grounds(history: History) -> Iterator[Ground]:
         marked_members = sorted(
             who for who in vote.marked_away - voters if history.could_vote(vote, who)
         )
-        if marked_members and vote.could_change(marked_members):
+        is_marked_away = bool(marked_members) and vote.could_change(marked_members)
+        if is_marked_away:
             yield _marked_away_ground(history, vote, marked_members)
-        elif _may_lack_votes(vote):
-            non_voters = (vote.came - voters - vote.put_out).intersection(vote.base.members)
-            # The grounds on telephone calls already report a vote that lacks only these callers.
-            only_callers = non_voters <= vote.callers_barred or non_voters <= vote.callers_kept_out
-            if not only_callers and vote.could_change(non_voters):
-                yield _non_voters_ground(vote, non_voters)
+        if vote.secret and not vote.on_devices:
+            continue
+        non_voters = (vote.came - voters - vote.put_out).intersection(vote.base.members)
+        # The grounds on telephone calls already report a vote that lacks only these callers.
+        only_callers = non_voters <= vote.callers_barred or non_voters <= vote.callers_kept_out
+        is_reported = is_marked_away or only_callers
+        are_unreported = not is_reported and _may_lack_votes(vote) and vote.could_change(non_voters)
+        if are_unreported and (hasty_close := _hasty_close_ground(history, vote, non_voters)):
+            yield hasty_close
+        elif hindrance := _hindrance_ground(history, vote, marked_members):
+            yield hindrance
+        elif are_unreported:
+            yield _non_voters_ground(vote, non_voters)
 
 
 def _may_lack_votes(vote: HeldVote) -> bool:
-    """Whether uncast ballots may matter: in a failed vote or an election, unless on paper."""
-    if vote.secret and not vote.on_devices:
-        return False
+    """Whether uncast ballots may matter: in a failed vote or an election."""
     return bool(vote.for_names) or not vote.result["passed"]
 
 
@@ -253,14 +259,44 @@ def _marked_away_ground(history: History, vote: HeldVote, people: list[str]) -> 
     return ground(key, vote.last.seq, title=vote.title, who=join(parts, "; "))
 
 
-def _non_voters_ground(vote: HeldVote, non_voters: frozenset[str]) -> Ground:
-    """Reports how many attendees did not vote, without names, and flags a hasty close."""
+def _hasty_close_ground(
+    history: History, vote: HeldVote, non_voters: frozenset[str]
+) -> Ground | None:
     present_non_voters = non_voters & vote.here
-    seq = vote.last.seq
-    if vote.lasted < HASTY and vote.could_change(present_non_voters):
-        figures = {"seconds": vote.lasted.seconds, "count": len(present_non_voters)}
-        return ground("votes.closed_early", seq, title=vote.title, **figures)
-    away_count = len(non_voters - present_non_voters)
+    is_hasty = vote.lasted < history.seconds("vote.fair_seconds")
+    if not (is_hasty and vote.could_change(present_non_voters)):
+        return None
+    figures = {"seconds": vote.lasted.seconds, "count": len(present_non_voters)}
+    return ground("votes.closed_early", vote.last.seq, title=vote.title, **figures)
+
+
+def _hindrance_ground(
+    history: History, vote: HeldVote, marked_members: Sequence[str]
+) -> Ground | None:
+    """Names the voters who lacked the fair time with a link, if they could change the result."""
+    voters = vote.counted.keys() | vote.secret_voters
+    # A rule, and no fault, keeps a caller from a barred matter.
+    hindered = (vote.hindered | vote.callers_kept_out) - vote.callers_barred - vote.put_out
+    people = sorted(person for person in hindered - voters if history.could_vote(vote, person))
+    # Other grounds already doubt a result that hangs on these people alone.
+    are_marked = len(marked_members) > 1 and set(people) <= set(marked_members)
+    if set(people) <= vote.callers_kept_out or are_marked or not vote.could_change(people):
+        return None
+    is_lost = not (vote.for_names or vote.result["passed"])
+    is_doubted = history.terms.get("law", 0) >= _FAIR_TIME_LAW
+    return ground(
+        "votes.hindered" if is_doubted else "votes.hindered_earlier",
+        vote.last.seq,
+        title=vote.title,
+        outcome=phrase("votes.lost" if is_lost else "votes.decided"),
+        count=len(people),
+        names=history.names(people),
+    )
+
+
+def _non_voters_ground(vote: HeldVote, non_voters: frozenset[str]) -> Ground:
+    """Reports how many attendees cast no ballot, without names."""
+    away_count = len(non_voters - (vote.here - vote.hindered))
     blocked_callers = non_voters & (vote.callers_barred | vote.callers_kept_out)
     absence_note = (
         phrase("votes.away_or_held" if blocked_callers else "votes.away", count=away_count)
@@ -270,7 +306,7 @@ def _non_voters_ground(vote: HeldVote, non_voters: frozenset[str]) -> Ground:
     outcome = phrase("votes.decided" if vote.for_names else "votes.lost")
     return ground(
         "votes.not_voted",
-        seq,
+        vote.last.seq,
         title=vote.title,
         outcome=outcome,
         count=len(non_voters),

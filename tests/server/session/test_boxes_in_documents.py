@@ -44,7 +44,7 @@ def test_documents_describe_device_ballot_without_mentioning_paper(sealed, name)
         "hội nghị bỏ phiếu kín trên máy",
         f"được cho phép tại văn bản số {ruling}.",
         "Ban kiểm phiếu gồm các đồng chí Đảng viên 03, Đảng viên 04, Đảng viên 05.",
-        "4 đã bỏ phiếu; 1 không bỏ phiếu, vẫn tính trong tổng số",
+        "4 đã bỏ phiếu; 1 không có phiếu, vẫn tính trong tổng số",
         "Các đồng chí Đảng viên 03, Đảng viên 04 đã mở hòm phiếu",
         "hình và tiếng của 4 đồng chí tạm dừng",
     ):

@@ -17,7 +17,7 @@ def test_complete_session_closes_with_results_in_minutes():
     m.to_close()
     assert m.state.stage is Stage.CLOSED
     text = m.state.minutes_text
-    assert "\n3/5 (60%)\t1\t0\t1\t0\n\nNội dung được thông qua." in text
+    assert "\n3/5 (60%)\t1\t0\t0\t1\t0\n\nNội dung được thông qua." in text
     assert "Không tán thành: đồng chí Đảng viên 04." in text
     assert "Mục 3 chưa giải quyết tại hội nghị này; chủ trì nêu lý do “Thiếu hồ sơ”." in text
 

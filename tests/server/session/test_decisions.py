@@ -196,7 +196,8 @@ def test_reprimand_takes_effect_on_announcement():
 def test_abstentions_and_missing_ballots_do_not_lower_threshold():
     m = hall("ordinary", 5, afar=("p05",)).press()
     m.cast("p01", "approve").cast("p02", "approve").cast("p03", "abstain").drop("p05")
-    tally = m.press().press().state.motions["m1"].result
+    m.give("p01", "close-vote", motion="m1", despite_disconnected=True)
+    tally = m.press().state.motions["m1"].result
     assert (tally.disapprove, tally.abstain, tally.not_voted, tally.passed) == (0, 1, 2, False)
 
 

@@ -117,11 +117,11 @@ def test_vote_closed_before_decisive_members_could_vote_is_flagged():
     assert decided(seven(), split(4, 4), 0).lawful.tone == "good"
 
 
-def test_verdict_stays_lawful_and_counts_disconnected_voters_without_names():
-    verdict = decided(seven().drop("p06", "p07"), split(2, 5), after=0)
+def test_result_that_needs_both_a_silent_and_a_disconnected_voter_is_a_point_without_names():
+    verdict = decided(seven().drop("p07"), split(2, 5), after=60)
     note = ground_of(verdict.witnesses, "not_voted")
     assert (verdict.lawful.tone, note.tone) == ("good", "info")
-    assert "2 người mất kết nối" in note.sentence
+    assert "1 người mất kết nối" in note.sentence
     assert "Đảng viên" not in note.sentence
 
 

@@ -156,6 +156,7 @@ def _points_to_note(facts: SessionFacts) -> Iterator[str]:
         yield summons.approval_sentence(record)
     yield from attendance.interruption_sentences(record)
     for vote, vote_details in votes.held_votes(record):
+        yield from votes.hindrance_sentences(record, vote)
         yield from votes.remarks_on(record, vote, vote_details)
     sound_duration = duration(record.recorded("sound"))
     if 2 * sound_duration < duration(record.working) and not state.convened.one_room:

@@ -1,6 +1,6 @@
 """The passages on votes. Only a text that was voted on gets a table of results."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import asdict
 
 from server.base.texts import say
@@ -29,6 +29,7 @@ from server.session.minutes.paper_ballots import PaperFacts, paper_table, slip_c
 from server.session.minutes.phrases import quoted
 from server.session.minutes.secret_ballots import opening_sentences, voided_box_sentences
 from server.session.minutes.vote_facts import VoteFacts, vote_facts
+from server.session.record.missing_ballots import HINDRANCES, Outcome, fair_time
 from server.session.record.record import SessionRecord, Vote, left_out
 from voting.decision import BaseKind
 from voting.electorate import Exclusion
@@ -63,24 +64,60 @@ def vote_blocks(record: SessionRecord, vote: Vote, vote_details: VoteFacts) -> I
         yield from (
             _secret_vote_blocks(vote_details, vote_details.paper)
             if vote_details.paper
-            else _open_vote_blocks(record, vote, vote_details)
+            else _open_vote_blocks(vote, vote_details)
         )
-        if vote.away:
-            yield paragraph(text("away_at_vote", who=comrades(map(record.state.name, vote.away))))
+        if outcome_sentences := joined(*_outcome_sentences(record, vote)):
+            yield paragraph(outcome_sentences)
         yield from _comings_and_goings(record, vote)
     yield from map(
         paragraph, (*remarks_on(record, vote, vote_details), *objections_to(vote_details))
     )
 
 
+def _outcome_sentences(record: SessionRecord, vote: Vote) -> Iterator[str]:
+    """Names the voters without a ballot, by outcome. In a secret vote the silent are counted."""
+    outcomes: tuple[Outcome, ...] = ("silent", *HINDRANCES, "left", "remote", "absent")
+    for outcome in outcomes:
+        if not (people := vote.those(outcome)):
+            continue
+        if outcome == "silent" and vote.motion.slip:
+            yield text("outcome.silent_in_secret", count=len(people))
+        else:
+            yield _outcome_sentence(record, outcome, people)
+
+
+def _outcome_sentence(record: SessionRecord, outcome: Outcome, people: Iterable[str]) -> str:
+    who = comrades(map(record.state.name, people))
+    return text(f"outcome.{outcome}", who=who, seconds=fair_time(record.state).seconds)
+
+
+def hindrance_sentences(record: SessionRecord, vote: Vote) -> Iterator[str]:
+    """Names, for the report, the voters who lacked the fair time in a decided vote."""
+    sentences = [
+        _outcome_sentence(record, outcome, people)
+        for outcome in HINDRANCES
+        if (people := vote.those(outcome))
+    ]
+    if sentences and vote.motion.result:
+        yield joined(text("at_vote", name=vote_names(record, [vote.motion.id])), *sentences)
+
+
+def _missing_counts(vote: Vote) -> dict[str, int]:
+    """Counts the voters without a ballot by column. The rare columns are omitted while empty."""
+    counts = {
+        "not_voted": len(vote.those("silent")),
+        "hindered": len(vote.those(*HINDRANCES)),
+        "left": len(vote.those("left")),
+        "away": len(vote.those("absent")),
+    }
+    return {column: n for column, n in counts.items() if n or column in ("not_voted", "away")}
+
+
 def _comings_and_goings(record: SessionRecord, vote: Vote) -> Iterator[Block]:
     """Explains why the counts differ from the number present at the opening."""
-    departed_count = vote.present + vote.joined + len(vote.away) - vote.base
-    changes = (
-        text(key, count=n) for key, n in (("joined", vote.joined), ("gone", departed_count)) if n
-    )
-    if clauses := ", ".join(changes):
-        yield paragraph(text("meanwhile", name=vote_names(record, [vote.motion.id]), what=clauses))
+    if vote.joined:
+        arrivals = text("joined", count=vote.joined)
+        yield paragraph(text("meanwhile", name=vote_names(record, [vote.motion.id]), what=arrivals))
     if not (closing_quorum := vote.at_close).quorate:
         name = vote_names(record, [vote.motion.id])
         yield paragraph(
@@ -112,26 +149,24 @@ def _approval_share(vote_details: VoteFacts) -> str:
     return f"{vote_details.approve}/{vote_details.base} ({percent})"
 
 
-def _open_vote_blocks(
-    record: SessionRecord, vote: Vote, vote_details: VoteFacts
-) -> Iterator[Block]:
-    non_voter_names = [
-        record.state.name(person) for person in vote.not_cast if person not in vote.away
-    ]
-    counts = (vote_details.disapprove, vote_details.abstain, len(non_voter_names), len(vote.away))
-    columns = head("approve", "disapprove", "abstain", "not_voted", "away")
-    yield Table((6, 7, 7, 7, 4), columns, ((_approval_share(vote_details), *map(str, counts)),))
+def _open_vote_counts(vote: Vote, vote_details: VoteFacts) -> dict[str, int | None]:
+    """Returns by column the counts that, with the approvals, add up to the voters."""
+    cast_counts = {"disapprove": vote_details.disapprove, "abstain": vote_details.abstain}
+    return {**cast_counts, **_missing_counts(vote)}
+
+
+def _open_vote_blocks(vote: Vote, vote_details: VoteFacts) -> Iterator[Block]:
+    counts = _open_vote_counts(vote, vote_details)
+    weights = (6, *(4 if column == "away" else 7 for column in counts))
+    row = (_approval_share(vote_details), *map(str, counts.values()))
+    yield Table(weights, head("approve", *counts), (row,))
     name_sentences = (
         text(key, names=comrades(names))
         for key in ("against", "abstaining", "by_hand", "by_hand_chair")
         if (names := getattr(vote_details, key))
     )
     outcome = say("reports.minutes.passed" if vote_details.passed else "reports.minutes.failed")
-    non_voter_sentence = text("silent", names=comrades(non_voter_names)) if non_voter_names else ""
-    yield paragraph(
-        joined(text("needed", needed=vote_details.needed), *name_sentences, non_voter_sentence),
-        outcome,
-    )
+    yield paragraph(joined(text("needed", needed=vote_details.needed), *name_sentences), outcome)
 
 
 def _secret_vote_blocks(vote_details: VoteFacts, paper: PaperFacts) -> Iterator[Block]:
@@ -211,16 +246,11 @@ def result_blocks(facts: SessionFacts) -> Iterator[Block]:
         yield Table((5, 14, 4, 8, 3, 6), columns, rows)
     for vote, vote_details in decided_votes:
         yield from _comings_and_goings(record, vote)
-        non_voter_count = len(vote.not_cast) - len(vote.away)
-        other_counts = {
-            "against": vote_details.disapprove,
-            "abstain": vote_details.abstain,
-            "silent": non_voter_count,
-        }
-        if any(other_counts.values()) and not vote_details.paper:
-            yield paragraph(
-                text("split", name=vote_names(record, [vote_details.motion]), **other_counts)
-            )
+        counts = _open_vote_counts(vote, vote_details)
+        if any(counts.values()) and not vote_details.paper:
+            clauses = (f"{text(f'column.{column}').lower()} {n}" for column, n in counts.items())
+            name = vote_names(record, [vote_details.motion])
+            yield paragraph(text("other_counts", name=name, counts="; ".join(clauses)))
         if vote_details.paper:
             method = text("how.box" if vote_details.box else "how.paper")
             yield paragraph(

@@ -96,7 +96,10 @@ def test_statement_names_the_winners_and_a_link_hides_them() -> None:
 
 def test_device_shows_time_present_reason_and_words_and_a_link_only_the_released_fields() -> None:
     m = at_vote().give("p03", "note", item="i2", person="p04", text="Nên lùi một tháng.")
-    m.wait(20 * 60).drop("p04").wait(10 * 60).voted(p01="approve", p02="approve").to_close()
+    m.wait(20 * 60).drop("p04").wait(9 * 60).open_vote()
+    m.cast("p01", "approve").cast("p02", "approve").wait(60)
+    m.give("p01", "close-vote", motion="m1", despite_disconnected=True)
+    m.give("p01", "announce", motion="m1").to_close()
     statement = statement_of(m.state, "p04")
     record = statement.record
     assert (record.minutes, record.session_minutes, len(record.absences)) == (20, 30, 1)

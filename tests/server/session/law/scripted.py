@@ -38,7 +38,7 @@ MOMENTS = {
     "vote": "motion, open-vote m1",
     "counted": "vote, close-vote m1",
     "announced": "counted, announce m1",
-    "concluded": "announced, finish-item i2, postpone-item i3, conclude",
+    "concluded": "announced, later 20, finish-item i2, postpone-item i3, conclude",
     "minutes": "concluded, read-minutes",
     "agreed": "minutes, agree-minutes",
     "closed": "agreed, close",

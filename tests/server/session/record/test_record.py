@@ -304,12 +304,12 @@ def test_rare_event_is_stated_in_the_body_of_both_documents(steps, words):
         assert words in text.partition("PHỤ LỤC")[0]
 
 
-def test_voter_who_is_cut_off_during_a_vote_is_absent_from_it():
-    m = after("vote, later 1, drop p04, later 9, close-vote m1 despite_disconnected=yes")
+def test_voter_who_is_cut_off_during_a_vote_is_neither_silent_nor_absent():
+    m = after("vote, later 1, drop p04, later 29, close-vote m1 despite_disconnected=yes")
     minutes, _ = sealed_texts(m.play("announce m1"))
     assert "với 4/5 đảng viên" in minutes
-    assert "có 1 đồng chí không còn có mặt khi chưa biểu quyết" in minutes
-    assert "0/5 (0%) · 0 · 0 · 3 · 2" in minutes
+    assert "Mất kết nối, không đủ thời gian biểu quyết: đồng chí Đảng viên 04." in minutes
+    assert "0/5 (0%) · 0 · 0 · 3 · 1 · 1" in minutes
 
 
 def test_minutes_that_were_read_to_too_few_are_read_again():

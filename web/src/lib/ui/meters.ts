@@ -9,27 +9,20 @@ export interface Tick {
   label: string;
 }
 
-type Vote = 'approve' | 'disapprove' | 'abstain' | 'none';
+/** Those without a link follow those in favour, which shows whether they could decide. */
+const VOTE_ORDER = ['approve', 'hindered', 'disapprove', 'abstain', 'none', 'absent'] as const;
+type Vote = (typeof VOTE_ORDER)[number];
+export type VoteCounts = Record<Exclude<Vote, 'none'>, number>;
 
 interface Run {
   kind: Vote;
   count: number;
 }
 
-/** Votes in their fixed order: approve, disapprove, abstain, not voted. */
-export function voteRuns(
-  approve: number,
-  disapprove: number,
-  abstain: number,
-  base: number,
-): Run[] {
-  const none = Math.max(0, base - approve - disapprove - abstain);
-  const runs: Run[] = [
-    { kind: 'approve', count: approve },
-    { kind: 'disapprove', count: disapprove },
-    { kind: 'abstain', count: abstain },
-    { kind: 'none', count: none },
-  ];
+/** Votes in their fixed order. The rest of the base has not voted. */
+export function voteRuns(counts: VoteCounts, base: number): Run[] {
+  const none = Object.values(counts).reduce((rest, count) => rest - count, base);
+  const runs = VOTE_ORDER.map((kind) => ({ kind, count: { ...counts, none }[kind] }));
   return runs.filter((run) => run.count > 0);
 }
 

@@ -21,7 +21,7 @@ export const board = {
   objections: 'Concerns to clear up before opening the box:',
   checking: 'Checking the ballots…',
   voted: 'Members who voted: {count}',
-  notVoted: 'Members who did not vote: {count}',
+  notVoted: 'Members without a ballot: {count}',
   compare: 'If the list is right, please open the box.',
   open: 'Open ballot box',
   opening: 'Opening the ballot box…',

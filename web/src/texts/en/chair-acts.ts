@@ -269,6 +269,11 @@ export const acts = {
     head: 'Add 1 minute',
     line: 'Those who have not voted get more time.',
   },
+  await_voters: {
+    button: 'Add 1 minute',
+    head: 'The {n} without a link could change the result',
+    line: 'Give them time, or void the vote and repeat it later. If you close now, the motion fails.',
+  },
   close_vote: {
     button: 'Close vote',
     head: 'Close the vote',

@@ -20,7 +20,7 @@ export const roomSheets = {
   resultWhy: 'Check your name. If the entry is wrong, say so before the announcement.',
   byTelephone: 'by telephone',
   byHand: 'by hand',
-  notVoted: 'Did not vote',
+  notVoted: 'No ballot',
   object: 'Object to the result',
   objectLabel: 'What you think is wrong',
   objectSend: 'Send objection',

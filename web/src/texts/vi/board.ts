@@ -21,7 +21,7 @@ export const board = {
   objections: 'Có ý kiến cần làm rõ trước khi mở hòm:',
   checking: 'Máy đang soát phiếu…',
   voted: '{count} đồng chí đã bỏ phiếu',
-  notVoted: '{count} đồng chí không bỏ phiếu',
+  notVoted: '{count} đồng chí không có phiếu',
   compare: 'Nếu danh sách đúng, mời đồng chí mở hòm.',
   open: 'Mở hòm phiếu',
   opening: 'Đang mở hòm phiếu…',

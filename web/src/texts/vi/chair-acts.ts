@@ -254,6 +254,11 @@ export const acts: Record<string, { button: string; head: string; line: string }
     head: 'Thêm 1 phút',
     line: 'Đồng chí chưa biểu quyết có thêm thời gian.',
   },
+  await_voters: {
+    button: 'Thêm 1 phút',
+    head: '{n} đồng chí mất kết nối có thể làm đổi kết quả',
+    line: 'Xin chờ thêm, hoặc hủy rồi biểu quyết lại sau. Kết thúc bây giờ thì nội dung không được thông qua.',
+  },
   close_vote: {
     button: 'Kết thúc biểu quyết',
     head: 'Kết thúc biểu quyết',

@@ -21,7 +21,7 @@ export const roomSheets = {
   resultWhy: 'Mời đồng chí xem tên mình. Nếu ghi sai, mời báo trước khi công bố.',
   byTelephone: 'qua điện thoại',
   byHand: 'giơ tay',
-  notVoted: 'Không biểu quyết',
+  notVoted: 'Không có phiếu',
   object: 'Đề nghị xem lại kết quả',
   objectLabel: 'Điều đồng chí thấy chưa đúng',
   objectSend: 'Gửi đề nghị',

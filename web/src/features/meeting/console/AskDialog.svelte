@@ -16,7 +16,10 @@
   import type { Asking, ConsoleController } from '$features/session/console/controller.svelte';
   import { labelsOf } from './labels';
   import { isSecret } from '$features/session/types';
+  import { yetToVote } from '$features/secret_ballots/box';
   import { unfinished } from '../followup/unfinished';
+
+  const MOST_NAMES = 12;
 
   let { controller, asking }: { controller: ConsoleController; asking: Asking } = $props();
 
@@ -57,9 +60,20 @@
       {},
   );
 
+  /** The voters who would be recorded as having had no link or no time. */
   const away = $derived(
-    command === 'close-vote' && motion ? motion.disconnected.map((id) => controller.name(id)) : [],
+    (command === 'close-vote' ? (motion?.short_of_time ?? []) : [])
+      .filter(({ until }) => !until || Date.parse(until) > controller.now)
+      .map(({ person }) => controller.name(person)),
   );
+  const awayNames = $derived(
+    away.slice(0, MOST_NAMES).join(', ') +
+      (away.length > MOST_NAMES ? t('vote.late.more', { n: away.length - MOST_NAMES }) : ''),
+  );
+  function addMinute() {
+    controller.asking = null;
+    controller.do('extend-vote', { motion: motion?.id, seconds: 60 });
+  }
   /** Whoever closes the vote has a ballot too, and it is missing. */
   const unvoted = $derived(
     command === 'close-vote' &&
@@ -133,7 +147,7 @@
 
 <Dialog title={words.head} onclose={() => (controller.asking = null)} onsubmit={submit}>
   {#if away.length}
-    <p class="warn">{t('ask.close_vote.away', { names: away.join(', ') })}</p>
+    <p class="warn">{t('ask.close_vote.away', { names: awayNames })}</p>
   {/if}
   <p>{words.line}</p>
   {#if exposure && exposure !== words.line}<p class="warn"><b>{exposure}</b></p>{/if}
@@ -143,9 +157,9 @@
   {#if without_device}
     <p class="warn"><b>{box('no_device', { names: without_device })}</b> {box('no_device.help')}</p>
   {/if}
-  {#if command === 'close-vote' && !motion?.paper && !away.length}<p>
-      {t('step.not_voted.then')}
-    </p>{/if}
+  {#if command === 'close-vote' && !motion?.paper && !away.length && yetToVote(controller.view, motion).length}
+    <p>{t('step.not_voted.then')}</p>
+  {/if}
   {#if command === 'conclude' || command === 'close'}
     {#each unfinished(controller.view, controller.now) as line, at (at)}<p class="warn">
         {line}
@@ -217,9 +231,11 @@
     {#if unvoted}
       <Button onclick={vote}>{onDevices ? box('cast') : t('vote.cast')}</Button>
     {/if}
-    <Button onclick={close}>
-      {away.length ? t('ask.close_vote.wait') : t('ask.cancel')}
-    </Button>
+    {#if away.length}
+      <Button onclick={addMinute}>{t('ask.close_vote.wait')}</Button>
+    {:else}
+      <Button onclick={close}>{t('ask.cancel')}</Button>
+    {/if}
     <Button kind="primary" class={command} type="submit" busy={!!controller.sending}>
       {away.length
         ? onDevices

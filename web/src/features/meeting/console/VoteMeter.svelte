@@ -1,18 +1,16 @@
-<!-- The count as pips: yes solid, no hatched, abstain a dash, not voted empty. -->
+<!-- The count as pips: yes solid, no hatched, abstain a dash, no link dashed, absent grey. -->
 <script lang="ts">
-  import { MOST_PIPS, tickLeft, voteRuns } from '$lib/ui/meters';
+  import { MOST_PIPS, tickLeft, voteRuns, type VoteCounts } from '$lib/ui/meters';
 
   interface Props {
-    approve: number;
-    disapprove: number;
-    abstain: number;
+    counts: VoteCounts;
     base: number;
     needed: number;
     label: string;
     neededLabel: string;
   }
-  let { approve, disapprove, abstain, base, needed, label, neededLabel }: Props = $props();
-  const runs = $derived(voteRuns(approve, disapprove, abstain, base));
+  let { counts, base, needed, label, neededLabel }: Props = $props();
+  const runs = $derived(voteRuns(counts, base));
   const pips = $derived(runs.flatMap((run) => Array<string>(run.count).fill(run.kind)));
 </script>
 
@@ -77,6 +75,14 @@
   }
   .pip.none {
     border-color: var(--line-mid);
+  }
+  .hindered {
+    border: 1.5px dashed var(--warn);
+    background: var(--warn-tint);
+  }
+  .absent {
+    border-color: var(--line);
+    background: var(--line);
   }
   .tick {
     position: absolute;

@@ -16,6 +16,7 @@
   import { t } from '$texts/vi/chair';
   import { secondsUntil } from '$features/session/console/clock';
   import type { ConsoleController } from '$features/session/console/controller.svelte';
+  import { withoutLink } from './groups';
   import VoteSum from './VoteSum.svelte';
 
   /** The people panel has them all. */
@@ -31,6 +32,7 @@
   const approve = $derived(motion.approve ?? 0);
   const disapprove = $derived(motion.disapprove ?? 0);
   const abstain = $derived(motion.abstain ?? 0);
+  const { hindered = 0, absent = 0 } = $derived(motion);
   const left = $derived(motion.closes_at ? secondsUntil(motion.closes_at, controller.now) : 0);
   const waiting = $derived(
     controller.view.people.filter(
@@ -40,7 +42,7 @@
   const late = $derived(
     waiting.filter((person) => person.attendance === 'present').map((person) => person.name),
   );
-  const here = $derived(late.length);
+  const unlinked = $derived(withoutLink(motion).map((id) => controller.name(id)));
   const words: Record<Choice, string> = {
     approve: t('vote.approve'),
     disapprove: t('vote.disapprove'),
@@ -119,9 +121,7 @@
       {/if}
       {#if counted}
         <VoteMeter
-          {approve}
-          {disapprove}
-          {abstain}
+          counts={{ approve, disapprove, abstain, hindered, absent }}
           base={motion.base}
           needed={motion.needed}
           neededLabel={t('vote.needs', { n: motion.needed })}
@@ -130,11 +130,10 @@
             disapprove,
             abstain,
             not_voted: motion.not_voted,
-            without: t(motion.state === 'open' ? 'vote.not_voted' : 'vote.without').toLowerCase(),
             needed: motion.needed,
           })}
         />
-        <VoteSum {motion} {here} />
+        <VoteSum {motion} />
       {/if}
     </div>
     <p class="basis">{motion.rule}</p>
@@ -150,12 +149,10 @@
           </span>
         </p>
       {/if}
-      {#if motion.disconnected.length}
+      {#if unlinked.length}
         <p class="line warn">
           <TriangleAlert size={20} />
-          {t('vote.disconnected', {
-            names: motion.disconnected.map((id) => controller.name(id)).join(', '),
-          })}
+          {t('vote.disconnected', { names: unlinked.join(', ') })}
         </p>
       {/if}
     {:else}

@@ -1,28 +1,25 @@
-<!-- The count as arithmetic: yes, no, abstentions and those who have not voted make the base. -->
+<!-- The count as arithmetic: each voter has one outcome, and the outcomes make the base. -->
 <script lang="ts">
   import type { Motion } from '$lib/api/types';
   import { t } from '$texts/vi/chair';
 
-  interface Props {
-    motion: Motion;
-    /** Of those who have not voted, how many are present. */
-    here: number;
-  }
-  let { motion, here }: Props = $props();
-  const parts = $derived([
-    { kind: 'approve', n: motion.approve ?? 0, label: t('vote.approve'), sub: '' },
-    { kind: 'disapprove', n: motion.disapprove ?? 0, label: t('vote.disapprove'), sub: '' },
-    { kind: 'abstain', n: motion.abstain ?? 0, label: t('vote.abstain'), sub: '' },
-    {
-      kind: 'none',
-      n: motion.not_voted,
-      label: t(motion.state === 'open' ? 'vote.not_voted' : 'vote.without'),
-      sub:
-        motion.not_voted && motion.state !== 'announced'
-          ? t('vote.not_voted.detail', { here, away: Math.max(0, motion.not_voted - here) })
-          : '',
-    },
-  ]);
+  let { motion }: { motion: Motion } = $props();
+  const { hindered = 0, absent = 0 } = $derived(motion);
+  const isOpen = $derived(motion.state === 'open');
+  const parts = $derived(
+    [
+      { kind: 'approve', n: motion.approve ?? 0, label: t('vote.approve'), always: true },
+      { kind: 'hindered', n: hindered, label: t(isOpen ? 'vote.no_link' : 'vote.hindered') },
+      { kind: 'disapprove', n: motion.disapprove ?? 0, label: t('vote.disapprove'), always: true },
+      { kind: 'abstain', n: motion.abstain ?? 0, label: t('vote.abstain'), always: true },
+      {
+        kind: 'none',
+        n: motion.not_voted - hindered - absent,
+        label: t(isOpen ? 'vote.not_voted' : 'vote.silent'),
+      },
+      { kind: 'absent', n: absent, label: t('vote.absent') },
+    ].filter(({ n, always }) => n || always),
+  );
 </script>
 
 <div class="room">
@@ -32,7 +29,6 @@
       <div class="part">
         <span class="n"><i class={part.kind}></i>{part.n}</span>
         <b>{part.label}</b>
-        {#if part.sub}<span class="sub">{part.sub}</span>{/if}
       </div>
     {/each}
     <span class="n total">= {motion.base}</span>
@@ -71,9 +67,6 @@
     font-size: 1.25rem;
     color: var(--ink-3);
   }
-  .sub {
-    color: var(--ink-3);
-  }
   i {
     width: 16px;
     height: 30px;
@@ -96,6 +89,14 @@
   }
   i.none {
     border-color: var(--line-mid);
+  }
+  i.hindered {
+    border: 1.5px dashed var(--warn);
+    background: var(--warn-tint);
+  }
+  i.absent {
+    border-color: var(--line);
+    background: var(--line);
   }
   /* The sum in one line needs this much room. */
   @container (max-width: 610px) {

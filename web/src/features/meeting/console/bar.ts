@@ -91,7 +91,10 @@ function standsBeside(act: Act, main: Act | null, view: SessionView): boolean {
     case 'adjourn':
     case 'abandon':
       return !!view.next.blocked && !view.next.first;
+    case 'extend-vote':
+      return main?.command !== 'extend-vote';
     case 'void-vote':
+      if (main?.code === 'await_voters') return true;
       if (view.motion?.box && tooFewToOpen(view.motion.box)) return true;
       return view.motion?.state !== 'open' || view.next.blocked?.code === 'box_too_few';
     case 'request-box':

@@ -35,15 +35,15 @@ function standing(late: readonly Person[], motion: Motion | null, me: string | n
     others.length > MOST_NAMES
       ? say('step.not_voted.many', { n: others.length })
       : names && say('step.not_voted', { names });
+  // Who has no link is not present, and the dialog that closes the vote names them.
+  const allVoted = motion?.hindered ? '' : motion?.box ? box('all') : t('step.all_voted');
   if (motion?.box)
-    return `${others.length < late.length ? box('mine.none') : ''} ${late.length ? missing : box('all')}`;
+    return `${others.length < late.length ? box('mine.none') : ''} ${late.length ? missing : allVoted}`;
   const uncounted =
     others.some((one) => one.place === 'in_room') && !motion?.ballots.some((one) => one.by_hand);
   const rest = uncounted ? `${missing} ${t('step.no_hands')}` : missing;
   if (others.length < late.length) return `${t('vote.mine.none')} ${rest}`;
   const own = motion?.my_choice ? `${t('vote.mine')} ${t(`vote.${motion.my_choice}`)}.` : '';
-  // Who lost the connection is not present, and the dialog that closes the vote names them.
-  const allVoted = motion?.disconnected.length ? '' : t('step.all_voted');
   return `${own} ${rest || allVoted}`;
 }
 

@@ -44,6 +44,7 @@
         </dl>
         <p class="second">
           {t('needed', { needed: motion.needed, base: motion.base })}
+          {#if motion.hindered}{t('hindered', { n: motion.hindered })}{/if}
           {#if !passive && motion.my_choice}{t('mine', { choice: v(motion.my_choice) })}{/if}
         </p>
       {/if}

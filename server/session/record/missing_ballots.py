@@ -1,0 +1,113 @@
+"""Why a voter has no ballot. Each such voter has exactly one outcome in a vote."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import Literal, get_args
+
+from server.session.log.state import Motion, State
+from server.session.record.periods import Period, duration, within
+from server.session.record.whereabouts import Span, periods_of, span_at, whereabouts
+from voting.electorate import Exclusion
+
+# The voter lacked the fair time with a link. `late_drop`: the loss was logged just after the close.
+Hindrance = Literal["disconnected", "outage", "on_hold", "waiting", "late_drop", "no_time"]
+# `silent` could have voted. `remote` attended online, where no ballot paper is handed out.
+Outcome = Hindrance | Literal["silent", "remote", "left", "absent"]
+HINDRANCES: tuple[Hindrance, ...] = get_args(Hindrance)
+
+
+@dataclass(frozen=True, slots=True)
+class MissingBallot:
+    person: str
+    outcome: Outcome
+    fair_at: datetime | None = None  # if present: when they will have had the fair time
+
+    @property
+    def hindered(self) -> bool:
+        return self.outcome in HINDRANCES
+
+
+def fair_time(state: State) -> timedelta:
+    return timedelta(seconds=state.rules.number("vote.fair_seconds"))
+
+
+def missing_ballots(state: State, motion: Motion, end: datetime) -> list[MissingBallot]:
+    """Returns the voters without a ballot, for a vote that ended or would end at `end`."""
+    if motion.base is None or motion.opened_at is None:
+        return []
+    voting = Period(motion.opened_at, end)
+    has_voted = motion.counting.voters.__contains__ if motion.on_paper else motion.has_voted
+    non_voters = [person for person in motion.base.members if not has_voted(person)]
+    # Where the majority is of those present, whoever misses the opening gets no ballot.
+    absent_voters = [person for person, why in motion.base.excluded if why is Exclusion.ABSENT]
+    opening = Period(motion.opened_at, motion.opened_at)
+    return [
+        *(_missing_ballot(state, motion, person, voting) for person in non_voters),
+        *(_missing_ballot(state, motion, person, opening) for person in absent_voters),
+    ]
+
+
+def missing_from_count(state: State, motion: Motion, end: datetime) -> list[MissingBallot]:
+    """Returns the missing ballots that the count waits for: in its base, and not on paper."""
+    if motion.base is None or motion.on_paper:
+        return []
+    return [row for row in missing_ballots(state, motion, end) if row.person in motion.base]
+
+
+def kept_from_voting(state: State, motion: Motion, now: datetime) -> list[MissingBallot]:
+    """Returns those whom a lost link or a wait would cost their ballot if the vote closed now."""
+    missing = missing_from_count(state, motion, now)
+    return [row for row in missing if row.hindered and row.outcome != "no_time"]
+
+
+def _missing_ballot(state: State, motion: Motion, person: str, voting: Period) -> MissingBallot:
+    noticed_by = voting.end + timedelta(seconds=state.rules.number("vote.drop_noticed_seconds"))
+    spans = whereabouts(state, person, noticed_by)
+    at_close = span_at(spans, voting.end)
+    assert at_close is not None
+    stays = [stay for stay in periods_of(spans, "present") if stay.start <= voting.end]
+    if at_close.presence == "absent":
+        was_there = any(stay.end > voting.start for stay in stays)
+        return MissingBallot(person, "left" if was_there else "absent")
+    if at_close.presence != "present":
+        is_outage = _lost_to_outage(state, stays, voting) and at_close.presence == "unreachable"
+        return MissingBallot(person, "outage" if is_outage else _hindrance(at_close))
+    if motion.on_paper:
+        return MissingBallot(person, "remote")
+    # Somebody in the meeting room stays present in an outage, but their hand cannot be entered.
+    restarts = [back for _, back in state.history.outages if back <= voting.end]
+    linked_since = max(voting.start, stays[-1].start, *restarts)
+    fair_at = linked_since + fair_time(state)
+    if fair_at <= voting.end:
+        has_dropped = any(_is_drop(span) and span.period.start > voting.end for span in spans)
+        return MissingBallot(person, "late_drop" if has_dropped else "silent", fair_at)
+    if linked_since == voting.start:
+        return MissingBallot(person, "no_time", fair_at)
+    if linked_since in restarts or _lost_to_outage(state, stays, voting):
+        return MissingBallot(person, "outage", fair_at)
+    before_return = next(span for span in spans if span.period.end == linked_since)
+    return MissingBallot(person, _hindrance(before_return), fair_at)
+
+
+def _lost_to_outage(state: State, stays: Sequence[Period], voting: Period) -> bool:
+    """Whether the voter was there when the server stopped, and has lacked the fair time since."""
+    outages = [Period(*outage) for outage in state.history.outages]
+    outage = next((outage for outage in reversed(outages) if outage.overlaps(voting)), None)
+    if outage is None or not any(stay.start <= outage.start <= stay.end for stay in stays):
+        return False
+    return duration(within(stays, [Period(outage.end, voting.end)])) < fair_time(state)
+
+
+def _is_drop(span: Span) -> bool:
+    return (span.presence, span.source) == ("unreachable", "device")
+
+
+def _hindrance(span: Span) -> Hindrance:
+    if span.source == "outage":
+        return "outage"
+    if span.cause in ("on_hold", "call_ended"):
+        return "on_hold"
+    if span.presence == "waiting":
+        return "waiting"
+    return "disconnected" if span.presence == "unreachable" else "no_time"

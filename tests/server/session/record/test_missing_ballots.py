@@ -1,0 +1,221 @@
+"""Each voter has one outcome in a vote, and console, minutes, report and verdict agree on it."""
+
+from collections.abc import Callable
+from dataclasses import dataclass, replace
+
+import pytest
+
+from server.session.record.record import SessionRecord
+from tests.server.verify.answering import FULL_LENGTH, answers, ground_of, seven
+from tests.support import callers, sites
+from tests.support.ballot_box import APPROVE, DISAPPROVE, online
+from tests.support.hall import classified, people
+from tests.support.meeting import Meeting, convened, refusal_code
+from tests.support.sealed import sealed_texts
+
+LAST = "đồng chí Đảng viên 07"
+
+
+def before_vote(browsers: int = 7, law: int = 5) -> Meeting:
+    first = convened(official=7, probationary=0, mode="online", rules=callers.TELEPHONE_RULING)
+    m = Meeting(replace(first, law=law))
+    return m.gather(*people(1, browsers)).open().roll_call().to_items().wait(FULL_LENGTH).to_vote()
+
+
+def voting(m: Meeting, in_favour: int = 3) -> Meeting:
+    """Six of seven vote at once. With three in favour, the seventh ballot decides."""
+    m.open_vote()
+    for n, person in enumerate(people(1, 6)):
+        m.cast(person, "approve" if n < in_favour else "disapprove")
+    return m
+
+
+def close(m: Meeting) -> Meeting:
+    return m.give("p01", "close-vote", motion="m1", despite_disconnected=True)
+
+
+def ended(m: Meeting) -> Meeting:
+    return m.give("p01", "announce", motion="m1").wait(600).to_close()
+
+
+def on_telephone() -> Meeting:
+    return callers.join(before_vote(browsers=6), "p07")
+
+
+@dataclass(frozen=True)
+class Case:
+    play: Callable[[], Meeting]  # up to the close
+    outcome: str
+    sentence: str
+    is_refused: bool = True  # without the chair's confirmation
+
+
+LOST_LINK = f"Mất kết nối, không đủ thời gian biểu quyết: {LAST}."
+OUTAGE = f"Máy chủ ngừng hoạt động nên không đủ thời gian biểu quyết: {LAST}."
+NO_TIME = f"Có chưa đến 20 giây để biểu quyết: {LAST}."
+SILENT = f"Được tính có mặt, không biểu quyết: {LAST}."
+HINDERED = {
+    "dropped during": Case(
+        lambda: voting(before_vote()).wait(60).drop("p07"), "disconnected", LOST_LINK
+    ),
+    "dropped before": Case(
+        lambda: voting(before_vote().drop("p07")).wait(60), "disconnected", LOST_LINK
+    ),
+    "back for 19 seconds": Case(
+        lambda: voting(before_vote()).drop("p07").wait(60).connect("p07").wait(18),
+        "disconnected",
+        LOST_LINK,
+    ),
+    "back from an outage": Case(
+        lambda: voting(before_vote()).server_down(300).wait(10).alive(*people(1, 7)).wait(3),
+        "outage",
+        OUTAGE,
+    ),
+    "not back from an outage": Case(
+        lambda: voting(before_vote()).server_down(300).alive(*people(1, 6)).wait(60),
+        "outage",
+        OUTAGE,
+    ),
+    "held call": Case(
+        lambda: voting(on_telephone().give("p01", "hold-telephones", held=True)).wait(60),
+        "on_hold",
+        f"Cuộc gọi bị ngắt hoặc tạm ngắt nên không đủ thời gian biểu quyết: {LAST}.",
+    ),
+    "caller not admitted": Case(
+        lambda: voting(callers.dial(before_vote(browsers=6), "p07")).wait(60),
+        "waiting",
+        f"Còn chờ điểm danh nên không đủ thời gian biểu quyết: {LAST}.",
+    ),
+    "not checked in": Case(
+        lambda: voting(before_vote(browsers=6).connect("p07")).wait(60),
+        "waiting",
+        f"Còn chờ điểm danh nên không đủ thời gian biểu quyết: {LAST}.",
+    ),
+    "closed at once": Case(lambda: voting(before_vote()), "no_time", NO_TIME, is_refused=False),
+}
+NOT_HINDERED = {
+    "silent": Case(lambda: voting(before_vote()).wait(60), "silent", SILENT, is_refused=False),
+    "back for 20 seconds": Case(
+        lambda: voting(before_vote()).drop("p07").wait(60).connect("p07").wait(19),
+        "silent",
+        SILENT,
+        is_refused=False,
+    ),
+    "left": Case(
+        lambda: voting(before_vote()).give("p07", "leave").wait(60),
+        "left",
+        f"Thôi dự họp giữa lúc biểu quyết, khi chưa có phiếu: {LAST}.",
+        is_refused=False,
+    ),
+    "never came": Case(
+        lambda: voting(before_vote(browsers=6)).wait(60),
+        "absent",
+        f"Vắng lúc biểu quyết: {LAST}.",
+        is_refused=False,
+    ),
+}
+CASES = HINDERED | NOT_HINDERED
+
+
+def vote_table(minutes: str) -> dict[str, str]:
+    lines = minutes.splitlines()
+    at = next(n for n, line in enumerate(lines) if line.startswith("Tán thành"))
+    return dict(zip(lines[at].split(" · "), lines[at + 1].split(" · "), strict=True))
+
+
+@pytest.mark.parametrize("name", CASES)
+def test_voter_has_one_outcome_everywhere(name):
+    case = CASES[name]
+    is_hindered = name in HINDERED
+    m = case.play()
+    refusal = refusal_code(m.copy().give, "p01", "close-vote", motion="m1")
+    assert refusal == ("voters_disconnected" if case.is_refused else None)
+
+    shown = close(m).view("p01").motion
+    assert shown
+    assert [row.person for row in shown.short_of_time] == ["p07"] * is_hindered
+    is_away = case.outcome in ("left", "absent")
+    assert (shown.not_voted, shown.hindered, shown.absent) == (1, is_hindered, is_away)
+
+    (missing,) = SessionRecord(ended(m).state).votes["m1"].missing
+    assert (missing.person, missing.outcome) == ("p07", case.outcome)
+    minutes, report = sealed_texts(m)
+    assert case.sentence in minutes
+    assert (case.sentence in report) == is_hindered
+    assert (SILENT in minutes) == (case.outcome == "silent")
+    share, *counts = vote_table(minutes).values()
+    assert share.startswith("3/7")
+    assert sum(map(int, counts)) == 4
+    assert (answers(m).lawful.tone == "doubt") == is_hindered
+
+
+def test_drop_noticed_just_after_the_close_is_stated_and_doubted():
+    m = ended(close(voting(before_vote()).wait(60)).wait(4).drop("p07"))
+    minutes, _ = sealed_texts(m)
+    assert f"máy chủ nhận biết {LAST} mất kết nối; đường truyền có thể đã mất từ trước" in minutes
+    assert vote_table(minutes)["Không biểu quyết"] == "0"
+    assert answers(m).lawful.tone == "doubt"
+
+
+def test_later_drop_does_not_excuse_silence():
+    m = ended(close(voting(before_vote()).wait(60)).wait(30).drop("p07"))
+    assert SILENT in sealed_texts(m)[0]
+    assert answers(m).lawful.tone == "good"
+
+
+@pytest.mark.parametrize(
+    ("law", "in_favour", "tone", "is_named"),
+    [(5, 3, "doubt", True), (4, 3, "good", True), (5, 2, "good", False), (5, 4, "good", False)],
+)
+def test_verdict_doubts_only_a_result_that_could_change(law, in_favour, tone, is_named):
+    m = ended(close(voting(before_vote(law=law), in_favour).wait(60).drop("p07")))
+    lawful = answers(m).lawful
+    sentences = [ground.sentence for ground in lawful.grounds if ground.code == "hindered"]
+    assert lawful.tone == tone
+    assert ["(Đảng viên 07)" in sentence for sentence in sentences] == [True] * is_named
+
+
+@pytest.mark.parametrize(("in_favour", "due"), [(2, None), (3, "extend-vote"), (4, None)])
+def test_more_time_is_due_while_those_without_a_link_could_change_the_result(in_favour, due):
+    step = voting(before_vote(), in_favour).drop("p07").view("p01").next
+    assert (step.first and step.first.command) == due
+    assert step.act
+    assert step.act.command == "close-vote"
+
+
+def test_site_that_is_cut_off_before_its_hands_are_entered_is_named_everywhere():
+    m = sites.raise_hands(sites.at_three_sites(), "p03", sites.MAIN)
+    sites.raise_hands(m, "p03", sites.STATION, "disapprove").wait(60)
+    sites.with_devices(m, "main-device", "station-device").wait(60)
+    names = "Đảng viên 06, Đảng viên 07, Đảng viên 08, Đảng viên 09"
+    assert m.refused("p01", "close-vote", motion="m1").reason.endswith(f": {names}.")
+    shown = m.view("p01").motion
+    assert shown
+    assert (shown.approve, shown.hindered, shown.disapprove, shown.absent) == (5, 4, 3, 0)
+    minutes, _ = sealed_texts(ended(close(m)))
+    assert f"không đủ thời gian biểu quyết: các đồng chí {names}." in minutes
+    assert "Biểu quyết bằng giơ tay tại phòng họp, do thư ký ghi lại" in minutes
+    assert f"({names})" in ground_of(answers(m).lawful, "hindered").sentence
+
+
+def test_hands_that_an_outage_left_no_time_to_enter_are_not_silence():
+    m = seven(in_room=["p07"])
+    voting(m).server_down(300).alive(*people(1, 6)).wait(3)
+    assert m.refused("p01", "close-vote", motion="m1").code == "voters_disconnected"
+    assert OUTAGE in sealed_texts(ended(close(m)))[0]
+    assert ground_of(answers(m).lawful, "hindered").tone == "doubt"
+
+
+def test_secret_ballot_on_devices_names_who_had_no_link_and_counts_the_silent():
+    m = online("discipline", 7).propose("reprimand", "p02").board("p03", "p04", "p05")
+    m.opened().marked(*[APPROVE] * 3, *[DISAPPROVE] * 2).drop("p07").wait(60)
+    assert m.refused("p01", "close-vote", motion=m.motion.id).code == "voters_disconnected"
+    minutes, _ = sealed_texts(m.press().counted().press().closed())
+    assert "5 đã bỏ phiếu; 2 không có phiếu" in minutes
+    assert f"Được tính có mặt, không bỏ phiếu: 1 đồng chí. {LOST_LINK}" in minutes
+    assert ground_of(answers(m).lawful, "hindered").tone == "doubt"
+
+
+def test_paper_ballot_names_who_got_no_paper():
+    minutes, _ = sealed_texts(classified().closed())
+    assert "Dự trực tuyến nên không nhận phiếu: đồng chí Đảng viên 05." in minutes
