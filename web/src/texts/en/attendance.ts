@@ -27,6 +27,7 @@ export const t = {
   minutes: 'Min',
   at: 'At {time}',
   away: 'Absent at this moment',
+  awayAtVote: 'Absent or cut off during the vote',
   votersAtStart: 'Present at the start',
   nobodyAway: 'Nobody is absent.',
   listen: 'Listen from here',

@@ -30,6 +30,7 @@ export const t = texts({
   minutes: 'Phút',
   at: 'Lúc {time}',
   away: 'Vắng lúc này',
+  awayAtVote: 'Vắng hoặc mất kết nối lúc biểu quyết',
   votersAtStart: 'Có mặt lúc bắt đầu',
   nobodyAway: 'Không ai vắng.',
   listen: 'Nghe từ lúc này',

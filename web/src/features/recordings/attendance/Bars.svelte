@@ -36,7 +36,8 @@
     const label = (target as Element).closest('span')?.textContent ?? '';
     const labelled = scale?.contains(target as Element)
       ? marks.find(({ texts }) => texts.includes(label))?.at
-      : member?.attended && listed(member).find(({ text }) => text === label)?.start_ms;
+      : member?.attended &&
+        listed(member).find(({ text, short }) => label && [text, short].includes(label))?.start_ms;
     if (typeof labelled === 'number') return labelled;
     const time = snapped(
       chart,
@@ -71,7 +72,13 @@
   const listed = (member: Member) =>
     member.absences
       .filter(({ brief }) => !brief)
-      .map((absence) => ({ ...absence, text: absenceLabel(chart, member, absence) }));
+      // A gap that cost a ballot is labelled first, and in fewer words if it must be.
+      .sort((a, b) => Number(!!b.missed) - Number(!!a.missed))
+      .map((absence) => ({
+        ...absence,
+        text: absenceLabel(chart, member, absence),
+        short: absence.missed && t(absence.cause),
+      }));
 
   const most = $derived(Math.max(1, ...chart.counts.map(({ base }) => base)));
   /** An SVG path in a unit square. It breaks at a pause. */

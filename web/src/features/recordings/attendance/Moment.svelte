@@ -32,7 +32,7 @@
 </div>
 {#if away.length}
   <div>
-    <b>{t('away')}</b>
+    <b>{t(vote ? 'awayAtVote' : 'away')}</b>
     <ul>
       {#each away as { member, absence } (member)}
         <li>{nameOf(member)}: <span class="meta">{absenceText(chart, member, absence)}</span></li>

@@ -68,8 +68,15 @@
     height: 6px;
   }
   .vote {
-    border-left: 2px solid var(--ink-2);
+    border-inline: 1px solid var(--ink-2);
     border-radius: 0;
+  }
+  .vote::before {
+    content: '';
+    position: absolute;
+    inset: 0;
+    background: var(--ink);
+    opacity: 0.1;
   }
   .cursor {
     min-width: 3px;

@@ -42,6 +42,8 @@ export function momentAt(chart: Chart, time: number) {
   // While the question is put, the figures beside the vote are those of its opening.
   const at = Math.min(Math.max(time, vote?.start_ms ?? 0), chart.length_ms - 1);
   const now = (span: Span) => span.start_ms <= at && at < span.end_ms;
+  const costBallot = ({ start_ms, end_ms, missed }: Absence) =>
+    vote && missed && start_ms < vote.end_ms && vote.start_ms < end_ms;
   const [count, gap, paused] = [
     chart.counts.find(now),
     chart.gaps.find(now),
@@ -59,7 +61,7 @@ export function momentAt(chart: Chart, time: number) {
     ].flatMap((warning) => warning || []),
     silent: !gap && !paused && chart.sound?.some(now) === false,
     away: chart.members.flatMap((member) => {
-      const absence = member.absences.find(now);
+      const absence = member.absences.find(now) ?? member.absences.find(costBallot);
       return absence && absence.cause !== 'not_counted' ? [{ member, absence }] : [];
     }),
   };

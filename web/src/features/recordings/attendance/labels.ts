@@ -53,16 +53,21 @@ export class Axis {
     });
   }
 
-  /** Inside their spans, or else next to them. */
-  beside(spans: Label[]): Label[] {
+  /** Inside their spans, or else next to them. Where neither has room, the `short` text. */
+  beside(spans: (Label & { short?: string })[]): Label[] {
+    const choices = (span: Span, text: string) =>
+      this.#fits(span, text)
+        ? [{ ...span, text }]
+        : [span.end_ms, span.start_ms - this.#width(text) - 1]
+            .map((start) => this.#from(start, text))
+            .filter((label) => !spans.some((other) => overlap(label, other)));
+    const over = (span: Span, text: string) =>
+      this.centred([{ at: (span.start_ms + span.end_ms) / 2, texts: [text] }]);
     return this.#place(
-      spans.map((span) =>
-        this.#fits(span, span.text)
-          ? [span]
-          : [span.end_ms, span.start_ms - this.#width(span.text) - 1]
-              .map((start) => this.#from(start, span.text))
-              .filter((label) => !spans.some((other) => overlap(label, other))),
-      ),
+      spans.map((span) => [
+        ...choices(span, span.text),
+        ...(span.short ? [...choices(span, span.short), ...over(span, span.short)] : []),
+      ]),
     );
   }
 
