@@ -57,6 +57,10 @@ class Sessions(Protocol):
 
     async def record_recoveries(self, session_id: str, now: datetime) -> None: ...
 
+    async def record_recovery_wait(
+        self, session_id: str, person: str, since: datetime, until: datetime, now: datetime
+    ) -> None: ...
+
     async def revoke_keys(
         self,
         session_id: str,

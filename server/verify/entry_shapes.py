@@ -467,6 +467,7 @@ ENTRY_SHAPES: Mapping[str, Shape] = {
         "to_ms": MILLISECONDS,
         "reason": str,
     },
+    "recovery-awaited": {"person": str, "since": TIME, "until": TIME},
     "removed": {"person": str, "reason": str},
     "report-corrected": {"version": NUMBER, "corrects": str, "text": str},
     "report-received": {

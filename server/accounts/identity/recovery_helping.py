@@ -170,7 +170,12 @@ async def start_recovery(call: Call[models.StartRecoveryBody]) -> models.Recover
     if call.body.verified_by == "call" and is_generated_number(account.phone):
         raise BadInput("recovery_without_number")
     row = await _request_with_code(call, account.id)
-    return await call.services.database.write(_start, call, account, row)
+    started_recovery = await call.services.database.write(_start, call, account, row)
+    for seat in await call.services.database.read(seats_of, [account.id]):
+        await call.services.session.record_recovery_wait(
+            seat.session_id, seat.person, row.created_at, call.now + STEP_LASTS, call.now
+        )
+    return started_recovery
 
 
 def _start(

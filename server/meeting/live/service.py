@@ -35,7 +35,12 @@ from server.session.law.checkpoint import Checkpoint
 from server.session.law.commands import LAWS, decide_once
 from server.session.law.context import CommandContext, Events, ExternalFacts, Lookup, RecorderFacts
 from server.session.law.convened import require_convenable
-from server.session.law.devices import require_below_key_limit, require_not_revoked, revocations
+from server.session.law.devices import (
+    recovery_wait_events,
+    require_below_key_limit,
+    require_not_revoked,
+    revocations,
+)
 from server.session.law.opening import require_factor, with_sign_in
 from server.session.law.recording import checkpoint_events, statement_events
 from server.session.law.refusal import Unlawful
@@ -350,6 +355,14 @@ class SessionService:
 
     async def record_recoveries(self, session_id: str, now: datetime) -> None:
         await log_recoveries(self.log, self._database, session_id, now)
+
+    async def record_recovery_wait(
+        self, session_id: str, person: str, since: datetime, until: datetime, now: datetime
+    ) -> None:
+        wait = events.RecoveryAwaited(person, to_text(since), to_text(until))
+        await self.log.append(
+            session_id, events.SYSTEM, None, now, lambda state, _: recovery_wait_events(state, wait)
+        )
 
     async def revoke_keys(
         self,

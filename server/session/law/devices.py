@@ -3,11 +3,12 @@
 from collections.abc import Collection, Iterable
 from typing import Literal
 
+from server.base.times import from_text
 from server.session.law.context import CommandContext, Events
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import RevokeDevice
-from server.session.log.events import AccountRecovered, DeviceKeyRevoked
-from server.session.log.stages import ENDED
+from server.session.log.events import AccountRecovered, DeviceKeyRevoked, RecoveryAwaited
+from server.session.log.stages import ENDED, Stage
 from server.session.log.state import Certificate, State
 
 MAX_DEVICE_KEYS = 60  # a private window makes a new one at each reload
@@ -53,3 +54,14 @@ def unstated_recoveries(state: State, approved: Iterable[AccountRecovered]) -> E
         for recovery in approved
         if recovery.person in state.members and (recovery.person, recovery.at) not in stated
     ]
+
+
+def recovery_wait_events(state: State, wait: RecoveryAwaited) -> Events:
+    """Returns the entry for a recovery that may keep a member from the session's work."""
+    member = state.member(wait.person)
+    if member is None or member.is_excluded or state.stage in ENDED or state.minutes_agreed:
+        return []
+    if state.stage is Stage.CONVENED and from_text(wait.until) <= state.starts_at:
+        return []
+    # Law 5 added the entry.
+    return [wait] if state.convened.under_law(5) else []

@@ -76,6 +76,19 @@ class AccountRecovered:
 
 
 @dataclass(frozen=True, slots=True)
+class RecoveryAwaited:
+    """A leader verified a member whose browser has waited for new credentials from `since` on.
+
+    The wait ends with the member's next `AccountRecovered`, or when the request lapses at `until`.
+    """
+
+    TYPE: ClassVar[str] = "recovery-awaited"
+    person: str
+    since: str
+    until: str
+
+
+@dataclass(frozen=True, slots=True)
 class CheckedIn:
     """A member was checked in by the actor; `statement` and `signature` only if a device signed.
 
@@ -189,6 +202,7 @@ PeopleEvent = (
     | DeviceCertified
     | DeviceKeyRevoked
     | AccountRecovered
+    | RecoveryAwaited
     | CheckedIn
     | CheckInStruck
     | Vouched

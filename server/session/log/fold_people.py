@@ -45,6 +45,8 @@ def apply_people_event(state: State, logged: LoggedEvent) -> State | None:
             return _revoke_certificate(state, person, key_id, now)
         case events.AccountRecovered():
             return replace(state, recoveries=(*state.recoveries, logged.event))
+        case events.RecoveryAwaited():
+            return replace(state, recovery_waits=(*state.recovery_waits, logged.event))
         case events.CheckedIn():
             return _check_in(state, logged.event, logged)
         case events.CheckInStruck(person):

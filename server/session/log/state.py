@@ -34,6 +34,7 @@ from server.session.log.events import (
     NoteKind,
     PaperShown,
     Readmitted,
+    RecoveryAwaited,
     ReportReceived,
     ReportReviewed,
     RosterLine,
@@ -516,6 +517,7 @@ class State:
     roll_at: datetime | None = None  # when it was finished
     standings: tuple[tuple[datetime, StandingNoted], ...] = ()  # noted since the convening
     recoveries: tuple[AccountRecovered, ...] = ()
+    recovery_waits: tuple[RecoveryAwaited, ...] = ()
     struck: tuple[tuple[str, Interval], ...] = ()  # entries taken back after the roll was finished
     corrected_steps: tuple[CorrectedStep, ...] = ()
     agenda_approved_at: datetime | None = None

@@ -9,6 +9,7 @@ from datetime import datetime
 from itertools import pairwise
 from typing import Literal
 
+from server.base.times import from_text
 from server.session.log.history import BRIEF
 from server.session.log.state import Attendance, Guest, Interval, Link, Member, Place, State
 from server.session.record.people import Absence, Cause, WaitCause, all_absences, with_explanation
@@ -119,6 +120,7 @@ def _member_spans(state: State, member: Member, session: Period) -> list[Span]:
         if _follows(outage, absence)
     ]
     downtimes = [*outages, *reconnections]
+    recovery_waits = _recovery_waits(state, member)
 
     def span_of(period: Period) -> Span:
         link = _link_at(member, period.start)
@@ -129,7 +131,8 @@ def _member_spans(state: State, member: Member, session: Period) -> list[Span]:
         cause = absence.cause if absence else _cause_before_coming(member, period.start)
         if cause in _EXCLUDED:
             return _away(period, cause)
-        if wait := _wait(link, cause):
+        is_recovering = any(map(period.overlaps, recovery_waits))
+        if wait := _wait(link, cause, is_recovering):
             return _away(period, "server_down" if is_server_down else wait)
         if is_server_down and cause not in (*_GONE, *_NOT_YET_THERE):
             return _away(period, "server_down")
@@ -139,6 +142,7 @@ def _member_spans(state: State, member: Member, session: Period) -> list[Span]:
     changes = [
         *_edges(absence.period for absence in absences),
         *_edges(outages),
+        *_edges(recovery_waits),
         *(change.at for change in (*member.links, *member.statuses, *member.arrivals)),
     ]
     return _spans(session, changes, span_of)
@@ -176,12 +180,25 @@ def _cause_before_coming(member: Member, at: datetime) -> SpanCause:
     return "removed" if status and status.attendance is Attendance.REMOVED else "never_came"
 
 
-def _wait(link: Link, cause: SpanCause) -> SpanCause | None:
+def _recovery_waits(state: State, member: Member) -> list[Period]:
+    person = member.line.id
+    approvals = [from_text(one.at) for one in state.recoveries if one.person == person]
+    periods = []
+    for wait in (wait for wait in state.recovery_waits if wait.person == person):
+        since = from_text(wait.since)
+        later_approvals = (at for at in approvals if at >= since)
+        periods.append(Period(since, min([from_text(wait.until), *later_approvals])))
+    return periods
+
+
+def _wait(link: Link, cause: SpanCause, is_recovering: bool) -> SpanCause | None:
     """Returns what a member who is not counted waits for, if they are asking to take part."""
     if link.call in ("waiting", "identifying") or (link.call and cause in _NOT_YET_THERE):
         return "awaiting_admission"
     if link.call == "held":
         return "on_hold"
+    if is_recovering:
+        return "awaiting_recovery"
     # The page of somebody who has left may stay open.
     return "awaiting_check_in" if link.connected and cause not in _GONE else None
 

@@ -80,6 +80,7 @@ AUTHORS: Mapping[str, tuple[str, ...]] = {
     "device-certified": ("self",),
     "device-key-revoked": ("self", SYSTEM),
     "account-recovered": (SYSTEM,),
+    "recovery-awaited": (SYSTEM,),
     "checked-in": ("self", "chair", "secretary"),
     "check-in-struck": ("chair", "secretary"),
     "site-named": ("chair", "secretary"),

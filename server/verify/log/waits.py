@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from server.verify.chain import VerifiedEntry
+from server.verify.values import parse_log_time
 
 _WAITS_LAW = 5  # before it, a member who was never counted was absent like any other
 _BRIEF = timedelta(minutes=2)  # a page that was open for less time is no attempt to attend
@@ -18,12 +19,21 @@ class _Attempt:
     was_call: bool = False
 
 
+@dataclass(slots=True)
+class _Recovery:
+    person: str
+    since: datetime
+    until: datetime
+
+
 class Attempts:
     """Follows who asked to take part between the opening and the approval of the minutes."""
 
     def __init__(self, law: int) -> None:
         self._applies = law >= _WAITS_LAW
         self._time: datetime | None = None  # of the last entry, from the opening on
+        self._opened_at: datetime | None = None
+        self._recoveries: list[_Recovery] = []
         self._connected: set[str] = set()
         self._callers: set[str] = set()
         self._running: dict[str, _Attempt] = {}
@@ -32,16 +42,21 @@ class Attempts:
 
     @property
     def members(self) -> set[str]:
-        """Those who called, had a page open for more than a moment, or still have."""
+        """Those who called, awaited a recovery, or had a page open for long or still have."""
         if self._at_approval is not None:
             return self._at_approval
-        return self._finished | self._running.keys()
+        return self._finished | self._running.keys() | self._recovering()
 
     def follow(
         self, entry: VerifiedEntry, connected: Collection[str], callers: Collection[str]
     ) -> None:
         """Takes in an entry, and who has a page open or a call after it."""
-        if not self._applies or (self._time is None and entry.type != "opened"):
+        if not self._applies:
+            return
+        self._follow_recoveries(entry)
+        if entry.type == "opened":
+            self._opened_at = entry.time
+        if self._opened_at is None:
             return
         if self._time is not None and self._time < entry.time:
             self._pass_time(self._time)
@@ -52,6 +67,27 @@ class Attempts:
             self._at_approval = self.members
         elif entry.type in ("minutes-read", "item-reopened"):
             self._at_approval = None
+
+    def _follow_recoveries(self, entry: VerifiedEntry) -> None:
+        if entry.type == "recovery-awaited" and entry.data:
+            since = parse_log_time(entry.data["since"])
+            until = parse_log_time(entry.data["until"])
+            self._recoveries.append(_Recovery(entry.data["person"], since, until))
+        elif entry.type == "account-recovered" and entry.data:
+            approved_at = parse_log_time(entry.data["at"])
+            for recovery in self._recoveries:
+                if recovery.person == entry.data["person"] and recovery.since <= approved_at:
+                    recovery.until = min(recovery.until, approved_at)
+
+    def _recovering(self) -> set[str]:
+        """Those who awaited a recovery at some time since the opening."""
+        if self._opened_at is None or self._time is None:
+            return set()
+        return {
+            recovery.person
+            for recovery in self._recoveries
+            if max(recovery.since, self._opened_at) < min(recovery.until, self._time)
+        }
 
     def _pass_time(self, since: datetime) -> None:
         """Accounts for the time from the previous entry on, in which nothing changed."""

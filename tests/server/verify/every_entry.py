@@ -63,7 +63,8 @@ def spoken() -> Meeting:
     barred = {"standing": "suspended", "since": "2026-12-01", "document": "15-QĐ/ĐU"}
     m.give("p03", "note-standing", person="p07", **barred)
     recovery = events.AccountRecovered("p05", to_text(m.now), "call", "Bí thư", "Phó bí thư")
-    m.append([recovery], events.SYSTEM)
+    wait = events.RecoveryAwaited("p05", to_text(m.now), to_text(m.now))
+    m.append([wait, recovery], events.SYSTEM)
     return m.give("p04", "revoke-device", key_id=m.keys["p04"].key_id)
 
 

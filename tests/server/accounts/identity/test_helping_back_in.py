@@ -14,6 +14,7 @@ from server.accounts.identity.check_digit import check_digit
 from server.accounts.identity.queries import control, factors
 from server.accounts.messages.sender import send_due
 from server.base.settings.messages import Gateway, MailServer, PushSettings
+from server.base.times import from_text
 from server.ops.backup.queries import end_outstanding
 from server.ops.recovery import queries as restoring
 from server.store import revocations
@@ -84,6 +85,28 @@ async def test_two_leaders_let_only_the_waiting_browser_in(village: Village) -> 
     assert await use(village, link) == 200
     assert (await phone.progress())["state"] == "ended"
     assert await refusal(deputy, "POST", request, YES) == "approval_over"
+
+
+@pytest.mark.parametrize(("minutes_ahead", "is_logged"), [(5, True), (120, False)])
+async def test_wait_for_a_recovery_is_logged_if_it_may_last_into_a_session(
+    village: Village, minutes_ahead: int, is_logged: bool
+) -> None:
+    await village.person(MEMBER, "Quàng Văn Thịnh")
+    secretary = await village.signed_in(SECRETARY)
+    starts_at = village.clock() + timedelta(minutes=minutes_ahead)
+    item = {"kind": "discussion", "title": "Đường nước", "minutes": 90}
+    body = {"title": "Sinh hoạt", "place": "Nhà văn hóa", "mode": "in_room", "items": [item]}
+    body |= {"starts_at": starts_at.isoformat()}
+    session = await secretary.ok("POST", f"/api/cells/{village.cell_id}/sessions", body)
+    await secretary.ok("POST", f"/api/sessions/{session['id']}/convene")
+    shown_at = village.clock()
+    phone = await waiting(village)
+    village.clock.forward(minutes=2)
+    await phone.typed_by(secretary, entry(village))
+
+    state = await village.services.session.state(session["id"])
+    waits = [(state.name(wait.person), from_text(wait.since)) for wait in state.recovery_waits]
+    assert waits == ([("Quàng Văn Thịnh", shown_at)] if is_logged else [])
 
 
 async def test_leader_who_types_the_code_second_is_told_so(village: Village) -> None:

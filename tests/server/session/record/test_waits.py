@@ -4,14 +4,18 @@ Each session opens at 19:30. Member 7 is marked absent at its roll call.
 """
 
 from collections.abc import Callable
+from datetime import timedelta
 
 import pytest
 
+from server.base.times import to_text
 from server.oversight.confirmations.statement import statement_of
 from server.oversight.desk.figures import compute_figures
 from server.oversight.portal.attendance import attendance_chart
 from server.oversight.verdict.record_points import record_grounds
+from server.session.law.devices import recovery_wait_events
 from server.session.law.scoring import score_sheet
+from server.session.log import events
 from server.session.record.record import SessionRecord
 from server.session.view.closing_check import closing_check
 from tests.server.verify.answering import answers
@@ -61,7 +65,24 @@ def page_that_an_outage_cuts_off(m: Meeting) -> Meeting:
     return m.connect("p07").server_down(20 * MINUTE).alive(*people(1, 6))
 
 
+def recovery_that_nobody_approves(m: Meeting) -> Meeting:
+    since = m.now
+    lapses_at = m.wait(2 * MINUTE).now + timedelta(minutes=15)
+    wait = events.RecoveryAwaited("p07", to_text(since), to_text(lapses_at))
+    m.append(recovery_wait_events(m.state, wait), events.SYSTEM)
+    return m.wait(20 * MINUTE)
+
+
+def recovery_that_is_approved(m: Meeting) -> Meeting:
+    approved_at = m.now + timedelta(minutes=10)
+    recovery = events.AccountRecovered("p07", to_text(approved_at), "call", "Bí thư", "Phó bí thư")
+    recovery_that_nobody_approves(m).append([recovery], events.SYSTEM)
+    return m
+
+
 WAITS = [
+    (recovery_that_nobody_approves, "chờ được cấp lại tài khoản", 52),
+    (recovery_that_is_approved, "chờ được cấp lại tài khoản", 45),
     (call_that_nobody_admits, "có cuộc gọi chờ chủ trì và thư ký xác nhận", 55),
     (call_that_nobody_vouches_for, "có cuộc gọi chờ chủ trì và thư ký xác nhận", 38),
     (page_that_is_never_checked_in, "đã kết nối, chờ được điểm danh", 55),
@@ -102,7 +123,7 @@ def test_wait_is_stated_and_is_no_absence_without_reason(
     assert row.absences[0].cause == row.absences[-1].cause == "kept_out"
     assert row.absences[1].start_ms // 60_000 == 5
     assert statement_of(m.state, "p07").part == "kept_out"
-    assert attendance_points(m) > 1
+    assert attendance_points(m) == 3  # for 6 of 7
     assert_score_is_verified(m)
 
 
