@@ -29,6 +29,7 @@ class _AbsenceGroup(NamedTuple):
 
 
 def record_grounds(record: SessionRecord) -> Iterator[Ground]:
+    yield from _early_opening_grounds(record)
     yield from _wait_grounds(record)
     yield from _absence_grounds(record)
     yield from _interruption_grounds(record)
@@ -88,6 +89,20 @@ def _postponement_grounds(record: SessionRecord) -> Iterator[Ground]:
 def _votes_during_phrase(record: SessionRecord, period: Period) -> str:
     motions = [vote.motion.id for vote in record.votes_during(period)]
     return phrase("record.during", votes=vote_names(record, motions)) if motions else ""
+
+
+def _early_opening_grounds(record: SessionRecord) -> Iterator[Ground]:
+    state = record.state
+    # Before law 5, the documents do not state it either.
+    if state.minutes_early and state.convened.under_law(5):
+        count = len(record.missed_early_opening)
+        yield ground(
+            "record.early_without" if count else "record.early",
+            record.opened_at,
+            minutes=state.minutes_early,
+            time=clock_vi(state.starts_at),
+            count=count,
+        )
 
 
 def _wait_grounds(record: SessionRecord) -> Iterator[Ground]:

@@ -76,7 +76,7 @@ _CHAIR = RequiredRole.CHAIR
 _BOTH = RequiredRole.CHAIR_OR_SECRETARY
 _ANY = RequiredRole.PARTICIPANT
 _RECORDING = frozenset({Lookup.RECORDING})
-_OPENING = frozenset({Lookup.RECORDING, Lookup.ROSTER, Lookup.COMMENTS})
+_OPENING = frozenset({Lookup.RECORDING, Lookup.ROSTER, Lookup.COMMENTS, Lookup.EXCUSES})
 _VOTING = frozenset({Lookup.RECORDING, Lookup.KEY_PARTS})
 _EXCUSES = frozenset({Lookup.EXCUSES})
 

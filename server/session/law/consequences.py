@@ -11,14 +11,17 @@ code here.
 from collections.abc import Iterator
 
 from server.base.texts import say
+from server.base.times import clock_vi
 from server.session.law.context import CommandContext, Events
 from server.session.law.guests import is_unheard
+from server.session.law.opening import abbreviate_names
 from server.session.law.refusal import Unlawful
-from server.session.log.attendance import base_now, needed_now, quorum_now
+from server.session.log.attendance import base_now, headcount, needed_now, quorum_now
 from server.session.log.events import LoggedEvent
 from server.session.log.fold import apply
 from server.session.log.stages import CALLED, ENDED, Stage
 from server.session.log.state import Attendance, ItemStage, MotionStage, State
+from server.session.log.telephone_hold import hold_of
 from voting.decision import DecisionKind, DecisionRule, decision_rule
 from voting.translatable import join
 
@@ -41,11 +44,30 @@ def require_no_warning(context: CommandContext, events: Events) -> None:
     if after.stage in ENDED:
         return
     unanswered_ids = _excused_without_answer(context, after)
-    sentences = [*_unheard_guest_warnings(before, after), *_member_warnings(before, after)]
+    sentences = [
+        *_early_opening_warnings(context, after),
+        *_unheard_guest_warnings(before, after),
+        *_member_warnings(before, after),
+    ]
     if unanswered_ids:
         sentences.insert(0, say("session.warning.unanswered", count=len(unanswered_ids)))
     if sentences:
         raise Unlawful("warning", text=join(sentences), unanswered=" ".join(unanswered_ids))
+
+
+def _early_opening_warnings(context: CommandContext, after: State) -> Iterator[str]:
+    if context.state.opened_at is not None or not after.minutes_early:
+        return
+    missing_names = [
+        member.line.name
+        for person, member in after.members.items()
+        if member.attendee.expected
+        and not (member.connected or member.call)
+        and person not in (context.actor, *context.facts.excuses)
+    ]
+    if missing_names:
+        time = clock_vi(after.starts_at)
+        yield say("session.warning.early", time=time, names=abbreviate_names(missing_names))
 
 
 def _unheard_guest_warnings(before: State, after: State) -> Iterator[str]:

@@ -6,7 +6,7 @@ new State from an event.
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import datetime, timedelta
 from enum import StrEnum
 from typing import Literal
 
@@ -580,6 +580,12 @@ class State:
     def month(self) -> str:
         """The month that the session is for; without one in the summons, the month it meets in."""
         return self.convened.month or month_of(self.opened_at or self.starts_at)
+
+    @property
+    def minutes_early(self) -> int:
+        """By how many whole minutes the session opened before the time in its summons."""
+        time_ahead = self.starts_at - (self.opened_at or self.starts_at)
+        return max(time_ahead // timedelta(minutes=1), 0)
 
     @property
     def documents(self) -> tuple[DocumentLine, ...]:

@@ -318,6 +318,18 @@ class SessionRecord:
 
         return [person for person in self.attendees if person.reconnects or has_missed_much(person)]
 
+    @property
+    def missed_early_opening(self) -> list[Person]:
+        """Those without an excuse who were not there when the session opened before its time."""
+        if not self.state.minutes_early:
+            return []
+        return [
+            person
+            for person in self.expected
+            if not person.excused
+            and (not person.attended or any(away.cause == "late" for away in person.absences))
+        ]
+
     def before_approval(self, absence: Absence) -> bool:
         return self.approval is None or absence.period.start <= self.approval.at
 

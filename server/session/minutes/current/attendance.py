@@ -56,6 +56,11 @@ def attendance_paragraphs(record: SessionRecord) -> Iterator[Paragraph]:
             yield paragraph(line)
 
 
+def early_opening_sentences(record: SessionRecord) -> Iterator[str]:
+    if minutes := record.state.minutes_early:
+        yield text("opened_early", minutes=minutes, time=time_vi(record.state.starts_at))
+
+
 def _headcount_sentences(record: SessionRecord) -> Iterator[str]:
     yield from guest_sentences(record.state)
     yield _totals_sentence(record)
@@ -71,9 +76,10 @@ def _circumstance_sentences(record: SessionRecord) -> Iterator[str]:
     # Minutes are approved before the session ends. Like the minutes of a running session, they
     # therefore say that an absent member is "not back yet", not away "until the end".
     so_far = record.running or record.approval is not None
+    yield from early_opening_sentences(record)
     yield from absence_sentences(record, is_worth_mention, so_far)
     yield from wait_sentences(record, so_far)
-    yield from guest_departures(record)
+    yield from departure_sentences(record)
     yield from _place_sentences(record)
     yield from call_sentences(record.state)
     yield from recovery_sentences(record.state)

@@ -166,6 +166,8 @@ def _points_to_note(facts: SessionFacts) -> Iterator[str]:
         *(unfinished_sentence(record, item) for item in state.items.values())
     ):
         yield unfinished_items
+    if record.missed_early_opening:
+        yield from attendance.early_opening_sentences(record)
     yield from attendance.wait_sentences(record)
     yield from attendance.unexcused_sentences(record)
     yield from attendance.absence_sentences(record, record.before_approval)
