@@ -107,6 +107,11 @@ def _telephone_hold_warnings(before: State, after: State) -> Iterator[str]:
         yield say("session.warning.telephones", names=", ".join(held_names))
         if not any(_quorum_warnings(before, after)):
             yield say("session.warning.present", **figures)
+        is_at_barred_item = after.current is not None and hold_of(after) == "matter"
+        if is_at_barred_item and not headcount(after, after.time).quorate:
+            # Before law 5, beginning the item was enough.
+            key = "minutes_if_recorded" if after.convened.under_law(5) else "minutes"
+            yield say(f"session.warning.{key}")
 
 
 def _overlooked_caller_warnings(before: State, after: State) -> Iterator[str]:

@@ -2,11 +2,19 @@
 
 from typing import Literal
 
+from server.session.log import events
 from server.session.log.stages import Stage
 from server.session.log.state import State
 from voting.telephone import barred_from_telephone
 
 Hold = Literal["", "chair", "matter"]
+_WORK_ON_CURRENT_ITEM = (
+    events.FloorGiven,
+    events.VoteOpened,
+    events.TaskGiven,
+    events.TaskReviewed,
+    events.PetitionMade,
+)
 
 
 def item_is_barred(state: State, item: str) -> bool:
@@ -27,10 +35,40 @@ def paper_is_barred(state: State, document: str) -> bool:
     return paper is not None and barred_from_telephone((), paper.contents, state.rules)
 
 
+def items_on_record(state: State) -> set[str]:
+    """Returns the items of which the minutes have more than the title that the summons gave."""
+    items = {note.item for note in state.notes} | state.drafts.keys()
+    for step in state.history.steps:
+        match step.event:
+            case events.NoteAdded(item=item):  # it may have been struck since
+                items.add(item)
+            case events.ItemFinished(item, conclusion) if conclusion:
+                items.add(item)
+            case events.MotionProposed(item=item, text=text):
+                if text != state.items[item].line.motion:
+                    items.add(item)
+            case _:
+                if isinstance(step.event, _WORK_ON_CURRENT_ITEM):
+                    items.add(step.item)
+    return {item for item in items if item}
+
+
+def is_kept_from_callers(state: State, item: str) -> bool:
+    """Whether callers may hear the minutes although this barred item was begun.
+
+    The minutes then leave out the motion that the summons gave it.
+    """
+    has_callers = any(step.kind == "identified" for step in state.call_steps)
+    return has_callers and item_is_barred(state, item) and item not in items_on_record(state)
+
+
 def hold_of(state: State) -> Hold:
-    """Returns why telephones are on hold. The minutes, when read, repeat every item."""
+    """Returns why telephones are on hold. The minutes, when read, repeat what was recorded."""
     if (state.resume_to or state.stage) in (Stage.CONCLUDING, Stage.MINUTES):
         heard = [key for key, item in state.items.items() if item.started_at]
+        # Before law 5, an item counted even if it was left at once.
+        if state.convened.under_law(5):
+            heard = list(items_on_record(state).intersection(heard))
     else:
         heard = [state.current] if state.current else []
     if any(item_is_barred(state, item) for item in heard):

@@ -17,6 +17,11 @@ HOLD_ENTRY_TYPES = frozenset(
     {"document-added", "document-withdrawn", "concluded"}
     | {"item-added", "item-started", "item-finished", "item-postponed"}
 )
+_RECORD_LAW = 5  # from it on, only an item of which something was recorded causes a later hold
+_WORK_ON_CURRENT_ITEM = (
+    *("floor-given", "vote-opened"),
+    *("task-given", "task-reviewed", "petition-made"),
+)
 _ABOUT_A_CALL = ("call-admitted", "call-vouched", "call-interrupted", "call-ended")
 
 
@@ -30,13 +35,39 @@ class BarredMatters:
         self.proposals: dict[str, Data] = {}
         self.secret: set[str] = set()  # items at which the cell chose a secret ballot
         self.started: set[str] = set()
-        self.heard: set[str] = set()  # the current item; after the conclusion, all started
+        self.heard: set[str] = set()  # the current item; after the conclusion, those in the minutes
+        self.law = 0
+        self.concluded = False
+        self.summoned_motions: dict[str, str] = {}  # by item
+        self.on_record: set[str] = set()
 
     def read(self, kind: str, data: Data) -> None:
+        self._read_agenda(kind, data)
+        self.on_record |= self._recorded_items(kind, data)
+        if self.concluded:
+            counts_all = self.law < _RECORD_LAW
+            self.heard = set(self.started) if counts_all else self.started & self.on_record
+
+    def _recorded_items(self, kind: str, data: Data) -> set[str]:
+        """Returns the items to which this entry adds something that the summons lacks."""
+        item = str(data.get("item"))
+        match kind:
+            case "note-added" | "draft-revised":
+                return {item}
+            case "item-finished" if data.get("conclusion"):
+                return {item}
+            case "motion-proposed" if data.get("text") != self.summoned_motions.get(item):
+                return {item}
+            case _:
+                return self.heard if kind in _WORK_ON_CURRENT_ITEM and not self.concluded else set()
+
+    def _read_agenda(self, kind: str, data: Data) -> None:
         match kind:
             case "convened":
                 self.documents = {row["id"]: row for row in data["documents"]}
+                self.law = data.get("law", 0)
                 for item in data["items"]:
+                    self.summoned_motions[item["id"]] = item.get("motion", "")
                     self.contents[item["id"]] = item.get("contents", [])
                     self.decisions[item["id"]].add(item.get("decision", "ordinary"))
             case "item-added":
@@ -48,10 +79,11 @@ class BarredMatters:
             case "item-started" | "item-reopened":
                 self.heard = {data["item"]}
                 self.started.add(data["item"])
+                self.concluded = False
             case "item-finished" | "item-postponed":
                 self.heard.discard(data["item"])
             case "concluded":
-                self.heard = set(self.started)
+                self.concluded = True
             case "motion-proposed":
                 self.proposals[data["motion"]] = data
                 self.decisions[data["item"]].add(data["decision"])

@@ -184,6 +184,7 @@ def test_barred_item_warns_then_holds_callers_also_for_the_minutes() -> None:
     assert "Đảng viên 04. Sẽ không đủ người biểu quyết: còn 3/5, cần 4." in warning
     assert not m.item("i3").state.calls["p04"].in_room
     assert m.refused("p01", "open-vote", motion="m2").code == "vote_lacks_two_thirds"
+    m.give("p03", "note", item="i3", person="p02", text="Hồ sơ còn thiếu.")
     assert m.refused("p01", "hold-telephones", held=False).code == "telephone_matter_barred"
     assert stages(m.give("p01", "postpone-item", item="i3", reason="Thiếu")) == ["attending"]
     assert stages(m.give("p01", "conclude", text="Xong").give("p01", "recess")) == ["held"]

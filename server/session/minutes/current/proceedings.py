@@ -9,6 +9,7 @@ from server.base.texts import say
 from server.session.log import events
 from server.session.log.history import BRIEF, Step
 from server.session.log.state import Item, ItemStage
+from server.session.log.telephone_hold import is_kept_from_callers
 from server.session.minutes import drafts
 from server.session.minutes.corrections import correction_sentence
 from server.session.minutes.course_facts import course_facts
@@ -286,7 +287,8 @@ class Proceedings:
                 attachment_sentence if draft.motion else drafts.text(fate, version=draft.version)
             )
         for motion in self.state.motions_on(item.line.id):
-            if motion.opened_at is None and not (draft or motion.matter):
+            is_unput = motion.opened_at is None and not (draft or motion.matter)
+            if is_unput and not is_kept_from_callers(self.state, item.line.id):
                 yield paragraph(text("not_put", text=in_quotes(motion.text)))
         if concluded:
             yield paragraph(conclusion_sentence(item.conclusion))
