@@ -6,6 +6,8 @@ from server.base.texts import say
 from server.session.log.stages import Stage
 from server.session.minutes.corrections import correction_sentence
 from server.session.minutes.current import annex, attendance, slips, summons, votes, work
+from server.session.minutes.current.calls import call_sentences
+from server.session.minutes.current.guests import departure_sentences, guest_sentences
 from server.session.minutes.current.proceedings import conclusion_sentence, unfinished_sentence
 from server.session.minutes.current.sentences import (
     item_title,
@@ -26,7 +28,6 @@ from server.session.minutes.document import (
 from server.session.minutes.facts import SessionFacts
 from server.session.minutes.numbers import cited_number, format_document_number
 from server.session.minutes.phrases import footer, on_behalf, within_sentence
-from server.session.minutes.telephone import call_sentences
 from server.session.record.periods import duration, whole_minutes
 from server.session.record.record import SessionRecord
 

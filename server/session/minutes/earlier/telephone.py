@@ -1,4 +1,4 @@
-"""The sentences of the minutes and the report on telephone calls."""
+"""The sentences on telephone calls up to wording 4."""
 
 from collections.abc import Iterator
 from itertools import groupby
