@@ -371,6 +371,7 @@ ENTRY_SHAPES: Mapping[str, Shape] = {
     "floor-withdrawn": {"person": str},
     "guest-answered": {"guest": str, "admitted": bool},
     "guest-asked": {"guest": str, "name": str, "committee": str, "dispatch": str},
+    "guest-entered": {"guest": str},
     "guest-invited": {
         "guest": str,
         "name": str,

@@ -71,6 +71,9 @@ def _perform(m: Meeting, act: Act) -> None:
             invitation = events.GuestInvited(*who, act.body["kind"], "remote", act.body["items"])
             m.wait(1).append(guests.invite(m.state, invitation), act.actor)
             m.append(guests.request_admission(m.state, events.GuestAsked(*who, "")), events.SYSTEM)
+        case "answer-guest":
+            m.give(act.actor, act.name, **act.body)
+            m.append(guests.enter(m.state, act.body["guest"]), events.SYSTEM)
         case "guest-hand":
             m.wait(1).append(guests.raise_hand(m.state, act.body["guest"]), act.body["guest"])
         case "guest-done":

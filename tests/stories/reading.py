@@ -63,7 +63,6 @@ def _in_both(text: str) -> Facts:
         "no quorum": set(map(_period, _all(f"không đủ số lượng có mặt ({PERIOD})", text))),
         "hall outages": set(map(_period, _all(f"Phòng họp không có kết nối ({PERIOD})", text))),
         "guests": _all(rf"(Báo cáo viên|Cán bộ)[^.]* (Khách \d+) [^.]* tuyến từ ({CLOCK})", text),
-        "guests left": _all(rf"Khách mời ([^.]*?) ra phòng chờ lúc ({CLOCK})", text),
         "postponed": _all(r"Mục (\w+) chưa giải quyết", text),
         "void": _all(rf"Lần biểu quyết lúc ({CLOCK}) ở mục (.*?) về .* đã hủy", text),
         "unrecorded votes": _last(r"tiếng hay hình lúc biểu quyết mục ([^.]+)", text),
@@ -113,6 +112,7 @@ def read_minutes(text: str) -> Facts:
         "items": _all(rf"^(\d\w?)\. .* \(từ ({CLOCK})(?:{DAY})?\)", text),
         "adopted": _last(r"nội dung, nêu tại mục ([^.]+)", text),
         "speeches": _all("Đồng chí (?!Khách )(.*?) phát biểu: “(.*?)”", text),
+        "guests left": _all(rf"Khách mời ([^.]*?) ra phòng chờ lúc ({CLOCK})", text),
         "speeches of guests": _all(r"Đồng chí (.*?) \(khách mời\) phát biểu: “(.*?)”", text),
     }
 

@@ -17,7 +17,6 @@ import pytest
 
 from server.base.times import from_text, to_text
 from server.session.law import system
-from server.session.law.box_follow_up import follow_up_events
 from server.session.law.commands import LAWS, decide_once
 from server.session.law.context import (
     CommandContext,
@@ -27,6 +26,7 @@ from server.session.law.context import (
     RecorderFacts,
     TrackFact,
 )
+from server.session.law.follow_up import follow_up_events
 from server.session.law.recording import statement_events
 from server.session.law.refusal import Unlawful
 from server.session.log import events as log_events

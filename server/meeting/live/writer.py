@@ -16,8 +16,8 @@ from datetime import datetime
 
 from server.base.errors import Conflict, NotFound, Unavailable
 from server.base.times import to_millisecond, to_text
-from server.session.law.box_follow_up import follow_up_events
 from server.session.law.context import Events
+from server.session.law.follow_up import follow_up_events
 from server.session.log.chain import GENESIS, Entry, make_entry
 from server.session.log.events import SYSTEM, BoxRequested, Convened, Event
 from server.session.log.fold import apply, initial_state

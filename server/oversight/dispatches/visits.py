@@ -6,6 +6,7 @@ that asked.
 """
 
 from base64 import b64encode
+from functools import partial
 from typing import Literal
 
 from pydantic import Field
@@ -159,6 +160,9 @@ async def attend(call: Call[GuestBody]) -> GuestScreen:
         state = await _act(call, state, request)
     if await _is_elsewhere(call, state, request.guest, call.body):
         return GuestScreen(stage="elsewhere")
+    if guests.enter(state, request.guest):
+        entering = partial(guests.enter, guest=request.guest)
+        state = await append(call, state.session, events.SYSTEM, entering)
     screen = guest_screen(state, request.guest, request.name)
     if screen.stage in ("asking", "in"):
         write = call.services.database.write_batched

@@ -1,7 +1,7 @@
 """Events that the server appends automatically for a secret ballot, to save the chair a click.
 
 It requests the key once the candidates and the counting board are settled, and opens a repeated
-vote when its key is ready. The log's writer calls this after every append.
+vote when its key is ready.
 """
 
 from contextlib import suppress

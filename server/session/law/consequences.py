@@ -1,8 +1,8 @@
 """Warns the sender of a command about side effects that are easy to overlook.
 
 A command may lose the quorum, change the votes that a decision needs, excuse a member whose
-absence request has no answer yet, put telephones on hold, change the attendance of a caller, or
-end the item of a guest who has not spoken.
+absence request has no answer yet, put telephones on hold, change the attendance of a caller, end
+the item of a guest who has not spoken, or open the session before its time without some members.
 
 The warnings compare the states before and after the command's events, so a new command needs no
 code here.

@@ -106,6 +106,12 @@ def request_admission(state: State, request: GuestAsked) -> Events:
     return [request]
 
 
+def enter(state: State, guest: str) -> Events:
+    """Begins the stay of an admitted guest, whose page has just learnt of the admission."""
+    is_due = stage_of(state, guest) == "in" and not state.guests[guest].is_inside
+    return [events.GuestEntered(guest)] if is_due else []
+
+
 def leave(state: State, guest: str) -> Events:
     return [] if stage_of(state, guest) == "out" else [GuestLeft(guest)]
 
@@ -125,6 +131,14 @@ def _end_turn(state: State, guest: str) -> Events:
     return [events.FloorEnded(guest)] if state.floor and state.floor.person == guest else []
 
 
+def turn_ending_events(state: State) -> Events:
+    """Ends the turn of a guest who is no longer in the session, whichever way they went."""
+    speaker = state.floor.person if state.floor else ""
+    has_gone = speaker in state.guests and not state.can_speak(speaker)
+    # Before law 5, such a guest kept the floor until the chair ended the turn.
+    return [events.FloorEnded(speaker)] if has_gone and state.convened.under_law(5) else []
+
+
 def events_due(state: State, entry: events.LoggedEvent) -> Events | None:
     """Recomputes an invitation or a guest's own entry; None for others. Raises Unlawful."""
     if entry.actor in state.guests:
@@ -134,6 +148,8 @@ def events_due(state: State, entry: events.LoggedEvent) -> Events | None:
         return invite(state, entry.event)
     if isinstance(entry.event, events.GuestUninvited):
         return uninvite(state, entry.event.guest)
+    if isinstance(entry.event, events.GuestEntered):
+        return enter(state, entry.event.guest)
     return None
 
 

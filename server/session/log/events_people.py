@@ -256,9 +256,17 @@ class GuestAnswered:
 
 
 @dataclass(frozen=True, slots=True)
+class GuestEntered:
+    """An online guest's page took up the admission. From law 5 on, their stay begins here."""
+
+    TYPE: ClassVar[str] = "guest-entered"
+    guest: str
+
+
+@dataclass(frozen=True, slots=True)
 class GuestLeft:
     TYPE: ClassVar[str] = "guest-left"
     guest: str
 
 
-GuestEvent = GuestInvited | GuestUninvited | GuestAsked | GuestAnswered | GuestLeft
+GuestEvent = GuestInvited | GuestUninvited | GuestAsked | GuestAnswered | GuestEntered | GuestLeft

@@ -25,12 +25,13 @@ def apply_guest_event(state: State, logged: LoggedEvent) -> State | None:
             old_guest = state.guests.get(key, Guest(name, committee))
             guest = replace(old_guest, stage="asking", asked=old_guest.asked + 1, asked_at=now)
         case events.GuestAnswered(key, True):
-            old_guest = state.guests[key]
-            stays = (*old_guest.stays, Interval(now, None))
-            guest = replace(
-                old_guest, stage="in", stays=stays, admission=logged.hash[:ADMISSION_ID_LENGTH]
-            )
-            state = replace(state, minutes_stale=state.minutes_stale or old_guest.came_at is None)
+            admission = logged.hash[:ADMISSION_ID_LENGTH]
+            guest = replace(state.guests[key], stage="in", admission=admission)
+            # Before law 5, an online guest's stay began with the admission too.
+            if guest.in_room or not state.convened.under_law(5):
+                return _begin_stay(state, key, guest, now)
+        case events.GuestEntered(key):
+            return _begin_stay(state, key, state.guests[key], now)
         case events.GuestAnswered(key) | events.GuestLeft(key):
             guest = _end_stay(state.guests[key], "out", now)
         case _:
@@ -47,13 +48,18 @@ def update_guests(state: State, now: datetime) -> State:
         if guest.stage != "in" or state.stage not in RUNNING:
             continue
         if not guest.in_room and (bar := bar_of(state, guest)):
-            bars = (*guest.barred, (len(guest.stays) - 1, bar))
+            bars = (*guest.barred, (len(guest.stays) - 1, bar)) if guest.is_inside else guest.barred
             barred_guest = replace(_end_stay(guest, "asking", now), barred=bars)
             state = _with_guest(state, key, barred_guest, now)
-        elif state.current and state.current not in guest.attended:
+        elif guest.is_inside and state.current and state.current not in guest.attended:
             attended_items = (*guest.attended, state.current)
             state = _with_guest(state, key, replace(guest, attended=attended_items), now)
     return state
+
+
+def _begin_stay(state: State, key: str, guest: Guest, now: datetime) -> State:
+    state = replace(state, minutes_stale=state.minutes_stale or guest.came_at is None)
+    return _with_guest(state, key, replace(guest, stays=(*guest.stays, Interval(now, None))), now)
 
 
 def _end_stay(guest: Guest, stage: GuestStage, now: datetime) -> Guest:
@@ -63,7 +69,7 @@ def _end_stay(guest: Guest, stage: GuestStage, now: datetime) -> Guest:
 
 def _with_wait_noted(guest: Guest, now: datetime) -> Guest:
     was_waiting = bool(guest.waits) and guest.waits[-1].end is None
-    if was_waiting == (guest.stage == "asking"):
+    if was_waiting == (guest.stage != "out" and not guest.is_inside):
         return guest
     if was_waiting:
         return replace(guest, waits=(*guest.waits[:-1], Interval(guest.waits[-1].start, now)))

@@ -381,6 +381,11 @@ class Guest:
         return self.stays[0].start if self.stays else None
 
     @property
+    def is_inside(self) -> bool:
+        """Whether the guest attends now. One who is admitted may not have entered yet."""
+        return bool(self.stays) and self.stays[-1].end is None
+
+    @property
     def is_speaker(self) -> bool:
         return self.invitation is not None and self.invitation.kind == "speaker"
 
@@ -648,7 +653,7 @@ class State:
     def can_speak(self, person: str) -> bool:
         """Whether this member or guest is there to take the floor."""
         guest = self.guests.get(person)
-        return guest.stage == "in" if guest else self.members[person].present
+        return guest.is_inside if guest else self.members[person].present
 
     def sits_in_room(self, person: str) -> bool:
         guest = self.guests.get(person)

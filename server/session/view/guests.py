@@ -30,7 +30,7 @@ def guest_people(state: State, context: ViewContext) -> tuple[models.Person, ...
 
 def _person(state: State, key: str, context: ViewContext) -> models.Person:
     guest = state.guests[key]
-    expected = guest.stage == "in" and not guest.in_room
+    expected = guest.is_inside and not guest.in_room
     online = expected and key in context.connected_guests
     # Without the floor, a guest may just have been admitted and still be joining.
     dropped = expected and not online and state.floor is not None and state.floor.person == key
@@ -41,7 +41,7 @@ def _person(state: State, key: str, context: ViewContext) -> models.Person:
         honour="",
         official=False,
         votes=False,
-        attendance="dropped" if dropped else "present" if guest.stage == "in" else "left",
+        attendance="dropped" if dropped else "present" if guest.is_inside else "left",
         place="in_room" if guest.in_room else "remote",
         connected=online,
         devices=int(online),

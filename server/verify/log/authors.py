@@ -16,6 +16,7 @@ CONVENER = "convener"  # a leader of the cell who is not of the party group that
 # deputy: also whoever was convened to preside.
 # leader: anybody on the roster, for the cell's roles are not in the log; the rest as above.
 # leader after it: the same, on the roster that the entry itself holds.
+# system for a guest: the application, when a guest who has the floor goes.
 # system as ordered: the application, if the chair asked for a box with the order to open it.
 # teller: the member who enters the hands of the subject's site, while present there.
 # trustee: the member of the counting board whom the entry names; for a server, the application.
@@ -46,6 +47,7 @@ AUTHORS: Mapping[str, tuple[str, ...]] = {
     "guest-uninvited": ("leader",),
     "guest-asked": (SYSTEM,),
     "guest-answered": ("chair",),
+    "guest-entered": (SYSTEM,),
     "guest-left": (SYSTEM,),
     "chat-allowed": ("chair",),
     "message-said": ("self",),
@@ -72,7 +74,7 @@ AUTHORS: Mapping[str, tuple[str, ...]] = {
     "floor-withdrawn": ("self",),
     "hand-lowered": ("chair",),
     "floor-given": ("chair",),
-    "floor-ended": ("chair", "self", LEADERLESS, IDLE),
+    "floor-ended": ("chair", "self", "system for a guest", LEADERLESS, IDLE),
     "muted": ("chair",),
     "all-muted": ("chair",),
     "connected": (SYSTEM,),

@@ -3,7 +3,8 @@
 The log knows a guest by a pseudonym. One visit reads like this:
 
     guest-invited    g1, name Lan       g1 is introduced; `guest-asked` does the same
-    guest-answered   g1, admitted       g1 is inside and may be given the floor
+    guest-answered   g1, admitted       g1 may enter; before law 5, or in the room, g1 is inside
+    guest-entered    g1                 g1 is inside and may be given the floor
     guest-left       g1                 g1 is outside; a refusal or `guest-uninvited` does the same
 """
 
@@ -14,6 +15,7 @@ from typing import Any
 from server.verify.chain import VerifiedEntry
 
 _GUEST_SPEECH_LAW = 4  # in a log of an earlier law version, the guest list stays empty
+_GUEST_ENTRY_LAW = 5  # the first in which an online guest enters with an entry of its own
 # The only entries whose `person` may be a guest.
 SPEECH_ENTRY_TYPES = (
     *("floor-asked", "floor-withdrawn", "floor-given", "floor-ended"),
@@ -56,6 +58,9 @@ class GuestList:
 
     def __init__(self, summons: Mapping[str, Any]) -> None:
         self.may_speak = summons.get("law", 0) >= _GUEST_SPEECH_LAW
+        self._enters_by_page = summons.get("law", 0) >= _GUEST_ENTRY_LAW
+        self._seated_in_room: set[str] = set()
+        self._admitted: set[str] = set()
         self._introduced: dict[str, str] = {}  # names by pseudonym, as first given
         self.ever_admitted: dict[str, str] = {}  # names by pseudonym
         self.inside: set[str] = set()
@@ -65,13 +70,28 @@ class GuestList:
         guest_entry = _read_guest_entry(entry) if self.may_speak else None
         if guest_entry is None:
             return
+        guest = guest_entry.guest
         if guest_entry.name is not None:
-            self._introduced.setdefault(guest_entry.guest, guest_entry.name)
-        elif guest_entry.admits and self._can_be_admitted(guest_entry.guest):
-            self.ever_admitted[guest_entry.guest] = self._introduced[guest_entry.guest]
-            self.inside.add(guest_entry.guest)
+            self._introduced.setdefault(guest, guest_entry.name)
+            if seats_guest_in_room(entry):
+                self._seated_in_room.add(guest)
+        elif guest_entry.admits and self._can_be_admitted(guest):
+            self._admitted.add(guest)
+            if guest in self._seated_in_room or not self._enters_by_page:
+                self._enter(guest)
+        elif entry.type == "guest-entered" and guest in self._admitted:
+            self._enter(guest)
         else:
-            self.inside.discard(guest_entry.guest)
+            self._admitted.discard(guest)
+            self.inside.discard(guest)
+
+    def may_be_sent_out(self, person: str) -> bool:
+        """Whether the application may end this person's turn, as it does when a guest goes."""
+        return self._enters_by_page and person in self.ever_admitted
+
+    def _enter(self, guest: str) -> None:
+        self.ever_admitted[guest] = self._introduced[guest]
+        self.inside.add(guest)
 
     def _can_be_admitted(self, guest: str) -> bool:
         """A forged log must not pass off an unnamed person, or a member, as a guest."""

@@ -205,6 +205,8 @@ class ProcedureChecker:
                     is_allowed = is_allowed and bool(data.get("box"))
                 case "teller":
                     is_allowed = self.roll.may_enter_hand(entry.actor, person)
+                case "system for a guest":
+                    is_allowed = entry.actor == SYSTEM and self.guests.may_be_sent_out(person)
                 case "trustee":
                     is_server = data["trustee"] in (CELL, COMMITTEE)
                     is_allowed = entry.actor == (SYSTEM if is_server else data["trustee"])

@@ -45,7 +45,7 @@ def spoken() -> Meeting:
     m = begun().give("p01", "allow-chat", allowed=True).give("p04", "say", text="Nghe rõ")
     m.append([events.GuestAsked("g", "Hà Thị Mến", "Đảng ủy xã", "d")], events.SYSTEM)
     m.give("p01", "answer-guest", guest="g", admitted=True).append(
-        [events.GuestLeft("g")], events.SYSTEM
+        [events.GuestEntered("g"), events.GuestLeft("g")], events.SYSTEM
     )
     m.append([events.GuestInvited("g2", "Vũ Văn Tư", "Trạm y tế", "speaker", "remote", ())], "p01")
     m.append([events.GuestUninvited("g2")], "p01")

@@ -18,6 +18,7 @@ from server.session.minutes.current.attendance import (
     roll_mistakes,
     wait_clause,
 )
+from server.session.minutes.current.guests import waiting_room_sentences
 from server.session.minutes.current.sentences import (
     capital,
     closed_period_text,
@@ -63,6 +64,7 @@ def annex_blocks(facts: SessionFacts, body: Sequence[Block]) -> Iterator[Block]:
     yield Heading(text("annex.title"), subtitle, centred=True)
     parts: dict[str, list[Block]] = {
         "attendance": list(attendance_list(facts)),
+        "guests": list(map(paragraph, waiting_room_sentences(record))),
         "corrections": list(map(paragraph, _corrections_not_in(body, record))),
         "recording": [paragraph(joined(recorded_sentence(facts), *recording_faults(facts)))],
         "texts": list(_adopted_texts(facts)),

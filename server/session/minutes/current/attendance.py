@@ -124,38 +124,6 @@ def _office_sentence(state: State, office: Office, first_seq: int) -> str:
     return text(office, who="; ".join(holders) or say("reports.none"))
 
 
-def guest_sentences(state: State) -> Iterator[str]:
-    for guest in state.guests.values():
-        if guest.came_at is None:
-            continue
-        guest_fields = {
-            "name": guest.name,
-            "committee": guest.committee,
-            "time": time_vi(guest.came_at),
-        }
-        if (invitation := guest.invitation) is None:
-            yield say("desk.sat_in", **guest_fields)
-            continue
-        labels = ", ".join(str(state.items[item].label) for item in guest.attended)
-        items = text("guest.items", labels=labels) if labels else ""
-        place = text(f"guest.{invitation.place}")
-        yield text(f"guest.{invitation.kind}", **guest_fields, place=place, items=items)
-
-
-def guest_departures(record: SessionRecord) -> Iterator[str]:
-    for guest in record.state.guests.values():
-        departure_key = "guest.left" if guest.invitation else "guest_left"
-        return_key = "guest.back" if guest.invitation else "guest_back"
-        bar_keys = {index: f"guest.barred.{bar}" for index, bar in guest.barred}
-        for index, stay in enumerate(guest.stays):
-            if index and stay.start <= record.ended_at:
-                yield text(return_key, name=guest.name, time=time_vi(stay.start))
-            if stay.end and stay.end <= record.ended_at:
-                yield text(
-                    bar_keys.get(index, departure_key), name=guest.name, time=time_vi(stay.end)
-                )
-
-
 def _membership_counts(people: list[Person]) -> dict[str, int]:
     official = sum(person.member.line.official for person in people)
     return {"count": len(people), "official": official, "probationary": len(people) - official}

@@ -133,7 +133,7 @@ def _session_summary(record: SessionRecord) -> str:
         text("not_counted", count=uncounted_count) if uncounted_count and state.roll_seq else ""
     )
     offices = attendance.office_sentences(record)
-    guests = attendance.guest_sentences(state)
+    guests = guest_sentences(state)
     minutes_without_quorum = whole_minutes(record.without_quorum)
     return joined(
         meeting_sentence,
@@ -143,7 +143,7 @@ def _session_summary(record: SessionRecord) -> str:
         text("kept_out_count", count=kept_out_count) if kept_out_count else "",
         uncounted_sentence,
         *guests,
-        *attendance.guest_departures(record),
+        *departure_sentences(record),
     )
 
 

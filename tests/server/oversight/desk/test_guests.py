@@ -8,6 +8,7 @@ from sqlalchemy import delete
 
 from server.meeting.live.media import AuthorisedDevices, may_join_media_room
 from server.meeting.live.service import session_service
+from server.session.law import guests
 from server.session.log import events
 from server.store.tables.accounts import audit
 from server.store.tables.meeting import guest_link
@@ -28,6 +29,7 @@ def test_guest_joins_media_only_while_admitted_and_visibly_listed() -> None:
     m.refused("p04", "answer-guest", guest="g", admitted=True)
     for wanted in (True, False):
         view = m.give("p01", "answer-guest", guest="g", admitted=wanted).view("p04")
+        m.append(guests.enter(m.state, "g"), events.SYSTEM)
         identity = f"g.{m.state.guests['g'].admission}"
         assert may_join_media_room(m.state, identity, known) == bool(view.guests) == wanted
         assert view.quorum == quorum
@@ -82,7 +84,9 @@ async def test_visiting_officer_joins_only_after_chair_admits(
         (asking,) = ok(await chair.get("/api/sessions/s1/view"))["guests"]
         answer = {"command_id": "come-in-1", "guest": asking["id"], "admitted": True}
         ok(await chair.post("/api/sessions/s1/commands/answer-guest", json=answer))
+        assert not (await services.session.state(SESSION)).guests[asking["id"]].stays
         stage, media = await screen()
+        assert (await services.session.state(SESSION)).guests[asking["id"]].is_inside
         assert (stage, media["url"]) == (
             "in",
             services.config.public_url.replace("http", "ws") + "/api/guest",

@@ -132,6 +132,7 @@ class Scripted(Meeting):
 
     def let_in(self, guest: str) -> None:
         self.play(f"knock {guest}, answer-guest {guest}")
+        self.append(guests.enter(self.state, guest), SYSTEM)
 
     def hand(self, guest: str) -> None:
         self.append(guests.raise_hand(self.state, guest), guest)

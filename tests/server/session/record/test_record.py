@@ -295,7 +295,6 @@ VOTE = "open-vote m1, later 30, close-vote m1 despite_disconnected=yes, announce
             "lúc đó không đủ số lượng (cần 3)",
         ),
         ("announced", "dừng ở mục 2; kết quả biểu quyết đã công bố giữ nguyên"),
-        ("items, knock g1, answer-guest g1, at 19:31, depart g1", "cấp trên rời họp lúc 19 giờ 31"),
         ("agreed, at 19:50, drop p02 p03 p04, connect p05, attend p05, close", " 4/6 đ"),
     ],
 )

@@ -1,0 +1,65 @@
+"""Sentences on the guests who attended, and on their comings and goings."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import datetime
+
+from server.base.texts import say
+from server.session.log.state import Guest, State
+from server.session.minutes.current.sentences import text
+from server.session.minutes.document import time_vi
+from server.session.record.record import SessionRecord
+
+
+@dataclass(frozen=True, slots=True)
+class _Move:
+    at: datetime
+    sentence: str
+    is_wait: bool  # to or from the waiting room, as the session required
+
+
+def guest_sentences(state: State) -> Iterator[str]:
+    """Yields a sentence for each guest who attended, in the order in which they came."""
+    attendees = (guest for guest in state.guests.values() if guest.stays)
+    for guest in sorted(attendees, key=lambda guest: guest.stays[0].start):
+        guest_fields = {
+            "name": guest.name,
+            "committee": guest.committee,
+            "time": time_vi(guest.stays[0].start),
+        }
+        if (invitation := guest.invitation) is None:
+            yield say("desk.sat_in", **guest_fields)
+            continue
+        labels = ", ".join(str(state.items[item].label) for item in guest.attended)
+        items = text("guest.items", labels=labels) if labels else ""
+        place = text(f"guest.{invitation.place}")
+        yield text(f"guest.{invitation.kind}", **guest_fields, place=place, items=items)
+
+
+def departure_sentences(record: SessionRecord) -> list[str]:
+    return [move.sentence for move in _moves(record) if not move.is_wait]
+
+
+def waiting_room_sentences(record: SessionRecord) -> list[str]:
+    return [move.sentence for move in _moves(record) if move.is_wait]
+
+
+def _moves(record: SessionRecord) -> list[_Move]:
+    moves = (move for guest in record.state.guests.values() for move in _moves_of(guest))
+    return sorted((move for move in moves if move.at <= record.ended_at), key=lambda move: move.at)
+
+
+def _moves_of(guest: Guest) -> Iterator[_Move]:
+    def move(key: str, at: datetime, *, is_wait: bool) -> _Move:
+        return _Move(at, text(key, name=guest.name, time=time_vi(at)), is_wait)
+
+    departure_key = "guest.left" if guest.invitation else "guest_left"
+    return_key = "guest.back" if guest.invitation else "guest_back"
+    bars = dict(guest.barred)
+    for index, stay in enumerate(guest.stays):
+        if index:
+            yield move(return_key, stay.start, is_wait=index - 1 in bars)
+        if stay.end and index in bars:
+            yield move(f"guest.barred.{bars[index]}", stay.end, is_wait=True)
+        elif stay.end:
+            yield move(departure_key, stay.end, is_wait=False)
