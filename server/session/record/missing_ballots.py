@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Literal, get_args
 
-from server.session.log.state import Motion, State
+from server.session.log.state import Motion, Place, State
 from server.session.record.periods import Period, duration, within
 from server.session.record.whereabouts import Span, periods_of, span_at, whereabouts
 from voting.electorate import Exclusion
@@ -75,9 +75,12 @@ def _missing_ballot(state: State, motion: Motion, person: str, voting: Period) -
         return MissingBallot(person, "outage" if is_outage else _hindrance(at_close))
     if motion.on_paper:
         return MissingBallot(person, "remote")
-    # Somebody in the meeting room stays present in an outage, but their hand cannot be entered.
+    # Somebody in the hall stays present without its link or the server, but cannot be counted.
+    hall_changes = _hall_link_changes(state, person, voting.end)
+    if len(hall_changes) % 2 == 1:
+        return MissingBallot(person, "disconnected")
     restarts = [back for _, back in state.history.outages if back <= voting.end]
-    linked_since = max(voting.start, stays[-1].start, *restarts)
+    linked_since = max(voting.start, stays[-1].start, *restarts, *hall_changes)
     fair_at = linked_since + fair_time(state)
     if fair_at <= voting.end:
         has_dropped = any(_is_drop(span) and span.period.start > voting.end for span in spans)
@@ -86,8 +89,18 @@ def _missing_ballot(state: State, motion: Motion, person: str, voting: Period) -
         return MissingBallot(person, "no_time", fair_at)
     if linked_since in restarts or _lost_to_outage(state, stays, voting):
         return MissingBallot(person, "outage", fair_at)
+    if linked_since in hall_changes:
+        return MissingBallot(person, "disconnected", fair_at)
     before_return = next(span for span in spans if span.period.end == linked_since)
     return MissingBallot(person, _hindrance(before_return), fair_at)
+
+
+def _hall_link_changes(state: State, person: str, end: datetime) -> list[datetime]:
+    """When the only hall lost and regained its link, alternately, if the person sits there."""
+    places = [arrival.place for arrival in state.members[person].arrivals if arrival.at <= end]
+    if state.sites or places[-1:] != [Place.IN_ROOM]:
+        return []
+    return [at for at in state.history.hall_link if at <= end]
 
 
 def _lost_to_outage(state: State, stays: Sequence[Period], voting: Period) -> bool:

@@ -388,6 +388,10 @@ class SessionRecord:
             )
 
         for absence in all_absences(self.state, member, self.ended_at):
+            # The passage on the vote names our outage as the cause, and not the member's line.
+            if self.state.convened.under_law(5) and is_reconnection(self.state, absence):
+                yield with_explanation(member, absence)
+                continue
             decided_votes = (
                 vote for vote in self.votes_during(absence.period) if vote.motion.result
             )

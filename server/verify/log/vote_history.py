@@ -173,6 +173,7 @@ class History:
     noted_gone: dict[str, VerifiedEntry] = field(default_factory=dict)  # when last noted as gone
     corrections: list[VerifiedEntry] = field(default_factory=list)
     recoveries: list[VerifiedEntry] = field(default_factory=list)
+    media: Sequence[str] | None = None  # as the recorder last confirmed them
     # The base and who else was present, if voters attended the roll call only by telephone.
     roll_without_callers: tuple[Base, set[str]] | None = None
 
@@ -227,6 +228,8 @@ def read_history(log: Sequence[VerifiedEntry]) -> History:
         if (data := entry.data) is None:
             continue
         history.roll.read(entry, heads)
+        if entry.type == "checkpointed" and data.get("media") is not None:
+            history.media = data["media"]
         if entry.type not in ("ballot-cast", "box-ballot"):
             for vote in history.votes.values():
                 _follow_links(history, vote, entry)
@@ -276,8 +279,18 @@ def _open_vote(history: History, opening: VerifiedEntry, proposal: Data) -> Held
         here_at_opening=frozenset(history.roll.present),
         callers=history.roll.callers,
         callers_kept_out=_callers_kept_out(history),
-        linked_since=dict.fromkeys(history.roll.present, opening.time),
+        linked_since=dict.fromkeys(_linked_members(history), opening.time),
     )
+
+
+def _linked_members(history: History) -> list[str]:
+    """Returns those present, without the members of a single hall that has lost every link."""
+    roll = history.roll
+    if roll.sites.names or history.media is None or "hall" in history.media:
+        return roll.present
+    if any(person.here and person.in_room and person.connected for person in roll.people.values()):
+        return roll.present
+    return [person for person in roll.present if not roll.people[person].in_room]
 
 
 def _follow_links(history: History, vote: HeldVote, entry: VerifiedEntry) -> None:
@@ -286,7 +299,7 @@ def _follow_links(history: History, vote: HeldVote, entry: VerifiedEntry) -> Non
     if vote.state == "open":
         unbroken_links = {} if entry.type == "server-restarted" else vote.linked_since
         vote.linked_since = {
-            person: unbroken_links.get(person, entry.time) for person in history.roll.present
+            person: unbroken_links.get(person, entry.time) for person in _linked_members(history)
         }
     elif entry.actor not in people:
         since_close = entry.time - vote.opening.time - vote.lasted
@@ -396,7 +409,7 @@ def _end_voting(vote: HeldVote, at: datetime, history: History) -> None:
     fair_since = at - history.seconds("vote.fair_seconds")
     short_of_time = {name for name, since in vote.linked_since.items() if since > fair_since}
     waiting = {name for name, person in people if person.connected and not person.gone} - vote.here
-    vote.hindered = (vote.there - vote.here) | short_of_time | waiting
+    vote.hindered = vote.there.difference(vote.linked_since) | short_of_time | waiting
 
 
 def _lost_site_during(vote: HeldVote, history: History, person: str) -> bool:

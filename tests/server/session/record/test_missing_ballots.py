@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 
 import pytest
 
+from server.session.law.context import ROOM, TrackFact
 from server.session.record.record import SessionRecord
 from tests.server.verify.answering import FULL_LENGTH, answers, ground_of, seven
 from tests.support import callers, sites
@@ -14,6 +15,8 @@ from tests.support.meeting import Meeting, convened, refusal_code
 from tests.support.sealed import sealed_texts
 
 LAST = "đồng chí Đảng viên 07"
+HALL = TrackFact(ROOM, "microphone", False, True)
+SOUND = TrackFact("p01", "microphone", False, True)
 
 
 def before_vote(browsers: int = 7, law: int = 5) -> Meeting:
@@ -40,6 +43,10 @@ def ended(m: Meeting) -> Meeting:
 
 def on_telephone() -> Meeting:
     return callers.join(before_vote(browsers=6), "p07")
+
+
+def in_hall() -> Meeting:
+    return seven(in_room=["p07"]).confirm(HALL)
 
 
 @dataclass(frozen=True)
@@ -76,6 +83,14 @@ HINDERED = {
         "outage",
         OUTAGE,
     ),
+    "hall without a link": Case(
+        lambda: voting(in_hall()).confirm(SOUND).wait(60), "disconnected", LOST_LINK
+    ),
+    "hall just back": Case(
+        lambda: voting(in_hall()).confirm(SOUND).wait(60).confirm(HALL).wait(5),
+        "disconnected",
+        LOST_LINK,
+    ),
     "held call": Case(
         lambda: voting(on_telephone().give("p01", "hold-telephones", held=True)).wait(60),
         "on_hold",
@@ -100,6 +115,9 @@ NOT_HINDERED = {
         "silent",
         SILENT,
         is_refused=False,
+    ),
+    "hall with a link": Case(
+        lambda: voting(in_hall()).wait(60), "silent", SILENT, is_refused=False
     ),
     "left": Case(
         lambda: voting(before_vote()).give("p07", "leave").wait(60),
@@ -155,6 +173,13 @@ def test_drop_noticed_just_after_the_close_is_stated_and_doubted():
     assert f"máy chủ nhận biết {LAST} mất kết nối; đường truyền có thể đã mất từ trước" in minutes
     assert vote_table(minutes)["Không biểu quyết"] == "0"
     assert answers(m).lawful.tone == "doubt"
+
+
+def test_reconnecting_after_our_outage_is_not_stated_as_the_members_own_lost_link():
+    assert (
+        "mất kết nối"
+        not in "".join(sealed_texts(ended(close(CASES["back from an outage"].play())))).lower()
+    )
 
 
 def test_later_drop_does_not_excuse_silence():
