@@ -54,8 +54,9 @@ export function scoringView(): SessionView {
           missed: ['4'],
         },
       ],
+      never_counted: [],
       without_notes: ['m2'],
-      unnoted_turns: [],
+      unnoted_turns: [{ item: 'm3', person: 'p04', name: 'Sùng A Tủa' }],
       recorded: null,
     },
     work: {

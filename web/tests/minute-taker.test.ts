@@ -23,7 +23,13 @@ test.each([
   [['m2', 'm3'], 'Mục 2, 3 chưa có ghi chép.'],
   [[], undefined],
 ])('the writing page names the items without notes: %j', (without_notes, expected) => {
-  const check = { absences: [], recorded: null, without_notes };
+  const check = {
+    absences: [],
+    never_counted: [],
+    recorded: null,
+    unnoted_turns: [],
+    without_notes,
+  };
   const outbox = { account: 'a', session: 's' } as Outbox;
   show(
     Writing,
