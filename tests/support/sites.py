@@ -32,6 +32,10 @@ def at_three_sites() -> Meeting:
     return m.give("p01", "finish-roll-call").to_items().to_vote().open_vote()
 
 
+def cut_school(m: Meeting) -> Meeting:
+    return with_devices(m, "main-device", "station-device")
+
+
 def raise_hands(m: Meeting, actor: str, voters: list[str], choice: str = "approve") -> Meeting:
     hands = [{"person": person, "choice": choice} for person in voters]
     return m.give(actor, "enter-hands", motion="m1", hands=hands)

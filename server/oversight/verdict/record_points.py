@@ -11,6 +11,7 @@ from server.session.minutes.current.sentences import vote_names
 from server.session.record.people import Absence, Person, Wait
 from server.session.record.periods import Period, duration, within, without
 from server.session.record.record import SessionRecord
+from server.session.record.sites import lost_links
 from server.verify.answers import Fact, Ground, ground
 from server.verify.catalogue import phrase
 from server.verify.verdict.lawful import rough_length
@@ -32,10 +33,27 @@ def record_grounds(record: SessionRecord) -> Iterator[Ground]:
     yield from _early_opening_grounds(record)
     yield from _wait_grounds(record)
     yield from _absence_grounds(record)
+    yield from _site_grounds(record)
     yield from _interruption_grounds(record)
     yield from _recording_grounds(record)
     yield from _roll_correction_grounds(record)
     yield from _postponement_grounds(record)
+
+
+def _site_grounds(record: SessionRecord) -> Iterator[Ground]:
+    state = record.state
+    for link in lost_links(record):
+        site = state.sites.get(link.site)
+        yield ground(
+            "record.site_lost",
+            link.period.start,
+            site=phrase("record.named_site", name=site.name)
+            if site
+            else phrase("record.main_site"),
+            length=rough_length(duration([link.period])),
+            votes=_votes_during_phrase(record, link.period),
+            names=", ".join(map(state.name, link.people)),
+        )
 
 
 def _interruption_grounds(record: SessionRecord) -> Iterator[Ground]:

@@ -71,6 +71,10 @@ class VoteFacts:
     discarded: DiscardedCount | None = None  # of a voided open vote in which somebody had voted
     # Of a secret ballot on devices. The data of other votes lacks the key, as it always has.
     box: Annotated[BoxFacts | None, Field(exclude_if=lambda box: box is None)] = None
+    # The name of each site's teller, and the hands that they entered; not in `by_hand`.
+    by_hand_tellers: Annotated[
+        tuple[tuple[str, tuple[str, ...]], ...], Field(exclude_if=lambda tellers: not tellers)
+    ] = ()
     by_telephone: Annotated[tuple[str, ...], Field(exclude_if=lambda names: not names)] = ()
 
 
@@ -127,10 +131,21 @@ def _facts_without_result(state: State, motion: Motion) -> VoteFacts:
     )
 
 
+def _hands_by_teller(
+    state: State, motion: Motion, hands: list[str]
+) -> tuple[tuple[str, tuple[str, ...]], ...]:
+    names_by_teller: dict[str, list[str]] = {}
+    for person in hands:
+        if teller := motion.hands[person].teller:
+            names_by_teller.setdefault(teller, []).append(state.name(person))
+    return tuple((state.name(teller), tuple(names)) for teller, names in names_by_teller.items())
+
+
 def _with_counted_result(state: State, motion: Motion, vote: VoteFacts) -> VoteFacts:
     """Adds the counts and the voters' names of an open vote."""
     result = tally_of(motion)
-    hands = [v.member for v in result.by_member if v.origin is Origin.HAND]
+    all_hands = [v.member for v in result.by_member if v.origin is Origin.HAND]
+    hands = [person for person in all_hands if motion.hands[person].teller is None]
     # Logs from before this rule were sealed with minutes that give every hand to the secretary.
     distinguishes_chair = state.rules.flag("vote.hears_queue")
     hands_by_chair = [
@@ -153,6 +168,7 @@ def _with_counted_result(state: State, motion: Motion, vote: VoteFacts) -> VoteF
         against=voter_names(Choice.DISAPPROVE),
         abstaining=voter_names(Choice.ABSTAIN),
         by_hand=tuple(state.name(person) for person in hands if person not in hands_by_chair),
+        by_hand_tellers=_hands_by_teller(state, motion, all_hands),
         by_hand_chair=tuple(map(state.name, hands_by_chair)),
         by_telephone=tuple(
             state.name(v.member) for v in result.by_member if v.origin is Origin.TELEPHONE

@@ -1,6 +1,7 @@
 """Reads from a log who took part in each vote, and how. It checks nothing: `session` does."""
 
 from collections.abc import Collection, Mapping, Sequence
+from copy import deepcopy
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any, Literal
@@ -8,6 +9,7 @@ from typing import Any, Literal
 from server.verify.chain import VerifiedEntry
 from server.verify.log.people import AttendanceChecker
 from server.verify.log.session import ENDS
+from server.verify.log.sites import Sites
 from voting.ballot import Choice
 from voting.electorate import Base, voting_base
 from voting.tally import Origin, Tally, Vote, tally
@@ -63,6 +65,7 @@ class HeldVote:
     there: frozenset[str] = frozenset()  # present, or cut off
     cut_off: frozenset[str] = frozenset()  # of those there, at any time while it was open
     in_room: frozenset[str] = frozenset()
+    sites: Sites = field(default_factory=Sites)
     put_out: frozenset[str] = frozenset()  # removed by the chair, or noted as barred
     here: frozenset[str] = frozenset()  # present
     here_at_opening: frozenset[str] = frozenset()
@@ -388,6 +391,7 @@ def _end_voting(vote: HeldVote, at: datetime, history: History) -> None:
     vote.came = frozenset(name for name, person in people if person.attended)
     vote.there = frozenset(name for name, person in people if person.here or person.dropped)
     vote.in_room = frozenset(name for name, person in people if person.here and person.in_room)
+    vote.sites = deepcopy(history.roll.sites)
     vote.put_out = frozenset(
         name for name, person in people if person.barred or (person.removed and person.gone)
     )

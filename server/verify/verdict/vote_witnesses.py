@@ -5,14 +5,15 @@ passed, the other voters of one that failed, the voters of a secret vote on devi
 counters of a vote on paper.
 """
 
+from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import datetime
 from typing import Any
 
 from server.verify.answers import Ground, Presence, Statement, Tone, VoteWitnesses, ground
 from server.verify.catalogue import phrase
 from server.verify.log.session_times import Span, clip_spans, merge_spans, span_of
+from server.verify.log.sites import MAIN
 from server.verify.log.vote_history import HeldVote, History
 from server.verify.recording.manifest import is_voice, person_of
 from server.verify.verdict.recoveries import recovered_ballot_grounds
@@ -56,9 +57,11 @@ class Recorded:
         for person, presence in examined.items():
             self._apply_detection(self.seen, person, presence.seen)
             self._apply_detection(self.heard, person, presence.heard)
-        self._room: list[Span] = merge_spans(
-            span_of(segment) for segment in segments if person_of(segment) == ROOM
-        )
+        spans_by_device = defaultdict[str, list[Span]](list)
+        for segment in segments:
+            if person_of(segment) == ROOM:
+                spans_by_device[segment["participant"].partition(".")[2]].append(span_of(segment))
+        self._rooms = {device: merge_spans(spans) for device, spans in spans_by_device.items()}
 
     def _apply_detection(self, people: set[str], person: str, is_detected: bool | None) -> None:
         """Corrects the manifest's `people` by the examined content. None means not examined."""
@@ -71,9 +74,16 @@ class Recorded:
     def shows(self, person: str) -> bool:
         return person in self.seen or person in self.heard
 
-    def shows_room(self, begin: datetime, end: datetime) -> bool:
-        window = begin.timestamp() - AROUND_A_VOTE, end.timestamp() + AROUND_A_VOTE
-        return self.shows(ROOM) and (not self._room or bool(clip_spans(self._room, *window)))
+    def sites_shown(self, vote: HeldVote) -> set[str]:
+        """Returns the sites of which a room device was recorded around the vote."""
+        if not self.shows(ROOM):
+            return set()
+        if not self._rooms:  # only the examined content is known, which names no device
+            return {MAIN, *vote.sites.names}
+        begin = vote.opening.time.timestamp() - AROUND_A_VOTE
+        end = vote.last.time.timestamp() + AROUND_A_VOTE
+        devices = (device for device, spans in self._rooms.items() if clip_spans(spans, begin, end))
+        return set(map(vote.sites.of_device, devices))
 
 
 def weigh_vote(
@@ -284,9 +294,12 @@ class _Ballots:
         self.in_favour = _in_favour(vote)
         self.hands = {member for member, cast in counted_ballots.items() if cast.by_hand}
         self.callers = {member for member, cast in counted_ballots.items() if cast.by_telephone}
-        self.room_recorded = recorded.shows_room(vote.opening.time, vote.last.time)
+        shown_sites = recorded.sites_shown(vote)
+        seen_in_room = {
+            member for member in vote.in_room | self.hands if vote.sites.of(member) in shown_sites
+        }
+        self.room_recorded = self.hands <= seen_in_room
         self.room_expected = recorded.known and history.terms["mode"] != ONE_ROOM
-        seen_in_room = vote.in_room | self.hands if self.room_recorded else frozenset()
         self.unseen = {
             member for member in counted_ballots if recorded.known and not recorded.shows(member)
         } - seen_in_room

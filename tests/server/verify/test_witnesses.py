@@ -11,12 +11,13 @@ from server.verify.findings import Findings
 from server.verify.log.vote_history import read_history
 from server.verify.verdict.vote_witnesses import Recorded
 from server.verify.verdict.witnesses import witnesses_answer
-from tests.server.verify.answering import ALL, NO, YES, answers, confirmed, seven, split
+from tests.server.verify.answering import ALL, NO, YES, answers, confirmed, manifest, seven, split
 from tests.support.confirming import one_press, pages
 from tests.support.drafting import debated
-from tests.support.evidence import lines
+from tests.support.evidence import lines, verified
 from tests.support.hall import classified, hall, people
 from tests.support.meeting import Meeting, meeting
+from tests.support.sites import DEVICES, at_three_sites, raise_hands
 
 FIVE = people(1, 5)
 
@@ -113,3 +114,17 @@ def test_earlier_statement_stays_but_confirms_no_ballot_that_it_hid():
         third = answers(m, outside).witnesses
         assert (third.tone, third.pending) == ("open", False)
     assert answers(m, pressed(m)).witnesses.tone == "good"
+
+
+@pytest.mark.parametrize(
+    ("recorded", "is_seen"), [(DEVICES, True), (("main-device", "station-device"), False)]
+)
+def test_hands_of_a_site_are_seen_only_in_the_recording_of_that_site(recorded, is_seen: bool):
+    m = raise_hands(at_three_sites(), "p03", people(1, 9)).give("p01", "close-vote", motion="m1")
+    history = read_history(verified(m.give("p01", "announce", motion="m1").entries))
+    [segment] = manifest(seen=["room"])
+    segments = [{**segment, "participant": f"room.{device}"} for device in recorded]
+    answer, _ = witnesses_answer(history, Recorded(segments, {}), Outside(), ())
+    sentences = " ".join(ground.sentence for ground in answer.grounds)
+    assert "giơ tay được ghi hộ" in sentences
+    assert ("không được ghi lại" not in sentences) == is_seen

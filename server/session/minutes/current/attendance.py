@@ -30,6 +30,7 @@ from server.session.minutes.current.sentences import (
     time_in,
     vote_names,
 )
+from server.session.minutes.current.sites import lost_link_sentences, seating_sentences
 from server.session.minutes.document import Paragraph, paragraph, time_vi
 from server.session.minutes.origins import cite, noted
 from server.session.minutes.phrases import comrade, manner_of, quoted
@@ -273,11 +274,13 @@ def reconnects_clause(person: Person) -> str:
 
 
 def interruption_sentences(record: SessionRecord) -> Iterator[str]:
+    yield from lost_link_sentences(record)
+    hall_key = "site.chairs_lost" if record.state.sites else "hall_lost"
     for key, periods, holds_now in (
         ("server_down", record.outages, False),
         ("rejoining", record.rejoining, False),
         ("no_quorum", record.quorum_lost, record.lacks_quorum_now),
-        ("hall_lost", record.hall_outages, record.state.history.hall_cut_off),
+        (hall_key, record.hall_outages, record.state.history.hall_cut_off),
         ("idle", record.idle, False),
     ):
         for period in periods:
@@ -293,7 +296,9 @@ def interruption_sentences(record: SessionRecord) -> Iterator[str]:
 def _place_sentences(record: SessionRecord) -> Iterator[str]:
     members = [person.member for person in record.people.values() if person.attended]
     in_room_count = sum(member.arrivals[0].place is Place.IN_ROOM for member in members)
-    if in_room_count and not record.state.convened.one_room:
+    if record.state.sites:
+        yield from seating_sentences(record)
+    elif in_room_count and not record.state.convened.one_room:
         yield text("in_room", count=in_room_count)
     for member in members:
         for move in member.moves:

@@ -165,8 +165,13 @@ def _open_vote_blocks(vote: Vote, vote_details: VoteFacts) -> Iterator[Block]:
         for key in ("against", "abstaining", "by_hand", "by_hand_chair")
         if (names := getattr(vote_details, key))
     )
+    teller_sentences = (
+        text("by_hand_teller", teller=teller, names=comrades(names))
+        for teller, names in vote_details.by_hand_tellers
+    )
     outcome = say("reports.minutes.passed" if vote_details.passed else "reports.minutes.failed")
-    yield paragraph(joined(text("needed", needed=vote_details.needed), *name_sentences), outcome)
+    needed_sentence = text("needed", needed=vote_details.needed)
+    yield paragraph(joined(needed_sentence, *name_sentences, *teller_sentences), outcome)
 
 
 def _secret_vote_blocks(vote_details: VoteFacts, paper: PaperFacts) -> Iterator[Block]:

@@ -43,6 +43,7 @@ APPENDED = {
     "p04 leave, give-floor p02": "04 rời họp từ 21 giờ 01",
     "drop p04 | explain-absence p04 since=2026-12-03T14:00:00Z cause=permitted": "đã xin phép",
     "p04 check-in-by-code": "từ 21 giờ 01 dự tại phòng họp",
+    "p04 check-in-by-code | name_site p04": "sang danh sách của điểm cầu “Điểm trường”",
     "join p05 | hold-telephones": "05 được tạm ngắt cuộc gọi",
     "join p05 | end-call p05": "21 giờ 01",
     "recess, at 21:05, resume": "giải lao từ 21 giờ 01 đến 21 giờ 05",
@@ -58,7 +59,6 @@ UNCHANGED = (
     "mute p04, mute-all, put-paper-away, allow-chat, p04 say",
     "at 21:14, p02 ask-chair, answer",
     "revoke_device p04, show-task task=s0:t1",
-    "name_site",
     "knock g1 | answer-guest g1 admitted=no",
 )
 

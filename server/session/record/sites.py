@@ -1,0 +1,90 @@
+"""Who sat at which site, and when a site was cut off."""
+
+from collections import defaultdict
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import datetime
+
+from server.session.log import events
+from server.session.log.site_state import MAIN_SITE, SiteOutage
+from server.session.log.sites import site_of
+from server.session.log.state import Member, Place
+from server.session.record.periods import Period
+from server.session.record.record import SessionRecord
+
+
+@dataclass(frozen=True, slots=True)
+class LostLink:
+    site: str
+    people: tuple[str, ...]
+    period: Period
+    lasting: bool  # to the end of the session, or until now
+
+
+@dataclass(frozen=True, slots=True)
+class Reseating:
+    """Members who had been checked in at one site were listed at another."""
+
+    people: tuple[str, ...]
+    old_site: str
+    new_site: str
+    at: datetime
+
+
+def seating(record: SessionRecord) -> dict[str, list[str]]:
+    """Returns who attended in a room, by their last site; nothing if no site was named."""
+    state = record.state
+    if not state.sites:
+        return {}
+    people_by_site: dict[str, list[str]] = {site: [] for site in (MAIN_SITE, *state.sites)}
+    for person in record.people.values():
+        if person.attended and _came_to_room_by(person.member, record.ended_at):
+            people_by_site[site_of(state, person.id)].append(person.id)
+    return {site: people for site, people in people_by_site.items() if people}
+
+
+def _came_to_room_by(member: Member, at: datetime) -> bool:
+    return any(arrival.place is Place.IN_ROOM and arrival.at <= at for arrival in member.arrivals)
+
+
+def reseatings(record: SessionRecord) -> Iterator[Reseating]:
+    """Yields the changes of site after the roll call."""
+    state = record.state
+    site_by_person = dict.fromkeys(state.members, MAIN_SITE)
+    for step in record.steps(events.SiteNamed):
+        assert isinstance(step.event, events.SiteNamed)
+        is_after_roll = state.roll_at is not None and step.at > state.roll_at
+        people_by_move = defaultdict(list)
+        for person, old_site in site_by_person.items():
+            new_site = site_by_person[person] = _site_after(step.event, person, old_site)
+            was_seated = is_after_roll and _came_to_room_by(state.members[person], step.at)
+            if was_seated and new_site != old_site:
+                people_by_move[old_site, new_site].append(person)
+        for (old_site, new_site), people in people_by_move.items():
+            yield Reseating(tuple(people), old_site, new_site, step.at)
+
+
+def _site_after(named: events.SiteNamed, person: str, old_site: str) -> str:
+    if person in named.people:
+        return named.site
+    return MAIN_SITE if old_site == named.site else old_site
+
+
+def lost_links(record: SessionRecord) -> list[LostLink]:
+    """Returns the sites' outages that touched a vote, or that the record states as an absence."""
+    end = record.ended_at
+    links = [_lost_link(outage, end) for outage in record.state.site_outages if outage.start <= end]
+    return [link for link in links if _is_worth_mentioning(record, link)]
+
+
+def _lost_link(outage: SiteOutage, end: datetime) -> LostLink:
+    period = Period(outage.start, min(outage.end or end, end))
+    is_lasting = outage.end is None or outage.end > end
+    return LostLink(outage.site, outage.people, period, is_lasting)
+
+
+def _is_worth_mentioning(record: SessionRecord, link: LostLink) -> bool:
+    period = link.period
+    absences = (absence for person in link.people for absence in record.people[person].absences)
+    is_stated = any(a.period.start <= period.start <= a.period.end for a in absences)
+    return is_stated or bool(record.votes_during(period))

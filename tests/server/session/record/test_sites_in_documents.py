@@ -1,0 +1,74 @@
+"""Tests what the minutes and the verdict say of a session at several sites."""
+
+import re
+
+from server.oversight.verdict.record_points import record_grounds
+from server.session.record.record import SessionRecord
+from tests.support.meeting import Meeting
+from tests.support.sealed import sealed_texts
+from tests.support.sites import (
+    DEVICES,
+    MAIN,
+    SCHOOL,
+    STATION,
+    at_three_sites,
+    cut_school,
+    raise_hands,
+    with_devices,
+)
+
+AT_SCHOOL = "Đảng viên 06, Đảng viên 07, Đảng viên 08, Đảng viên 09"
+
+
+def voted_without_school() -> Meeting:
+    m = cut_school(at_three_sites().wait(5))
+    raise_hands(raise_hands(m, "p03", MAIN), "p10", STATION).wait(180)
+    m.give("p01", "close-vote", motion="m1", despite_disconnected=True)
+    return with_devices(m.give("p01", "announce", motion="m1"), *DEVICES).to_close()
+
+
+def line_with(words: str, document: str) -> str:
+    [line] = [line for line in document.splitlines() if words in line]
+    return line
+
+
+def numbers_named(line: str) -> list[str]:
+    return re.findall(r"Đảng viên (\d\d)", line)
+
+
+def points(m: Meeting) -> list[str]:
+    return [str(ground.sentence) for ground in record_grounds(SessionRecord(m.state))]
+
+
+def test_minutes_name_each_site_and_who_sat_there():
+    minutes, _ = sealed_texts(voted_without_school())
+    assert "Dự tại phòng họp chính có 5 đồng chí: Đảng viên 01, " in minutes
+    assert f"Dự tại điểm cầu “Điểm trường bản” có 4 đồng chí: {AT_SCHOOL}." in minutes
+    assert "Dự tại điểm cầu “Trạm kiểm lâm” có 3 đồng chí: Đảng viên 10, " in minutes
+
+
+def test_minutes_and_verdict_name_exactly_the_members_of_the_site_that_was_cut_off():
+    m = voted_without_school()
+    minutes, _ = sealed_texts(m)
+    outage = line_with("Điểm cầu “Điểm trường bản” không có kết nối", minutes)
+    assert "4 đồng chí ở đó không được tính có mặt" in outage
+    assert f"{AT_SCHOOL} mất kết nối" in minutes
+    [point] = [point for point in points(m) if "Điểm cầu" in point]
+    assert point.startswith("Điểm cầu “Điểm trường bản” không có kết nối 3 phút")
+    assert numbers_named(point) == ["06", "07", "08", "09"]
+
+
+def test_minutes_say_who_entered_the_hands_of_a_site():
+    minutes, _ = sealed_texts(voted_without_school())
+    by_secretary = re.search(r"thư ký ghi lại: [^.]*", minutes)[0]
+    by_teller = re.search(r"do đồng chí Đảng viên 10 ghi lại: ([^.]*)", minutes)[1]
+    assert numbers_named(by_secretary) == ["01", "02", "03", "04", "05"]
+    assert numbers_named(by_teller) == ["10", "11", "12"]
+
+
+def test_brief_loss_of_a_link_outside_a_vote_is_not_mentioned():
+    m = raise_hands(at_three_sites(), "p03", MAIN + SCHOOL + STATION)
+    m.give("p01", "close-vote", motion="m1").give("p01", "announce", motion="m1")
+    with_devices(cut_school(m).wait(20), *DEVICES).wait(60).to_close()
+    assert "không có kết nối" not in sealed_texts(m)[0]
+    assert not [point for point in points(m) if "Điểm cầu" in point]
