@@ -248,6 +248,7 @@ class RecordingJob:
             state,
             problem,
             now_ms,
+            tuple(person.identity for person in self._people if not person.tracks),
         )
 
     async def _run(self) -> None:

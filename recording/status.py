@@ -54,6 +54,7 @@ class RecorderStatus:
     state: State
     problem: str  # why nothing is being recorded
     time_ms: int
+    listeners: tuple[str, ...] = ()  # the identities of participants who have no track
 
     def payload(self, checkpoint_nonce: str) -> dict[str, Any]:
         """Returns the status as the JSON of a checkpoint request."""

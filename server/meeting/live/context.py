@@ -11,6 +11,8 @@ from server.base.keys import Keyring
 from server.meeting.convening.amendments import preparation_of
 from server.meeting.convening.preparation import changes_blocking_opening
 from server.session.law.context import RecorderFacts, TrackFact
+from server.session.log.site_state import MAIN_SITE
+from server.session.log.sites import site_of
 from server.session.log.stages import ENDED
 from server.session.log.state import State
 from server.session.view.context import (
@@ -78,9 +80,13 @@ def recorder_facts(statement: str, received_at: datetime) -> RecorderFacts:
     """Parses the recorder's periodic status report: its state, tracks and free disk space."""
     statement_fields = json.loads(statement)
     tracks = tuple(map(_track_fact, statement_fields["tracks"]))
-    problem = statement_fields.get("problem", "")
     return RecorderFacts(
-        received_at, statement_fields["state"], tracks, statement_fields["disk_free"], problem
+        at=received_at,
+        state=statement_fields["state"],
+        tracks=tracks,
+        disk_free=statement_fields["disk_free"],
+        problem=statement_fields.get("problem", ""),
+        listeners=tuple(statement_fields.get("listeners", ())),
     )
 
 
@@ -142,17 +148,30 @@ def _delivery(conn: Connection, session_id: str) -> DeliveryFacts:
     return DeliveryFacts(row.attempts, row.next_try_at, row.error, kinds)
 
 
-def room_code(keys: Keyring, session_id: str, now: datetime, steps_ago: int = 0) -> str:
+def code_scope(state: State, site: str) -> str:
+    """Returns what a site's check-in code is derived from. The consoles show the chair's site's."""
+    return state.session if site == site_of(state, state.chair) else f"{state.session}.{site}"
+
+
+def room_code(keys: Keyring, scope: str, now: datetime, steps_ago: int = 0) -> str:
     """The meeting room's check-in code of this half minute: six digits."""
     step = int(now.timestamp()) // ROOM_CODE_STEP - steps_ago
-    mac = keys.mac("room-code", f"{session_id}:{step}".encode())
+    mac = keys.mac("room-code", f"{scope}:{step}".encode())
     return f"{int(mac[:12], 16) % 1_000_000:06d}"
 
 
-def is_room_code_valid(keys: Keyring, session_id: str, code: str, now: datetime) -> bool:
+def is_room_code_valid(keys: Keyring, scope: str, code: str, now: datetime) -> bool:
     """Checks a meeting room's check-in code against the current and previous half minute's."""
     digits = "".join(c for c in code if c.isdecimal())
-    return digits in (room_code(keys, session_id, now, ago) for ago in (0, 1))
+    return digits in (room_code(keys, scope, now, ago) for ago in (0, 1))
+
+
+def site_of_room_code(keys: Keyring, state: State, code: str, now: datetime) -> str | None:
+    """Returns the site that shows this check-in code now, if any."""
+    for site in (MAIN_SITE, *state.sites):
+        if is_room_code_valid(keys, code_scope(state, site), code, now):
+            return site
+    return None
 
 
 def recently_witnessed(state: State, now: datetime) -> bool:

@@ -15,11 +15,12 @@ from server.base.qr_codes import qr_svg
 from server.config import Config
 from server.http.call import Call
 from server.http.client_addresses import client_address
-from server.meeting.live.context import ROOM_CODE_STEP, room_code
+from server.meeting.live.context import ROOM_CODE_STEP, code_scope, room_code
 from server.meeting.live.media import is_pairing_valid, member_token
 from server.meeting.live.service import session_service
 from server.session.law.context import ROOM, CommandContext, RequiredRole, check_role
 from server.session.law.refusal import Unlawful
+from server.session.log.sites import site_name, site_of_device
 from server.session.log.stages import COUNTED, ENDED
 from server.session.log.state import State
 from server.session.view import models
@@ -60,7 +61,7 @@ async def create_pairing_code(call: Call) -> models.RoomPairing:
         actor.audit(conn, "room.code", state.convened.cell_name)
 
     await services.database.write(add)
-    return models.RoomPairing(code=f"{code[:4]} {code[4:]}", expires_at=expires)
+    return models.RoomPairing(code=f"{code[:4]} {code[4:]}", expires_at=expires, device=device)
 
 
 def require_hall(state: State) -> None:
@@ -167,10 +168,11 @@ async def _screen(call: Call, row: RoomDeviceRow) -> models.RoomDevice:
     device = row.id
     session_id = row.session_id
     state = await _session_of(call, row)
+    site = site_of_device(state, device)
     code = None
     picture = ""
     if state.stage in COUNTED:
-        code = room_code(services.keys, session_id, call.now)
+        code = room_code(services.keys, code_scope(state, site), call.now)
         picture = qr_svg(check_in_link(config, session_id, code), sized=True)
     return models.RoomDevice(
         key=f"{device}.{_mac(services.keys, device)}",
@@ -182,6 +184,7 @@ async def _screen(call: Call, row: RoomDeviceRow) -> models.RoomDevice:
         session=session_id,
         cell_name=state.convened.cell_name,
         title=state.convened.title,
+        site=site_name(state, site) if state.sites else "",
         stage=state.stage.value,
         code=code,
         code_seconds_left=ROOM_CODE_STEP - int(call.now.timestamp()) % ROOM_CODE_STEP,

@@ -20,9 +20,9 @@ from server.meeting.convening.notifications import notify_session_ending
 from server.meeting.convening.resolution.views import comment_facts
 from server.meeting.live.context import (
     changes_since_convening,
-    is_room_code_valid,
     last_recorder_facts,
     recorder_facts,
+    site_of_room_code,
 )
 from server.meeting.live.hub import SessionHub, SessionSubscription
 from server.meeting.live.media import MediaReconciler
@@ -47,6 +47,7 @@ from server.session.law.refusal import Unlawful
 from server.session.law.requests import Command
 from server.session.law.timeouts import timeout_events
 from server.session.log import events
+from server.session.log.sites import site_name, site_of
 from server.session.log.stages import ENDED, GATHERING
 from server.session.log.state import State
 from server.session.view import models
@@ -243,7 +244,7 @@ class SessionService:
     ) -> ExternalFacts:
         is_valid = False
         if isinstance(body, requests.CheckInByCode):
-            is_valid = await self._room_code_good(known.session, body.code, caller, now)
+            is_valid = await self._room_code_good(known, body.code, caller, now)
         facts = ExternalFacts()
         asks = LAWS[command].asks
         if asks:
@@ -258,17 +259,23 @@ class SessionService:
         )
 
     async def _room_code_good(
-        self, session_id: str, code: str, caller: Principal, now: datetime
+        self, state: State, code: str, caller: Principal, now: datetime
     ) -> bool:
-        """Whether `code` is the meeting room's current check-in code. Rate limited."""
+        """Whether `code` is the current check-in code of the caller's site. Rate limited.
+
+        Raises Unlawful if it is that of another site.
+        """
         tries = [
             throttling.key(self.keys, throttling.SIGN_IN, caller.required_sign_in_id, "room-code")
         ]
         await self._database.write(throttling.count_attempt, tries, now)
-        is_code_valid = is_room_code_valid(self.keys, session_id, code, now)
-        if is_code_valid:
-            await self._database.write(throttling.record_success, tries, now)
-        return is_code_valid
+        site = site_of_room_code(self.keys, state, code, now)
+        if site is None:
+            return False
+        await self._database.write(throttling.record_success, tries, now)
+        if site != site_of(state, self._person_in(state, caller)):
+            raise Unlawful("code_of_other_site", site=site_name(state, site))
+        return True
 
     def _ack(self, session_id: str, seq: int, body: Command) -> models.Ack:
         entry = self.log.cached_entries(session_id, seq - 1, seq)[0]

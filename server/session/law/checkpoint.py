@@ -48,3 +48,4 @@ class Checkpoint(Model):
     problem: str  # why it is not recording, for the log; empty while it is
     checkpoint_nonce: str
     time_ms: int
+    listeners: tuple[str, ...] = ()  # the identities of participants who have no track

@@ -66,6 +66,7 @@ class RecorderFacts:
     tracks: tuple[TrackFact, ...]
     disk_free: int  # bytes
     problem: str = ""  # why it is not recording
+    listeners: tuple[str, ...] = ()  # `<person>.<device>` of those connected without a track
 
 
 @dataclass(frozen=True, slots=True)

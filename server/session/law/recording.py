@@ -141,10 +141,13 @@ def statement_events(
 
 
 def _connected_room_devices(status: RecorderFacts) -> tuple[str, ...] | None:
-    """Returns the room devices that have a track; None if the recorder cannot know them."""
+    """Returns the room devices that are in the call; None if the recorder cannot know them."""
     if status.state != "recording":
         return None
-    return tuple(sorted({track.device for track in status.tracks if track.person == ROOM}))
+    sending = {track.device for track in status.tracks if track.person == ROOM}
+    identities = (identity.partition(".") for identity in status.listeners)
+    listening = {device for person, _, device in identities if person == ROOM}
+    return tuple(sorted(sending | listening))
 
 
 def confirmed_media(status: RecorderFacts) -> tuple[Medium, ...]:

@@ -14,6 +14,7 @@ from server.session.view.closing_check import ClosingCheck
 from server.session.view.draft_models import DraftShown
 from server.session.view.evidence_models import CorrectionShown, DeviceKeyShown, Review, Witnessed
 from server.session.view.paper_models import PaperVote
+from server.session.view.sites import SiteShown
 from server.session.view.tasks import WorkShown
 from server.session.view.telephone_models import Telephones
 from voting.kinds import LoggedKind
@@ -311,6 +312,7 @@ class SessionView(Model):
     # Says how and when the session will end while nobody entitled to the chair is present.
     leaderless: InterfaceText = ""
     people: list[Person]
+    sites: list[SiteShown] = Field(default_factory=list)  # empty with one meeting room
     quorum: Quorum
     items: list[ItemState]
     current_item: str | None
@@ -407,6 +409,7 @@ class RoomPairing(Model):
 
     code: str
     expires_at: datetime
+    device: str  # the id that the device will have, by which `name-site` gives it to a site
 
 
 class PairedRoom(Model):
@@ -437,6 +440,7 @@ class RoomDevice(Model):
     session: str
     cell_name: str
     title: str
+    site: InterfaceText = ""  # its name, if the session has several
     stage: Stage
     code: str | None  # The check-in code of this half minute; None before the roll call.
     code_seconds_left: int

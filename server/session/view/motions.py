@@ -6,6 +6,7 @@ from enum import Enum, auto
 from server.session.law.context import CommandContext
 from server.session.log.attendance import base_now, not_voted_and_dropped, tally_of
 from server.session.log.decided import is_overtaken_by_draft
+from server.session.log.sites import site_of_teller
 from server.session.log.state import Motion, MotionStage, State
 from server.session.record.missing_ballots import MissingBallot, missing_from_count
 from server.session.view import models
@@ -132,7 +133,17 @@ def with_own_ballot(context: CommandContext, motion: Motion, view: models.Motion
     own_fields = _own_ballot(motion, context.actor)
     if view.box and context.actor:
         own_fields["box"] = own_box_view(context, motion, view.box)
+    is_hidden = motion.stage is MotionStage.OPEN and motion.slip is None and not view.ballots
+    if is_hidden and (people := _members_of_teller(context)):
+        own_fields["ballots"] = [ballot for ballot in _ballots(motion) if ballot.person in people]
     return view.model_copy(update=own_fields)
+
+
+def _members_of_teller(context: CommandContext) -> tuple[str, ...]:
+    """Returns the members whose hands the viewer enters as a teller, and therefore sees."""
+    state = context.state
+    site = site_of_teller(state, context.actor) if state.sites and context.actor else None
+    return state.sites[site].people if site else ()
 
 
 def _own_ballot(motion: Motion, me: str | None) -> dict[str, object]:

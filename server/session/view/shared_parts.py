@@ -27,6 +27,7 @@ from server.session.view.drafts import drafts_view
 from server.session.view.evidence_models import CorrectionShown, Review, Witnessed
 from server.session.view.guests import guest_people, guests_shown
 from server.session.view.motions import MotionVisibility, motion_view
+from server.session.view.sites import sites_view
 from server.session.view.tasks import work_view
 from server.session.view.telephone import telephones_view
 from voting.electorate import may_vote, not_expected
@@ -94,6 +95,7 @@ class SharedViewParts:
             "recorder": _recorder(state, context, self.now),
             "drafts": drafts_view(state),
             "work": work_view(state),
+            "sites": sites_view(state),
             "guests": guests_shown(state),
             "guest_people": guest_people(state, context),
             "telephones": telephones_view(state),

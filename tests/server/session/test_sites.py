@@ -5,6 +5,7 @@ from dataclasses import replace
 
 import pytest
 
+from server.session.law.recording import statement_events
 from server.session.law.replay import find_breaches
 from server.session.log import events
 from server.session.log.attendance import present
@@ -18,16 +19,13 @@ from tests.support.sites import (
     SCHOOL,
     STATION,
     at_three_sites,
+    cut_school,
     raise_hands,
     with_devices,
     with_sites_named,
 )
 
 EVERYBODY = MAIN + SCHOOL + STATION
-
-
-def cut_school(m: Meeting) -> Meeting:
-    return with_devices(m, "main-device", "station-device")
 
 
 def assert_present(m: Meeting, expected: list[str]) -> None:
@@ -156,3 +154,18 @@ def test_unlawful_naming_is_refused(change: dict, code: str):
 def test_session_of_an_earlier_law_has_no_sites():
     m = Meeting(replace(convened(), law=4, wording=4)).gather("p01")
     assert m.refused("p01", "name-site", name="Ủy ban", people=[]).code == "sites_before_law"
+
+
+def test_teller_sees_only_the_hands_of_their_own_site_while_the_vote_is_open():
+    m = raise_hands(at_three_sites(), "p03", SCHOOL + STATION)
+    assert [ballot.person for ballot in m.view("p06").motion.ballots] == SCHOOL
+    assert m.view("p07").motion.ballots == []
+
+
+def test_room_device_that_sends_nothing_is_a_link():
+    m = cut_school(at_three_sites())
+    status = replace(m.recording, listeners=("room.school-device",))
+    m.append(
+        statement_events(m.state, status, "", m.entries[-1].logged().event, []), events.RECORDER
+    )
+    assert_present(m, EVERYBODY)

@@ -125,7 +125,7 @@ class RoomSystemCall:
         await self._gateway.admit(
             lambda: member_token(services.config, state.session, identity), muted, camera_off
         )
-        await self._show(await self._display.screen(state, muted, camera_off, now))
+        await self._show(await self._display.screen(state, device.id, muted, camera_off, now))
         return True
 
     async def _show(self, screen: Screen) -> None:

@@ -9,9 +9,10 @@ from server.base.gateway_protocol import Screen
 from server.documents.papers.stored_text import paper_text
 from server.http.services import Services
 from server.meeting.calls.room_systems.content import Hall, Paper, passage, session_screen
-from server.meeting.live.context import room_code
+from server.meeting.live.context import code_scope, room_code
 from server.meeting.live.hall import check_in_link
 from server.meeting.live.service import session_service
+from server.session.log.sites import site_of_device
 from server.session.log.stages import COUNTED
 from server.session.log.state import State
 from server.session.view.agenda_models import ShownPlace
@@ -34,7 +35,9 @@ class Display:
         self._subject: object = None
         self._subject_since = services.clock()
 
-    async def screen(self, state: State, muted: bool, camera_off: bool, now: datetime) -> Screen:
+    async def screen(
+        self, state: State, device: str, muted: bool, camera_off: bool, now: datetime
+    ) -> Screen:
         services = self._services
         view = self._view
         if view is None or view.head.seq != state.seq:
@@ -45,7 +48,8 @@ class Display:
             self._paper = await self._load(view.shown) if view.shown else Paper()
             self._subject = subject
             self._subject_since = now
-        code = room_code(services.keys, state.session, now) if view.stage in COUNTED else ""
+        scope = code_scope(state, site_of_device(state, device))
+        code = room_code(services.keys, scope, now) if view.stage in COUNTED else ""
         hall = Hall(muted, code, check_in_link(services.config, state.session, code), camera_off)
         turns = int((now - self._subject_since).total_seconds() / PAGE_SECONDS)
         return session_screen(view, hall, self._paper, turns)

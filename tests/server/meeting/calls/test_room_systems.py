@@ -299,7 +299,7 @@ async def test_screen_has_the_valid_code_and_the_shown_paper_and_nothing_private
             await chair.give("name-secretary", person="p03")
             stale = await site.services.session.state(SESSION)
             await chair.give("start-roll-call")
-            raced = await Display(site.services).screen(stale, False, False, datetime.now(UTC))
+            raced = await Display(site.services).screen(stale, "", False, False, datetime.now(UTC))
             assert raced.qr.partition("?ma=")[2]
             code = (await order(call, "screen", "?ma="))["qr"].partition("?ma=")[2]
             assert is_room_code_valid(site.services.keys, SESSION, code, datetime.now(UTC))
