@@ -110,6 +110,7 @@ export type CheckInStatement = S['CheckInStatement'];
 export type BallotStatement = S['BallotStatement'];
 export type Ack = S['Ack'];
 export type MediaToken = S['MediaToken'];
+export type PairedRoom = S['PairedRoom'];
 export type RoomPairing = S['RoomPairing'];
 export type RoomDevice = S['RoomDevice'];
 

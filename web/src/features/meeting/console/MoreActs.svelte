@@ -102,7 +102,7 @@
       </ControlGroups>
     {/if}
     {#if controller.pairsHall && shows('room')}
-      <RoomDevices session={controller.view.id} {action} />{/if}
+      <RoomDevices {controller} {action} />{/if}
     {#if shows('device')}
       <Technical>{t('head.log', { lines: controller.view.head.seq })}</Technical>
     {/if}

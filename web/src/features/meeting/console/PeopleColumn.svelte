@@ -1,4 +1,4 @@
-<!-- The console's people column: the quorum, then the roster grouped by what needs the chair. -->
+<!-- The console's people column: the quorum, then the roster by site or by what needs the chair. -->
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import DoorOpen from '@lucide/svelte/icons/door-open';
@@ -14,22 +14,29 @@
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import { t } from '$texts/vi/chair';
   import type { ConsoleController } from '$features/session/console/controller.svelte';
+  import { hasVoted } from '$features/secret_ballots/box';
   import { groupPeople, motionAtWork, type GroupKey } from './groups';
   import GuestPanel from '../guest/GuestPanel.svelte';
   import HelpButton from '../recovery/HelpButton.svelte';
   import { ledCell } from '../recovery/helping.svelte';
+  import { groupBySite } from '../sites/site-groups';
+  import SiteRoster from '../sites/SiteRoster.svelte';
   import RosterRow from './RosterRow.svelte';
   import QuorumPanel from './QuorumPanel.svelte';
 
   let { controller }: { controller: ConsoleController } = $props();
-  const list = $derived(groupPeople(controller.view));
+  const bySite = $derived(groupBySite(controller.view));
+  const others = $derived(
+    controller.view.people.filter((person) => !(bySite.length && person.checked_in)),
+  );
+  const list = $derived(groupPeople({ ...controller.view, people: others }));
   const motion = $derived(motionAtWork(controller.view));
   const alarming: GroupKey[] = ['dropped', 'not_voted', 'to_check'];
 
   /** Whoever keeps the list of members can call those whose connection broke. */
   const cell = self.me?.roles.find((held) => /^(secretary|deputy)$/.test(held.role))?.cell_id;
 
-  const broken = $derived(list.some((group) => group.key === 'dropped'));
+  const broken = $derived(controller.view.people.some((one) => one.attendance === 'dropped'));
   const roster = resource(() => (broken && cell ? get(`/api/cells/${cell}/members`) : null));
   const members = $derived(roster.value?.members ?? []);
   /** By name, as the log knows no telephones; none where two have the same. */
@@ -55,6 +62,14 @@
   <QuorumPanel {controller} />
   {#if ledCell(controller.view)}<HelpButton inset />{/if}
   <ErrorText text={roster.outage} />
+  {#each bySite as group (group.site?.id ?? '')}
+    <SiteRoster {controller} {group}>
+      {#snippet row(person)}
+        {@const isMissed = person.attendance === 'dropped' && !hasVoted(motion, person.id)}
+        <RosterRow {controller} {person} {motion} phone={isMissed ? phoneOf(person.name) : ''} />
+      {/snippet}
+    </SiteRoster>
+  {/each}
   {#each list as group (group.key)}
     {@const Icon = icons[group.key]}
     <h3 class={{ warn: alarming.includes(group.key) }}>

@@ -16,6 +16,7 @@
   import { t } from '$texts/vi/chair';
   import { isOver } from '$features/session/sessions';
   import type { ConsoleController } from '$features/session/console/controller.svelte';
+  import { siteOf } from '$features/session/site-of';
   import { hasVoted } from '$features/secret_ballots/box';
   import { ballotOf } from './groups';
   import { callOf, callStatus } from '../telephone/calls';
@@ -61,7 +62,9 @@
   }
 
   function where(): string {
-    if (person.place === 'in_room') return t('place.in_room');
+    if (controller.view.sites?.length && !alone) return ''; // the heading says it
+    if (person.place === 'in_room')
+      return siteOf(controller.view, person.id)?.name ?? t('place.in_room');
     return person.place === 'remote' ? t('place.remote') : '';
   }
 

@@ -7,6 +7,7 @@
   import type { MaybeNotice, Notice } from '$features/session/notices';
   import { t } from '$texts/vi/chair';
   import { t as course } from '$texts/vi/course';
+  import { t as sites } from '$texts/vi/sites';
   import { isSecret } from '$features/session/types';
   import { isOver } from '$features/session/sessions';
   import { minutesLeft } from '$features/recordings/retention/disk-space';
@@ -84,6 +85,22 @@
     );
   }
 
+  function aboutSites(): MaybeNotice {
+    // During the roll call it matters too that nobody can be checked in at a named site.
+    const awaited = view.stage === 'roll_call' ? (view.sites?.slice(1) ?? []) : [];
+    const lost = (view.sites ?? []).filter(
+      (site) => site.cut_off && (site.cut_off_at || (awaited.includes(site) && site.people.length)),
+    );
+    if (!lost.length || view.stage === 'recess') return null;
+    const missed = view.people.filter(
+      (one) => one.attendance === 'dropped' && one.place === 'in_room',
+    );
+    const title = sites('lost.title', { sites: lost.map((site) => site.name).join(', ') });
+    const names = missed.map((one) => one.name).join(', ');
+    const uncounted = names && sites('lost.people', { names });
+    return notice('session', title, `${uncounted} ${sites('lost.remedy')}`.trim());
+  }
+
   function aboutHall(): MaybeNotice {
     if (!view.recorder.hall_cut_off || ended || view.stage === 'recess') return null;
     return notice('session', t('unrecorded.hall'), t('unrecorded.hall.more'));
@@ -99,6 +116,7 @@
   notices={[
     aboutChair(),
     aboutServer(),
+    aboutSites(),
     aboutQuorum(),
     aboutHall(),
     device && fromMedia(device, view.media_down),

@@ -142,7 +142,7 @@
         <h1>{device.screen.cell_name}</h1>
         <p>{device.screen.title}</p>
       </div>
-      <p class="plate">{t('title')}</p>
+      <p class="plate">{device.screen.site || t('title')}</p>
     </header>
     {#if media}<OutageBanner {media} online={!device.lost} device="hall" />{/if}
     {#if device.lost}<Banner urgent title={t('lost')} />

@@ -14,14 +14,17 @@
   import { secondsUntil } from '$features/session/console/clock';
   import type { ConsoleController } from '$features/session/console/controller.svelte';
   import {
+    isAtOwnSite,
     loggedHand,
     newHands,
+    presides,
     provisionalCounts,
     votedAlone,
     votersInRoom,
     type Hand,
     type Marks,
   } from '$features/session/console/marks';
+  import { siteOf } from '$features/session/site-of';
   import NameGrid from '$features/session/console/NameGrid.svelte';
 
   let { controller, motion }: { controller: ConsoleController; motion: Motion } = $props();
@@ -37,6 +40,8 @@
   const sheet = new Remembered<{ all?: Choice; marks: Marks<Hand> }>(place, { marks: {} }, 'tab');
   const people = $derived(votersInRoom(controller.view));
   const byHand = $derived(people.filter((person) => !votedAlone(motion, person.id)));
+  /** Those whom the choice for the whole room covers. */
+  const inSight = $derived(byHand.filter((person) => isAtOwnSite(controller.view, person)));
   const hands = $derived(newHands(controller.view, motion, sheet.value.marks));
   const counts = $derived(provisionalCounts(controller.view, motion, sheet.value.marks));
   const left = $derived(motion.closes_at ? secondsUntil(motion.closes_at, controller.now) : 0);
@@ -44,13 +49,19 @@
   const chosen = ({ id }: Person): Hand | undefined =>
     (votedAlone(motion, id) ? undefined : sheet.value.marks[id]) ?? loggedHand(motion, id);
   const having = (hand: Hand) => byHand.filter((person) => chosen(person) === hand);
-  const exceptions = $derived(byHand.filter((person) => chosen(person) !== sheet.value.all));
+  const exceptions = $derived(inSight.filter((person) => chosen(person) !== sheet.value.all));
 
   function chooseForAll(all: Choice) {
-    sheet.value = { all, marks: Object.fromEntries(byHand.map(({ id }) => [id, all])) };
+    const marks = Object.fromEntries(inSight.map(({ id }) => [id, all]));
+    sheet.value = { all, marks: { ...sheet.value.marks, ...marks } };
   }
   function choose({ id }: Person, hand: Hand) {
     sheet.value = { ...sheet.value, marks: { ...sheet.value.marks, [id]: hand } };
+  }
+
+  function noteOn(person: Person): string {
+    if (votedAlone(motion, person.id)) return t('hands.own');
+    return inSight.includes(person) ? '' : (siteOf(controller.view, person.id)?.name ?? '');
   }
 
   async function record() {
@@ -104,7 +115,8 @@
   {columns}
   {chosen}
   usual={sheet.value.all}
-  note={({ id }) => (votedAlone(motion, id) ? t('hands.own') : '')}
+  note={noteOn}
+  foot={presides(controller.view) ? totals : undefined}
   locked={({ id }) => votedAlone(motion, id)}
   onchoose={choose}
 >
@@ -127,14 +139,15 @@
       {#if left >= 0}<Digits text={t('left', { time: duration(left) })} />{:else}{t('over')}{/if}
     </b>
   {/snippet}
-  {#snippet foot()}
-    <p class="second">{t('hands.sum', { needed: motion.needed, base: motion.base })}</p>
-    <ul>
-      {#each CHOICES as choice (choice)}<li><b>{counts[choice]}</b> {t(choice)}</li>{/each}
-      <li><b>{counts.waiting}</b> {t('hands.waiting')}</li>
-    </ul>
-  {/snippet}
 </NameGrid>
+
+{#snippet totals()}
+  <p class="second">{t('hands.sum', { needed: motion.needed, base: motion.base })}</p>
+  <ul>
+    {#each CHOICES as choice (choice)}<li><b>{counts[choice]}</b> {t(choice)}</li>{/each}
+    <li><b>{counts.waiting}</b> {t('hands.waiting')}</li>
+  </ul>
+{/snippet}
 
 <style>
   .choices {

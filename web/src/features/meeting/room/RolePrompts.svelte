@@ -85,6 +85,9 @@
     given={{ live, media, above, onfactor }}
   />
 {/if}
+{#if view.may.includes('enter-hands') && office !== 'chair' && office !== 'secretary'}
+  <Lazy of={() => import('../sites/TellerHands.svelte')} given={{ live, above }} />
+{/if}
 {#if justRecovered.value}
   <Lazy of={() => import('../recovery/EnrolReminder.svelte')} given={{}} />
 {/if}

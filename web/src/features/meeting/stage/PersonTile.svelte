@@ -11,7 +11,15 @@
   import { givenName } from '$lib/i18n/written';
   import { roomStage } from '$texts/vi/room-stage';
   import EndTurn from './EndTurn.svelte';
-  import { floorHolder, hallCount, isGuestSpot, speaks, standing, type Spot } from './layout';
+  import {
+    floorHolder,
+    hallCount,
+    isGuestSpot,
+    siteOfSeat,
+    speaks,
+    standing,
+    type Spot,
+  } from './layout';
   import type { TileActions } from './tile-actions';
 
   interface Props {
@@ -30,7 +38,10 @@
 
   const large = $derived(as === 'large');
   const holder = $derived(spot.screen ? undefined : floorHolder(view, spot));
-  const name = $derived(spot.room ? t('roomPlate') : (spot.person?.name ?? spot.seat?.name ?? ''));
+  const site = $derived(spot.room ? siteOfSeat(view, spot.seat) : undefined);
+  const name = $derived(
+    spot.room ? (site?.name ?? t('roomPlate')) : (spot.person?.name ?? spot.seat?.name ?? ''),
+  );
   const role = $derived(
     spot.person?.id === view.chair
       ? t('chairRole')
@@ -45,7 +56,8 @@
     return holder ? t('onFloor') : spot.seat?.speaking ? t('speaking') : '';
   });
   const called = $derived.by(() => {
-    const count = hallCount(view);
+    const count = hallCount(view, spot.seat);
+    if (site) return count && as !== 'tiny' ? `${name} (${count})` : name;
     if (spot.room) return count && as !== 'tiny' ? t('roomCount', { count }) : name;
     if (large) return [name, role].filter(Boolean).join(', ');
     if (spot.screen) return `${t('sharing')} ${givenName(name)}`;

@@ -1,6 +1,7 @@
 /** The stage's layout: one large video and a few beside, or everybody in pages. */
 import type { MediaParticipant } from '$lib/media/room.svelte';
 import type { Person, SessionView } from '$lib/api/types';
+import { siteOfDevice } from '$features/session/site-of';
 import { isGuest } from '$lib/media/identity';
 
 /** One place on the stage: a person or the meeting room, with media or without. */
@@ -45,8 +46,18 @@ function seatOf(seats: readonly MediaParticipant[], person: string): MediaPartic
 const inHall = (person: Person | undefined, seats: readonly MediaParticipant[]): boolean =>
   person?.place === 'in_room' && !seatOf(seats, person.id)?.camera;
 
-export const hallCount = (view: SessionView): number =>
-  view.people.filter((one) => one.place === 'in_room' && one.attendance === 'present').length;
+/** The site of a room device's picture, if the session has several. */
+export const siteOfSeat = (view: SessionView, seat: MediaParticipant | null) =>
+  seat ? siteOfDevice(view, seat.identity.split('.')[1] ?? '') : undefined;
+
+const sitsAt = (view: SessionView, person: string, seat: MediaParticipant | null): boolean =>
+  siteOfSeat(view, seat)?.people.includes(person) ?? true;
+
+/** How many are present in this room device's picture; without one, in all rooms. */
+export const hallCount = (view: SessionView, seat: MediaParticipant | null = null): number =>
+  view.people.filter(
+    (one) => one.place === 'in_room' && one.attendance === 'present' && sitsAt(view, one.id, seat),
+  ).length;
 
 export const isGuestSpot = (view: SessionView, { person }: Spot): boolean =>
   !!view.guest_people?.some((guest) => guest.id === person?.id);
@@ -57,15 +68,17 @@ export const personOf = (view: SessionView, id: string | null | undefined) =>
   withGuests(view).find((one) => one.id === id);
 
 function ofPerson(view: SessionView, seats: readonly MediaParticipant[], id: string): Spot {
-  const hall = inHall(personOf(view, id), seats) && seats.find((seat) => seat.room);
+  const hall =
+    inHall(personOf(view, id), seats) && seats.find((seat) => seat.room && sitsAt(view, id, seat));
   if (!hall) return spot(view, seatOf(seats, id), id);
   return spot(view, hall, null);
 }
 
 /** Who has the floor in this picture: its person, or somebody in the meeting room. */
-export function floorHolder(view: SessionView, { person, room }: Spot): Person | undefined {
+export function floorHolder(view: SessionView, { person, room, seat }: Spot): Person | undefined {
   const holder = personOf(view, view.floor?.person);
-  return holder && (room ? holder.place === 'in_room' : holder.id === person?.id)
+  return holder &&
+    (room ? holder.place === 'in_room' && sitsAt(view, holder.id, seat) : holder.id === person?.id)
     ? holder
     : undefined;
 }

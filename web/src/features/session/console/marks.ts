@@ -1,5 +1,6 @@
 /** Who stands on the sheet of names, and what the marks on it would add to the log. */
 import type { Choice, Motion, Person, SessionView } from '$lib/api/types';
+import { siteOf } from '../site-of';
 
 export type Hand = Choice | 'none';
 export type Presence = 'in_room' | 'excused' | 'unseen';
@@ -21,8 +22,16 @@ const inRoom = (person: Person) => person.attendance === 'present' && person.pla
 export const votedAlone = (motion: Motion, person: string) =>
   motion.ballots.some((ballot) => ballot.person === person && !ballot.by_hand);
 
-export const votersInRoom = (view: SessionView): Person[] =>
-  inRollOrder(view.people.filter((person) => person.votes && inRoom(person)));
+export const presides = ({ me, chair, secretary }: SessionView) => me === chair || me === secretary;
+
+export const isAtOwnSite = (view: SessionView, person: Person) =>
+  siteOf(view, person.id) === siteOf(view, view.me);
+
+/** Those whose hands the viewer may enter: a site's teller enters only its own. */
+export function votersInRoom(view: SessionView): Person[] {
+  const voters = view.people.filter((person) => person.votes && inRoom(person));
+  return inRollOrder(presides(view) ? voters : voters.filter((one) => isAtOwnSite(view, one)));
+}
 
 export const loggedHand = (motion: Motion, person: string): Choice | undefined =>
   motion.ballots.find((ballot) => ballot.person === person)?.choice;
@@ -66,10 +75,11 @@ export const mayBeRemote = (view: SessionView, person: Person) =>
 export const loggedPresence = (person: Person): Presence | undefined =>
   person.attendance === 'absent_reason' ? 'excused' : undefined;
 
-/** "All present" spares those who sent an excuse, were marked absent, or may be far away. */
+/** "All present" spares those who sent an excuse, were marked absent, or cannot be seen. */
 export function allPresent(view: SessionView): Marks<Presence> {
   const expected = uncounted(view).filter(
-    (one) => one.attendance === 'expected' && !mayBeRemote(view, one),
+    (one) =>
+      one.attendance === 'expected' && !mayBeRemote(view, one) && !siteOf(view, one.id)?.cut_off,
   );
   return Object.fromEntries(expected.map((one) => [one.id, one.reason ? 'excused' : 'in_room']));
 }

@@ -44,7 +44,7 @@
     {#if controller.pairsHall}
       <li>
         <MapPin size={22} />
-        <RoomDevices session={controller.view.id} {action} />
+        <RoomDevices {controller} {action} />
       </li>
     {/if}
   </ul>

@@ -1,0 +1,35 @@
+/** The sites of a session: naming them, the roster by site, and a teller's sheet. */
+import { texts } from '$lib/i18n';
+
+export const sites = {
+  add: 'Thêm điểm cầu',
+  edit: 'Sửa điểm cầu',
+  summary: '{name}: {n} đảng viên',
+  name: 'Tên điểm cầu',
+  'name.missing': 'Mời đồng chí ghi tên điểm cầu.',
+  people: 'Đảng viên ngồi tại đây',
+  'people.missing': 'Mời đồng chí chọn ít nhất một đảng viên.',
+  teller: 'Người ghi biểu quyết giơ tay',
+  'teller.hint': 'Ghi trên máy của mình, sau khi điểm danh tại điểm cầu.',
+  'teller.none': 'Chủ trì hoặc thư ký',
+  'teller.is': '{name} ghi giơ tay',
+  device: 'Máy chung',
+  'device.none': 'Không thêm máy',
+  'device.new': 'Ghép máy mới',
+  'device.paired': 'Máy đã ghép lúc {time}',
+  'device.main': 'Thêm máy cho phòng họp chính',
+  code: 'Mã cho máy chung của {name}',
+  save: 'Lưu điểm cầu',
+  'save.pair': 'Lưu và lấy mã',
+  cancel: 'Thôi',
+  close: 'Đóng',
+  online: 'Trực tuyến',
+  'online.detail': 'Trên máy của mình',
+  'lost.since': 'Mất kết nối từ {time}; không tính có mặt',
+  'lost.title': '{sites} không có kết nối.',
+  'lost.people': 'Không tính có mặt: {names}.',
+  'lost.remedy': 'Xin nối lại máy chung, hoặc mời một đồng chí ở đó vào họp bằng máy của mình.',
+  hands: 'Ghi giơ tay của điểm cầu',
+  'hands.recorded': 'Đã ghi.',
+} as const;
+export const t = texts(sites);
