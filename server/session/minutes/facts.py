@@ -34,8 +34,8 @@ from server.session.log.state import (
 from server.session.minutes.corrections import correction_sentence
 from server.session.minutes.course_facts import CourseFacts, course_facts
 from server.session.minutes.drafts import DraftFacts, draft_facts
-from server.session.minutes.earlier.telephone import call_sentences
 from server.session.minutes.origins import Origin, TypedText, members_own, noted, said_by_chair
+from server.session.minutes.telephone import call_sentences
 from server.session.minutes.vote_facts import VoteFacts as VoteFacts
 from server.session.minutes.vote_facts import in_order_held, vote_facts
 from server.session.record import people

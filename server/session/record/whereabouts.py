@@ -143,7 +143,9 @@ def _member_spans(state: State, member: Member, session: Period) -> list[Span]:
         *_edges(absence.period for absence in absences),
         *_edges(outages),
         *_edges(recovery_waits),
-        *(change.at for change in (*member.links, *member.statuses, *member.arrivals)),
+        *(link.at for link in member.links),
+        *(status.at for status in member.statuses),
+        *(arrival.at for arrival in member.arrivals),
     ]
     return _spans(session, changes, span_of)
 

@@ -14,7 +14,6 @@ from server.session.log.state import Attendance, Place, State
 from server.session.minutes.amendments import amendment_sentence
 from server.session.minutes.corrections import correction_sentence
 from server.session.minutes.document import Paragraph, paragraph, time_vi
-from server.session.minutes.earlier.telephone import call_sentences
 from server.session.minutes.earlier.wording4.sentences import (
     capital,
     circumstance,
@@ -32,6 +31,7 @@ from server.session.minutes.earlier.wording4.sentences import (
 )
 from server.session.minutes.origins import cite, noted
 from server.session.minutes.phrases import comrade, manner_of, quoted
+from server.session.minutes.telephone import call_sentences
 from server.session.record.people import Absence, Person
 from server.session.record.periods import Period, duration, whole_minutes
 from server.session.record.record import SessionRecord

@@ -16,7 +16,6 @@ from server.session.minutes.document import (
     place_date,
     superior_of,
 )
-from server.session.minutes.earlier.telephone import call_sentences
 from server.session.minutes.earlier.wording4 import annex, attendance, summons, votes, work
 from server.session.minutes.earlier.wording4.proceedings import (
     conclusion_sentence,
@@ -33,6 +32,7 @@ from server.session.minutes.earlier.wording4.sentences import (
 from server.session.minutes.facts import SessionFacts
 from server.session.minutes.numbers import cited_number, format_document_number
 from server.session.minutes.phrases import footer, on_behalf, within_sentence
+from server.session.minutes.telephone import call_sentences
 from server.session.record.periods import duration, whole_minutes
 from server.session.record.record import SessionRecord
 
