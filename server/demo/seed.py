@@ -28,7 +28,8 @@ from server.store.federation import dispatches, peers
 from server.store.federation.dispatch_envelopes import sign_dispatch
 
 CELL = {"name": "Chi bộ bản Nà Lúa", "committee": "Đảng ủy xã Mường Tha", "code": "MT-07"}
-LEAD = timedelta(minutes=3)  # a session is convened for the future, and may open this early
+# A session is convened for the future. Opening it less than two minutes early needs no warning.
+LEAD = timedelta(minutes=2)
 OVER = ("closed", "abandoned", "adjourned")
 # The start page shows these passwords to everybody, so a slow hash would only delay the start.
 HASHER = PasswordHasher.from_parameters(profiles.CHEAPEST)

@@ -56,7 +56,7 @@ def require_no_warning(context: CommandContext, events: Events) -> None:
 
 
 def _early_opening_warnings(context: CommandContext, after: State) -> Iterator[str]:
-    if context.state.opened_at is not None or not after.minutes_early:
+    if context.state.opened_at is not None or not after.opened_well_ahead:
         return
     missing_names = [
         member.line.name

@@ -42,7 +42,7 @@ from server.session.log.events import (
     StandingNoted,
     SummonsAmended,
 )
-from server.session.log.history import History
+from server.session.log.history import BRIEF, History
 from server.session.log.site_state import SiteOutage
 from server.session.log.stages import Stage
 from server.session.log.typists import TextKey, Typist
@@ -591,6 +591,11 @@ class State:
         """By how many whole minutes the session opened before the time in its summons."""
         time_ahead = self.starts_at - (self.opened_at or self.starts_at)
         return max(time_ahead // timedelta(minutes=1), 0)
+
+    @property
+    def opened_well_ahead(self) -> bool:
+        """Whether a member who connects at the summoned time is recorded as late."""
+        return self.opened_at is not None and self.starts_at - self.opened_at >= BRIEF
 
     @property
     def documents(self) -> tuple[DocumentLine, ...]:

@@ -321,7 +321,7 @@ class SessionRecord:
     @property
     def missed_early_opening(self) -> list[Person]:
         """Those without an excuse who were not there when the session opened before its time."""
-        if not self.state.minutes_early:
+        if not self.state.opened_well_ahead:
             return []
         return [
             person

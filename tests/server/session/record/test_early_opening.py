@@ -31,8 +31,8 @@ def test_chair_is_told_who_is_missing_before_the_time() -> None:
     assert "Chưa đến giờ triệu tập 19:30, và chưa thấy Đảng viên 05 kết nối." in warning
 
 
-def test_no_warning_at_the_time_or_when_everybody_is_there() -> None:
-    gathered(3).wait(600).give("p01", "open", warn=True)
+def test_no_warning_just_before_the_time_or_when_everybody_is_there() -> None:
+    gathered(3).wait(500).give("p01", "open", warn=True)
     gathered(5).give("p01", "open", warn=True)
 
 
