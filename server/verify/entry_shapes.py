@@ -107,6 +107,32 @@ _TASK_LINE: Shape = {
     "given_on": DATE,
 }
 _ANSWER_LINE: Shape = {"id": str, "text": str, "answer": str}
+_SITTING_MEMBER: Shape = {
+    "member_id": str,
+    "name": str,
+    "participation": one_of("present", "partly", "kept_out", "excused", "unexcused", "absent"),
+    "spoke": bool,
+}
+_OPEN_AMENDMENT: Shape = {
+    **dict.fromkeys(("draft", "member_id", "name", "part_text", "text"), str),
+    "action": one_of("change", "delete", "add"),
+    "part": nullable(str),
+    "inside": nullable(bool),
+    "cell": nullable(tuple_of(NUMBER, NUMBER)),
+}
+_SITTING: Shape = {
+    "session": str,
+    "head": str,
+    **dict.fromkeys(("starts_at", "opened_at", "ended_at"), TIME),
+    **dict.fromkeys(("minutes_number", "resolution_number"), nullable(NUMBER)),
+    **dict.fromkeys(("seconds", "passed", "reserved", "petitions"), NUMBER),
+    "members": [_SITTING_MEMBER],
+    "items": [{"title": str, "finished": bool}],
+    "papers": [{"sha256": str, "lead_seconds": NUMBER}],
+    "tasks": [_TASK_LINE],
+    "reviews": [{"task": _TASK_LINE, "outcome": one_of("done", "ongoing", "dropped")}],
+    "amendments": [_OPEN_AMENDMENT],
+}
 _GROUP_LINE: Shape = {"id": str, "name": str, "members": [str]}
 _ROUND_LINE: Shape = {"id": str, "group": str, "groups": [_GROUP_LINE]}
 _DRAFT_CELL: Shape = {"text": str, "columns?": NUMBER, "rows?": NUMBER}
@@ -181,6 +207,7 @@ ENTRY_SHAPES: Mapping[str, Shape] = {
         "comment?": nullable(str),
         "inside?": nullable(bool),
         "cell?": nullable(tuple_of(NUMBER, NUMBER)),
+        "carried?": nullable(bool),
     },
     "amendment-set-aside": {"amendment": str},
     "amendment-withdrawn": {"amendment": str, "person": str},
@@ -306,6 +333,7 @@ ENTRY_SHAPES: Mapping[str, Shape] = {
         "month?": nullable(MONTH),
         "minute_taker_id?": nullable(str),
         "round?": nullable(_ROUND_LINE),
+        "sittings?": [_SITTING],
     },
     "count-announced": {
         "motion": str,

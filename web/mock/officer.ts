@@ -102,6 +102,7 @@ export function dossier(): Dossier {
   return {
     read_only: false,
     in_round: false,
+    sittings: null,
     session_id: 's1',
     peer_id: 'peer1',
     cell_name: 'Chi bộ bản Nà Lúa',

@@ -27,6 +27,7 @@ from server.documents.issuing.record import Record
 from server.documents.reports.addendum import addendum_document, correction_facts
 from server.documents.signatures.messages import Signer
 from server.session.log.decided import adopted_texts
+from server.session.minutes.current.sittings import citation_sentences
 from server.session.minutes.current.summons import body_that_met
 from server.session.minutes.document import (
     Aside,
@@ -385,6 +386,7 @@ def _summons(history: SessionHistory, _name: str) -> Iterator[Part]:
     yield paragraph(f"{time_vi(state.starts_at)}, {date_vi(state.starts_at)}.", text("summons.at"))
     manner = manner_of(convened.mode, state.place)
     yield paragraph(sentence(manner), text("summons.where"))
+    yield from map(paragraph, citation_sentences(state))
     if state.items:
         yield Heading(text("summons.agenda"))
     for item in state.items.values():

@@ -428,6 +428,14 @@ class FormerReport(Model):
     differences: list[InterfaceText]
 
 
+class SittingLink(Model):
+    """One sitting of a session that has several."""
+
+    session_id: str
+    number: int  # from 1
+    meets_at: datetime
+
+
 class Dossier(Model):
     session_id: str
     peer_id: str
@@ -451,6 +459,7 @@ class Dossier(Model):
     access: ReadingRecord | None = None
     read_only: bool = False  # the cell is in another body than the officer's
     in_round: bool | None = None  # a group's session in a round of party groups
+    sittings: list[SittingLink] | None = None  # all of its session, if there are several
 
 
 class ReviewBody(Model):

@@ -1,6 +1,7 @@
 """HTTP handler that copies a session that was called off into a new draft.
 
-The draft has its undecided agenda items, attachments and draft resolutions, for another day.
+The draft has its unfinished agenda items, attachments and draft resolutions, for another day.
+If the session had been opened, the draft is its next sitting.
 """
 
 from collections.abc import Sequence
@@ -9,6 +10,7 @@ from typing import NamedTuple
 
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.months import fitting_month
+from server.base.texts import say
 from server.base.user_text import one_line
 from server.http.call import Call
 from server.meeting.convening import attachments
@@ -17,6 +19,7 @@ from server.meeting.convening.models import AgendaItemBody, CopyBody, SessionBod
 from server.meeting.convening.preparation import vietnamese_day
 from server.meeting.convening.resolution.agenda_tie import copy_drafts
 from server.meeting.convening.resolution.circulation import logged_texts
+from server.meeting.convening.sittings import first_sitting_id
 from server.meeting.convening.views import session_detail
 from server.session.law.convened import needs_late_reason
 from server.session.log.events import AgendaLine
@@ -26,6 +29,8 @@ from server.store.database import Connection
 from server.store.meeting import convening as store
 from server.store.tables.meeting import AgendaItemRow, DocumentRow, SessionRow
 from voting.rules import RuleSet
+
+CLOSING_MINUTES = 15  # of a sitting that has only to conclude and to approve the minutes
 
 
 class _CalledOffSession(NamedTuple):
@@ -51,7 +56,9 @@ async def copy_session(call: Call[CopyBody]) -> SessionDetail:
     rules = await services.database.read(
         rules_of_cell, old_session.cell_id, vietnamese_day(body.starts_at)
     )
-    late_reason = _late_reason(body, documents, rules, call)
+    first_id = first_sitting_id(old_session)
+    # A session's members have had its papers since its first sitting, so they are not sent anew.
+    late_reason = None if first_id else _late_reason(body, documents, rules, call)
     items = validate_items(draft, (), rules, services.new_id)
     new_id = services.new_id()
     values |= {
@@ -59,6 +66,7 @@ async def copy_session(call: Call[CopyBody]) -> SessionDetail:
         "cell_id": old_session.cell_id,
         "stage": "draft",
         "created_at": call.now,
+        "first_sitting_id": first_id,
     }
     item_ids = {row.id: item["id"] for row, item in zip(agenda, items, strict=True)}
     copies = [
@@ -67,9 +75,9 @@ async def copy_session(call: Call[CopyBody]) -> SessionDetail:
             id=services.new_id(),
             session_id=new_id,
             item_id=item_ids.get(row.item_id or ""),
-            uploaded_at=call.now,
+            uploaded_at=row.uploaded_at if first_id else call.now,
             uploaded_by=call.account_id,
-            late_reason=late_reason,
+            late_reason=row.late_reason if first_id else late_reason,
         )
         for row in documents
     ]
@@ -94,24 +102,35 @@ async def copy_session(call: Call[CopyBody]) -> SessionDetail:
 
 
 def remaining_agenda(state: State, summoned: Sequence[AgendaItemRow]) -> list[AgendaItemRow]:
-    """Returns the items for another sitting: with the added ones, without the decided ones."""
+    """Returns the items for another sitting: with the added ones, without the finished ones."""
     rows = {row.id: row for row in summoned}
-    return [
+    remaining_rows = [
         rows.get(key) or _added_row(state.session, item.line)
         for key, item in state.items.items()
-        if not _is_decided(state, item)
+        if not _is_finished(state, item)
     ]
+    return remaining_rows or [closing_row(state)]
+
+
+def closing_row(state: State) -> AgendaItemRow:
+    """Returns the one item of a sitting whose session has finished all others."""
+    title = say("convening.closing_item")
+    line = AgendaLine(id="closing", number=1, kind="other", title=title, minutes=CLOSING_MINUTES)
+    return _added_row(state.session, line)
 
 
 def _added_row(session_id: str, line: AgendaLine) -> AgendaItemRow:
     return AgendaItemRow(session_id=session_id, **asdict(line) | {"contents": list(line.contents)})
 
 
-def _is_decided(state: State, item: Item) -> bool:
-    """Whether the item was finished after a vote, or its draft or all its motions were adopted."""
+def _is_finished(state: State, item: Item) -> bool:
+    """Whether the item was concluded, or its draft or all its motions were adopted.
+
+    An item for a vote is concluded only after a vote.
+    """
     motions = [motion for motion in state.motions_on(item.line.id) if not motion.repeated_by]
     if item.stage is ItemStage.DONE:
-        return any(motion.result for motion in motions)
+        return item.line.kind != "vote" or any(motion.result for motion in motions)
     if draft := state.draft_of(item.line.id):
         return draft.adopted_by is not None
     motion_outcomes = [bool(m.result and m.result.passed and m.matter is None) for m in motions]

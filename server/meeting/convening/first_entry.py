@@ -46,6 +46,7 @@ def convened_event(prepared: Preparation, keys: Keyring, web_bundle: str) -> eve
         wording=events.WORDING,
         tasks=prepared.tasks,
         answers=prepared.answers,
+        sittings=prepared.sittings,
         kind=session.kind,
         month=session.month,
         round=stored_line(session.round),

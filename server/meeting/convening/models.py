@@ -8,6 +8,7 @@ from pydantic import Field
 from server.base.interface_text import InterfaceText, MessageError
 from server.base.model import Model
 from server.base.revisions import Edit
+from server.federation.protocol.models import SittingLink
 from server.session.log.events import AnswerLine, Declared, SessionMode, TaskLine
 from server.session.view.agenda_models import AgendaItem, Document, ItemKind, Stage
 from voting.kinds import SessionKind
@@ -205,6 +206,7 @@ class SessionDetail(Model):
     items: list[AgendaItem]
     tasks: list[TaskLine] = Field(default_factory=list)  # of earlier sessions, still open
     answers: list[AnswerLine] = Field(default_factory=list)  # to their petitions
+    sittings: list[SittingLink] = Field(default_factory=list)  # all, if there are several
     documents: list[Document]
     summons: list[Summons]  # leaders see all, a member their own
     not_summoned: list[InterfaceText]  # for leaders: who is not summoned and why, as sentences

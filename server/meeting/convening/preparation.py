@@ -32,6 +32,7 @@ from server.meeting.convening.kinds import (
     participating_members,
 )
 from server.meeting.convening.queries import drafts
+from server.meeting.convening.sittings import earlier_sittings
 from server.meeting.followup.open_tasks import answers_for, tasks_for
 from server.meeting.rounds.groups import (
     current_groups,
@@ -84,6 +85,7 @@ class Preparation:
     drafts: Mapping[str, ResolutionText]  # by agenda item, until the session is convened
     tasks: tuple[events.TaskLine, ...] = ()  # open tasks that a draft session would review
     answers: tuple[events.AnswerLine, ...] = ()
+    sittings: tuple[events.Sitting, ...] = ()  # that a draft session would continue
 
     @property
     def applicable_rules(self) -> RuleSet:
@@ -201,8 +203,17 @@ def load_preparation(
 
 
 def with_open_work(conn: Connection, prepared: Preparation) -> Preparation:
-    tasks = tasks_for(conn, prepared.session, prepared.pseudonyms)
-    return replace(prepared, tasks=tasks, answers=answers_for(conn, prepared.session))
+    """Adds what the session takes over from earlier sessions, and from its earlier sittings."""
+    sittings = earlier_sittings(conn, prepared.session)
+    handled_ids = {task.id for sitting in sittings for task in sitting.tasks}
+    handled_ids |= {review.task.id for sitting in sittings for review in sitting.reviews}
+    open_tasks = tasks_for(conn, prepared.session, prepared.pseudonyms)
+    return replace(
+        prepared,
+        tasks=tuple(task for task in open_tasks if task.id not in handled_ids),
+        answers=answers_for(conn, prepared.session),
+        sittings=sittings,
+    )
 
 
 def convening_obstacles(

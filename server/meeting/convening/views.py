@@ -32,6 +32,7 @@ from server.meeting.convening.preparation import (
     with_open_work,
 )
 from server.meeting.convening.queries import drafts
+from server.meeting.convening.sittings import sitting_links
 from server.meeting.rounds.groups import awaits_time, group_name, groups_holding
 from server.session.law.opening import day_has_passed
 from server.session.log.stages import GATHERING, Stage
@@ -118,6 +119,7 @@ def _detail(
             "not_summoned": _not_summoned(preparation, state) if i_lead else [],
             "tasks": list(work.tasks) if work else [],
             "answers": list(work.answers) if work else [],
+            "sittings": sitting_links(conn, session, work.sittings if work else ()),
             "i_lead": i_lead,
             "cancelled": _is_cancelled(session),
         }

@@ -46,7 +46,8 @@ class CalendarSession:
 
     @property
     def day(self) -> date:
-        return self.meets_at.astimezone(VIETNAM).date()
+        began_at = self.roll.began_at if self.roll else None
+        return (began_at or self.meets_at).astimezone(VIETNAM).date()
 
 
 @dataclass(frozen=True, slots=True)

@@ -11,13 +11,14 @@ from server.base.texts import say
 from server.base.times import VIETNAM, from_text
 from server.http.call import Call
 from server.meeting.convening.agenda import YEARS, item_bars, validate_items, validate_session
-from server.meeting.convening.copying import remaining_agenda
+from server.meeting.convening.copying import closing_row, remaining_agenda
 from server.meeting.convening.models import AgendaItemBody, SessionBody, SessionDetail
 from server.meeting.convening.named_months import shift_months
 from server.meeting.convening.preparation import vietnamese_day
 from server.meeting.convening.queries import drafts
 from server.meeting.convening.resolution.agenda_tie import copy_drafts, resolution_items
 from server.meeting.convening.resolution.sources import left_by
+from server.meeting.convening.sittings import first_sitting_id
 from server.meeting.convening.views import session_detail
 from server.notebook.checklist import schedule
 from server.notebook.checklist.models import PrepareMonthBody
@@ -66,6 +67,8 @@ async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
             if not item_bars(item.decision, item.contents, model.mode, rules)
             and not is_formality(item)
         ]
+        if unfinished_session and unfinished_session.opened_at and not copied_items:
+            copied_items = [closing_row(state)]
         item_bodies = [_next_item(item, model_month, month) for item in copied_items]
         body = _draft_body(
             model, starts_at, month, item_bodies, is_resumed=bool(unfinished_session)
@@ -73,6 +76,7 @@ async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
         session_id = services.new_id()
         items = validate_items(body, (), rules, services.new_id)
         values = validate_session(body) | {"id": session_id, "cell_id": cell_id, "stage": "draft"}
+        values["first_sitting_id"] = first_sitting_id(model) if unfinished_session else None
         store.create_session(conn, values | {"participants": [], "created_at": call.now})
         store.put_agenda(conn, session_id, items)
         new_ids = {old.id: new["id"] for old, new in zip(copied_items, items, strict=True)}

@@ -28,6 +28,7 @@ from server.oversight.desk.anomalies import BASELINE_PERIOD, AnomalyThresholds, 
 from server.oversight.desk.figures import StoredFigures
 from server.oversight.desk.index_check import check_index
 from server.oversight.desk.models import Anomaly, History, SessionSummary, verdict_summary
+from server.oversight.desk.sittings import without_continued
 from server.store.accounts import assignments
 from server.store.accounts.rulings import RuleBook
 from server.store.bodies.tree import tree_on
@@ -168,7 +169,11 @@ def _chosen_bodies(conn: Connection, call: Call, scope: AccessScope) -> frozense
 def _summarise(
     conn: Connection, call: Call, scope: AccessScope, rows: Sequence[SummaryRow]
 ) -> list[SessionSummary]:
-    """Builds each session's summary, comparing it with the same cell's earlier rows."""
+    """Builds each session's summary, comparing it with the same cell's earlier rows.
+
+    A sitting that a later row continues has no summary, because that row's figures include it.
+    """
+    rows = without_continued(rows)
     book = RuleBook(conn)
     bodies = tree_on(conn, call.actor.today).bodies
     baselines = defaultdict[Cell, list[StoredFigures]](list)

@@ -10,10 +10,11 @@ from server.base.months import fitting_month, month_of
 from server.meeting.followup.session_summary import Roll, roll_of
 from server.meeting.followup.task_counting import CountedTask, fingerprint
 from server.oversight.desk.models import SessionFigures
-from server.session.law.scoring import measured_tasks, papers_sent_at, score_sheet
+from server.session.law.scoring import measured_tasks, score_sheet
 from server.session.log.state import State
 from server.session.record.opinions import opinions
 from server.session.record.record import SessionRecord
+from server.session.record.sittings import WholeSession, paper_leads
 from voting.errors import RuleMissing
 from voting.kinds import PARTIAL, least_minutes
 from voting.rules import RuleSet
@@ -47,6 +48,7 @@ class StoredFigures(Model):
     # since that item began.
     undiscussed: list[tuple[datetime, int | str, int]] = Field(default=[])
     tasks: list[CountedTask] = Field(default=[])
+    sittings: list[str] = Field(default=[])  # the ids of the earlier ones that the figures include
 
     def measured_by(self, rules: RuleSet) -> Self:
         """Returns a copy with the minimum duration and attachment lead time of these rules."""
@@ -63,14 +65,15 @@ def compute_figures(state: State) -> StoredFigures:
     record = SessionRecord(state)
     opened_at = record.opened_at
     ended_at = record.ended_at
-    last_upload = max(papers_sent_at(state), default=None)
+    session = WholeSession(record)
+    least_lead = min(paper_leads(state), default=None)
     figures = SessionFigures(
-        expected=len(record.expected),
-        attended=len(record.attendees),
-        partly_present=len(record.partly_present),
-        minutes=record.minutes,
-        speakers=sum(person.id in record.speakers for person in record.attendees),
-        lead_hours=(state.starts_at - last_upload) // timedelta(hours=1) if last_upload else None,
+        expected=len(session.expected),
+        attended=len(session.attendees),
+        partly_present=len(session.partly_present),
+        minutes=session.minutes,
+        speakers=len(session.speakers),
+        lead_hours=None if least_lead is None else least_lead // timedelta(hours=1),
         **_score_and_task_figures(state, ended_at),
     )
     return StoredFigures(
@@ -79,14 +82,14 @@ def compute_figures(state: State) -> StoredFigures:
         roll_at=state.roll_at,
         ended_at=ended_at,
         month=fitting_month(state.month, state.starts_at) or month_of(opened_at),
-        excused=sum(person.excused for person in record.expected),
-        kept_out=sum(person.kept_out for person in record.expected),
+        excused=sum(member.excused for member in session.expected),
+        kept_out=sum(member.kept_out for member in session.expected),
         roll=roll_of(record),
         least_minutes=least_minutes(state.convened.kind, state.rules),
         whole_cell=state.convened.kind not in PARTIAL,
         recorded=not state.convened.one_room,
         least_lead_hours=state.rules.number("materials.lead_days") * 24,
-        unexcused=[person.member.line.member_id for person in record.expected if person.unexcused],
+        unexcused=[member.member_id for member in session.expected if member.unexcused],
         left=_departures(record),
         gaps=[
             (gap.start, _seconds(gap.start, min(gap.end or ended_at, ended_at)))
@@ -95,6 +98,7 @@ def compute_figures(state: State) -> StoredFigures:
         ],
         undiscussed=_undiscussed_votes(state),
         tasks=_tasks(state),
+        sittings=[sitting.session for sitting in session.earlier],
     )
 
 
@@ -109,13 +113,9 @@ def _departures(record: SessionRecord) -> list[datetime]:
 
 
 def _tasks(state: State) -> list[CountedTask]:
-    completion_by_id = measured_tasks(state)
     return [
-        CountedTask(
-            line.id, fingerprint(line.member_id, line.text, line.due), completion_by_id[line.id]
-        )
-        for line in state.convened.tasks
-        if line.id in completion_by_id
+        CountedTask(line.id, fingerprint(line.member_id, line.text, line.due), is_done)
+        for line, is_done in measured_tasks(state).items()
     ]
 
 
@@ -128,7 +128,7 @@ def _score_and_task_figures(state: State, ended_at: datetime) -> dict[str, int]:
     figures = dict[str, int]()
     lines = (
         score_sheet(state, ended_at, claim.points if claim else {})
-        if claim or state.convened.tasks
+        if claim or measured_tasks(state)
         else ()
     )
     if claim:
@@ -148,6 +148,8 @@ def _first_contribution_time(state: State) -> datetime | None:
 
 def _undiscussed_votes(state: State) -> list[tuple[datetime, int | str, int]]:
     """Lists the votes that were opened before anybody had spoken, on any agenda item."""
+    if any(member.spoke for sitting in state.convened.sittings for member in sitting.members):
+        return []
     first_spoken_at = _first_contribution_time(state)
     votes = []
     for motion in state.motions.values():

@@ -22,6 +22,7 @@ from server.federation.protocol.models import (
 from server.http.call import Call
 from server.http.files import ZipResponse, file_response, report_file_name, session_file_stem
 from server.oversight.confirmations.officer_api import require_disputes_seen
+from server.oversight.desk.sittings import sitting_links
 from server.oversight.exports.committee import export
 from server.oversight.exports.downloads import record_download
 from server.oversight.portal import live_board
@@ -52,7 +53,11 @@ async def show_dossier(call: Call) -> Dossier:
     access = await call.services.database.read(
         session_access, call.account_id, dossier.session_id, call.actor.today
     )
-    return dossier.model_copy(update={"read_only": not (access and access.in_own_body)})
+    sittings = await call.services.database.read(
+        sitting_links, call.account_id, dossier.session_id, call.actor.today
+    )
+    is_read_only = not (access and access.in_own_body)
+    return dossier.model_copy(update={"read_only": is_read_only, "sittings": sittings or None})
 
 
 async def read_document(call: Call) -> Response:

@@ -87,7 +87,7 @@ async def gather_evidence(
     with attempting("other_sessions", findings):
         earlier_logs = await _earlier_logs(services, *session)
         round_logs = await _round_logs(services, row, log)
-    same_day_sessions = await read(_same_day_sessions, row, _other_groups(log, round_logs))
+    same_day_sessions = await read(_same_day_sessions, row, _same_meeting(log, round_logs))
 
     sender_keys = await read(_sender_keys, row.peer_id)
     boxes = await read(_box_evidence, row.session_id, sender_keys, services.keys.public_keys)
@@ -154,12 +154,13 @@ def _permits_sent(conn: Connection, peer_id: str) -> list[Dispatch]:
     return [dispatch_envelopes.parse_dispatch(envelope) for envelope in envelopes]
 
 
-def _other_groups(
+def _same_meeting(
     log: Sequence[VerifiedEntry], round_logs: Sequence[Sequence[VerifiedEntry]]
 ) -> set[str]:
-    """Returns the ids of the sessions that other party groups held in the same round."""
+    """Returns the ids of its earlier sittings, and of the other groups' sessions in its round."""
     own = other_sessions.round_of(log)
-    return {other[0].session for other in round_logs if other_sessions.round_of(other) != own}
+    groups = {other[0].session for other in round_logs if other_sessions.round_of(other) != own}
+    return {*groups, *other_sessions.earlier_sitting_ids(log)}
 
 
 def _same_day_sessions(
@@ -190,9 +191,14 @@ async def _earlier_logs(
             log = await in_long_task_pool(log_of_package, await services.blobs.get(blob))
             if log and log[0].data:
                 logs.append(log)
-        if sum(other_sessions.session_kind(earlier) in REGULAR for earlier in logs) == 2:
+        if sum(map(_begins_regular_session, logs)) == 2:
             break
     return logs
+
+
+def _begins_regular_session(log: Sequence[VerifiedEntry]) -> bool:
+    is_regular = other_sessions.session_kind(log) in REGULAR
+    return is_regular and not other_sessions.earlier_sitting_ids(log)
 
 
 async def _round_logs(

@@ -20,6 +20,7 @@ from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding, finding
 from server.verify.log.amendments import last_summons, roster_of
 from server.verify.log.session_times import session_timeline
+from server.verify.log.sittings import EarlierSittings
 from voting.kinds import PARTIAL, REGULAR
 from voting.translatable import join
 
@@ -231,6 +232,11 @@ def session_kind(log: Log) -> str:
     return str((log[0].data or {}).get("kind", "monthly"))
 
 
+def earlier_sitting_ids(log: Log) -> list[str]:
+    first = log[0].data if log else None
+    return [row["session"] for row in EarlierSittings(first or {}).rows]
+
+
 def check_carried_tasks(log: Log, earlier: Sequence[Log]) -> Iterator[Finding]:
     """Reports carried-over tasks that were dropped, changed or invented since earlier logs.
 
@@ -245,11 +251,13 @@ def check_carried_tasks(log: Log, earlier: Sequence[Log]) -> Iterator[Finding]:
     convening = log[0].data or {}
     carried_tasks = {row["id"]: row for row in convening.get("tasks", ())}
     summoned_ids = {row["member_id"] for row in convening["roster"]}
+    handled_ids = EarlierSittings(convening).task_ids
     dropped_deadlines = [
         _last_deadline(task)
         for task_id, task in history.tasks.items()
         if task_id not in history.settled_ids
         and task_id not in carried_tasks
+        and task_id not in handled_ids
         and _belongs_in_session(task, kind, summoned_ids)
     ]
     # Only a monthly session lists all tasks that were open before it.

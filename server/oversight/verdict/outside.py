@@ -14,8 +14,10 @@ from server.oversight.verdict.own_records import own_record_grounds
 from server.oversight.verdict.record_points import record_facts, record_grounds
 from server.oversight.verdict.restores import restore_grounds
 from server.oversight.verdict.secret_ballots import count_grounds
+from server.oversight.verdict.sittings import sitting_grounds
 from server.recordings.committee.evidence_types import RecordingEvidence
 from server.recordings.presence.grounds import recorded_presence
+from server.session.log.stages import Stage
 from server.session.record.record import SessionRecord
 from server.store.accounts.rulings import RuleBook
 from server.store.core import CoreServices
@@ -26,6 +28,9 @@ from server.verify.answers import Ground, Outside, ground
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Findings
 from server.verify.guard import attempting
+
+# Figures that an adjourned sitting does not settle, because the next one adds to them.
+_OF_WHOLE_SESSION = ("figures.short", "figures.silent", "figures.attendance", "figures.tasks")
 
 
 async def gather_outside(
@@ -61,6 +66,8 @@ async def gather_outside(
     if history:
         with attempting("session", findings):
             evidence |= await _from_record(services, row, history, now)
+        with attempting("other_sessions", findings):
+            evidence |= await sitting_grounds(services, row.peer_id, history.state)
     return evidence
 
 
@@ -75,7 +82,10 @@ async def _from_record(
     told, figures = await in_long_task_pool(read)
     if figures.roll_at is None:  # nobody was counted
         return told
-    return told | Outside(grounds=await services.database.read(_figure_points, row, figures, now))
+    points = await services.database.read(_figure_points, row, figures, now)
+    if history.state.stage is Stage.ADJOURNED and history.state.convened.under_law(5):
+        points = [point for point in points if point.key not in _OF_WHOLE_SESSION]
+    return told | Outside(grounds=points)
 
 
 def _figure_points(

@@ -12,6 +12,7 @@ from server.session.record.people import Absence, Person, Wait
 from server.session.record.periods import Period, duration, within, without
 from server.session.record.record import SessionRecord
 from server.session.record.sites import lost_links
+from server.session.record.sittings import WholeSession
 from server.verify.answers import Fact, Ground, ground
 from server.verify.catalogue import phrase
 from server.verify.verdict.lawful import rough_length
@@ -202,13 +203,16 @@ def _absence_ground(record: SessionRecord, names: list[str], absence: Absence) -
 
 def record_facts(record: SessionRecord) -> list[Fact]:
     minimum_minutes = least_minutes(record.state.convened.kind, record.state.rules)
+    session = WholeSession(record)
     length = phrase(
         "facts.minutes_of" if minimum_minutes else "session.minutes",
-        n=record.minutes,
+        n=session.minutes,
         least=minimum_minutes,
     )
-    if not (minimum_minutes or record.minutes):
+    if not (minimum_minutes or session.minutes):
         length = rough_length(duration(record.working))
+    if session.earlier:
+        length = phrase("sittings.length", length=length, count=len(session.earlier) + 1)
     return [
         Fact(phrase("facts.summons"), _summons(record)),
         Fact(phrase("facts.present"), _lowest_count(record)),

@@ -20,6 +20,7 @@ from server.oversight.verdict.verdict import verdict_of, verify_received_report
 from server.recordings.committee.evidence import LONGEST_WAIT
 from server.recordings.committee.evidence_types import RecordingEvidence
 from server.recordings.queries import file_checks
+from server.session.log.stages import BROKEN_OFF
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 from server.store.database import Connection
@@ -111,10 +112,15 @@ async def check_and_store(
     if _has_failed_check(text) and not (before and _has_failed_check(before.verdict)):
         due = min(due, retry)
     mac = _mac(services, row, data, pages, text)
+    # The verdict on a later sitting repeats this one's doubts.
+    is_broken_off = any(entry.type in BROKEN_OFF for entry in log)
 
     def write(conn: Connection) -> None:
         if verdict.answers:
             store.put(conn, row, verdict.answers, now)
+            marks = store.summary_of(verdict.answers)["marks"]
+            if is_broken_off and marks != (before and before.marks):
+                store.mark_later_stale(conn, row.peer_id, row.session_id)
         store.put_verdict(conn, row, revision, text, mac)
         store.reschedule(conn, row, retry, min(due, verdict.expires_at or due))
 

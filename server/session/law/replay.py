@@ -19,6 +19,7 @@ from server.base.texts import in_wording
 from server.base.times import VIETNAM, from_text
 from server.session.law import box_entries, guests, sheets, telephone
 from server.session.law.box_follow_up import follow_up_events
+from server.session.law.carried_amendments import carried_amendments
 from server.session.law.commands import LAWS, decide
 from server.session.law.context import CommandContext, Events, ExternalFacts, RecorderFacts
 from server.session.law.convened import amend_summons, require_convenable, require_fit_month
@@ -165,7 +166,8 @@ def _breach_reason(state: State, entries: Sequence[LoggedEvent]) -> str:
     if first_entry.actor not in state.members:
         return ""  # entries of the system, the recorder or the committee are not replayed
     if first_entry.command is None:
-        is_allowed = all(isinstance(event, _NO_COMMAND) for event in events)
+        carried = carried_amendments(state)
+        is_allowed = all(isinstance(event, _NO_COMMAND) or event in carried for event in events)
         is_allowed = is_allowed and (
             state.opened_at is None or not isinstance(events[-1], log_events.Abandoned)
         )

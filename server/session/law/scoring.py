@@ -7,16 +7,16 @@ from pydantic import Field
 
 from server.base.revisions import Edit, require_revision, revision_of
 from server.base.texts import say
-from server.base.times import VIETNAM, from_text
+from server.base.times import from_text, vietnam_day
 from server.session.law.context import CommandContext, Events, require_no_pending_vote
-from server.session.law.convened import needs_late_reason
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import Command
-from server.session.log.events import ScoreAgreed, ScoreClaimed
+from server.session.log.events import ScoreAgreed, ScoreClaimed, TaskLine
 from server.session.log.stages import Stage
 from server.session.log.state import ItemStage, State
 from server.session.record.periods import duration, without
 from server.session.record.record import SessionRecord
+from server.session.record.sittings import WholeSession, earlier_working_time, paper_leads
 from voting.electorate import not_expected
 from voting.kinds import MONTHLY, least_minutes
 from voting.score import Measure, ScoreLine, grade, score_lines
@@ -33,7 +33,10 @@ class AgreeScore(Command):
 
 
 def duration_counted_from(state: State, now: datetime) -> datetime:
-    """Returns the opening plus the time not counted: finished recesses, idle hours, outages."""
+    """Returns the opening plus the time not counted: finished recesses, idle hours, outages.
+
+    The time of the session's earlier sittings is taken off.
+    """
     pauses = [
         min(recess.end, now) - recess.start
         for recess in state.recesses
@@ -44,30 +47,22 @@ def duration_counted_from(state: State, now: datetime) -> datetime:
         record = SessionRecord(state)
         idle_periods = record.idle_until(now)
         pauses.append(duration([*idle_periods, *without(record.outages_until(now), idle_periods)]))
-    return (state.opened_at or state.starts_at) + sum(pauses, timedelta())
+    opened_at = state.opened_at or state.starts_at
+    return opened_at + sum(pauses, timedelta()) - earlier_working_time(state)
 
 
 def score_sheet(state: State, now: datetime, claimed: Mapping[str, int]) -> tuple[ScoreLine, ...]:
-    lateness_flags = [
-        needs_late_reason(state.rules, state.starts_at, sent_at)
-        for sent_at in papers_sent_at(state)
-    ]
+    least_lead = timedelta(days=state.rules.number("materials.lead_days"))
+    leads = paper_leads(state)
     minutes = (now - duration_counted_from(state, now)) // timedelta(minutes=1)
     tasks = measured_tasks(state)
     measures = {
         "length": Measure(max(0, minutes), least_minutes(state.convened.kind, state.rules)),
         **_participation(state),
-        "papers": Measure(lateness_flags.count(False), len(lateness_flags)),
+        "papers": Measure(sum(lead >= least_lead for lead in leads), len(leads)),
         "tasks": Measure(sum(tasks.values()), len(tasks)),
     }
     return tuple(score_lines(state.rules, measures, claimed))
-
-
-def papers_sent_at(state: State) -> list[datetime]:
-    upload_times = [from_text(attachment.uploaded_at) for attachment in state.documents]
-    if state.convened.under_law(4):  # members get no paper before the summons
-        return [max(upload_time, state.convened_at) for upload_time in upload_times]
-    return upload_times
 
 
 def _participation(state: State) -> dict[str, Measure]:
@@ -75,12 +70,20 @@ def _participation(state: State) -> dict[str, Measure]:
     if state.opened_at is None:
         return dict.fromkeys(("present", "speakers"), Measure(0, 0))
     record = SessionRecord(state)
-    expected_people = record.expected
-    attendees = record.attendees
-    # Before law 4, a member's standing alone decided whether they were expected.
     if not state.convened.under_law(4):
-        expected_people = [p for p in record.people.values() if not not_expected(p.member.standing)]
-        attendees = [p for p in record.people.values() if p.attended]
+        return _participation_by_standing(record)
+    session = WholeSession(record)
+    has_unexcused = any(member.unexcused for member in session.expected)
+    return {
+        "present": Measure(len(session.attendees), len(session.expected), has_unexcused),
+        "speakers": Measure(len(session.speakers), len(session.attendees)),
+    }
+
+
+def _participation_by_standing(record: SessionRecord) -> dict[str, Measure]:
+    """Before law 4, a member's standing alone decided whether they were expected."""
+    expected_people = [p for p in record.people.values() if not not_expected(p.member.standing)]
+    attendees = [p for p in record.people.values() if p.attended]
     has_unexcused = any(person.unexcused for person in expected_people)
     return {
         "present": Measure(
@@ -92,12 +95,22 @@ def _participation(state: State) -> dict[str, Measure]:
     }
 
 
-def measured_tasks(state: State) -> dict[str, bool]:
+def measured_tasks(state: State) -> dict[TaskLine, bool]:
     """Says of each task done or due whether it is done. Dropping or postponing earns nothing."""
-    day = state.starts_at.astimezone(VIETNAM).date().isoformat()
-    done_tasks = {task for task, review in state.work.reviews.items() if review.outcome == "done"}
-    due_tasks = {line.id for line in state.convened.tasks if line.due <= day}
-    return {task: task in done_tasks for task in done_tasks | due_tasks}
+    outcomes = {task: review.outcome for task, review in state.work.reviews.items()}
+    tasks = [
+        (review.task, review.outcome == "done", from_text(sitting.starts_at))
+        for sitting in state.convened.sittings
+        for review in sitting.reviews
+    ]
+    tasks += [
+        (line, outcomes.get(line.id) == "done", state.starts_at) for line in state.convened.tasks
+    ]
+    return {
+        line: is_done
+        for line, is_done, starts_at in tasks
+        if is_done or line.due <= vietnam_day(starts_at).isoformat()
+    }
 
 
 def require_votes_over(context: CommandContext) -> None:

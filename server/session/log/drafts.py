@@ -55,6 +55,7 @@ class DraftAmendment:
     fate: Fate = "open"
     taken_in: int | None = None  # the version; it stays when the amendment is taken out again
     from_comment: bool = False
+    carried: bool = False  # from the session's last sitting
 
     @property
     def words(self) -> str:

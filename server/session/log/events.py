@@ -21,6 +21,7 @@ from server.session.log.events_drafts import *
 from server.session.log.events_items import *
 from server.session.log.events_people import *
 from server.session.log.events_record import *
+from server.session.log.events_sittings import *
 from server.session.log.events_telephone import *
 from server.session.log.events_votes import *
 from server.session.log.events_work import *

@@ -3,6 +3,9 @@
 from dataclasses import dataclass
 from typing import Annotated, Any, ClassVar, Literal
 
+from pydantic import Field
+
+from server.session.log.events_sittings import Sitting
 from server.session.log.events_work import AnswerLine, TaskLine
 from server.session.log.resolution import OMITTED_IF_NONE
 from voting.kinds import ONE_ROOM, REHEARSAL, LoggedKind
@@ -143,6 +146,8 @@ class Convened:
     month: Annotated[str | None, OMITTED_IF_NONE] = None  # that it is for, such as 2026-12
     minute_taker_id: Annotated[str | None, OMITTED_IF_NONE] = None  # a member id; only a plan
     round: Annotated[RoundLine | None, OMITTED_IF_NONE] = None  # from law 4 on
+    # The earlier sittings that it continues, oldest first; from law 5 on.
+    sittings: Annotated[tuple[Sitting, ...], Field(exclude_if=lambda rows: not rows)] = ()
 
     def under_law(self, version: int) -> bool:
         """Whether the session uses this version of the rules of procedure, or a later one."""

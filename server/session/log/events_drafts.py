@@ -66,6 +66,7 @@ class AmendmentProposed:
     comment: str | None = None  # the member's comment that it was made from
     inside: Annotated[bool | None, OMITTED_IF_NONE] = None  # true: added as the part's last child
     cell: Annotated[tuple[int, int] | None, OMITTED_IF_NONE] = None  # in `rows`, that gets `text`
+    carried: Annotated[bool | None, OMITTED_IF_NONE] = None  # true: the last sitting left it open
 
 
 @dataclass(frozen=True, slots=True)

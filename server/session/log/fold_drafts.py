@@ -158,6 +158,8 @@ def proposed_amendment(
     removed_parts: tuple[Part, ...] = ()
     if event.action == "add":
         part_id = f"added-{event.id}"
+        while text.part(part_id):  # added in the sitting or session that the text came from
+            part_id += "x"
         preceding_part_id = event.part
         proposed_text = with_addition(
             text, Part(part_id, "point", event.text), preceding_part_id, bool(event.inside)
@@ -177,7 +179,7 @@ def proposed_amendment(
     return DraftAmendment(
         id=event.id,
         person=event.person,
-        entered_by=actor,
+        entered_by=event.person if event.carried else actor,
         at=at,
         version=len(draft.versions),
         action=event.action,
@@ -188,6 +190,7 @@ def proposed_amendment(
         position=position,
         proposed=proposed_text,
         removes=removed_parts,
+        carried=bool(event.carried),
     )
 
 

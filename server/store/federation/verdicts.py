@@ -28,6 +28,7 @@ AT_ONCE = datetime(2000, 1, 1, tzinfo=UTC)
 WHEN_IDLE = AT_ONCE + timedelta(days=1)  # due, but after every other report
 FILES_DELAY = timedelta(seconds=45)  # a recording arrives as thousands of files
 SAME_DAY = timedelta(hours=12)  # a verdict names the cell's other sessions within this time
+CONTINUED_BY = timedelta(days=93)  # all sittings lie in their session's month, or next to it
 IDS_PER_QUERY = 5000
 # The summaries stay until the check that follows. A missing `for_cell` would tell the cell when a
 # member answers, and missing marks would change a monthly summary while it is being signed.
@@ -84,6 +85,15 @@ def mark_related_stale(conn: Connection, peer_id: str, cell_id: str, starts_at: 
     query = query.where(followed.c.starts_at >= starts_at - SAME_DAY)
     for session_id in conn.scalars(query).all():
         mark_stale(conn, peer_id, session_id)
+
+
+def mark_later_stale(conn: Connection, peer_id: str, session_id: str) -> None:
+    """Invalidates the verdicts on the cell's other sessions that may continue this one."""
+    own = conn.execute(select(followed).filter_by(peer_id=peer_id, session_id=session_id)).one()
+    query = select(followed.c.session_id).filter_by(peer_id=peer_id, cell_id=own.cell_id)
+    is_later = followed.c.starts_at.between(own.starts_at - SAME_DAY, own.starts_at + CONTINUED_BY)
+    for later_id in conn.scalars(query.where(is_later, followed.c.session_id != session_id)).all():
+        mark_stale(conn, peer_id, later_id)
 
 
 def recheck_by(conn: Connection, peer_id: str, session_id: str, by: datetime) -> None:

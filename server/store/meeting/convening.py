@@ -80,6 +80,12 @@ def other_sessions(
     return fetch_all(conn, CellSession, query.order_by(session.c.starts_at))
 
 
+def sittings(conn: Connection, first_id: str) -> Sequence[CellSession]:
+    """Returns a session's first sitting and all copies that continue it, in the order convened."""
+    query = _sessions().where((session.c.id == first_id) | (session.c.first_sitting_id == first_id))
+    return fetch_all(conn, CellSession, query.order_by(session.c.convened_at, session.c.created_at))
+
+
 def upcoming_sessions(conn: Connection, cell_id: str) -> Sequence[CellSession]:
     """Returns a cell's sessions that are summoned and not opened yet, the next one first."""
     conditions = (session.c.cell_id == cell_id, session.c.stage.in_(("convened", "waiting")))

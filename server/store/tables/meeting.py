@@ -38,6 +38,7 @@ class SessionRow:
     chair_id: Id | None  # the member chosen to preside; null: by office
     minute_taker_id: Id | None  # as planned
     round: dict[str, Any] | None  # a `RoundLine`
+    first_sitting_id: Id | None  # of the session that this copy continues
 
     @property
     def meets_at(self) -> dt.datetime:

@@ -114,7 +114,7 @@ AUTHORS: Mapping[str, tuple[str, ...]] = {
     "report-corrected": ("chair", "secretary"),
     "draft-revised": ("chair", "secretary", "leader before the opening"),
     "draft-withdrawn": ("chair", "leader before the opening"),
-    "amendment-proposed": ("self", "chair", "secretary"),
+    "amendment-proposed": ("self", "chair", "secretary", "leader before the opening"),
     "amendment-withdrawn": ("self", "chair", "secretary"),
     "amendment-set-aside": ("chair", "secretary"),
     "comments-received": ("chair",),

@@ -219,7 +219,7 @@ class DraftChecker:
             case "draft-withdrawn":
                 self.withdrawn.add(data["item"])
             case "amendment-proposed":
-                self.amendments[data["id"]] = data
+                self.amendments[data["id"]] = {**data, "new_part": self._unused_part_id(data)}
                 self.open.add(data["id"])
                 self.comments.pop(data.get("comment", ""), None)
             case "comments-received":
@@ -241,13 +241,21 @@ class DraftChecker:
             case _:
                 pass
 
+    def _unused_part_id(self, amendment: Data) -> str:
+        """Returns the id of the part that an amendment would add."""
+        version = self.versions.get(amendment["item"])
+        part = f"added-{amendment['id']}"
+        while version and version.words(part) is not None:
+            part += "x"
+        return part
+
     def _read_announcement(self, seq: int, motion: Data, passed: bool) -> None:
         item = motion["item"]
         question = motion["draft"]
         if question["amendment"] is not None:
             self.open.discard(question["amendment"])
             change = self.amendments[question["amendment"]]
-            part = f"added-{change['id']}" if change["action"] == "add" else change["part"]
+            part = change["new_part"] if change["action"] == "add" else change["part"]
             self.result = _PartResult(
                 item=item,
                 part=part,

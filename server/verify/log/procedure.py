@@ -199,7 +199,8 @@ class ProcedureChecker:
                     }
                 case "leader before the opening":
                     is_before_opening = self.stage in BEFORE_OPENING
-                    is_allowed = is_before_opening and entry.actor in self.leaders
+                    is_new = entry.type == "amendment-proposed" and not data.get("carried")
+                    is_allowed = is_before_opening and entry.actor in self.leaders and not is_new
                 case "system as ordered":
                     is_allowed = entry.actor == SYSTEM and data.get("motion") in self.to_open
                     is_allowed = is_allowed and bool(data.get("box"))

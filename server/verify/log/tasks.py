@@ -9,6 +9,7 @@ from typing import Any
 from server.verify.catalogue import phrase
 from server.verify.chain import VIETNAM, VerifiedEntry
 from server.verify.log.people import AttendanceChecker
+from server.verify.log.sittings import EarlierSittings
 from server.verify.log.vacancy import ChairVacancyChecker
 from server.verify.log.working_time import WorkingTime
 from server.verify.values import parse_log_time
@@ -39,7 +40,8 @@ class WorkChecker:
         self.kind = first.get("kind", "monthly")
         self.law = first.get("law", 0)
         self.brought = {row["id"]: row["due"] for row in first.get("tasks", ())}
-        self.papers = {row["id"]: row["uploaded_at"] for row in first["documents"]}
+        self.papers = {row["id"]: row for row in first["documents"]}
+        self.earlier = EarlierSittings(first)
         self.outcomes: dict[str, str] = {}
         self.entered = Counter[str]()
         self.standing: set[str] = set()  # tasks, petitions and notes that may be taken back
@@ -93,40 +95,62 @@ class WorkChecker:
         )
 
     def _measures(self, entry: VerifiedEntry) -> dict[str, Measure]:
-        rules = self.vacancy.rules
-        starts_at = self.vacancy.starts_at
-        people = self.roll.people
-        if self.law >= _STRICT_SCORE_LAW:
-            people = {name: p for name, p in people.items() if p.as_attendee(rules).expected}
-        expected_members = [
-            p
-            for p in people.values()
-            if self.law >= _STRICT_SCORE_LAW or not not_expected(p.standing)
-        ]
-        absentees = [person for person in expected_members if not person.attended]
-        kept_out = self.roll.attempts.members
-        has_unexcused = any(
-            not (person.excused or person.removed or person.standing.member in kept_out)
-            for person in absentees
-        )
-        attendees = {name for name, person in people.items() if person.attended}
-        papers_deadline = starts_at - timedelta(days=rules.number("materials.lead_days"))
-        day = starts_at.astimezone(VIETNAM).date().isoformat()
-        done_tasks = [task for task, outcome in self.outcomes.items() if outcome == "done"]
-        due_tasks = [task for task, due in self.brought.items() if due <= day or task in done_tasks]
-        minutes = self.time.until(entry.time) // timedelta(minutes=1)
-        timely_papers = sum(parse_log_time(at) <= papers_deadline for at in self.papers.values())
-        if self.summoned_at and self.summoned_at > papers_deadline:
-            timely_papers = 0
+        """Measures the session so far, with its earlier sittings."""
+        minutes = (self.earlier.worked + self.time.until(entry.time)) // timedelta(minutes=1)
         return {
-            "length": Measure(max(0, minutes), least_minutes(self.kind, rules)),
-            "present": Measure(
-                len(expected_members) - len(absentees), len(expected_members), has_unexcused
-            ),
-            "papers": Measure(timely_papers, len(self.papers)),
-            "speakers": Measure(len(attendees & set(self.speakers.values())), len(attendees)),
-            "tasks": Measure(len(done_tasks), len(due_tasks)),
+            "length": Measure(max(0, minutes), least_minutes(self.kind, self.vacancy.rules)),
+            **self._participation(),
+            "papers": self._timely_papers(),
+            "tasks": self._done_tasks(),
         }
+
+    def _participation(self) -> dict[str, Measure]:
+        rules = self.vacancy.rules
+        earlier = self.earlier
+        member_ids = self.roll.member_ids
+        people = {member_ids[key]: person for key, person in self.roll.people.items()}
+        if self.law >= _STRICT_SCORE_LAW:
+            people = {key: p for key, p in people.items() if p.as_attendee(rules).expected}
+        expected = {
+            key: p
+            for key, p in people.items()
+            if self.law >= _STRICT_SCORE_LAW or not not_expected(p.standing)
+        }
+        expected_ids = expected.keys() | earlier.expected
+        attendees = {key for key, person in people.items() if person.attended} | earlier.attended
+        kept_out = self.roll.attempts.members
+        unexcused = {
+            key
+            for key, p in expected.items()
+            if not (p.excused or p.removed or p.standing.member in kept_out)
+        }
+        kept_out_ids = {member_ids[key] for key in kept_out if key in member_ids} | earlier.kept_out
+        has_unexcused = bool((unexcused | earlier.unexcused) - attendees - kept_out_ids)
+        quoted = {member_ids.get(person) for person in self.speakers.values()}
+        speakers = {key for key, p in people.items() if p.attended and key in quoted}
+        return {
+            "present": Measure(len(expected_ids & attendees), len(expected_ids), has_unexcused),
+            "speakers": Measure(len(speakers | earlier.speakers), len(attendees)),
+        }
+
+    def _timely_papers(self) -> Measure:
+        earlier_leads = self.earlier.paper_leads
+        leads = list(earlier_leads.values())
+        for paper in self.papers.values():
+            if paper["sha256"] not in earlier_leads:
+                uploaded_at = parse_log_time(paper["uploaded_at"])
+                sent_at = max(uploaded_at, self.summoned_at or uploaded_at)
+                leads.append(self.vacancy.starts_at - sent_at)
+        least_lead = timedelta(days=self.vacancy.rules.number("materials.lead_days"))
+        return Measure(sum(lead >= least_lead for lead in leads), len(leads))
+
+    def _done_tasks(self) -> Measure:
+        day = self.vacancy.starts_at.astimezone(VIETNAM).date().isoformat()
+        is_done = {task: self.outcomes.get(task) == "done" for task in self.brought}
+        measured = self.earlier.measured_tasks | {
+            task: is_done[task] for task, due in self.brought.items() if due <= day or is_done[task]
+        }
+        return Measure(sum(measured.values()), len(measured))
 
     def follow(self, entry: VerifiedEntry, data: Data) -> None:
         self.time.follow(entry, self.roll.people)
@@ -136,7 +160,7 @@ class WorkChecker:
             case "convened" if self.law >= _STRICT_SCORE_LAW:
                 self.summoned_at = entry.time
             case "document-added":
-                self.papers[data["document"]["id"]] = data["document"]["uploaded_at"]
+                self.papers[data["document"]["id"]] = data["document"]
             case "document-withdrawn":
                 self.papers.pop(data["document"]["id"], None)
             case "motion-proposed" if data.get("draft"):

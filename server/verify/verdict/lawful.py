@@ -7,10 +7,10 @@ from server.verify.answers import Ground, ground
 from server.verify.catalogue import Text, phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.log.session import VIETNAM
+from server.verify.log.sittings import EarlierSittings
 from server.verify.log.vote_history import History, read_history
 from server.verify.log.working_time import WorkingTime, is_step
 from server.verify.verdict.telephone import telephone_grounds
-from voting.attendance import attendance_figure
 from voting.electorate import voting_base
 from voting.eligibility import Circumstance, MemberCircumstance, eligibility
 from voting.kinds import ONE_ROOM, held_under, least_minutes
@@ -35,12 +35,22 @@ def session_grounds(history: History) -> Iterator[Ground]:
     yield from _quorum_grounds(history, rules)
     yield from telephone_grounds(history, rules)
     yield from _ending_grounds(history, rules)
+    if earlier := EarlierSittings(history.log[0].data or {}).rows:
+        yield ground("sittings.stated", n=len(earlier) + 1)
 
 
 def attendance(history: History) -> tuple[int, int]:
-    """Returns how many members attended, and how many were expected."""
+    """Returns how many members attended, and how many were expected, at any sitting."""
     rules = rules_of_log(history.terms["rules"])
-    return attendance_figure(person.as_attendee(rules) for person in history.roll.people.values())
+    roll = history.roll
+    earlier = EarlierSittings(history.log[0].data or {})
+    expected = {
+        roll.member_ids[key]: person
+        for key, person in roll.people.items()
+        if person.as_attendee(rules).expected
+    }
+    attended_ids = {member_id for member_id, person in expected.items() if person.attended}
+    return len(attended_ids | earlier.attended), len(expected.keys() | earlier.expected)
 
 
 def _most_voters(history: History) -> tuple[int, int] | None:
@@ -197,6 +207,7 @@ def working_time(history: History) -> timedelta | None:
 
     The work ends with the approval of the minutes. Each later step extends it only if it follows
     within `CLOSING_WORDS`, so a session that nobody closed for hours does not count as long.
+    The session's earlier sittings count too.
     """
     if (end := history.first("closed")) is None or history.first("opened") is None:
         return None
@@ -212,7 +223,7 @@ def working_time(history: History) -> timedelta | None:
     time = WorkingTime()
     for entry in history.log[: end.seq]:
         time.follow(entry, history.roll.people)
-    return time.until(end.time)
+    return EarlierSittings(history.log[0].data or {}).worked + time.until(end.time)
 
 
 def _notice_text(notice: timedelta) -> Text:

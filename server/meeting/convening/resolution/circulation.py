@@ -11,8 +11,11 @@ from server.base.errors import Conflict
 from server.base.texts import say
 from server.meeting.convening.preparation import Preparation
 from server.meeting.convening.queries import drafts
+from server.session.law.carried_amendments import carried_amendments
 from server.session.law.context import Events
 from server.session.law.drafts import circulate
+from server.session.log.events import LoggedEvent
+from server.session.log.fold import apply
 from server.session.log.resolution import ResolutionText
 from server.session.log.state import State
 from server.store.database import Connection
@@ -45,11 +48,17 @@ def circulated(state: State, actor: str, item_id: str, text: ResolutionText | No
 
 
 def first_versions(prepared: Preparation, actor: str, state: State) -> Events:
-    """Returns the events that log each draft resolution's first version at the convening."""
+    """Returns the events that log each draft resolution's first version at the convening.
+
+    The amendments that the session's last sitting left open follow them.
+    """
     items = (item.id for item in prepared.items if item.id in prepared.drafts)
-    return [
+    versions = [
         event for item in items for event in circulated(state, actor, item, prepared.drafts[item])
     ]
+    for version in versions:
+        state = apply(state, LoggedEvent(state.seq + 1, state.time, actor, version, None, ""))
+    return [*versions, *carried_amendments(state)]
 
 
 def drop_circulated_rows(conn: Connection, prepared: Preparation) -> None:

@@ -12,12 +12,13 @@ from dataclasses import replace
 from server.base.texts import say
 from server.session.log.state import State
 from server.session.minutes.course_facts import CourseFacts
-from server.session.minutes.current import summons, work
+from server.session.minutes.current import sittings, summons, work
 from server.session.minutes.current.annex import annex_blocks
 from server.session.minutes.current.attendance import attendance_paragraphs, manner_held
 from server.session.minutes.current.proceedings import Proceedings, conclusion_sentence
 from server.session.minutes.current.sentences import (
     Circumstance,
+    circumstance,
     day_text,
     in_quotes,
     joined,
@@ -50,7 +51,11 @@ def minutes_document(facts: SessionFacts) -> Document:
     if record.approval and record.state.at_reading:
         read = _to_read(record.state.at_reading)
         blocks = [*read, *_appended(read, blocks)]
-    end = joined(summons.approval_sentence(record), *summons.ending_sentences(record))
+    end = joined(
+        summons.approval_sentence(record),
+        *summons.ending_sentences(record),
+        *sittings.length_sentences(record),
+    )
     resolution = cited_number("resolution", facts.numbers)
     key = "attached_with_resolution" if facts.resolved else "attached"
     return Document(
@@ -114,8 +119,10 @@ def _body(record: SessionRecord) -> Iterator[Block]:
     )
     yield paragraph(joined(opening, *summons.summons_sentences(record)))
     yield from map(paragraph, summons.kind_sentences(state))
+    yield from map(paragraph, sittings.earlier_work_sentences(record))
     yield Heading(text("part.attendance"))
     yield from attendance_paragraphs(record)
+    yield from map(circumstance, sittings.attendance_sentences(record))
     yield Heading(text("part.proceedings"))
     yield Paragraph((Run(text("legend"), italic=True),))
     yield from proceedings.blocks()
@@ -128,8 +135,11 @@ def _conclusions(record: SessionRecord, course: CourseFacts) -> Iterator[str]:
     passed = [key for key, result in results.items() if result and result.passed]
     reserved = sum(note.kind == "reserved" for note in record.state.notes)
     key = "passed" if passed else "none_passed"
+    if record.state.convened.sittings:
+        key = f"sittings.{key}"
     decided = text(key, count=len(passed), votes=vote_names(record, passed))
     yield joined(decided, text("reserved", count=reserved) if reserved else "")
+    yield from sittings.earlier_decision_sentences(record.state)
     if record.state.conclusion:
         yield conclusion_sentence(record.state.conclusion)
     for task in (task for task in course.reviewed if not task.outcome):

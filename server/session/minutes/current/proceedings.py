@@ -27,7 +27,7 @@ from server.session.minutes.current.sentences import (
     time_in,
 )
 from server.session.minutes.current.votes import held_votes, vote_blocks
-from server.session.minutes.document import Block, Heading, paragraph, sentence, time_vi
+from server.session.minutes.document import Block, Heading, paragraph, plain, sentence, time_vi
 from server.session.minutes.origins import Origin, said_by_chair
 from server.session.minutes.phrases import quoted
 from server.session.record.opinions import unnoted_speakers
@@ -208,7 +208,7 @@ class Proceedings:
                 yield _Turn(person, step.seq in self.unnoted_turns)
             case events.VoteOpened(motion=motion) if motion in self.votes:
                 yield from vote_blocks(record, *self.votes[motion])
-            case events.AmendmentProposed(id=key, item=item) if item in self.drafts:
+            case events.AmendmentProposed(id=key, item=item, carried=None) if item in self.drafts:
                 pairs = zip(
                     self.state.drafts[item].amendments, self.drafts[item].amendments, strict=True
                 )
@@ -277,6 +277,11 @@ class Proceedings:
             yield paragraph(text("added"))
         if draft := self.drafts.get(item.line.id):
             yield from drafts.origin_paragraphs(draft)
+            amendments = self.state.drafts[item.line.id].amendments
+            for amendment, amendment_facts in zip(amendments, draft.amendments, strict=True):
+                if amendment.carried:
+                    words = plain(drafts.amendment_paragraph(amendment_facts))
+                    yield paragraph(joined(text("sittings.carried"), words))
 
     def _outcome(self, item: Item, concluded: bool) -> Iterator[Block]:
         if draft := self.drafts.get(item.line.id):

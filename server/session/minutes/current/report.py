@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 from server.base.texts import say
 from server.session.log.stages import Stage
 from server.session.minutes.corrections import correction_sentence
-from server.session.minutes.current import annex, attendance, slips, summons, votes, work
+from server.session.minutes.current import annex, attendance, sittings, slips, summons, votes, work
 from server.session.minutes.current.calls import call_sentences
 from server.session.minutes.current.guests import departure_sentences, guest_sentences
 from server.session.minutes.current.proceedings import conclusion_sentence, unfinished_sentence
@@ -67,7 +67,7 @@ def _blocks(facts: SessionFacts) -> Iterator[Block]:
     points = [paragraph(f"- {point}") for point in _points_to_note(facts)]
     # Each part has the sentences that follow its title, and further blocks.
     parts: dict[str, tuple[str, Iterable[Block]]] = {
-        "session": (_session_summary(record), map(paragraph, summons.kind_sentences(state))),
+        "session": (_session_summary(record), map(paragraph, _session_notes(record))),
         "agenda": (titles and f"{titles}.", ()),
         "results": (
             joined(work.score_sentence(score) if score else "", results),
@@ -95,6 +95,7 @@ def introduction(facts: SessionFacts) -> Iterator[Block]:
     record = facts.record
     yield paragraph(_session_summary(record))
     yield from map(paragraph, summons.kind_sentences(record.state))
+    yield from map(paragraph, sittings.citation_sentences(record.state))
     if record.state.stage is not Stage.CLOSED:
         yield paragraph(text("broken_off"))
 
@@ -103,6 +104,13 @@ def session_blocks(facts: SessionFacts) -> Iterator[Block]:
     yield from introduction(facts)
     yield from map(paragraph, attendance.uncounted_sentences(facts.record))
     yield from map(paragraph, attendance.standing_sentences(facts.record.state))
+
+
+def _session_notes(record: SessionRecord) -> Iterator[str]:
+    yield from summons.kind_sentences(record.state)
+    yield from sittings.earlier_work_sentences(record)
+    yield from sittings.length_sentences(record)
+    yield from sittings.attendance_sentences(record)
 
 
 def _session_summary(record: SessionRecord) -> str:
@@ -178,6 +186,7 @@ def _points_to_note(facts: SessionFacts) -> Iterator[str]:
     yield from (words for words, had_effect in attendance.roll_mistakes(record) if had_effect)
     yield from (correction_sentence(state, step) for step in slips.denied_requests(state))
     yield from call_sentences(state)
+    yield from sittings.point_sentences(state)
 
 
 def _opinions(record: SessionRecord) -> Iterator[str]:
@@ -203,6 +212,7 @@ def _tasks(facts: SessionFacts) -> Iterator[Block]:
     if adopted_count and state.convened.kind != "group":
         yield paragraph(text("adopted_tasks", count=adopted_count))
     yield from work.review_table(facts)
+    yield from sittings.earlier_task_table(state)
     yield from work.task_blocks(facts, with_adopted=False)
 
 

@@ -9,6 +9,7 @@ from server.session.minutes.current.sentences import capital, day_text, head, jo
 from server.session.minutes.document import Block, Table, paragraph, sentence
 from server.session.minutes.facts import SessionFacts, note_text
 from server.session.minutes.origins import Origin
+from server.session.record.sittings import WholeSession
 from voting.score import FRAME, ScoreLine
 
 
@@ -72,7 +73,8 @@ def score_blocks(facts: SessionFacts) -> Iterator[Block]:
 
 def _ground(facts: SessionFacts, line: ScoreLine) -> str:
     clauses = [text(f"ground.{line.key}", part=line.part, whole=line.whole)]
-    same_people = line.key == "present" and line.part == len(facts.record.attendees)
-    if same_people and (partly := facts.record.partly_present):
+    session = WholeSession(facts.record)
+    same_people = line.key == "present" and line.part == len(session.attendees)
+    if same_people and (partly := session.partly_present):
         clauses.append(text("partly_in_all", count=len(partly)))
     return ", ".join([*clauses, text("ground.unexcused")] if line.forfeited else clauses)

@@ -27,7 +27,7 @@ def session(stage: str, month: int, day: int = 3, kind: Any = "monthly") -> Sess
     stored = "abandoned" if stage == "cancelled" else stage
     return SessionRow(
         f"{stage} {day}/{month}", "c", "Họp", when, "Nhà văn hóa", "hybrid", kind, [], stored,
-        when, when, opened, opened, 0, "", 0, 0, "", None, None, None, None,
+        when, when, opened, opened, 0, "", 0, 0, "", None, None, None, None, None,
     )  # fmt: skip
 
 

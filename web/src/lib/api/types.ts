@@ -90,6 +90,7 @@ export type SessionBody = S['SessionBody'];
 export type SessionListed = S['SessionListed'];
 export type Sessions = S['Sessions'];
 export type SessionDetail = S['SessionDetail'];
+export type SittingLink = S['SittingLink'];
 export type Stage = SessionListed['stage'];
 
 export type Head = S['Head'];

@@ -225,9 +225,9 @@ export const convene = {
   'change.cancel.line':
     'This cannot be undone. All members and the upper committee are notified; to meet, draft and convene a new session.',
   'copy.act': 'Redraft this session',
-  'copy.title': 'Redraft the cancelled session',
+  'copy.title': 'Redraft the session',
   'copy.line':
-    'A new draft is made with the same agenda and attachments. Who is summoned follows the member list at the time of convening.',
+    'A new draft is made with the unfinished items and their attachments. Who is summoned follows the member list at the time of convening.',
   'copy.late': 'Reason for late attachments',
   'change.cancelled': 'The session is cancelled.',
   'change.why': 'Reason: {reason}',

@@ -230,9 +230,9 @@ export const convene = {
   'change.cancel.line':
     'Không khôi phục được. Mọi đồng chí và cấp trên được thông báo; muốn họp thì soạn và triệu tập buổi họp mới.',
   'copy.act': 'Soạn lại buổi họp này',
-  'copy.title': 'Soạn lại buổi họp đã hủy',
+  'copy.title': 'Soạn lại buổi họp',
   'copy.line':
-    'Một bản nháp mới được lập với cùng chương trình và tài liệu. Ai được triệu tập tính theo danh sách đảng viên lúc triệu tập.',
+    'Một bản nháp mới được lập với các mục chưa xong và tài liệu của các mục đó. Ai được triệu tập tính theo danh sách đảng viên lúc triệu tập.',
   'copy.late': 'Lý do tài liệu gửi muộn',
   'change.cancelled': 'Buổi họp đã hủy.',
   'change.why': 'Lý do: {reason}',

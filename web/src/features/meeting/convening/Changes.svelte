@@ -100,12 +100,14 @@
     onchange(await post(`/api/sessions/${session.id}/cancel`, { reason }));
     asking = null;
   }
+  const isContinued = $derived((session.sittings?.at(-1)?.session_id ?? session.id) !== session.id);
+  const awaitsSitting = $derived(session.stage === 'adjourned' && !isContinued);
 </script>
 
 {#if session.cancelled}
   <Banner title={t('change.cancelled')}>{t('change.why', { reason: session.end_reason })}</Banner>
 {/if}
-{#if session.cancelled && !session.in_round}
+{#if (session.cancelled || awaitsSitting) && !session.in_round}
   <div class="acts">
     <Button small onclick={() => (asking = 'copy')}>
       {#snippet icon()}<Copy size={20} />{/snippet}

@@ -1,4 +1,4 @@
-<!-- The dialog that copies a cancelled session into a new draft. -->
+<!-- The dialog that copies a cancelled or adjourned session into a new draft. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import { post, ApiError } from '$lib/api/client';

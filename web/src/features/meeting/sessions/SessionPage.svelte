@@ -98,6 +98,12 @@
       <Button small href="{address}/chu-tri">{t('chair')}</Button>
     {/if}
   {/snippet}
+  {#if session?.sittings?.length && !reading}
+    <Lazy
+      of={() => import('$features/session/Sittings.svelte')}
+      given={{ sittings: session.sittings, current: id, base: '/phien' }}
+    />
+  {/if}
   {#if !reading}<Sections label={t('sections')} {sections} />{/if}
 </WorkHeader>
 {#if shown === 'documents'}

@@ -28,6 +28,7 @@
   import { LEAD_MS, minutesOf } from '$features/recordings/playback/chapters';
   import Attendance from '$features/recordings/attendance/Attendance.svelte';
   import { momentOf } from '$features/recordings/playback/link';
+  import Sittings from '$features/session/Sittings.svelte';
   import Answers from './Answers.svelte';
   import DossierHeader from './DossierHeader.svelte';
   import OtherTasks from './OtherTasks.svelte';
@@ -250,6 +251,9 @@
   <main class="dossier">
     <div id="dossier-{tab}" role="tabpanel" aria-labelledby="dossier-tab-{tab}">
       {#if tab === 'tong-quan'}
+        {#if dossier.sittings}
+          <Sittings sittings={dossier.sittings} current={id} base="/ho-so" />
+        {/if}
         <Answers {base} {verified} {hall} onwitnesses={showWitnesses} />
         {#if answers}
           <Points

@@ -1,0 +1,83 @@
+"""Checks what a log states of its earlier sittings, against their own reports and verdicts."""
+
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from dataclasses import replace
+
+from server.base.threads import in_long_task_pool
+from server.base.times import from_text, stamp_vi
+from server.documents.reports.bundle import PackageUnusable, unpack_report
+from server.federation.committee.document_check import entries_of
+from server.session.log.events import Sitting
+from server.session.log.stages import BROKEN_OFF
+from server.session.log.state import State
+from server.session.minutes.facts import SessionFacts, fold_ended_entries
+from server.session.record.sittings import sitting_of
+from server.store.blobs import BlobMissing
+from server.store.core import CoreServices
+from server.store.federation import peers, verdicts
+from server.store.federation.verdicts import StoredMarks
+from server.verify.answers import Ground, Outside, ground
+from server.verify.malformed import DATA_ERRORS
+
+_QUESTIONS = ("lawful", "intact", "witnesses")  # in the order of a verdict's stored marks
+
+
+async def sitting_grounds(services: CoreServices, peer_id: str, state: State) -> Outside:
+    grounds: list[Ground] = []
+    for index, sitting in enumerate(state.convened.sittings):
+        at = stamp_vi(from_text(sitting.opened_at))
+        reported = await _reported_facts(services, peer_id, sitting.session)
+        if reported is None:
+            grounds.append(ground("sittings.unreported", at=at))
+            continue
+        agrees = await in_long_task_pool(is_stated_truly, state, index, reported)
+        grounds.append(ground("sittings.checked" if agrees else "sittings.differs", at=at))
+        marks = await services.database.read(verdicts.marks_of, [sitting.session])
+        grounds += _inherited_grounds([row for row in marks if row.peer_id == peer_id], at)
+    return Outside(grounds=grounds)
+
+
+async def _reported_facts(
+    services: CoreServices, peer_id: str, session_id: str
+) -> SessionFacts | None:
+    """Reads a sitting from its report; None if that has not come, or cannot be read."""
+    if row := await services.database.read(peers.inbox_row, peer_id, session_id):
+        with suppress(BlobMissing, PackageUnusable, *DATA_ERRORS):
+            package = await in_long_task_pool(unpack_report, await services.blobs.get(row.blob))
+            entries = tuple(entries_of(package))
+            return (await in_long_task_pool(fold_ended_entries, session_id, entries)).ended
+    return None
+
+
+def is_stated_truly(state: State, index: int, reported: SessionFacts) -> bool:
+    """Whether `reported` is that earlier sitting of this session, with the stated figures."""
+    stated = state.convened.sittings[index]
+    earlier_state = reported.record.state
+    actual = sitting_of(reported.record, reported.numbers)
+    if stated.minutes_number is None:  # it was numbered after this sitting was convened
+        actual = replace(actual, minutes_number=None, resolution_number=None)
+    return (
+        actual == stated
+        and earlier_state.stage in BROKEN_OFF
+        and _session_of(earlier_state) == _session_of(state)
+        and _ids(earlier_state.convened.sittings) == _ids(state.convened.sittings[:index])
+    )
+
+
+def _session_of(state: State) -> tuple[str, str]:
+    return state.convened.cell_id, state.convened.kind
+
+
+def _ids(sittings: Sequence[Sitting]) -> list[str]:
+    return [sitting.session for sitting in sittings]
+
+
+def _inherited_grounds(stored: Sequence[StoredMarks], at: str) -> Iterator[Ground]:
+    """Yields a doubt for each question on which the earlier sitting's verdict has one."""
+    if not stored:
+        yield ground("sittings.verdict_awaited", at=at)
+        return
+    for question, mark in zip(_QUESTIONS, stored[0].marks, strict=True):
+        if mark["tone"] in ("doubt", "bad"):
+            yield ground(f"sittings.doubt_{question}", at=at)

@@ -1,0 +1,208 @@
+"""A session's figures over all its sittings, and what one sitting hands on to the next."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from datetime import timedelta
+from functools import cached_property
+
+from server.base.times import from_text, to_text, vietnam_day
+from server.session.log import events
+from server.session.log.drafts import Draft
+from server.session.log.events import Participation, Sitting, SittingMember
+from server.session.log.state import ItemStage, State
+from server.session.record.people import Person
+from server.session.record.periods import duration
+from server.session.record.record import SessionRecord
+
+_SECOND = timedelta(seconds=1)
+
+
+@dataclass(frozen=True, slots=True)
+class SessionMember:
+    """A member's part in each sitting at which they were expected, by its number from 1."""
+
+    member_id: str
+    name: str
+    sittings: dict[int, SittingMember]
+
+    def _ever(self, *participations: Participation) -> bool:
+        return any(row.participation in participations for row in self.sittings.values())
+
+    @property
+    def attended(self) -> bool:
+        return self._ever("present", "partly")
+
+    @property
+    def partly_present(self) -> bool:
+        return self.attended and self._ever("partly", "kept_out", "excused", "unexcused", "absent")
+
+    @property
+    def kept_out(self) -> bool:
+        return not self.attended and self._ever("kept_out")
+
+    @property
+    def unexcused(self) -> bool:
+        return not (self.attended or self.kept_out) and self._ever("unexcused")
+
+    @property
+    def excused(self) -> bool:
+        return not (self.attended or self.kept_out or self.unexcused) and self._ever("excused")
+
+    @property
+    def spoke(self) -> bool:
+        return any(row.spoke for row in self.sittings.values())
+
+
+class WholeSession:
+    """The sitting of `record` together with the earlier ones, of which most sessions have none."""
+
+    def __init__(self, record: SessionRecord) -> None:
+        self.record = record
+        self.earlier = record.state.convened.sittings
+
+    @property
+    def minutes(self) -> int:
+        worked = earlier_working_time(self.record.state) + duration(self.record.working)
+        return worked // timedelta(minutes=1)
+
+    @cached_property
+    def expected(self) -> list[SessionMember]:
+        """The cell's own members who came to any sitting, or had to come."""
+        rolls = [*(sitting.members for sitting in self.earlier), _members(self.record)]
+        names = {row.member_id: row.name for roll in rolls for row in roll}
+        members = {key: SessionMember(key, name, {}) for key, name in names.items()}
+        for number, roll in enumerate(rolls, 1):
+            for row in roll:
+                members[row.member_id].sittings[number] = row
+        return list(members.values())
+
+    @property
+    def attendees(self) -> list[SessionMember]:
+        return [member for member in self.expected if member.attended]
+
+    @property
+    def partly_present(self) -> list[SessionMember]:
+        return [member for member in self.expected if member.partly_present]
+
+    @property
+    def speakers(self) -> list[SessionMember]:
+        return [member for member in self.attendees if member.spoke]
+
+
+def earlier_working_time(state: State) -> timedelta:
+    return sum(sitting.seconds for sitting in state.convened.sittings) * _SECOND
+
+
+def paper_leads(state: State) -> list[timedelta]:
+    """Returns how long before its hour each paper was sent, for the first sitting that had it."""
+    earlier_leads: dict[str, timedelta] = {}
+    for sitting in state.convened.sittings:
+        for paper in sitting.papers:
+            earlier_leads.setdefault(paper.sha256, paper.lead_seconds * _SECOND)
+    new_leads = (lead for sha256, lead in _own_leads(state) if sha256 not in earlier_leads)
+    return [*earlier_leads.values(), *new_leads]
+
+
+def _own_leads(state: State) -> Iterator[tuple[str, timedelta]]:
+    for attachment in state.documents:
+        sent_at = from_text(attachment.uploaded_at)
+        if state.convened.under_law(4):  # members get no paper before the summons
+            sent_at = max(sent_at, state.convened_at)
+        yield attachment.sha256, state.starts_at - sent_at
+
+
+def sitting_of(record: SessionRecord, numbers: Sequence[tuple[str, int]]) -> Sitting:
+    """Describes a sitting for the next one. `record` must end with the entry that ended it."""
+    state = record.state
+    results = (vote.motion.result for vote in record.votes.values())
+    return Sitting(
+        session=state.session,
+        head=state.head,
+        starts_at=to_text(state.starts_at),
+        opened_at=to_text(record.opened_at),
+        ended_at=to_text(record.ended_at),
+        minutes_number=dict(numbers).get("minutes"),
+        resolution_number=dict(numbers).get("resolution"),
+        seconds=duration(record.working) // _SECOND,
+        members=_members(record),
+        items=tuple(
+            events.SittingItem(item.line.title, item.stage is ItemStage.DONE)
+            for item in state.items.values()
+            if item.started_at
+        ),
+        papers=tuple(
+            events.SittingPaper(sha256, lead // _SECOND) for sha256, lead in _own_leads(state)
+        ),
+        passed=sum(bool(result and result.passed) for result in results),
+        reserved=sum(note.kind == "reserved" for note in state.notes),
+        petitions=len(state.work.petitions),
+        tasks=tuple(_given_tasks(record)),
+        reviews=tuple(
+            events.SittingReview(task, state.work.reviews[task.id].outcome)
+            for task in state.convened.tasks
+            if task.id in state.work.reviews
+        ),
+        amendments=tuple(
+            amendment
+            for draft in state.drafts.values()
+            if not draft.withdrawn and draft.adopted_by is None
+            for amendment in _open_amendments(record, draft)
+        ),
+    )
+
+
+def _members(record: SessionRecord) -> tuple[SittingMember, ...]:
+    partly_ids = {person.id for person in record.partly_present}
+    return tuple(
+        SittingMember(
+            member_id=person.member.line.member_id,
+            name=person.name,
+            participation="partly" if person.id in partly_ids else _participation(person),
+            spoke=person.attended and person.id in record.speakers,
+        )
+        for person in record.expected
+    )
+
+
+def _participation(person: Person) -> Participation:
+    if person.attended:
+        return "present"
+    if person.kept_out:
+        return "kept_out"
+    if person.excused:
+        return "excused"
+    return "unexcused" if person.unexcused else "absent"
+
+
+def _given_tasks(record: SessionRecord) -> Iterator[events.TaskLine]:
+    state = record.state
+    for task in state.work.tasks.values():
+        yield events.TaskLine(
+            id=f"{state.session}:{task.id}",
+            member_id=state.members[task.person].line.member_id,
+            name=state.name(task.person),
+            text=task.text,
+            due=task.due,
+            given_on=vietnam_day(record.opened_at).isoformat(),
+        )
+
+
+def _open_amendments(record: SessionRecord, draft: Draft) -> Iterator[events.OpenAmendment]:
+    state = record.state
+    people = {**state.former, **state.members}
+    open_ones = {amendment.id: amendment for amendment in draft.open_amendments}
+    for step in record.steps(events.AmendmentProposed):
+        proposal = step.event
+        if isinstance(proposal, events.AmendmentProposed) and proposal.id in open_ones:
+            part = draft.text_of(proposal.version).part(proposal.part)
+            yield events.OpenAmendment(
+                draft=draft.current.text.title,
+                member_id=people[proposal.person].line.member_id,
+                name=people[proposal.person].line.name,
+                action=proposal.action,
+                part=proposal.part,
+                part_text=part.text if part else "",
+                text=proposal.text,
+                inside=proposal.inside,
+                cell=proposal.cell,
+            )

@@ -1,0 +1,349 @@
+"""A session that is broken off and continued is one session, at the cell and at the committee."""
+
+from collections.abc import Callable
+from dataclasses import asdict, replace
+from datetime import timedelta
+from typing import Any
+
+import pytest
+
+from server.meeting.convening import preparation
+from server.meeting.convening.sittings import earlier_sittings
+from server.oversight.desk.figures import compute_figures
+from server.oversight.desk.indexing import Indexer
+from server.session.law.scoring import score_sheet
+from server.store.tables.accounts import sign_in
+from tests.support.desk import Desk
+from tests.support.installations import Pair, ok, report_delivered
+from tests.support.rounds import EVENING
+from tests.support.sittings import AGENDA, Sittings, cell_of_nine
+
+RESOLUTION = [{**AGENDA[1], "decision": "resolution"}]
+
+
+@pytest.fixture
+async def s(pair: Pair) -> Sittings:
+    site, committee = pair
+    desk = Desk(site.services)
+    site.clock = committee.clock = lambda: desk.now
+    for side in pair:
+        side.services.rate_limiter.enforced = False
+    await desk.administer()
+    return await cell_of_nine(desk)
+
+
+async def first_evening(s: Sittings) -> None:
+    """70 minutes without members 7 and 8. Three speak, and the first item gives a task."""
+    await s.begin(present=range(7), excused=[8])
+    item = await s.start_item()
+    await s.speak(3, 4, 6)
+    await s.give("give-task", person=s.people[4], text="Đo ống", due="2026-11-20")
+    s.wait(70)
+    await s.give("finish-item", item=item, conclusion="Bản ổn định.")
+    await s.adjourn()
+
+
+async def last_evening(s: Sittings) -> None:
+    """28 minutes without members 6 and 8, in which the cell votes at once and scores itself."""
+    await s.begin(present=[*range(6), 7], excused=[8])
+    item = await s.start_item()
+    s.wait(28)
+    await s.give("open-vote", motion="m1")
+    await s.carry()
+    await s.give("finish-item", item=item)
+    state = await s.give("conclude", text="Xong.")
+    sheet = score_sheet(state, state.time, {})
+    state = await s.give("claim-score", points={row.key: 0 for row in sheet if not row.whole})
+    assert state.work.score is not None
+    await s.give("agree-score", total=state.work.score.total)
+    await s.close()
+
+
+@pytest.fixture
+async def continued(pair: Pair, s: Sittings) -> Sittings:
+    await s.draft()
+    await first_evening(s)
+    await report_delivered(pair[0])
+    await s.copy()
+    await last_evening(s)
+    return s
+
+
+async def measures(s: Sittings) -> dict[str, tuple[int, int, bool]]:
+    state = await s.state()
+    lines = state.work.score.lines if state.work.score else score_sheet(state, state.time, {})
+    return {line.key: (line.part, line.whole, line.forfeited) for line in lines if line.whole}
+
+
+async def at_committee(pair: Pair, s: Sittings, *paths: str) -> list[Any]:
+    """Delivers all reports, and returns what an officer gets at these paths."""
+    await report_delivered(pair[0])
+    await Indexer(pair[1].services).index()
+    async with await pair[1].officer() as officer:
+        now = s.cell.desk.now
+        fresh = sign_in.update().values(last_seen_at=now, expires_at=now + timedelta(days=1))
+        await pair[1].services.database.write(lambda conn: conn.execute(fresh).rowcount)
+        return [ok(await officer.get(f"/api/officer/{path}")) for path in paths]
+
+
+async def answers(pair: Pair, s: Sittings) -> list[Any]:
+    verdicts = await at_committee(pair, s, *(f"sessions/{key}/verdict" for key in s.ids))
+    return [verdict["answers"] for verdict in verdicts]
+
+
+def keys(answer: Any) -> list[str]:
+    return [row["key"] for row in answer["grounds"]]
+
+
+def faults(verdict: Any) -> list[str]:
+    grounds = (*verdict["lawful"]["grounds"], *verdict["intact"]["grounds"])
+    return [row["sentence"] for row in grounds if row["tone"] in ("doubt", "bad")]
+
+
+async def test_score_and_figures_cover_both_sittings(continued: Sittings) -> None:
+    assert await measures(continued) == {
+        "length": (98, 90, False),
+        "present": (8, 9, False),
+        "speakers": (3, 8, False),
+    }
+    stored = compute_figures(await continued.state())
+    figures = stored.figures
+    assert (figures.minutes, figures.attended, figures.expected) == (98, 8, 9)
+    assert (figures.speakers, figures.partly_present) == (3, 2)
+    assert (stored.undiscussed, stored.unexcused, stored.excused) == ([], [], 1)
+    assert stored.roll is not None
+    assert list(stored.roll.absent) == [continued.cell.members[8].id]
+
+
+async def test_documents_cite_the_first_sitting_and_state_its_work(continued: Sittings) -> None:
+    minutes, report = await continued.documents()
+    for document in (minutes, report):
+        assert "lần họp 1 lúc 19 giờ 30 ngày 05/11/2026 (Biên bản số 01-BB/CB)" in document
+        assert "Đã xong mục “Tình hình bản”. Đã giao 1 việc." in document
+        assert "Tính chung 2 lần họp, hội nghị làm việc 98 phút." in document
+        assert "có 8/9 đảng viên dự ít nhất một lần" in document
+        assert "Chỉ dự lần họp 1: đồng chí Lò A H." in document
+        assert "Chỉ dự lần họp 2: đồng chí Lò A K." in document
+        assert "chưa được kiểm điểm" not in document
+        assert "Việc giao kỳ trước" not in document
+        assert "Không có ghi chép" not in document
+    assert "Đo ống" in report
+    assert "Những điểm cần lưu ý. Không có." not in report
+
+
+async def test_committee_counts_one_session_of_98_minutes(pair: Pair, continued: Sittings) -> None:
+    first, last = continued.ids
+    paths = [f"sessions/{key}/verdict" for key in continued.ids]
+    paths += [f"sessions/{first}", f"sessions/{last}", "periods/2026-11/figures"]
+    adjourned, verdict, *dossiers, month = await at_committee(pair, continued, *paths)
+    lawful = verdict["answers"]["lawful"]
+    assert faults(verdict["answers"]) == []
+    assert "sittings.checked" in keys(lawful)
+    unfounded = {"sittings.stated", "session.short", "figures.short", "figures.undiscussed"}
+    assert unfounded.isdisjoint(keys(lawful))
+    assert not any("tasks_" in key for key in keys(lawful))
+    assert "98 phút, cần 90 (2 lần họp)" in [fact["value"] for fact in lawful["facts"]]
+    assert (lawful["tone"], "8/9 dự họp" in lawful["sentence"]) == ("good", True)
+    assert "figures.short" not in keys(adjourned["answers"]["lawful"])
+    assert [(row["session_id"], row["figures"]["minutes"]) for row in month["sessions"]] == [
+        (last, 98)
+    ]
+    for dossier in dossiers:
+        assert [link["session_id"] for link in dossier["sittings"]] == [first, last]
+
+
+async def test_cells_pages_link_the_sittings(continued: Sittings) -> None:
+    for key in continued.ids:
+        links = (await continued.cell.at(key, "GET")).sittings
+        assert [(link.number, link.session_id) for link in links] == [*enumerate(continued.ids, 1)]
+
+
+async def test_sittings_add_up_across_a_cancelled_one(pair: Pair, s: Sittings) -> None:
+    await s.draft()
+    await first_evening(s)
+    await s.copy(days=0.5)
+    await s.convene()
+    await s.cell.at(s.ids[-1], "POST", "/cancel", {"reason": "Mưa lũ lớn"})
+    await s.copy(days=0.5)
+    await s.begin(present=range(8))
+    await s.start_item()
+    await s.speak(5)
+    s.wait(10)
+    await s.adjourn()
+    await s.copy(days=0.5)
+    await last_evening(s)
+    del s.ids[1]
+    assert await measures(s) == {
+        "length": (108, 90, False),
+        "present": (8, 9, True),
+        "speakers": (4, 8, False),
+    }
+    minutes, _ = await s.documents()
+    assert "Đây là lần họp thứ 3" in minutes
+    assert "lần họp 2 lúc 19 giờ 30 ngày 06/11/2026" in minutes
+    assert "Chỉ dự lần họp 1, 2: đồng chí Lò A H." in minutes
+    verdicts = await answers(pair, s)
+    assert list(map(faults, verdicts)) == [[], [], []]
+    assert keys(verdicts[2]["lawful"]).count("sittings.checked") == 2
+
+
+def overstated(*args: Any) -> Any:
+    return tuple(replace(row, seconds=row.seconds + 600) for row in earlier_sittings(*args))
+
+
+async def test_overstated_sitting_is_doubted_also_in_the_next_ones_verdict(
+    pair: Pair, s: Sittings, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    await s.draft()
+    await first_evening(s)
+    with monkeypatch.context() as patch:
+        patch.setattr(preparation, "earlier_sittings", overstated)
+        await s.copy()
+        await s.begin()
+    await s.adjourn()
+    await s.copy()
+    await last_evening(s)
+    first, second, last = (f"sessions/{key}/verdict" for key in s.ids)
+    verdicts = await at_committee(pair, s, first, last, second, last)
+    _, awaiting, doubted, inheriting = (row["answers"]["lawful"] for row in verdicts)
+    assert (awaiting["tone"], keys(awaiting)[0]) == ("open", "sittings.verdict_awaited")
+    assert (doubted["tone"], keys(doubted)[0]) == ("doubt", "sittings.differs")
+    assert (inheriting["tone"], keys(inheriting)[0]) == ("doubt", "sittings.doubt_lawful")
+
+
+async def test_sitting_without_a_report_is_called_unchecked(
+    pair: Pair, s: Sittings, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def unknown(*args: Any) -> Any:
+        return tuple(replace(row, session="elsewhere") for row in earlier_sittings(*args))
+
+    await s.draft()
+    await first_evening(s)
+    monkeypatch.setattr(preparation, "earlier_sittings", unknown)
+    await s.copy()
+    await last_evening(s)
+    _, verdict = await answers(pair, s)
+    assert verdict["lawful"]["tone"] == "open"
+    assert "sittings.unreported" in keys(verdict["lawful"])
+
+
+async def test_papers_and_reviews_of_the_first_sitting_count(
+    pair: Pair, s: Sittings, pdf: Callable[..., bytes]
+) -> None:
+    await s.draft(starts_at=EVENING - timedelta(days=1), kind="thematic")
+    await s.begin()
+    await s.start_item()
+    for words in ("Mua ống", "Đào rãnh", "Lắp van"):
+        await s.give("give-task", person=s.people[4], text=words, due="2026-11-04")
+    await s.adjourn()
+    await s.cell.upload(await s.draft(starts_at=EVENING + timedelta(days=2)), pdf(pages=1))
+    await s.begin()
+    item = await s.start_item()
+    bought, dug, fitted = (task.id for task in (await s.state()).convened.tasks)
+    await s.give("review-task", task=bought, outcome="done")
+    await s.give("review-task", task=dug, outcome="ongoing")
+    await s.give("finish-item", item=item)
+    await s.adjourn()
+    detail = await s.copy(days=0.5)
+    assert [task.id for task in detail.tasks] == [fitted]
+    assert len(detail.documents) == 1
+    await last_evening(s)
+    score = await measures(s)
+    assert (score["papers"], score["tasks"]) == ((1, 1, False), (1, 3, False))
+    *_, verdict = await answers(pair, s)
+    assert not [key for key in keys(verdict["lawful"]) if "tasks_" in key or "papers" in key]
+    assert not [row for row in verdict["intact"]["grounds"] if row["tone"] == "bad"]
+
+
+async def test_open_amendments_are_decided_in_the_next_sitting(pair: Pair, s: Sittings) -> None:
+    async def propose(member: int, action: str, words: str) -> None:
+        version = (await s.state()).drafts[item].current.number
+        proposal = {"item": item, "version": version, "action": action, "part": "levy"}
+        await s.give("propose-amendment", person=s.people[member], text=words, **proposal)
+
+    await s.cell.save_resolution(await s.draft(items=RESOLUTION), "Góp hai ngày công.")
+    await s.begin()
+    item = await s.start_item()
+    await propose(3, "add", "Xong trước Tết.")
+    await s.give("take-amendment", amendment="a1")
+    await propose(4, "add", "Hộ nghèo được miễn.")
+    await propose(6, "change", "Góp ba ngày công.")
+    await s.adjourn()
+    await s.copy()
+    await s.begin(present=range(6))
+    item = await s.start_item()
+    draft = (await s.state()).drafts[item]
+    waiting = [(row.id, row.person, row.words) for row in draft.open_amendments]
+    assert waiting == [
+        ("a1", s.people[4], "Hộ nghèo được miễn."),
+        ("a2", s.people[6], "Góp ba ngày công."),
+    ]
+    await s.give("put-amendment", amendment="a1")
+    await s.carry()
+    state = await s.give("take-amendment", amendment="a2")
+    text = state.drafts[item].current
+    points = {part["text"] for part in asdict(text.text)["parts"]}
+    assert points == {"Góp ba ngày công.", "Hộ nghèo được miễn.", "Xong trước Tết."}
+    await s.give("put-draft", item=item, version=text.number)
+    await s.carry()
+    await s.give("finish-item", item=item)
+    await s.give("conclude", text="Xong.")
+    s.wait(95)
+    await s.close()
+    minutes, _ = await s.documents()
+    assert minutes.count("Chuyển từ lần họp trước: ") == 2
+    assert "không chuyển sang lần họp này" not in minutes
+    _, verdict = await answers(pair, s)
+    assert faults(verdict) == []
+
+
+async def test_amendment_to_words_that_were_changed_is_stated(s: Sittings) -> None:
+    await s.cell.save_resolution(await s.draft(items=RESOLUTION), "Góp hai ngày công.")
+    await s.begin()
+    proposal = {"item": await s.start_item(), "version": 1, "action": "change", "part": "levy"}
+    await s.give("propose-amendment", person=s.people[3], text="Góp tiền.", **proposal)
+    await s.give("propose-amendment", person=s.people[4], text="Góp tre.", **proposal)
+    await s.give("take-amendment", amendment="a1")
+    await s.adjourn()
+    await s.copy()
+    await s.begin()
+    await s.adjourn()
+    minutes, _ = await s.documents()
+    assert "Lò A E ở lần họp trước về việc sửa thành “Góp tre” không chuyển sang" in minutes
+
+
+@pytest.mark.parametrize("ending", ["adjourn", "abandon"])
+async def test_preparing_the_month_continues_a_session_with_nothing_left(
+    s: Sittings, ending: str
+) -> None:
+    await s.draft(items=AGENDA[:1])
+    await s.begin()
+    await s.give("finish-item", item=await s.start_item())
+    await (s.adjourn() if ending == "adjourn" else s.give("abandon", reason="Mất điện"))
+    body = {"starts_at": EVENING + timedelta(days=1)}
+    draft = await s.cell.desk("POST", "/api/cells/{cell_id}/month/prepare", body, cell_id=s.cell.id)
+    assert ([item.title for item in draft.items], draft.obstacles) == (["Kết luận buổi họp"], [])
+    assert [link.session_id for link in draft.sittings] == [s.ids[0], draft.id]
+
+
+async def test_a_sitting_is_continued_once(continued: Sittings) -> None:
+    continued.ids.pop()
+    assert (await continued.copy(days=3)).sittings == []
+
+
+async def test_copy_for_a_distant_month_is_another_session(s: Sittings) -> None:
+    await s.draft()
+    await first_evening(s)
+    draft = await s.copy(days=70)
+    assert (draft.sittings, [task.text for task in draft.tasks]) == ([], ["Đo ống"])
+
+
+async def test_month_is_met_on_the_day_that_the_session_began(s: Sittings) -> None:
+    await s.draft()
+    await first_evening(s)
+    await s.copy(days=20)
+    await last_evening(s)
+    await Indexer(s.cell.desk.services).index()
+    calendar = await s.cell.desk("GET", "/api/cells/{cell_id}/calendar", cell_id=s.cell.id)
+    (month,) = (duty for duty in calendar.duties if "05/11" in duty.sentence)
+    assert (month.topic, month.urgency) == ("month", "met")

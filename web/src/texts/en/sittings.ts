@@ -1,0 +1,4 @@
+export const sittings = {
+  sittings: 'Sittings of the session',
+  sitting: 'Sitting {n}, {day}',
+};
