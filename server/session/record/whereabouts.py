@@ -132,7 +132,8 @@ def _member_spans(state: State, member: Member, session: Period) -> list[Span]:
         if cause in _EXCLUDED:
             return _away(period, cause)
         is_recovering = any(map(period.overlaps, recovery_waits))
-        if wait := _wait(link, cause, is_recovering):
+        # A session in one room is attended by walking in, for which no device asks.
+        if not state.convened.one_room and (wait := _wait(link, cause, is_recovering)):
             return _away(period, "server_down" if is_server_down else wait)
         if is_server_down and cause not in (*_GONE, *_NOT_YET_THERE):
             return _away(period, "server_down")

@@ -90,7 +90,7 @@ class AttendanceChecker:
         self.roll_seq = 0
         self.telephones = CallChecker(first)
         self.sites = Sites()
-        self.attempts = Attempts(first.get("law", 0))
+        self.attempts = Attempts(first)
 
     @property
     def present(self) -> list[str]:

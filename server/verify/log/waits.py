@@ -1,11 +1,13 @@
 """The verifier's independent account of who asked to take part, for the attendance score."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from typing import Any
 
 from server.verify.chain import VerifiedEntry
 from server.verify.values import parse_log_time
+from voting.kinds import ONE_ROOM
 
 _WAITS_LAW = 5  # before it, a member who was never counted was absent like any other
 _BRIEF = timedelta(minutes=2)  # a page that was open for less time is no attempt to attend
@@ -29,8 +31,8 @@ class _Recovery:
 class Attempts:
     """Follows who asked to take part between the opening and the approval of the minutes."""
 
-    def __init__(self, law: int) -> None:
-        self._applies = law >= _WAITS_LAW
+    def __init__(self, summons: Mapping[str, Any]) -> None:
+        self._applies = summons.get("law", 0) >= _WAITS_LAW and summons["mode"] != ONE_ROOM
         self._time: datetime | None = None  # of the last entry, from the opening on
         self._opened_at: datetime | None = None
         self._recoveries: list[_Recovery] = []

@@ -161,6 +161,12 @@ def test_member_who_stayed_away_is_absent_without_reason(seconds_online: int) ->
     assert_score_is_verified(m)
 
 
+def test_page_that_is_open_elsewhere_does_not_ask_to_join_a_session_in_one_room() -> None:
+    m = meeting(official=7, probationary=0, mode="in_room").gather(*people(1, 6))
+    m.open().roll_call().connect("p07").wait(20 * MINUTE).to_items()
+    assert SessionRecord(m.state).people["p07"].unexcused
+
+
 def test_closing_review_names_whoever_was_never_counted() -> None:
     def named(m: Meeting) -> list[tuple[str, bool]]:
         return [(row.name, row.waited) for row in closing_check(m.state).never_counted]
