@@ -28,6 +28,7 @@ ALLOWED = {
         ),
     },
     "parser of Vietnamese text": {
+        "server/session/minutes/current": "resolution",
         "server/accounts/messages": "wording",
         "server/accounts/people/lists": (
             "cells decoding legacy_fonts organisation party_cells places remarks rows "

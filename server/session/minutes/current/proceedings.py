@@ -259,6 +259,9 @@ class Proceedings:
                             work.review_outcome(reviewed_task),
                         )
                     )
+            case events.ScoreClaimed() if step.item:
+                if step is self.record.steps(events.ScoreClaimed)[0]:
+                    yield circumstance(text("scored_here"))
             case events.PetitionMade(key):
                 petitions = (petition for petition in self.course.petitions if petition.id == key)
                 yield from map(paragraph, map(work.petition_sentence, petitions))

@@ -29,7 +29,6 @@ from server.session.log import events
 from server.session.log.received import parse_log_entries
 from server.session.log.resolution import Part, text_hash, with_part
 from server.session.minutes.document import Aside, Table
-from server.session.minutes.minutes import minutes_document
 from server.verify.catalogue import phrase
 from tests.server.documents.issuing.voted import CANAL, SECTIONED, adopted, issued, version_of
 from tests.support.drafting import LABOUR, LEVY, adopt, current, decide
@@ -133,7 +132,7 @@ def test_unvoted_tasks_are_printed_apart_from_adopted_tasks():
             f"“{task}” (chủ trì ghi)" for task in (LEVY, "Thu tiền")
         ]
     minutes = word_text(sealed_document("minutes", history))
-    assert "Thời hạn Mua ống nước Đảng viên 04 20/12/2026" in minutes
+    assert "Mua ống nước" not in minutes  # it stands in the attached resolution
     assert "không qua biểu quyết: “Thu tiền”, hạn ngày 20/12/2026." in minutes
 
 
@@ -289,8 +288,6 @@ def test_sub_items_and_merged_cells_are_printed_and_checked():
     page = render_html(document).decode()
     assert "<p>b) Thả rông trâu[2].</p>" in page
     assert '<td colspan="2" rowspan="1">Năm 2026</td>' in page
-    annex = render_html(minutes_document(history.ended)).decode()
-    assert '<td colspan="2" rowspan="1">Năm 2026</td>' in annex
     years = opened(io.BytesIO(render_docx(document, START))).tables[1].rows[1].cells
     assert [cell.text for cell in years] == ["Chỉ tiêu", "Kế hoạch", "Kết quả", "Năm 2027"]
     assert compare_with_log(*issued(history, issue), lines(m.entries)).level == "ok"

@@ -4,6 +4,7 @@ import re
 
 import pytest
 
+from server.session.law.scoring import score_sheet
 from server.session.log.resolution import DraftTask, Part, ResolutionText
 from tests.server.session.law.scripted import after
 from tests.support import drafting
@@ -165,3 +166,11 @@ def test_heading_of_the_task_table_keeps_its_rows() -> None:
     parts = (Part("pipe", "point", point), Part("tasks", "section", "PHÂN CÔNG"))
     text = ResolutionText("Nghị quyết", parts, (DraftTask("t1", "p04", point, "2026-12-20"),))
     assert "\n1 · Nêu tại" in resolution_text(drafting.adopt(drafting.at_draft(text)).to_close())
+
+
+def test_item_in_which_the_session_was_scored_is_not_said_to_be_empty() -> None:
+    m = after("announced, finish-item i2, postpone-item i3")
+    m.give("p01", "add-item", title="Chấm điểm", agreed=True).item("added-4")
+    points = {line.key: 0 for line in score_sheet(m.state, m.now, {}) if not line.whole}
+    m.give("p01", "claim-score", points=points)
+    assert "Số điểm tự chấm nêu tại phần Kết luận." in under_item(body_and_annex(m)[0], 4)
