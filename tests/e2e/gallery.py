@@ -45,6 +45,7 @@ SCREENS = {
     "chu-tri-nguoi-du": ("/phien/phat-bieu/chu-tri", "Có mặt"),
     "chu-tri-chuong-trinh": ("/phien/phat-bieu/chu-tri", "Chương trình"),
     "chu-tri-phieu": ("/phien/bieu-quyet-truc-tuyen/chu-tri",),
+    "chu-tri-mat-ket-noi": ("/phien/bieu-quyet-mat-ket-noi/chu-tri",),
     "chu-tri-hom-phieu": ("/phien/hom-da-kiem/chu-tri",),
     "chu-tri-mot-phong": ("/phien/mot-phong/chu-tri",),
     "chu-tri-bien-ban": ("/phien/nghe-bien-ban/chu-tri",),

@@ -39,6 +39,7 @@ import { scoringView } from './course.ts';
 import {
   discussionView,
   oneRoomView,
+  lostLinkView,
   onlineVoteView,
   readingView,
   scoreItemView,
@@ -120,6 +121,7 @@ const scenes: Record<string, () => SessionView> = {
   'thao-luan': baseView,
   'dang-bieu-quyet': votingView,
   'bieu-quyet-truc-tuyen': onlineVoteView,
+  'bieu-quyet-mat-ket-noi': lostLinkView,
   'phat-bieu': discussionView,
   'goi-dien': telephoneView,
   'dang-vien-goi-dien': () => member(telephoneView()),

@@ -57,6 +57,32 @@ export function oneRoomView(): SessionView {
   };
 }
 
+/** Three voters have lost their link, and their ballots could carry the motion. */
+export function lostLinkView(): SessionView {
+  const view = onlineVoteView();
+  const lost = ['p09', 'p10', 'p15'];
+  const motion = {
+    ...votingView().motion!,
+    approve: 9,
+    disapprove: 3,
+    not_voted: 7,
+    hindered: 3,
+    absent: 3,
+    disconnected: lost,
+    short_of_time: lost.map((person) => ({ person, until: null })),
+  };
+  const first = { ...act('await_voters'), command: 'extend-vote', params: { n: 3 } };
+  return {
+    ...view,
+    people: view.people.map((person) =>
+      lost.includes(person.id) ? { ...person, attendance: 'dropped', connected: false } : person,
+    ),
+    motion,
+    motions: [motion],
+    next: { ...view.next, first },
+  };
+}
+
 /** Nobody sits in a meeting room, and the chair has not voted. */
 export function onlineVoteView(): SessionView {
   const view = votingView();

@@ -64,7 +64,11 @@ def pdf_text(data: bytes) -> str:
 @given(choices=st.lists(st.sampled_from(CHOICES), min_size=5, max_size=5))
 def test_vote_counts_in_minutes_match_tally(choices: list[str | None]):
     m = at_vote(official=5)
-    m.voted(**{f"p{n:02}": choice for n, choice in enumerate(choices, 1) if choice}).to_close()
+    m.open_vote().wait(60)
+    for n, choice in enumerate(choices, 1):
+        if choice:
+            m.cast(f"p{n:02}", choice)
+    m.give("p01", "close-vote", motion="m1").give("p01", "announce", motion="m1").to_close()
     counted = tally_of(m.state.motions["m1"])
     facts = facts_of(m)
     vote = facts.votes[0]

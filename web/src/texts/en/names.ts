@@ -13,6 +13,8 @@ export const names = {
   'hands.record': 'Record hands ({n})',
   'hands.strike': 'Record hands again',
   'hands.sum': 'Everybody, provisional. Needs {needed}/{base} in favour.',
+  'hands.unlinked': 'No link',
+  'hands.absent': 'Absent',
   'hands.waiting': 'Not voted yet',
   left: '{time} left',
   over: 'Time is up',

@@ -16,6 +16,8 @@ export const names = {
   'hands.record': 'Ghi {n} ý kiến giơ tay',
   'hands.strike': 'Ghi lại ý kiến giơ tay',
   'hands.sum': 'Cả hội nghị, tạm tính. Cần {needed}/{base} tán thành.',
+  'hands.unlinked': 'Mất kết nối',
+  'hands.absent': 'Vắng',
   'hands.waiting': 'Chưa biểu quyết',
   left: 'Còn {time}',
   over: 'Hết giờ',

@@ -16,7 +16,7 @@
   import { t } from '$texts/vi/chair';
   import { secondsUntil } from '$features/session/console/clock';
   import type { ConsoleController } from '$features/session/console/controller.svelte';
-  import { withoutLink } from './groups';
+  import { withoutLink } from '$features/session/console/marks';
   import VoteSum from './VoteSum.svelte';
 
   /** The people panel has them all. */

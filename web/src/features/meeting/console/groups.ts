@@ -25,12 +25,6 @@ export function ballotOf(motion: Motion | null, person: string): BallotShown | n
   return motion?.ballots.find((ballot) => ballot.person === person) ?? null;
 }
 
-/** The voters who have no ballot, and no link with which to cast one. */
-export function withoutLink({ short_of_time = [], disconnected }: Motion): string[] {
-  const unlinked = short_of_time.filter(({ until }) => !until).map(({ person }) => person);
-  return [...new Set([...disconnected, ...unlinked])];
-}
-
 function keyOf(person: Person, motion: Motion | null, rollCall: boolean): GroupKey {
   switch (person.attendance) {
     case 'dropped':

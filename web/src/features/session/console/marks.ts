@@ -50,15 +50,25 @@ export function provisionalCounts(view: SessionView, motion: Motion, marks: Mark
   const choices = new Map<string, Choice | null>(motion.ballots.map((b) => [b.person, b.choice]));
   for (const { person, choice } of newHands(view, motion, marks)) choices.set(person, choice);
   const count = (wanted: Choice) => [...choices.values()].filter((one) => one === wanted).length;
+  const unlinked = withoutLink(motion).filter((person) => !choices.get(person));
   const waiting = view.people.filter(
-    (person) => person.votes && person.attendance === 'present' && !choices.get(person.id),
+    ({ id, votes, attendance }) =>
+      votes && attendance === 'present' && !choices.get(id) && !unlinked.includes(id),
   );
   return {
     approve: count('approve'),
     disapprove: count('disapprove'),
     abstain: count('abstain'),
     waiting: waiting.length,
+    unlinked: unlinked.length,
+    absent: motion.absent,
   };
+}
+
+/** The voters who have no ballot, and no link with which to cast one. */
+export function withoutLink({ short_of_time = [], disconnected }: Motion): string[] {
+  const unlinked = short_of_time.filter(({ until }) => !until).map(({ person }) => person);
+  return [...new Set([...disconnected, ...unlinked])];
 }
 
 /** Those of whom the roll knows nothing yet, or only that they are absent. */
