@@ -62,6 +62,10 @@ def note_decision_mismatches(
             continue
         last_seq = result_seqs[item_motions[-1]["motion"]]
         deciding_motions = [motion for motion in item_motions if not _is_preliminary(motion)]
+        if deciding_motions and _is_unplanned_draft(
+            payloads[0], planned_kind, deciding_motions[-1]
+        ):
+            continue
         if deciding_motions:
             findings.add(
                 "log_rules.other_majority",
@@ -74,6 +78,12 @@ def note_decision_mismatches(
             findings.add("log_rules.draft_undecided", last_seq, item=item["number"])
         else:
             findings.add("log_rules.preliminary_majority", last_seq, item=item["number"])
+
+
+def _is_unplanned_draft(terms: Mapping[str, Any], planned: str, motion: Mapping[str, Any]) -> bool:
+    """Whether an ordinary item ended with a draft, which is always put as a resolution."""
+    # Before law 5 this was doubted, and those sessions keep their verdict.
+    return terms.get("law", 0) >= 5 and planned == "ordinary" and bool(motion.get("draft"))
 
 
 def _is_preliminary(motion: Mapping[str, Any]) -> bool:

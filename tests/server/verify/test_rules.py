@@ -11,7 +11,7 @@ from server.verify.log.session import read_session
 from tests.server.verify.answering import answers
 from tests.support import drafting
 from tests.support.evidence import lines
-from tests.support.meeting import START, Meeting, at_vote, convened
+from tests.support.meeting import AGENDA, START, Meeting, at_vote, convened
 from voting.rules import RuleSet, rules_at, rules_of_log
 from voting.rules_data import LABEL
 from voting.rules_open import OPEN
@@ -117,6 +117,12 @@ def test_verifier_warns_when_admission_is_voted_as_ordinary_resolution() -> None
     [note] = [finding.sentence for finding in findings.found if "Mục 3" in finding.sentence]
     assert "ít nhất hai phần ba" in note
     assert "Nghị quyết: hơn một nửa" in note
+
+
+def test_draft_under_an_ordinary_item_is_not_voted_by_another_majority() -> None:
+    items = (AGENDA[0], replace(AGENDA[1], decision="ordinary"))
+    m = drafting.adopt(drafting.at_draft(items=items))
+    assert "cần hỏi lại" not in " ".join(ground.sentence for ground in answers(m).lawful.grounds)
 
 
 def test_vote_on_an_amendment_alone_leaves_the_draft_undecided() -> None:
