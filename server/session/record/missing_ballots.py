@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Literal, get_args
 
+from server.session.log.sites import site_of
 from server.session.log.state import Motion, Place, State
 from server.session.record.periods import Period, duration, within
 from server.session.record.whereabouts import Span, periods_of, span_at, whereabouts
@@ -96,9 +97,12 @@ def _missing_ballot(state: State, motion: Motion, person: str, voting: Period) -
 
 
 def _hall_link_changes(state: State, person: str, end: datetime) -> list[datetime]:
-    """When the only hall lost and regained its link, alternately, if the person sits there."""
+    """When the chair's hall lost and regained its link, alternately, if the person sits there."""
     places = [arrival.place for arrival in state.members[person].arrivals if arrival.at <= end]
-    if state.sites or places[-1:] != [Place.IN_ROOM]:
+    if places[-1:] != [Place.IN_ROOM]:
+        return []
+    chair = next(step.chair for step in reversed(state.history.steps) if step.at <= end)
+    if site_of(state, person) != site_of(state, chair):  # the members of other sites drop out
         return []
     return [at for at in state.history.hall_link if at <= end]
 

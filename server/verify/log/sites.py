@@ -20,15 +20,15 @@ class Sites:
         self._site_of_person: dict[str, str] = {}
         self._site_of_device: dict[str, str] = {}
         self._connected_devices: list[str] | None = None  # until the recorder has reported
-        self._chair = ""
+        self.chair = ""
 
     def read(self, entry: VerifiedEntry) -> None:
         data = entry.data or {}
         match entry.type:
             case "opened":
-                self._chair = entry.actor
+                self.chair = entry.actor
             case "chair-taken" | "chair-handed":
-                self._chair = data["person"]
+                self.chair = data["person"]
             case "site-named":
                 self._read_naming(data)
             case "checkpointed" if self.names and data.get("room_devices") is not None:
@@ -54,10 +54,12 @@ class Sites:
 
     def reachable(self, connected_people: Collection[str]) -> set[str]:
         """Returns the chair's site and those with a link, given who in a room is connected."""
+        return {self.of(self.chair), *self.linked(connected_people)}
+
+    def linked(self, connected_people: Collection[str]) -> set[str]:
         if self._connected_devices is None:
             return {MAIN, *self.names}
         return {
-            self.of(self._chair),
             *map(self.of_device, self._connected_devices),
             *map(self.of, connected_people),
         }

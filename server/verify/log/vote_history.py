@@ -287,13 +287,26 @@ def _open_vote(history: History, opening: VerifiedEntry, proposal: Data) -> Held
 
 
 def _linked_members(history: History) -> list[str]:
-    """Returns those present, without the members of a single hall that has lost every link."""
+    """Returns those present, without the members of the chair's hall if it has no link."""
     roll = history.roll
-    if roll.sites.names or history.media is None or "hall" in history.media:
+    if roll.sites.names:
+        return _linked_at_sites(roll)
+    if history.media is None or "hall" in history.media:
         return roll.present
     if any(person.here and person.in_room and person.connected for person in roll.people.values()):
         return roll.present
     return [person for person in roll.present if not roll.people[person].in_room]
+
+
+def _linked_at_sites(roll: AttendanceChecker) -> list[str]:
+    sites = roll.sites
+    seated = {person for person in roll.present if roll.people[person].in_room}
+    callers = roll.telephones.counted
+    connected = [person for person in seated if roll.people[person].connected or person in callers]
+    if sites.of(sites.chair) in sites.names and roll.people[sites.chair].connected:
+        connected.append(sites.chair)  # a chair who is listed at a site is taken to be there
+    linked_sites = sites.linked(connected)
+    return [p for p in roll.present if p not in seated or sites.of(p) in linked_sites]
 
 
 def _follow_links(history: History, vote: HeldVote, entry: VerifiedEntry) -> None:

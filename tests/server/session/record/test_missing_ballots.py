@@ -45,6 +45,10 @@ def on_telephone() -> Meeting:
     return callers.join(before_vote(browsers=6), "p07")
 
 
+def at_main_site() -> Meeting:
+    return in_hall().give("p01", "name-site", name="Điểm trường", people=[]).confirm(HALL)
+
+
 def in_hall() -> Meeting:
     return seven(in_room=["p07"]).confirm(HALL)
 
@@ -85,6 +89,9 @@ HINDERED = {
     ),
     "hall without a link": Case(
         lambda: voting(in_hall()).confirm(SOUND).wait(60), "disconnected", LOST_LINK
+    ),
+    "site of an online chair without a link": Case(
+        lambda: voting(at_main_site()).confirm(SOUND).wait(60), "disconnected", LOST_LINK
     ),
     "hall just back": Case(
         lambda: voting(in_hall()).confirm(SOUND).wait(60).confirm(HALL).wait(5),
