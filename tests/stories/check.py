@@ -5,38 +5,53 @@ from datetime import datetime
 from typing import Any
 
 from server.base.texts import in_wording
+from server.meeting.rounds.summary import GroupSession, summarise_round
 from server.oversight.desk.figures import compute_figures
 from server.oversight.verdict.record_points import record_grounds
 from server.session.record.record import SessionRecord
 from server.verify.answers import Outside
 from tests.server.verify.answering import answers
-from tests.stories.reading import read_minutes, read_report
+from tests.stories.reading import read_draft, read_minutes, read_report
 from tests.stories.story import VIETNAM, Story
-from tests.stories.truth import Facts, Truth
+from tests.stories.truth import Facts, true_facts
+from tests.stories.truth.verdict import voiding_mattered
 from tests.support.meeting import Meeting
-from tests.support.sealed import sealed_texts
+from tests.support.sealed import resolution_text, sealed_texts
 
 Differences = dict[str, dict[str, Any]]
 # The minutes list these under their items, so a return to an item changes their order.
 BY_ITEM = {
-    *("speeches", "speeches of guests"),
-    *("results", "other ballots", "present at openings", "void"),
+    *("speeches", "speeches of guests", "reservations", "tasks", "petitions"),
+    *("results", "times of votes", "present at openings", "counts", "outcomes", "void"),
+}
+# The doubts that a story can deserve, by the fact that counts them.
+DOUBTS = {
+    "half could come together": {"session.eligibility_contradicted"},
+    "too short": {"session.short"},
+    "removal decided": {"votes.put_out"},
+    "hindrance decided": {"votes.hindered", "votes.closed_early", "session.callers_kept_out"},
+    "recovery decided": {"recoveries.recovered_decided"},
+    "not in the summons": {"log_rules.other_majority"},
 }
 
 
 def compare(story: Story, **sources: Facts) -> Differences:
-    """Returns each wrong statement under "source: fact". Sets keep only what differs."""
-    truth, found = Truth(story).facts(), {}
+    """Returns each wrong statement under "source: fact". Of a collection, only what differs."""
+    truth, found = true_facts(story), {}
     for source, facts in sources.items():
         for fact, stated in facts.items():
             true = truth[fact]
             if source == "minutes" and fact in BY_ITEM:
-                stated, true = sorted(stated), sorted(true)
+                stated, true = _only_in(stated, true), _only_in(true, stated)
+            elif isinstance(true, set):
+                stated, true = stated - true, true - stated
             if stated != true:
-                if isinstance(true, set):
-                    stated, true = stated - true, true - stated
                 found[f"{source}: {fact}"] = {"stated": stated, "true": true}
     return found
+
+
+def _only_in(rows: list[Any], others: list[Any]) -> list[Any]:
+    return list((Counter(rows) - Counter(others)).elements())
 
 
 def _local(time: str) -> str:
@@ -63,31 +78,49 @@ def differences(story: Story, m: Meeting) -> Differences:
         "ended": _local(stored["ended_at"]),
         "excused": stored["excused"],
         "unexcused": len(stored["unexcused"]),
+        "undiscussed": [str(label) for _, label, _ in stored["undiscussed"]],
         "approved": m.state.stage == "closed",
     }
+    is_resolved = any(draft.adopted_by for draft in m.state.drafts.values()) and not story.in_round
     return compare(
-        story, minutes=read_minutes(minutes), report=read_report(report), figures=figures
+        story,
+        minutes=read_minutes(minutes),
+        report=read_report(report),
+        figures=figures,
+        resolution=read_draft(resolution_text(m) if is_resolved else minutes),
+        documents={"printed in error": [w for w in story.withdrawn if w in minutes + report]},
+        round=_read_round(story, m) if story.in_round else {},
     )
+
+
+def _read_round(story: Story, m: Meeting) -> Facts:
+    summary = summarise_round([GroupSession(m.state, reported=True)])
+    attendance, words = summary.attendance, summary.model_dump_json()
+    said = (*story.speeches, *story.reservations, *story.amendments, *story.edits)
+    stated: Facts = {
+        "left out of the summary": [text for _, text in said if text[:-1] not in words]
+    }
+    if m.state.stage == "closed":
+        stated["attendance"] = f"{attendance.attended}/{attendance.expected}"
+        stated["excused"] = attendance.excused
+    return stated
 
 
 def verdict_differences(story: Story, m: Meeting) -> Differences:
     """Compares the officer's points with the breaches of the story."""
-    record, truth = SessionRecord(m.state), Truth(story)
+    record = SessionRecord(m.state)
     points = answers(m, Outside(grounds=list(record_grounds(record)), asked=True), []).points
     first = Counter(point.key for point in points if point.question == "lawful")
     voids = {story.time(vote.end): vote for vote in story.votes if vote.void}
     voided = [point for point in points if "void" in point.params]
-    founded = [p for p in voided if p.at in voids and truth.voiding_mattered(voids[p.at])]
+    founded = [p for p in voided if p.at in voids and voiding_mattered(story, voids[p.at])]
     doubts = (p.key for p in points if p.tone in ("doubt", "bad") and p not in founded)
-    compared = "session.short", "votes.put_out", "session.eligibility_contradicted"
     stated = {
-        "half could come together": first["session.eligibility_contradicted"],
-        "too short": first["session.short"],
+        **{fact: any(p.key in keys for p in points) for fact, keys in DOUBTS.items()},
         "unfinished": first["session.abandoned"] + first["session.adjourned"],
         "voided": len(voided),
-        "removal decided": "votes.put_out" in first,
         "times without a quorum": first["record.no_quorum"],
         "fewest above the quorum": record.lowest_count.present - record.lowest_count.needed,
-        "other doubts": [key for key in doubts if key not in compared],
+        "other doubts": [key for key in doubts if key not in set().union(*DOUBTS.values())],
     }
     return compare(story, verdict=stated)

@@ -1,5 +1,6 @@
 """What happened in one session. Times are seconds since the opening. Imports nothing of chibo."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta, timezone
 from typing import Any
@@ -11,37 +12,62 @@ NEVER = 10**9
 @dataclass
 class Member:
     name: str
-    standing: str = "official"  # or probationary, exempt
-    in_hall: bool = False
+    standing: str = "official"  # or probationary, exempt, visitor, elsewhere
+    place: str = "browser"  # or telephone, hall
+    site: str = ""  # of a hall other than the main one
     came: int = NEVER
-    excused: bool = False
+    excused: int = NEVER
+    joined: bool = False  # the cell, after the summons was sent
+    suspended: int = NEVER
+
+    @property
+    def in_hall(self) -> bool:
+        return self.place == "hall"
 
 
 @dataclass
 class Guest:
     name: str
     kind: str  # an officer stays; a speaker is invited for one item
-    came: int
-    words: str
-    left: int = NEVER
+    came: int = NEVER
+    words: str = ""
+    left: int = NEVER  # for the waiting room
+    gone: int = NEVER
 
 
 @dataclass
 class Absence:
     person: str
-    cause: str  # late, disconnected, left or removed
+    cause: str  # late, disconnected, on_hold, call_ended, left, permitted, removed or barred
     start: int
     end: int = NEVER
+
+    def covers(self, person: str, at: int) -> bool:
+        return self.person == person and self.start <= at < self.end
 
 
 @dataclass
 class Vote:
+    motion: str
     item: str
     text: str
     start: int
+    method: str = "open"  # or paper, box
+    decision: str = "ordinary"  # or resolution, reprimand, board
     end: int = NEVER
     void: bool = False
     choices: dict[str, str] = field(default_factory=dict)
+
+
+@dataclass
+class Draft:
+    """A draft resolution. `points` has the current words by the id of each point."""
+
+    item: str
+    title: str
+    points: dict[str, str]
+    version: int = 1
+    adopted: bool = False
 
 
 @dataclass
@@ -60,16 +86,35 @@ class Story:
     opened: datetime
     members: dict[str, Member]
     agenda: list[str]
+    notice: timedelta = timedelta(days=5)
+    ballots: str = ""  # how secret votes are held: on paper, or in a box
+    departed: str = ""  # the name of a member who left the cell after the summons was sent
+    in_round: bool = False  # the members are one group of a larger cell
+    papers: int = 0
+    earlier_tasks: dict[str, bool] = field(default_factory=dict)  # whether each is done
+    draft: Draft | None = None
     acts: list[Act] = field(default_factory=list)
     absences: list[Absence] = field(default_factory=list)
     votes: list[Vote] = field(default_factory=list)
+    waits: list[Absence] = field(default_factory=list)  # for an admission or a recovery
+    recoveries: list[tuple[int, str]] = field(default_factory=list)  # of accounts
+    outages: list[range] = field(default_factory=list)  # of the server
     recesses: list[range] = field(default_factory=list)
+    site_outages: list[Absence] = field(default_factory=list)  # with the site as the person
     hall_outages: list[range] = field(default_factory=list)
     media: list[tuple[int, list[str]]] = field(default_factory=list)
     chairs: list[tuple[int, str]] = field(default_factory=lambda: [(0, "p01")])
     items: list[tuple[int, str]] = field(default_factory=list)
     postponed: list[str] = field(default_factory=list)
     speeches: list[tuple[str, str]] = field(default_factory=list)
+    opinions: list[tuple[int, str]] = field(default_factory=list)  # when who gave one
+    amendments: list[tuple[str, str]] = field(default_factory=list)
+    edits: list[tuple[str, str]] = field(default_factory=list)  # of the draft, on request
+    reservations: list[tuple[str, str]] = field(default_factory=list)
+    tasks: list[tuple[str, str]] = field(default_factory=list)
+    petitions: list[str] = field(default_factory=list)
+    withdrawn: list[str] = field(default_factory=list)  # words that were entered by mistake
+    scored: int = NEVER
     guests: list[Guest] = field(default_factory=list)
     roll: int = NEVER
     reading: int = NEVER
@@ -80,17 +125,31 @@ class Story:
     def time(self, second: int) -> datetime:
         return self.opened + timedelta(seconds=second)
 
+    @property
+    def sites(self) -> list[str]:
+        return sorted({member.site for member in self.members.values()} - {""})
+
+    def name(self, person: str) -> str:
+        """Returns a member's name, with the roster number if another has the same."""
+        name = self.members[person].name
+        shared = sum(member.name == name for member in self.members.values()) > 1
+        return f"{name} (số {int(person[1:])})" if shared else name
+
+    def at_place(self, place: str, people: Iterable[str]) -> list[str]:
+        return [person for person in people if self.members[person].place == place]
+
     def present(self, at: int) -> list[str]:
         away = {a.person for a in self.absences if a.start <= at < a.end}
         return [p for p, member in self.members.items() if member.came <= at and p not in away]
 
     def voters(self, at: int) -> list[str]:
         """Returns the official members. An exempt one counts from coming until leaving."""
-        left = {a.person for a in self.absences if a.cause == "left" and a.start <= at < a.end}
+        departures = (a for a in self.absences if a.cause in ("left", "permitted"))
+        left = {a.person for a in departures if a.start <= at < a.end}
         return [
             p
             for p, member in self.members.items()
-            if member.standing == "official"
+            if (member.standing == "official" and at < member.suspended)
             or (member.standing == "exempt" and member.came <= at and p not in left)
         ]
 
@@ -99,3 +158,10 @@ class Story:
 
     def has_quorum(self, at: int) -> bool:
         return 2 * len(self.voters_present(at)) > len(self.voters(at))
+
+    def base(self, vote: Vote) -> list[str]:
+        """Returns those over whom a majority is computed: for a board, only those present."""
+        return (self.voters_present if vote.decision == "board" else self.voters)(vote.start)
+
+    def passes(self, vote: Vote) -> bool:
+        return 2 * [*vote.choices.values()].count("approve") > len(self.base(vote))

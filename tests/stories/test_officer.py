@@ -1,7 +1,7 @@
 """A delivered story has its true figures in the officer's API and in the summaries."""
 
-from dataclasses import replace
 from datetime import date, datetime
+from itertools import count, islice
 
 import pytest
 
@@ -11,7 +11,7 @@ from server.store.tables.meeting import session as session_table
 from tests.stories.check import compare, read_figures
 from tests.stories.driver import play
 from tests.stories.generator import story_of
-from tests.stories.story import VIETNAM
+from tests.stories.story import NEVER, VIETNAM, Story
 from tests.support.installations import Pair, ok
 from tests.support.reported import delivered
 
@@ -19,10 +19,17 @@ SUMMONED = datetime(2026, 10, 31, 23, 30, tzinfo=VIETNAM)
 OPENED = datetime(2026, 11, 1, 0, 5, tzinfo=VIETNAM)
 
 
-@pytest.mark.parametrize("seed", [0, 11, 12])
-async def test_story_that_opens_after_midnight_counts_for_its_month(pair: Pair, seed: int):
+def month_meeting(number: int) -> Story:
+    """Returns a closed session of a whole cell. `hold` stores nobody who could have a task."""
+    stories = (story_of(seed, (SUMMONED, OPENED)) for seed in count())
+    closed = (story for story in stories if story.approval != NEVER)
+    return next(islice((s for s in closed if not (s.in_round or s.tasks)), number, None))
+
+
+@pytest.mark.parametrize("number", range(3))
+async def test_story_that_opens_after_midnight_counts_for_its_month(pair: Pair, number: int):
     cell, committee = pair
-    story = replace(story_of(seed), summoned=SUMMONED, opened=OPENED)
+    story = month_meeting(number)
     await cell.hold(await delivered(pair, play(story, cell.services.keys.seal)))
     as_convened = session_table.update().values(for_month="2026-10")  # `hold` leaves it out
     await cell.services.database.write(lambda conn: conn.execute(as_convened).rowcount)

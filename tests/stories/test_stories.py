@@ -1,22 +1,18 @@
 """Minutes, report and the officer's figures agree with stories that chibo did not compute."""
 
 import re
-from datetime import datetime
 from pathlib import Path
 
 import pytest
 
+from tests.stories.by_hand import NINE, close_is_forgotten, four_close_the_page, two_approve
 from tests.stories.check import differences, verdict_differences
 from tests.stories.driver import play
-from tests.stories.generator import ENDINGS, story_of
-from tests.stories.story import VIETNAM, Member, Story
-from tests.stories.truth import Truth
-from tests.stories.writer import Writer
-
-NINE = [f"p0{n}" for n in range(1, 10)]
+from tests.stories.generator import ENDINGS, QUICK_SAMPLE, SAMPLE, story_of
+from tests.stories.truth import true_facts
 
 
-@pytest.mark.parametrize("seed", range(len(ENDINGS)), ids=ENDINGS)
+@pytest.mark.parametrize("seed", QUICK_SAMPLE, ids=ENDINGS)
 def test_generated_story_is_stated_truthfully(seed):
     story = story_of(seed)
     m = play(story)
@@ -25,53 +21,25 @@ def test_generated_story_is_stated_truthfully(seed):
         assert verdict_differences(story, m) == {}
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", SAMPLE)
+def test_story_of_the_wider_sample_is_stated_and_judged_truthfully(seed):
+    story = story_of(seed)
+    m = play(story)
+    assert differences(story, m) | verdict_differences(story, m) == {}
+
+
 def test_story_and_truth_import_nothing_of_chibo():
-    own = "story|writer|generator|truth|reading"
-    foreign = rf"(?:from|import) (?:server|voting|tests(?!\.stories\.(?:{own}) ))"
+    own = "story|writer|random_writer|by_hand|episodes|generator|truth|reading"
+    foreign = rf"(?:from|import) (?:server|voting|tests(?!\.stories\.(?:{own})\b))"
+    folder = Path(__file__).parent
     for name in own.split("|"):
-        assert not re.search(foreign, Path(__file__).with_name(f"{name}.py").read_text("utf-8"))
-
-
-def concluded(*gone_after_two_minutes: str) -> Writer:
-    start = datetime(2026, 12, 3, 19, 30, tzinfo=VIETNAM)
-    w = Writer(Story(start, start, {p: Member(f"Đảng viên {p}") for p in NINE}, ["Thời sự"]))
-    w.open(NINE)
-    w.begin_item("i1", "1")
-    w.wait(120)
-    w.drop(*gone_after_two_minutes)
-    w.wait(90 * 60)
-    w.command("finish-item", item="i1")
-    w.conclude()
-    return w
-
-
-def four_close_the_page() -> Story:
-    w = concluded(*NINE[5:])
-    w.read()
-    w.approve()
-    w.close()
-    return w.story
-
-
-def two_approve() -> Story:
-    w = concluded()
-    w.drop("p02", *NINE[3:])
-    w.read()
-    w.approve()
-    w.abandon()
-    return w.story
-
-
-def close_is_forgotten() -> Story:
-    w = concluded()
-    w.read()
-    w.approve()
-    w.desert()
-    return w.story
+        for source in list((folder / name).glob("*.py")) or [folder / f"{name}.py"]:
+            assert not re.search(foreign, source.read_text("utf-8")), source
 
 
 def test_truth_of_a_story_counted_by_hand():
-    facts = Truth(four_close_the_page()).facts()
+    facts = true_facts(four_close_the_page())
     assert (facts["attendance"], facts["partly present"], facts["length"]) == ("9/9", 4, 92)
     assert {("Đảng viên p05", 92), ("Đảng viên p06", 2)} < facts["minutes of each"]
     assert facts["approval"] == ("21 giờ 02", "5/9")

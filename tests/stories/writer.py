@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from tests.stories.story import NEVER, Absence, Act, Guest, Story, Vote
+from tests.stories.story import NEVER, Absence, Act, Story, Vote
 
 SECRETARY = "p03"
 CLOSE_WITHIN = 15 * 60
@@ -15,6 +15,10 @@ class Writer:
         self.chair = "p01"
         self.item = self.label = ""
         self.last_command = 0
+        self.motions = 0
+        self.telephones_held = False
+        self.secret_items: set[str] = set()
+        self.cut_sites: set[str] = set()
 
     def wait(self, seconds: int) -> None:
         self.now += seconds
@@ -27,37 +31,74 @@ class Writer:
     def command(self, name: str, by: str = "", **body: Any) -> int:
         self.now = self.last_command = self.now + 1
         self.story.acts.append(Act(self.now, by or self.chair, name, body))
-        if name in ("finish-item", "open-vote", "recess"):
-            for speaker in (guest for guest in self.story.guests if guest.kind == "speaker"):
-                speaker.left = min(speaker.left, self.now)
         return self.now
 
+    # Coming and going
+
     def open(self, people: list[str]) -> None:
-        self.happen("connect", people=self.remote(people))
+        self.begin_roll_call(people)
+        for person in people:
+            self.story.members[person].came = self.check_in(person)
+        self.finish_roll_call()
+
+    def begin_roll_call(self, people: list[str]) -> None:
+        self.happen("connect", people=self.story.at_place("browser", people))
         self.command("open")
         self.command("name-secretary", person=SECRETARY)
         self.command("start-roll-call")
-        for person in people:
-            self.story.members[person].came = self._check_in(person)
+
+    def finish_roll_call(self) -> None:
         self.story.roll = self.command("finish-roll-call")
         self.command("approve-agenda")
 
     def remote(self, people: list[str]) -> list[str]:
         return [person for person in people if not self.story.members[person].in_hall]
 
-    def _check_in(self, person: str) -> int:
-        if self.story.members[person].in_hall:
-            return self.command("mark-in-room", SECRETARY, person=person)
-        return self.command("check-in", person)
+    def check_in(self, person: str) -> int:
+        match self.story.members[person].place:
+            case "hall" if self.story.ballots:  # whoever counts or marks a slip needs a device
+                return self.command("check-in-by-code", person)
+            case "hall":
+                return self.command("mark-in-room", SECRETARY, person=person)
+            case "telephone":
+                return self._admit_call(person)
+            case _:
+                return self.command("check-in", person)
+
+    def is_waiting(self, person: str) -> bool:
+        return any(wait.person == person and wait.end == NEVER for wait in self.story.waits)
+
+    def dial(self, person: str) -> None:
+        self.story.waits.append(Absence(person, "waiting", self.happen("dial", person=person)))
+
+    def end_wait(self, person: str) -> None:
+        for wait in self.story.waits:
+            if wait.person == person:
+                wait.end = min(wait.end, self.now)
+
+    def _admit_call(self, person: str) -> int:
+        if not self.is_waiting(person):
+            self.dial(person)
+        self.command("admit-call", person=person)
+        self.command("vouch", person=person)
+        self.command("vouch", SECRETARY, person=person)
+        self.end_wait(person)
+        return self.now
+
+    def recover_account(self, person: str) -> None:
+        self.story.recoveries.append((self.happen("recover-account", person=person), person))
+        self.end_wait(person)
 
     def come_late(self, person: str) -> None:
-        self.happen("connect", people=self.remote([person]))
-        self.story.members[person].came = self._check_in(person)
+        if self.is_waiting(person) and self.story.members[person].place == "browser":
+            self.recover_account(person)
+        self.happen("connect", people=self.story.at_place("browser", [person]))
+        self.story.members[person].came = self.check_in(person)
         self.story.absences.append(Absence(person, "late", 0, self.now))
 
     def excuse(self, person: str) -> None:
-        self.command("mark-absent", SECRETARY, person=person, with_reason=True, reason="Nằm viện")
-        self.story.members[person].excused = True
+        excuse = {"person": person, "with_reason": True, "reason": "Nằm viện"}
+        self.story.members[person].excused = self.command("mark-absent", SECRETARY, **excuse)
 
     def drop(self, *people: str) -> None:
         self.happen("drop", people=people)
@@ -76,16 +117,53 @@ class Writer:
         self.story.absences.append(Absence(person, "removed", self.now))
 
     def away(self) -> list[Absence]:
-        return [absence for absence in self.story.absences if absence.end == NEVER]
+        """Returns the absences from which somebody can come back now."""
+        lasting = (a for a in self.story.absences if a.end == NEVER and a.cause != "barred")
+        return [a for a in lasting if self.can_enter(a.person) or self._is_at_cut_site(a)]
+
+    def _is_at_cut_site(self, absence: Absence) -> bool:
+        return absence.cause == "disconnected" and self.story.members[absence.person].in_hall
+
+    def can_enter(self, person: str) -> bool:
+        member = self.story.members[person]
+        is_held = self.telephones_held and member.place == "telephone"
+        return not is_held and member.site not in self.cut_sites
 
     def come_back(self, absence: Absence) -> None:
+        person, place = absence.person, self.story.members[absence.person].place
+        if absence.end != NEVER:  # their site's link has come back meanwhile
+            return
+        if self._is_at_cut_site(absence):
+            self._restore_site(self.story.members[person].site)
+            return
         if absence.cause == "removed":
-            self.command("readmit", person=absence.person)
-        if self.remote([absence.person]):
-            self.happen("connect", people=[absence.person])
-        if absence.cause == "left":
-            self._check_in(absence.person)
+            self.command("readmit", person=person)
+        if place == "browser":
+            self.happen("connect", people=[person])
+        if place == "telephone" or absence.cause in ("left", "permitted"):
+            self.check_in(person)
         absence.end = self.now
+
+    def _restore_site(self, site: str) -> None:
+        self.cut_sites.remove(site)
+        self.record(self.story.media[-1][1], hall=True)
+        for outage in self.story.site_outages:
+            if outage.person == site:
+                outage.end = min(outage.end, self.now)
+        for absence in filter(self._is_at_cut_site, self.story.absences):
+            if self.story.members[absence.person].site == site:
+                absence.end = min(absence.end, self.now)
+
+    def hold_telephones(self, held: bool) -> None:
+        """The last command has put the callers on hold, or has released them."""
+        self.telephones_held = held
+        if held:
+            callers = self.story.at_place("telephone", self.story.present(self.now))
+            self.story.absences += [Absence(person, "on_hold", self.now) for person in callers]
+            return
+        for absence in self.story.absences:
+            if absence.cause == "on_hold":
+                absence.end = min(absence.end, self.now)
 
     def change_chair(self, taken: bool = False) -> None:
         other = "p02" if self.chair == "p01" else "p01"
@@ -97,47 +175,78 @@ class Writer:
         self.story.chairs.append((self.now, other))
 
     def record(self, sources: list[str], hall: bool) -> None:
-        self.story.media.append((self.happen("record", sources=sources, hall=hall), sources))
+        """The recorder reports its sources, and which halls are connected."""
+        halls = [site for site in self.story.sites if site not in self.cut_sites] + ["main"] * hall
+        self.story.media.append((self.happen("record", sources=sources, halls=halls), sources))
+
+    # Items and votes
 
     def begin_item(self, item: str, label: str, command: str = "start-item") -> None:
         self.item, self.label = item, label
         self.story.items.append((self.command(command, item=item), label))
+        self.hold_telephones(item in self.secret_items)
+
+    def finish_item(self) -> None:
+        self.command("finish-item", item=self.item)
+        self.hold_telephones(False)
+        self.send_out_speakers()
+
+    def send_out_speakers(self) -> None:
+        """The last command has begun a part that is closed to a guest speaker."""
+        for guest in self.story.guests:
+            if guest.kind == "speaker" and guest.came != NEVER and guest.gone == NEVER:
+                guest.left = min(guest.left, self.now)
+
+    def opine(self, person: str) -> None:
+        self.story.opinions.append((self.now, person))
 
     def note(self, person: str, words: str) -> None:
         self.command("note", SECRETARY, item=self.item, person=person, text=words)
         self.story.speeches.append((person, words))
-
-    def hear_guest(self, kind: str) -> None:
-        n = len(self.story.guests) + 1
-        guest, name, words = f"g{n}", f"Khách {n}", f"Xin góp ý lần {n}."
-        items = (self.item,) if kind == "speaker" else ()
-        self.command("invite-guest", guest=guest, called=name, kind=kind, items=items)
-        came = self.command("answer-guest", guest=guest, admitted=True)
-        self.story.guests.append(Guest(name, kind, came, words))
-        self.happen("guest-hand", guest=guest)
-        self.command("give-floor", person=guest)
-        self.wait(90)
-        self.command("note", SECRETARY, item=self.item, person=guest, text=words)
-        self.happen("guest-done", guest=guest)
+        self.opine(person)
 
     @property
     def motion(self) -> str:
-        return f"m{len(self.story.votes)}"
+        return self.story.votes[-1].motion
+
+    def propose(self, command: str, **body: Any) -> str:
+        """Gives a command that makes a motion, and returns the motion's id."""
+        self.command(command, **body)
+        self.motions += 1
+        return f"m{self.motions}"
 
     def open_vote(self, text: str, repeat: bool = False) -> None:
         if repeat:
-            self.command("repeat-vote", motion=self.motion, seconds=3600)
+            motion = self.propose("repeat-vote", motion=self.motion, seconds=3600)
         else:
-            self.command("propose-motion", item=self.item, text=text)
-            self.command("open-vote", motion=f"m{len(self.story.votes) + 1}", seconds=3600)
-        self.story.votes.append(Vote(self.label, text, self.now))
+            motion = self.propose("propose-motion", item=self.item, text=text)
+            self.command("open-vote", motion=motion, seconds=3600)
+        self.vote_opened(motion, text)
+
+    def vote_opened(self, motion: str, text: str, **kind: Any) -> None:
+        self.story.votes.append(Vote(motion, self.label, text, self.now, **kind))
+        self.send_out_speakers()
 
     def cast(self, person: str, choice: str) -> None:
-        if self.story.members[person].in_hall:
-            self.command("enter-hand", SECRETARY, motion=self.motion, person=person, choice=choice)
-        else:
-            self.command("cast-ballot", person, on=self.motion, choice=choice)
+        match self.story.members[person].place:
+            case "hall":
+                hand = {"motion": self.motion, "person": person, "choice": choice}
+                self.command("enter-hand", self._teller_of(person), **hand)
+            case "telephone":
+                self.happen("press", person=person, choice=choice)
+            case _:
+                self.command("cast-ballot", person, on=self.motion, choice=choice)
         self.story.votes[-1].choices[person] = choice
+
+    def _teller_of(self, person: str) -> str:
+        """A site's first member enters its hands, and otherwise the minute-taker."""
+        members, site = self.story.members, self.story.members[person].site
+        teller = next(other for other in members if members[other].site == site)
+        return teller if site and teller in self.story.present(self.now) else SECRETARY
+
+    def close_vote(self) -> None:
+        closing = {"motion": self.motion, "despite_disconnected": True}
+        self.story.votes[-1].end = self.command("close-vote", **closing)
 
     def end_vote(self, void: bool = False) -> None:
         vote = self.story.votes[-1]
@@ -145,11 +254,14 @@ class Writer:
         if void:
             vote.end = self.command("void-vote", motion=self.motion, reason="Nghe không rõ")
         else:
-            vote.end = self.command("close-vote", motion=self.motion, despite_disconnected=True)
+            self.close_vote()
             self.command("announce", motion=self.motion)
+
+    # The end
 
     def conclude(self) -> None:
         self.command("conclude", text="Các tổ báo cáo tiến độ vào kỳ sau.")
+        self.hold_telephones(bool(self.secret_items))  # the minutes repeat every item
 
     def read(self) -> None:
         self.story.reading, self.story.approval = self.command("read-minutes"), NEVER

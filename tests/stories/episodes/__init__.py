@@ -1,0 +1,1 @@
+"""The things that can happen in a story, by feature. Imports nothing of chibo."""

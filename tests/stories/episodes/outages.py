@@ -1,0 +1,46 @@
+"""The recorder, the hall's link, the members' network or the server fails for a while."""
+
+from tests.stories.random_writer import RandomWriter
+
+
+def change_media(w: RandomWriter) -> None:
+    w.record([source for source in ("microphone", "camera") if w.chance(0.8)], w.hall)
+
+
+def stop_recorder(w: RandomWriter) -> None:
+    w.story.media.append((w.happen("stop-recorder"), []))
+    w.pause()
+    change_media(w)
+
+
+def cut_hall(w: RandomWriter) -> None:
+    in_hall = w.story.at_place("hall", w.ordinary())
+    if all(w.story.members[person].site for person in in_hall):  # an empty hall needs no link
+        return
+    w.record(["microphone"], hall=False)
+    start = w.now
+    w.wait(300)
+    change_media(w)
+    w.story.hall_outages.append(range(start, w.now))
+
+
+def cut_network(w: RandomWriter) -> None:
+    w.drop(*w.remote(w.ordinary()))
+    w.pause()
+    w.restore_quorum()
+
+
+def stop_server(w: RandomWriter) -> None:
+    """The pages reconnect soon after the restart, except perhaps one. Calls are not cut."""
+    story, start = w.story, w.now
+    w.wait(w.random.choice((40, 300)))
+    story.outages.append(range(start, w.happen("restart", since=start)))
+    browsers = story.at_place("browser", story.present(w.now))
+    slow = w.one_of(story.at_place("browser", w.ordinary())) if w.chance(0.3) else []
+    w.drop(*browsers)
+    absences = story.absences[-len(browsers) :]
+    w.wait(10)
+    w.happen("connect", people=[person for person in browsers if person not in slow])
+    for absence in absences:
+        if absence.person not in slow:
+            absence.end = w.now

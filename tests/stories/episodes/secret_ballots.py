@@ -1,0 +1,74 @@
+"""A reprimand is decided by secret ballot, on paper or on devices."""
+
+from collections import Counter
+
+from tests.stories.random_writer import RandomWriter
+
+COLUMNS = ("approve", "disapprove", "abstain")
+
+
+def vote_secretly(w: RandomWriter) -> None:
+    story = w.story
+    while away := w.away():
+        w.come_back(away[0])
+    place = "hall" if story.ballots == "paper" else "browser"
+    voters = story.at_place(place, story.voters_present(w.now))
+    if w.secret_items or len(voters) < 3 or 2 * len(voters) <= len(story.voters(w.now)):
+        return
+    accused, *board = w.random.sample(voters, 3)
+    motion = w.propose("propose-matter", item=w.item, purpose="reprimand", names=[accused])
+    w.secret_items.add(w.item)
+    w.hold_telephones(True)
+    w.send_out_speakers()
+    _elect_board(w, board)
+    text = f"Kỷ luật khiển trách đồng chí {story.name(accused)}"
+    if story.ballots == "paper":
+        _on_paper(w, motion, text, voters, board)
+    else:
+        _in_box(w, motion, text, voters)
+    w.command("announce", motion=motion)
+
+
+def _elect_board(w: RandomWriter, board: list[str]) -> None:
+    motion = w.propose("propose-matter", item=w.item, purpose="board", names=board)
+    w.command("open-vote", motion=motion, seconds=3600)
+    text = f"Bầu ban kiểm phiếu gồm các đồng chí {', '.join(map(w.story.name, board))}"
+    w.vote_opened(motion, text, decision="board")
+    for person in w.story.voters_present(w.now):
+        w.cast(person, "approve")
+    w.end_vote()
+
+
+def _on_paper(w: RandomWriter, motion: str, text: str, voters: list[str], board: list[str]) -> None:
+    w.command("open-vote", motion=motion, seconds=3600, on_devices=False)
+    w.vote_opened(motion, text, method="paper", decision="reprimand")
+    choices = dict.fromkeys(voters, "abstain") | w.choices(voters)
+    w.story.votes[-1].choices = choices
+    w.wait(200)
+    w.close_vote()
+    counts = Counter(choices.values())
+    papers = dict.fromkeys(("issued", "returned", "valid"), len(voters))
+    sheet = {**papers, "invalid": 0, "marks": [[counts[column] for column in COLUMNS]]}
+    w.command("enter-count", board[0], motion=motion, sheet=sheet)
+    w.command("photograph-sheet", board[0], motion=motion)
+    for person in board:
+        w.command("confirm-count", person)
+
+
+def _in_box(w: RandomWriter, motion: str, text: str, voters: list[str]) -> None:
+    """The box opens only with a majority's ballots in it. The other voters may cast none."""
+    w.command("request-box", motion=motion)
+    w.happen("make-key")
+    w.command("open-vote", motion=motion, seconds=3600, despite_without_device=True)
+    w.vote_opened(motion, text, method="box", decision="reprimand")
+    fewest = max(3, len(w.story.voters(w.now)) // 2 + 1)
+    choices = dict.fromkeys(w.random.sample(voters, fewest), "approve") | w.choices(voters)
+    for person, choice in choices.items():
+        w.command("show-slip", person, motion=motion)
+        w.happen("send-slip", person=person, column=COLUMNS.index(choice))
+        w.command("hide-slip", person, motion=motion)
+    w.story.votes[-1].choices = choices
+    w.wait(60)
+    w.close_vote()
+    w.happen("count-box")
+    w.wait(10)

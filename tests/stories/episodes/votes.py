@@ -1,0 +1,73 @@
+"""Open votes, and what disturbs them."""
+
+from tests.stories.episodes.outages import cut_hall, stop_server
+from tests.stories.episodes.sites import cut_site
+from tests.stories.random_writer import RandomWriter
+from tests.stories.writer import SECRETARY
+
+
+def vote(w: RandomWriter) -> None:
+    text, void = w.proposal().capitalize(), w.chance(0.2)
+    open_and_take_ballots(w, text)
+    w.end_vote(void)
+    if void and w.chance(0.7):
+        open_and_take_ballots(w, text, repeat=True)
+        w.end_vote()
+
+
+def open_and_take_ballots(w: RandomWriter, text: str, repeat: bool = False) -> None:
+    w.restore_quorum()
+    w.open_vote(text, repeat)
+    take_ballots(w)
+
+
+def take_ballots(w: RandomWriter) -> None:
+    """Meanwhile somebody may go, before or after voting, or come back and vote."""
+    story = w.story
+    if w.chance(0.3):
+        cut_site(w)
+    choices = w.choices(story.voters_present(w.now))
+    if w.chance(0.1):  # the others get a few seconds, or enough
+        _cast(w, dict(list(choices.items())[:2]))
+        stop_server(w)
+        w.wait(w.random.choice((2, 200)))
+        return
+    if w.hall and w.chance(0.2):  # no hand can be seen in the hall
+        _cast(w, {person: choices[person] for person in w.remote(list(choices))})
+        cut_hall(w)
+        w.wait(w.random.choice((2, 200)))
+        return
+    _cast(w, choices)
+    for absence in w.away():
+        if absence.person in story.voters(story.votes[-1].start) and w.chance(0.1):
+            w.come_back(absence)
+            w.cast(absence.person, "approve")
+    if w.chance(0.3):
+        w.drop(*w.one_of(w.remote(w.ordinary())))
+    if w.chance(0.1):
+        person = w.in_browser()
+        w.command("object", person, motion=w.motion, text=w.speech())
+        w.opine(person)
+        w.command("extend-vote", motion=w.motion)
+    w.wait(w.random.choice((20, 60)))
+
+
+def _cast(w: RandomWriter, choices: dict[str, str]) -> None:
+    in_hall = w.story.at_place("hall", choices) if w.chance(0.5) else []
+    if in_hall:
+        hands = [{"person": person, "choice": choices[person]} for person in in_hall]
+        w.command("enter-hands", SECRETARY, motion=w.motion, hands=hands)
+        w.story.votes[-1].choices |= {person: choices[person] for person in in_hall}
+    for person, choice in choices.items():
+        if person not in in_hall:
+            w.cast(person, choice)
+    if w.chance(0.2):
+        _strike_hand(w)
+
+
+def _strike_hand(w: RandomWriter) -> None:
+    choices = w.story.votes[-1].choices
+    for person in w.one_of(w.story.at_place("hall", choices)):
+        hands = [{"person": person, "choice": None}]
+        w.command("enter-hands", SECRETARY, motion=w.motion, hands=hands)
+        del choices[person]

@@ -1,0 +1,83 @@
+"""Reads facts from the text of the sealed documents. Imports nothing of chibo."""
+
+import re
+
+from tests.stories.reading.attendance import attendance_in_minutes, attendance_in_report
+from tests.stories.reading.patterns import CLOCK, DAY, every, last, number, periods
+from tests.stories.reading.votes import votes_in_minutes, votes_in_report
+from tests.stories.truth import Facts
+
+
+def _in_both(text: str) -> Facts:
+    lengths = (r"Trong ([\w ]+) làm việc", r"có tiếng trong ([\w ]+)", r"có hình trong ([\w ]+)")
+    return {
+        "approved": not re.search("Biên bản[^.]* chưa được thông qua", text),
+        "approval": last(rf"thông qua lúc ({CLOCK})(?:{DAY})?, khi có mặt (\S+)", text),
+        "outages": periods("Máy chủ ngừng hoạt động", text),
+        "hall outages": periods("(?:Phòng họp|Điểm cầu của chủ trì) không có kết nối", text),
+        "guests": every(rf"(Báo cáo viên|Cán bộ)[^.]* (Khách \d+) [^.]* tuyến từ ({CLOCK})", text),
+        "postponed": every(r"Mục (\w+) chưa giải quyết", text),
+        "void": every(rf"Lần biểu quyết lúc ({CLOCK}) ở mục (.*?) về .* đã hủy", text),
+        "unrecorded votes": last(r"tiếng hay hình lúc biểu quyết mục ([^.]+)", text),
+        "recorded": tuple(number(r"(\d+) phút", last(pattern, text)) for pattern in lengths),
+        "reservations": every("Đồng chí (.*?) bảo lưu ý kiến[^“]*“(.*?)”", text),
+        "petitions": every(r"kiến nghị với cấp trên[^“\n]*“(.*?)\.”", text),
+    }
+
+
+def _times(opened: str, ended: str) -> Facts:
+    return {"opened": opened, "ended": ended if "ngày" in ended else ended + last(DAY, opened)}
+
+
+def read_minutes(text: str) -> Facts:
+    opened = "/".join(last(rf"Hồi ({CLOCK} ngày \d+) tháng (\d+) năm (\d+)", text))
+    amendments = every(r"^Đồng chí (.*?) đề nghị sửa điểm .*?“(.*?)”", text)
+    return {
+        **_in_both(text),
+        **attendance_in_minutes(text),
+        **votes_in_minutes(text),
+        **_times(
+            re.sub(r"/(\d)/", r"/0\1/", opened),
+            last(rf"Hội nghị (?:kết thúc|dừng) lúc ({CLOCK}(?:{DAY})?)", text),
+        ),
+        "length": number(r"Hội nghị làm việc (\d+) phút", text),
+        "minutes early": number(r"khai mạc sớm (\d+) phút", text),
+        "recesses": periods("giải lao", text),
+        "headings": every(r"^(\d\w?)\. .*(?:Tình hình|Khắc phục)", text),
+        "items": every(rf"^(\d\w?)\. .* \(từ ({CLOCK})(?:{DAY})?\)", text),
+        "speeches": every("Đồng chí (?!Khách )(.*?) phát biểu: “(.*?)”", text),
+        "speeches of guests": every(r"Đồng chí (.*?) \(khách mời\) phát biểu: “(.*?)”", text),
+        "guests left": every(rf"Khách mời ([^.]*?) ra phòng chờ lúc ({CLOCK})", text),
+        "guests gone": every(rf"Khách mời ([^.]*?) rời họp lúc ({CLOCK})", text),
+        "amendments": [(name, f"{words}.") for name, words in amendments],
+        "tasks": every("ghi việc giao đồng chí (.*?), không qua biểu quyết: “(.*?)”", text),
+    }
+
+
+def read_report(text: str) -> Facts:
+    return {
+        **_in_both(text),
+        **attendance_in_report(text),
+        **votes_in_report(text),
+        **_times(*last(rf"từ ({CLOCK}{DAY}) đến ({CLOCK}(?:{DAY})?) \(", text) or ("", "")),
+        "length": number(r"\((\d+) phút làm việc", text),
+        "recess minutes": number(r"(\d+) phút giải lao", text),
+        "score": _score(text.partition("Tiêu chí · ")[2]),
+    }
+
+
+def _score(table: str) -> tuple[object, ...]:
+    if not table:
+        return ()
+    return (
+        number(r"^Thời lượng · (\d+) phút", table),
+        last(r"^Dự họp · (\d+/\d+)", table),
+        "có vắng không lý do" in table,
+        last(r"^Tổ chức sinh hoạt · (\d+/\d+)", table),
+        last(r"hoàn thành (\d+/\d+) việc", table),
+    )
+
+
+def read_draft(text: str) -> Facts:
+    """Reads the points of the resolution, or of a group's text in the annex of its minutes."""
+    return {"adopted draft": every(r"^\d\. (Sửa .*)", text)}

@@ -1,0 +1,72 @@
+"""Reads who attended, who was away and who waited."""
+
+from collections.abc import Iterator
+
+from tests.stories.reading.patterns import CLOCK, every, last, names, number, period, periods
+from tests.stories.truth import Facts
+
+CAUSES = {
+    "vào họp lúc": "late",
+    "mất kết nối": "disconnected",
+    "được tạm ngắt cuộc gọi": "on_hold",
+    "vắng từ": "call_ended",
+    "vắng trong": "call_ended",
+    "rời họp": "left",
+    "được chủ trì mời rời phòng họp": "removed",
+    "thôi dự họp": "barred",
+}
+CAUSE = "|".join(CAUSES)
+WAIT = "có cuộc gọi chờ|đã kết nối, chờ|chờ được cấp lại|chờ máy chủ"
+SUBJECT = r"^(?:- )?((?:Các đ|Đ)ồng chí [^:\n]*?)"
+
+
+def _absences(name: str, words: str) -> Iterator[tuple[str, ...]]:
+    for clause, lead in every(rf"(({CAUSE})(?! ngắn)[^.]*)", words.lower()):
+        cause = "permitted" if "đã xin phép" in clause else CAUSES[lead]
+        yield name, cause, *period(clause), last("không dự biểu quyết mục (.*)", clause)
+
+
+def _stated_absences(text: str) -> set[tuple[str, ...]]:
+    lines = every(rf"{SUBJECT} ((?:{CAUSE}).*)", text)
+    return {a for who, words in lines for name in names(who) for a in _absences(name, words)}
+
+
+def _in_both(text: str) -> Facts:
+    chair = rf"(?:từ ({CLOCK}) là )?đồng chí ([^,;]+)"
+    departed = last("đồng chí ([^:;]*) không còn trong danh sách", text)
+    return {
+        "chairs": every(chair, last(r"Chủ trì: ([^.]+)", text)),
+        "roll": last(rf"điểm danh xong lúc ({CLOCK}), có mặt (\S+)", text),
+        "disconnected": {a[0] for a in _stated_absences(text) if a[1] == "disconnected"},
+        "waited": {name for who in every(rf"{SUBJECT} (?:{WAIT})", text) for name in names(who)},
+        "no quorum": periods("không đủ số lượng có mặt", text),
+        "site outages": set(every(rf"Điểm cầu “(.*?)” không có kết nối \D*({CLOCK})", text)),
+        "moved": (departed, *every(r"Danh sách triệu tập được sửa.* thêm đồng chí ([^.]+)", text)),
+    }
+
+
+def attendance_in_minutes(text: str) -> Facts:
+    rows = every(r"^\d+ · (.+?) · (\d+)(.*)", text.partition("PHỤ LỤC")[2])
+    seats = every(r"Dự tại điểm cầu “(.*?)” có \d+ đồng chí: ([^.]+)", text)
+    return {
+        **_in_both(text),
+        "seated": {(site, name) for site, who in seats for name in names(who)},
+        "attendance": last(r"Dự họp: (\S+)", text),
+        "excused names": names(last(r"^- Vắng có lý do: (.*)\.", text)),
+        "unexcused names": names(last(r"^- Vắng không lý do: (.*)\.", text)),
+        "kept out names": names(last(r"^- Chờ vào họp[^:]*: (.*)\.", text)),
+        "minutes of each": {(name, int(minutes)) for name, minutes, _ in rows},
+        "absences": {absence for name, _, notes in rows for absence in _absences(name, notes)},
+    }
+
+
+def attendance_in_report(text: str) -> Facts:
+    return {
+        **_in_both(text),
+        "attendance": last(r"Dự họp có (\S+)", text),
+        "partly present": number(r"(\d+) đồng chí không dự trọn buổi", text),
+        "excused": number(r"vắng có lý do (\d+)", text),
+        "unexcused": number(r"vắng không lý do (\d+)", text),
+        "kept out": number(r"Có (\d+) đảng viên chờ vào họp", text),
+        "absences": _stated_absences(text),
+    }

@@ -1,0 +1,69 @@
+"""Reads the results of votes, and what is said of each voter."""
+
+from tests.stories.reading.patterns import CLOCK, DAY, every, last, names, number
+from tests.stories.truth import Facts
+
+COLUMNS = {
+    "Tán thành": "approve",
+    "Không tán thành": "disapprove",
+    "Không có ý kiến": "abstain",
+    "Không biểu quyết": "silent",
+    "Không kịp biểu quyết": "hindered",
+    "Rời họp giữa chừng": "left",
+    "Vắng mặt": "absent",
+}
+SENTENCES = {
+    "Không tán thành: ([^.]+)": "disapprove",
+    "Không có ý kiến: ([^.]+)": "abstain",
+    "ó mặt, không biểu quyết: ([^.]+)": "silent",
+    "(?:không đủ thời gian|giây để) biểu quyết: ([^.]+)": "hindered",
+    "máy chủ nhận biết ([^.]+) mất kết nối": "late drop",
+    "khi chưa có phiếu: ([^.]+)": "left",
+    "không nhận phiếu: ([^.]+)": "remote",
+    "Vắng lúc biểu quyết: ([^.]+)": "absent",
+}
+# The question, a secret vote's count of slips, the table, and the lines up to the next subject.
+PASSAGE = (
+    rf"^Lúc ({CLOCK})(?:{DAY})?, với (\S+) .* ở mục (.*?): (.*)\n(Ban kiểm phiếu.*\n)?"
+    r"(Tán thành · .*)\n(.*)\n((?:(?!Lúc |Lần |Đồng chí |\w+\. ).*\n)*)"
+)
+
+
+def _question(words: str) -> str:
+    is_quoted = words.startswith("“")
+    return (words[1:-1] if is_quoted else words).removesuffix(".")
+
+
+def votes_in_minutes(text: str) -> Facts:
+    facts: Facts = {
+        fact: []
+        for fact in ("results", "times of votes", "present at openings", "counts", "outcomes")
+    }
+    for time, present, name, question, slips, head, row, rest in every(PASSAGE, text):
+        cells = dict(zip(head.split(" · "), row.split(" · "), strict=True))
+        if slips:
+            share, needed = last(r"Kết quả: (\d+/\d+), cần (\d+)", rest)
+            passed = cells.pop("Kết quả") == "Thông qua"
+        else:
+            share, needed = last(r"^\S+", row), number(r"cần có: (\d+)", rest)
+            passed = "Nội dung được thông qua" in rest
+        counts = {COLUMNS[column]: number(r"^\d+", cell) for column, cell in cells.items()}
+        facts["results"].append((name, _question(question), share, int(needed), passed))
+        facts["times of votes"].append(time)
+        facts["present at openings"].append(present)
+        facts["counts"].append((name, *sorted((key, n) for key, n in counts.items() if n)))
+        for pattern, outcome in SENTENCES.items():
+            named = (person for who in every(pattern, rest) for person in names(who))
+            facts["outcomes"] += [(name, person, outcome) for person in named]
+    return facts | {"adopted": last(r"nội dung, nêu tại mục ([^.]+)", text)}
+
+
+def votes_in_report(text: str) -> Facts:
+    rows = every(r"^(.*) · (.*) · (\d+/\d+) · (\S+) \S+ · (\d+) · (.*)", text)
+    return {
+        "present at openings": [row[2] for row in rows],
+        "results": [
+            (name, _question(question), share, int(needed), outcome == "Thông qua")
+            for name, question, _, share, needed, outcome in rows
+        ],
+    }

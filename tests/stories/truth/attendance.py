@@ -1,0 +1,153 @@
+"""Who attended a story's session, who was away when, and who was kept waiting."""
+
+from tests.stories.story import NEVER, Absence, Vote
+from tests.stories.truth.timeline import Facts, Timeline
+from tests.stories.truth.votes import outcome
+
+BRIEF = 120  # a shorter loss of connection or wait is stated only if it cost something
+MUCH = 600  # unless such losses add up to this
+
+
+class Attendance:
+    def __init__(self, timeline: Timeline) -> None:
+        story = self.story = timeline.story
+        self.timeline = timeline
+        self.absences = [absence for absence in story.absences if self._is_mentioned(absence)]
+        own = {p: member for p, member in story.members.items() if member.standing != "visitor"}
+        self.came = [p for p in own if own[p].came != NEVER]
+        due = [p for p in own if own[p].standing in ("official", "probationary")]
+        self.absent = [p for p in due if p not in self.came]
+        self.excused = [p for p in self.absent if own[p].excused != NEVER]
+        waited = {wait.person for wait in story.waits}
+        self.kept_out = [p for p in self.absent if p in waited and p not in self.excused]
+        self.unexcused = [p for p in self.absent if p not in (*self.excused, *self.kept_out)]
+
+    def _is_mentioned(self, absence: Absence) -> bool:
+        story, lost = self.story, self.timeline.seconds(absence.start, absence.end)
+        if absence.cause != "disconnected":
+            return absence.start < story.end
+        is_voter = absence.person in story.voters(absence.start)
+        cost_quorum = is_voter and bool(lost & self.timeline.no_quorum)
+        return absence.start < min(story.approval, story.end) and (
+            len(lost) >= BRIEF
+            or bool(self.missed(absence))
+            or (cost_quorum and not self.is_reconnection(absence))
+            or any(absence.start < at < absence.end for at in (story.reading, story.approval))
+        )
+
+    def is_reconnection(self, absence: Absence) -> bool:
+        """Whether the member was back soon after a restart of the server."""
+        return absence.cause == "disconnected" and any(
+            outage.start <= absence.start and absence.end <= outage.stop + BRIEF
+            for outage in self.story.outages
+        )
+
+    def missed(self, absence: Absence) -> list[Vote]:
+        """Returns the votes that the absence cost. A voided vote costs nobody a ballot."""
+        return [vote for vote in self.timeline.decided if self._cost_ballot(absence, vote)]
+
+    def _cost_ballot(self, absence: Absence, vote: Vote) -> bool:
+        story, person = self.story, absence.person
+        overlap = min(absence.end, vote.end) - max(absence.start, vote.start)
+        if overlap <= 0 or person not in story.voters(vote.start):
+            return False
+        if self.is_reconnection(absence):  # the outage has cost it
+            return False
+        return outcome(story, vote, person) in ("hindered", "left", "absent")
+
+    def _stated(self, absence: Absence) -> tuple[str, ...]:
+        story, timeline = self.story, self.timeline
+        if absence.cause == "late":
+            when = "", timeline.clock(absence.end)
+        elif absence.cause == "on_hold" and absence.end > story.end == story.acts[-1].at:
+            when = timeline.period(absence.start, story.end)  # the session's end ends the call
+        elif absence.end > story.end:
+            when = timeline.clock(absence.start), ""
+        else:
+            when = timeline.period(absence.start, absence.end)
+        missed = ", ".join(map(timeline.vote_name, self.missed(absence)))
+        return self.story.name(absence.person), absence.cause, *when, missed
+
+    def _many_short_losses(self, person: str) -> set[int]:
+        own = (a for a in self.story.absences if a.person == person and a not in self.absences)
+        before_approval = (a for a in own if a.start < self.story.approval)
+        lost = set().union(*(self.timeline.seconds(a.start, a.end) for a in before_approval))
+        return lost if len(lost) >= MUCH else set()
+
+    def minutes_of(self, person: str) -> int:
+        if self.story.members[person].came == NEVER:
+            return 0
+        away = (range(a.start, a.end) for a in self.absences if a.person == person)
+        lost = (self.timeline.seconds(span.start, span.stop) for span in away)
+        return len(self.timeline.working.difference(*lost, self._many_short_losses(person))) // 60
+
+    def _attended_in_part(self, person: str) -> bool:
+        own = [absence for absence in self.absences if absence.person == person]
+        end = self.story.approval
+        lost = sum(len(self.timeline.seconds(a.start, min(a.end, end))) for a in own)
+        return lost >= BRIEF or any(map(self.missed, own)) or bool(self._many_short_losses(person))
+
+    def without_quorum(self) -> list[range]:
+        """Returns the times without the quorum that no reconnecting after a restart explains."""
+        story, timeline = self.story, self.timeline
+        reconnections = (a for a in story.absences if self.is_reconnection(a))
+        explained = set().union(*(timeline.seconds(a.start, a.end) for a in reconnections))
+        return [run for run in timeline.runs(timeline.no_quorum) if not explained.issuperset(run)]
+
+    def _long_waits(self) -> set[str]:
+        """Returns who waited for long, or until the end, or was never let in."""
+        end = min(self.story.approval, self.story.end)
+        return {
+            wait.person
+            for wait in self.story.waits
+            if wait.person in self.absent
+            or wait.end > end
+            or any(len(run) >= BRIEF for run in self._outside_outages(wait))
+            or any(wait.start < vote.end and vote.start < wait.end for vote in self.story.votes)
+            if wait.start < end
+        }
+
+    def _outside_outages(self, wait: Absence) -> list[range]:
+        seconds = set(range(wait.start, wait.end)).difference(*self.story.outages)
+        return self.timeline.runs(seconds)
+
+    def _site_outages(self) -> set[tuple[str, str]]:
+        """A site's loss of its link is stated if it touched a vote, or its members' absence is."""
+        story, starts = self.story, {absence.start for absence in self.absences}
+        return {
+            (outage.person, self.timeline.clock(outage.start))
+            for outage in story.site_outages
+            if outage.start in starts
+            or any(outage.start < vote.end and vote.start < outage.end for vote in story.votes)
+        }
+
+    def _seated(self) -> set[tuple[str, str]]:
+        came = (p for p, member in self.story.members.items() if member.came != NEVER)
+        sites = {person: self.story.members[person].site for person in came}
+        return {(site, self.story.name(person)) for person, site in sites.items() if site}
+
+    def facts(self) -> Facts:
+        story, timeline, names = self.story, self.timeline, self.timeline.names
+        lost = [a.person for a in self.absences if a.cause == "disconnected"]
+        chairs = [(timeline.clock(at) if at else "", story.name(p)) for at, p in story.chairs]
+        joined = [person for person, member in story.members.items() if member.joined]
+        return {
+            "attendance": f"{len(self.came)}/{len(self.came) + len(self.absent)}",
+            "excused": len(self.excused),
+            "unexcused": len(self.unexcused),
+            "kept out": len(self.kept_out),
+            "excused names": names(self.excused),
+            "unexcused names": names(self.unexcused),
+            "kept out names": names(self.kept_out),
+            "waited": set(names(list(self._long_waits()))),
+            "partly present": sum(map(self._attended_in_part, self.came)),
+            "absences": set(map(self._stated, self.absences)),
+            "disconnected": set(names(lost)),
+            "minutes of each": {(story.name(p), self.minutes_of(p)) for p in story.members},
+            "roll": (timeline.clock(story.roll), timeline.presence(story.roll)),
+            "no quorum": timeline.periods(self.without_quorum()),
+            "seated": self._seated(),
+            "site outages": self._site_outages(),
+            "chairs": chairs,
+            "moved": (story.departed, *(story.members[person].name for person in joined)),
+        }

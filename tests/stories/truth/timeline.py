@@ -1,0 +1,81 @@
+"""The working time and the quorum of a story, by counting its seconds."""
+
+from datetime import timedelta
+from itertools import groupby, pairwise
+from typing import Any
+
+from tests.stories.story import NEVER, Story, Vote
+
+Facts = dict[str, Any]
+
+
+class Timeline:
+    def __init__(self, story: Story) -> None:
+        self.story = story
+        self.working = set(range(story.end)).difference(*story.recesses, *story.outages)
+        self.decided = [vote for vote in story.votes if not vote.void]
+        self.no_quorum = self._without_quorum()
+
+    def seconds(self, start: int, end: int) -> set[int]:
+        return self.working.intersection(range(start, min(end, self.story.end)))
+
+    def _without_quorum(self) -> set[int]:
+        """The quorum is needed from the roll call to the approval."""
+        story = self.story
+        changes = {at for absence in story.absences for at in (absence.start, absence.end)}
+        times = sorted(at for at in changes if story.roll < at < story.approval)
+        spans = pairwise((*times, story.approval))
+        return set().union(*(self.seconds(a, b) for a, b in spans if not story.has_quorum(a)))
+
+    def recorded(self, source: str) -> set[int]:
+        spans = pairwise((*self.story.media, (NEVER, [])))
+        return set().union(*(self.seconds(a, b) for (a, on), (b, _) in spans if source in on))
+
+    def runs(self, seconds: set[int]) -> list[range]:
+        runs = (list(run) for on, run in groupby(range(self.story.end), seconds.__contains__) if on)
+        return [range(run[0], run[-1] + 1) for run in runs]
+
+    # As the documents write them
+
+    def names(self, people: list[str]) -> list[str]:
+        return sorted(map(self.story.name, people))
+
+    def vote_name(self, vote: Vote) -> str:
+        turns = [other for other in self.story.votes if other.item == vote.item]
+        return f"{vote.item} (lượt {turns.index(vote) + 1})" if len(turns) > 1 else vote.item
+
+    def clock(self, at: int) -> str:
+        return f"{self.story.time(at):%H giờ %M}"
+
+    def period(self, start: int, end: int) -> tuple[str, str]:
+        """A period under a minute is given without its end."""
+        return self.clock(start), "chưa đầy một phút" if end - start < 60 else self.clock(end)
+
+    def periods(self, spans: list[range]) -> set[tuple[str, str]]:
+        return {self.period(span.start, span.stop) for span in spans}
+
+    def presence(self, at: int) -> str:
+        return f"{len(self.story.voters_present(at))}/{len(self.story.voters(at))}"
+
+
+def time_facts(timeline: Timeline) -> Facts:
+    story, approved = timeline.story, timeline.story.approval != NEVER
+    sound, picture = timeline.recorded("microphone"), timeline.recorded("camera")
+    either = sound | picture
+    unrecorded = [v for v in story.votes if either.isdisjoint(range(v.start, v.end))]
+    approval = timeline.clock(story.approval), timeline.presence(story.approval)
+    return {
+        "opened": f"{story.opened:%H giờ %M ngày %d/%m/%Y}",
+        "ended": f"{story.time(story.end):%H giờ %M ngày %d/%m/%Y}",
+        "month": f"{story.summoned:%Y-%m}",
+        "minutes early": max(0, (story.summoned - story.opened) // timedelta(minutes=1)),
+        "length": len(timeline.working) // 60,
+        "recesses": timeline.periods(story.recesses),
+        "recess minutes": sum(map(len, story.recesses)) // 60,
+        "outages": timeline.periods(story.outages),
+        "hall outages": timeline.periods(story.hall_outages),
+        "recorded": (len(timeline.working) // 60, len(sound) // 60, len(picture) // 60),
+        "unrecorded votes": ", ".join(map(timeline.vote_name, unrecorded)),
+        "approved": approved,
+        "approval": approval if approved else "",
+    }

@@ -1,0 +1,86 @@
+"""The breaches of a story, which the verdict must state."""
+
+from dataclasses import replace
+
+from tests.stories.story import NEVER, Story, Vote
+from tests.stories.truth.attendance import Attendance
+from tests.stories.truth.timeline import Facts, Timeline
+from tests.stories.truth.votes import outcomes
+
+
+def verdict_facts(timeline: Timeline, attendance: Attendance) -> Facts:
+    story, closed = timeline.story, timeline.story.approval != NEVER
+    counted = [m for m in story.members.values() if m.standing not in ("exempt", "visitor")]
+    in_hall = sum(member.in_hall and member.came != NEVER for member in counted)
+    return {
+        "half could come together": 2 * in_hall >= len(counted),
+        "too short": closed and len(timeline.working) < 90 * 60,
+        "unfinished": int(not closed),
+        "voided": sum(vote.void for vote in story.votes),
+        "removal decided": any(_hangs_on(story, v, _removed(story, v)) for v in timeline.decided),
+        "hindrance decided": any(
+            _hangs_on(story, v, _hindered(story, v)) for v in timeline.decided
+        ),
+        "recovery decided": any(_hangs_on_recovery(story, vote) for vote in timeline.decided),
+        "not in the summons": _only_reprimanded(timeline),
+        "times without a quorum": len(attendance.without_quorum()),
+        "fewest above the quorum": _fewest_above_quorum(timeline, attendance),
+        "other doubts": [],
+    }
+
+
+def _fewest_above_quorum(timeline: Timeline, attendance: Attendance) -> int:
+    story = timeline.story
+    reconnections = (a for a in story.absences if attendance.is_reconnection(a))
+    counted = timeline.seconds(story.roll, story.approval)
+    counted = counted.difference(*(range(a.start, a.end) for a in reconnections))
+    changes = {at for a in story.absences for at in (a.start, a.end)}
+    changes |= {run.start for run in timeline.runs(counted)}
+    spare = (len(story.voters_present(at)) - len(story.voters(at)) // 2 for at in changes & counted)
+    return min(spare) - 1
+
+
+def _only_reprimanded(timeline: Timeline) -> bool:
+    """Whether an item that was convened for an ordinary decision took none, but a sanction."""
+    convened = [vote for vote in timeline.decided if vote.item.isdigit()]
+    sanctions = {vote.item for vote in convened if vote.decision == "reprimand"}
+    return bool(sanctions - {vote.item for vote in convened if vote.decision == "ordinary"})
+
+
+def _removed(story: Story, vote: Vote) -> set[str]:
+    removals = (a for a in story.absences if a.cause in ("removed", "barred"))
+    return {a.person for a in removals if a.start < vote.end and a.end > vote.start}
+
+
+def _hindered(story: Story, vote: Vote) -> set[str]:
+    """A rule, and no fault, keeps a caller from a secret matter."""
+    held = {a.person for a in story.absences if a.cause == "on_hold" and a.start < vote.end < a.end}
+    fates = outcomes(story, vote)
+    return {person for person in fates if fates[person] in ("hindered", "late drop")} - held
+
+
+def _hangs_on(story: Story, vote: Vote, people: set[str]) -> bool:
+    """Whether the result could differ if these members had counted and voted."""
+    standings = ("official", "exempt")
+    missing = {p for p in people if story.members[p].standing in standings} - {*vote.choices}
+    base, ayes = len(missing.union(story.base(vote))), [*vote.choices.values()].count("approve")
+    return 2 * ayes <= base if story.passes(vote) else 2 * (ayes + len(missing)) > base
+
+
+def _hangs_on_recovery(story: Story, vote: Vote) -> bool:
+    """Whether the ballots of recovered accounts could have decided. Secret ones are unknown."""
+    recovered = {person for at, person in story.recoveries if at < vote.start} & {*vote.choices}
+    ayes, needed = [*vote.choices.values()].count("approve"), len(story.base(vote)) // 2 + 1
+    if vote.method != "open":
+        return vote.method == "box" and ayes - len(recovered) < needed <= ayes + len(recovered)
+    others = ayes - sum(vote.choices[person] == "approve" for person in recovered)
+    return others < needed <= others + len(recovered)
+
+
+def voiding_mattered(story: Story, void: Vote) -> bool:
+    """Whether the ballots of a voided vote could have given another result than stands."""
+    later = [v for v in story.votes if v.item == void.item and v.start > void.start and not v.void]
+    if not later:
+        return story.passes(void)
+    kept = replace(later[0], choices=later[0].choices | void.choices)
+    return story.passes(later[0]) != story.passes(kept)
