@@ -15,7 +15,7 @@ from voting.rules_boxes import BOXES
 from voting.rules_course import COURSE
 from voting.rules_data import ENTRIES, LABEL
 from voting.rules_open import BEFORE
-from voting.rules_product import NO_WORDS, ONCE_FIXED, OUTSIDE_SESSIONS
+from voting.rules_product import FROM_LAW_5, NO_WORDS, ONCE_FIXED, OUTSIDE_SESSIONS
 from voting.rules_roster import ROSTER
 from voting.rules_telephone import TELEPHONE
 from voting.ruleset import Confidence, Rule, RuleSet, RuleValue
@@ -37,6 +37,7 @@ __all__ = [
 UNSAID = (
     NO_WORDS,
     *ONCE_FIXED,
+    *FROM_LAW_5,
     *OUTSIDE_SESSIONS,
     *COURSE,
     *BEFORE,

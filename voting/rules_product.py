@@ -25,20 +25,6 @@ ONCE_FIXED: tuple[Rule, ...] = (
         300,
         "Thời gian mỗi lượt phát biểu; màn hình chỉ nhắc giờ, không ngắt lời ai.",
     ),
-    _choice(
-        "vote.fair_seconds",
-        20,
-        "Chỉ ghi là không biểu quyết khi đảng viên có kết nối liên tục trong thời gian này, tính "
-        "đến lúc kết thúc biểu quyết.",
-        adjustable=False,
-    ),
-    _choice(
-        "vote.drop_noticed_seconds",
-        20,
-        "Máy chủ nhận biết mất kết nối trong thời gian này sau khi kết thúc biểu quyết thì coi "
-        "như có thể đã mất từ trước.",
-        adjustable=False,
-    ),
 )
 
 # These govern administration and storage, not what a session may do. A log may lack them.
@@ -160,6 +146,30 @@ OUTSIDE_SESSIONS: tuple[Rule, ...] = (
     ),
 )
 
+# These came with law 5. An older log lacks them, and that is no fault.
+FROM_LAW_5: tuple[Rule, ...] = (
+    _choice(
+        "vote.fair_seconds",
+        20,
+        "Chỉ ghi là không biểu quyết khi đảng viên có kết nối liên tục trong thời gian này, tính "
+        "đến lúc kết thúc biểu quyết.",
+        adjustable=False,
+    ),
+    _choice(
+        "vote.drop_noticed_seconds",
+        20,
+        "Máy chủ nhận biết mất kết nối trong thời gian này sau khi kết thúc biểu quyết thì coi "
+        "như có thể đã mất từ trước.",
+        adjustable=False,
+    ),
+    _choice(
+        "closing.idle_minutes",
+        30,
+        "Biên bản đã thông qua mà không ai thao tác trong thời gian này thì hệ thống tự bế mạc và "
+        "gửi báo cáo.",
+    ),
+)
+
 _WORDS = (
     "Máy chủ có chép lời phát biểu thành chữ, để làm phụ đề, tìm kiếm và giúp thư ký không? "
     "Bản máy chép không phải là bằng chứng."
@@ -169,6 +179,7 @@ NO_WORDS = _choice("words.recognised", False, _WORDS)
 
 PRODUCT: tuple[Rule, ...] = (
     *ONCE_FIXED,
+    *FROM_LAW_5,
     *OUTSIDE_SESSIONS,
     _choice("words.recognised", True, _WORDS),
     _choice(
@@ -206,12 +217,6 @@ PRODUCT: tuple[Rule, ...] = (
         "chair.answer_recess_seconds",
         1800,
         "Trong lúc nghỉ giải lao: thời gian chờ chủ trì trả lời.",
-    ),
-    _choice(
-        "closing.idle_minutes",
-        30,
-        "Biên bản đã thông qua mà không ai thao tác trong thời gian này thì hệ thống tự bế mạc và "
-        "gửi báo cáo.",
     ),
     _choice(
         "leaderless.secretary_minutes",

@@ -8,7 +8,6 @@ from server.verify.chain import VerifiedEntry
 from server.verify.log.authors import SYSTEM
 from server.verify.log.people import AttendanceChecker
 from server.verify.log.working_time import is_step
-from voting.errors import RuleMissing
 from voting.rules import rules_of_log
 
 _IDLE_CLOSE_LAW = 5
@@ -34,8 +33,5 @@ class IdlenessChecker:
         """Whether the application may write this entry to close an idle session."""
         if not (self.closes_itself and self.is_approved and entry.actor == SYSTEM):
             return False
-        try:
-            idle_time = timedelta(minutes=self.rules.number("closing.idle_minutes"))
-        except RuleMissing:
-            return False
+        idle_time = timedelta(minutes=self.rules.number("closing.idle_minutes"))
         return self.last_step_at is not None and entry.time - self.last_step_at >= idle_time
