@@ -61,9 +61,9 @@ def _local(time: str) -> str:
 def read_figures(session: dict[str, Any]) -> Facts:
     figures = session["figures"]
     return {
-        "attendance": f"{figures['attended']}/{figures['expected']}",
-        "partly present": figures["partly_present"],
-        "length": figures["minutes"],
+        "whole attendance": f"{figures['attended']}/{figures['expected']}",
+        "whole partly present": figures["partly_present"],
+        "whole length": figures["minutes"],
         "speakers": figures["speakers"],
         "opened": _local(session["opened_at"]),
         "month": session["month"],
@@ -76,8 +76,8 @@ def differences(story: Story, m: Meeting) -> Differences:
     stored = compute_figures(m.state).model_dump(mode="json")
     figures = read_figures(stored) | {
         "ended": _local(stored["ended_at"]),
-        "excused": stored["excused"],
-        "unexcused": len(stored["unexcused"]),
+        "whole excused": stored["excused"],
+        "whole unexcused": len(stored["unexcused"]),
         "undiscussed": [str(label) for _, label, _ in stored["undiscussed"]],
         "approved": m.state.stage == "closed",
     }
@@ -101,8 +101,8 @@ def _read_round(story: Story, m: Meeting) -> Facts:
         "left out of the summary": [text for _, text in said if text[:-1] not in words]
     }
     if m.state.stage == "closed":
-        stated["attendance"] = f"{attendance.attended}/{attendance.expected}"
-        stated["excused"] = attendance.excused
+        stated["whole attendance"] = f"{attendance.attended}/{attendance.expected}"
+        stated["whole excused"] = attendance.excused
     return stated
 
 

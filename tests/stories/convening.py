@@ -29,7 +29,7 @@ def summons_of(story: Story, seal: PrivateKey) -> events.Convened:
         ),
         seal=seal,
         rules=_rulings(story),
-        month=f"{story.summoned:%Y-%m}",
+        month=f"{story.sittings[0].summoned:%Y-%m}",
         starts_at=story.summoned.astimezone(UTC),
         tasks=tuple(_earlier_task(story, task) for task in story.earlier_tasks),
     )
@@ -38,7 +38,7 @@ def summons_of(story: Story, seal: PrivateKey) -> events.Convened:
         members[f"p{len(story.members) + 1:02}"] = Member(story.departed)
     first = replace(
         first,
-        title=f"Sinh hoạt thường kỳ tháng {story.summoned.month}",
+        title=f"Sinh hoạt thường kỳ tháng {story.sittings[0].summoned.month}",
         place=HALL if hall else first.place,
         roster=tuple(map(_roster_line, members, members.values())),
     )

@@ -6,11 +6,14 @@ from typing import Any, Self
 
 from server.base.times import to_text
 from server.session.law import convened, devices, drafts, guests, system
+from server.session.law.carried_amendments import carried_amendments
 from server.session.law.context import ROOM, CommentFact, TrackFact
 from server.session.law.leaderless import leaderless_timeout_events
 from server.session.log import events
 from server.session.log.resolution import Part, ResolutionText
 from server.session.log.state import State
+from server.session.record.record import SessionRecord
+from server.session.record.sittings import sitting_of
 from server.store.meeting.presence import LEASE
 from tests.stories import convening
 from tests.stories.story import Act, Story
@@ -28,10 +31,16 @@ class Played(BoxHall):
     def __init__(self, story: Story, seal: PrivateKey, **versions: Any) -> None:
         self.story = story
         self.commands: set[str] = set()
-        super().__init__(replace(convening.summons_of(story, seal), **versions))
+        first = convening.summons_of(story, seal)
+        if story.earlier:
+            earlier = play(story.earlier, seal)
+            sitting = sitting_of(SessionRecord(earlier.state), ())
+            first = replace(first, sittings=(*earlier.state.convened.sittings, sitting))
+        super().__init__(replace(first, **versions))
         self.cell_key, self.code_good = seal, True
 
     def _first(self, first: events.Convened) -> State:
+        self.session_id = f"s{len(self.story.sittings)}"
         self.now = (self.story.summoned - self.story.notice).astimezone(UTC)
         return super()._first(first)
 
@@ -182,6 +191,8 @@ def _summons_events(m: Played, act: Act) -> list[events.Event]:
         case "circulate":
             m.comments = {"c1": CommentFact(body["item"], "p02")}
             return drafts.circulate(state, "p01", body["item"], _draft_text(body))
+        case "carry-amendments":
+            return list(carried_amendments(state))
     raise KeyError(act.name)
 
 

@@ -1,6 +1,7 @@
 """Draws an untidy story from a seed."""
 
 from collections.abc import Callable
+from dataclasses import replace
 from datetime import datetime, timedelta
 from itertools import product
 from random import Random
@@ -66,11 +67,16 @@ EPISODES: dict[Callable[[RandomWriter], None], int] = {
 def story_of(seed: int, times: tuple[datetime, datetime] | None = None) -> Story:
     """Returns a seed's story. Consecutive seeds take the endings in turn.
 
-    `times` replaces the drawn times of the summons and of the opening.
+    `times` replaces the drawn times of the summons and of the opening, in a single sitting.
     """
     random = Random(seed)
     story = _setting(random)
     story.summoned, story.opened = times or (story.summoned, story.opened)
+    # A round's group that breaks off begins anew, so its session has one sitting.
+    for _ in range(0 if times or story.in_round else random.choice((0, 0, 0, 0, 0, 1, 1, 2))):
+        story.ending = random.choice(BROKEN_OFF)
+        _write(RandomWriter(story, random))
+        story = _next_sitting(story, random)
     story.ending = ENDINGS[seed % len(ENDINGS)]
     _write(RandomWriter(story, random))
     return story
@@ -90,6 +96,22 @@ def _setting(random: Random) -> Story:
     if random.random() < 0.4:
         points = {f"point{n}": f"Sửa xong {work} trước Tết." for n, work in enumerate(WORKS[:4])}
         story.draft = Draft("i2", "Nghị quyết về việc chung", points)
+    return story
+
+
+def _next_sitting(earlier: Story, random: Random) -> Story:
+    """The same members meet three days later, with the draft if an amendment to it is open."""
+    summoned = earlier.summoned + timedelta(days=3)
+    opened = summoned + timedelta(seconds=random.randrange(600))
+    members = {
+        person: Member(old.name, old.standing, "hall" if old.in_hall else "browser", old.site)
+        for person, old in earlier.members.items()
+    }
+    story = Story(summoned, opened, members, earlier.agenda, earlier, timedelta(days=2))
+    story.ballots = earlier.ballots
+    if (draft := earlier.draft) and draft.open_amendment:
+        story.draft = replace(draft, points=dict(draft.points), version=1)
+        story.amendments.append(draft.open_amendment)
     return story
 
 
@@ -137,6 +159,7 @@ def _write(w: RandomWriter) -> None:
         endings.break_off(w)
         return
     w.finish_item()
+    w.wait(40)  # the chair sums up
     w.conclude()
     if w.chance(0.6):
         work.score(w)

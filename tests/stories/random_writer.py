@@ -42,7 +42,8 @@ class RandomWriter(Writer):
 
     def proposal(self) -> str:
         """Returns words that occur nowhere else in the story."""
-        return f"sửa {self.random.choice(WORKS)} với {len(self.story.acts)} ngày công"
+        days = sum(len(sitting.acts) for sitting in self.story.sittings)
+        return f"sửa {self.random.choice(WORKS)} với {days} ngày công"
 
     def speech(self) -> str:
         return self.random.choice(SPEECHES).format(self.proposal())

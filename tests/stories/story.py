@@ -68,6 +68,7 @@ class Draft:
     points: dict[str, str]
     version: int = 1
     adopted: bool = False
+    open_amendment: tuple[str, str] | None = None  # its author and words
 
 
 @dataclass
@@ -86,6 +87,7 @@ class Story:
     opened: datetime
     members: dict[str, Member]
     agenda: list[str]
+    earlier: "Story | None" = None  # the sitting that this one continues
     notice: timedelta = timedelta(days=5)
     ballots: str = ""  # how secret votes are held: on paper, or in a box
     departed: str = ""  # the name of a member who left the cell after the summons was sent
@@ -124,6 +126,10 @@ class Story:
 
     def time(self, second: int) -> datetime:
         return self.opened + timedelta(seconds=second)
+
+    @property
+    def sittings(self) -> list["Story"]:
+        return [*(self.earlier.sittings if self.earlier else ()), self]
 
     @property
     def sites(self) -> list[str]:

@@ -6,7 +6,7 @@ import pytest
 
 from server.oversight.portal.attendance import ChartSpan, attendance_chart
 from server.session.record.record import SessionRecord
-from tests.stories.by_hand import two_approve
+from tests.stories.by_hand import four_close_the_page, two_approve
 from tests.stories.driver import play
 from tests.stories.generator import story_of
 from tests.stories.truth import true_facts
@@ -68,9 +68,9 @@ def test_chart_of_an_earlier_law_does_not_claim_that_nothing_was_recorded():
 
 async def test_officer_and_leader_get_the_same_chart(pair: Pair):
     cell, committee = pair
-    await cell.hold(await delivered(pair, play(story_of(0), cell.services.keys.seal)))
+    await cell.hold(await delivered(pair, play(four_close_the_page(), cell.services.keys.seal)))
     async with await committee.officer() as officer, await leader(cell) as secretary:
         chart = ok(await officer.get(f"/api/officer/sessions/{SESSION}/attendance"))
         assert ok(await secretary.get(f"/api/sessions/{SESSION}/attendance")) == chart
     minutes = {(member["name"], member["minutes"]) for member in chart["members"]}
-    assert minutes == true_facts(story_of(0))["minutes of each"]
+    assert minutes == true_facts(four_close_the_page())["minutes of each"]

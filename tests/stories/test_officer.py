@@ -44,6 +44,6 @@ async def test_story_that_opens_after_midnight_counts_for_its_month(pair: Pair, 
     year = await cell.services.database.read(load_figures, "cell1", 2026, date(2026, 12, 31))
     (held,) = year.sessions
     assert (counts["met"], held.month, held.day) == (1, 10, date(2026, 11, 1))
-    monthly = {"attendance": f"{counts['attended']}/{counts['expected']}"}
-    yearly = {"attendance": f"{held.attended}/{held.expected}", "excused": held.excused}
+    monthly = {"whole attendance": f"{counts['attended']}/{counts['expected']}"}
+    yearly = {"whole attendance": f"{held.attended}/{held.expected}", "whole excused": held.excused}
     assert compare(story, api=read_figures(session), month=monthly, year=yearly) == {}

@@ -76,7 +76,7 @@ class BoxHall(Hall):
         parts = [belenios.make_verification_key(s, certs, polynomials, rand) for s in seeds]
         texts = [text for _, text in parts]
         trustees = belenios.make_trustees(cell_text, upper_text, certs, polynomials, texts)
-        about = belenios.description("installation1", "s1", motion.id, motion.hash)
+        about = belenios.description("installation1", self.session_id, motion.id, motion.hash)
         election = belenios.make_election(box.id, about, box.slip, trustees)
         secrets = zip(
             box.all_trustees, [cell, upper, *(secret for secret, _ in parts)], strict=True

@@ -46,7 +46,7 @@ def confirmation(m: Meeting, person: str, **change: Any) -> dict[str, Any]:
     statement = {
         "purpose": "count",
         "installation": "installation1",
-        "session": "s1",
+        "session": m.session_id,
         "motion": motion.id,
         "names": motion.slip.names,
         "sheet": asdict(motion.counting.sheet),

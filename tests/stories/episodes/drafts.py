@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from tests.stories.episodes.endings import BROKEN_OFF
 from tests.stories.episodes.votes import take_ballots
 from tests.stories.random_writer import RandomWriter
 from tests.stories.story import Draft
@@ -10,9 +11,16 @@ from tests.stories.writer import SECRETARY
 
 def debate_draft(w: RandomWriter, draft: Draft) -> None:
     w.command("answer-comment", SECRETARY, item=draft.item, comment="c1", answer="answered")
-    for point in w.random.sample(list(draft.points), 3):
+    if draft.open_amendment:  # of the last sitting
+        w.command("set-aside-amendment", amendment="a1")
+        draft.open_amendment = None
+    spared, *points = w.random.sample(list(draft.points), len(draft.points))
+    for point in points:
         w.pause()
         w.random.choice((_amend, _amend, _amend, _edit, _put_point))(w, draft, point)
+    if w.story.ending in BROKEN_OFF and w.chance(0.5):
+        draft.open_amendment = _propose(w, draft, spared)
+        return
     if w.chance(0.2):
         w.command("withdraw-draft", item=draft.item)
         return
@@ -45,12 +53,17 @@ def _put(w: RandomWriter, command: str, text: str, /, **body: Any) -> bool:
     return w.story.passes(w.story.votes[-1])
 
 
-def _amend(w: RandomWriter, draft: Draft, point: str) -> None:
-    person = w.in_browser()
-    before, words = draft.points[point], f"{w.proposal().capitalize()}."
+def _propose(w: RandomWriter, draft: Draft, point: str) -> tuple[str, str]:
+    person, words = w.in_browser(), f"{w.proposal().capitalize()}."
     w.command("propose-amendment", person, **_seen(draft), action="change", part=point, text=words)
     w.story.amendments.append((person, words))
     w.opine(person)
+    return person, words
+
+
+def _amend(w: RandomWriter, draft: Draft, point: str) -> None:
+    before = draft.points[point]
+    person, words = _propose(w, draft, point)
     amendment = f"a{len(w.story.amendments)}"
     match w.random.choice(("taken", "restored", "put", "set aside", "withdrawn")):
         case "taken":

@@ -21,6 +21,7 @@ def prepare(w: RandomWriter) -> None:
         w.happen("withdraw-paper", document="mistaken")
     if draft := story.draft:
         w.happen("circulate", item=draft.item, title=draft.title, points=dict(draft.points))
+        w.happen("carry-amendments")
     w.now = opening
 
 

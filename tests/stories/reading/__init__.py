@@ -20,9 +20,20 @@ def _in_both(text: str) -> Facts:
         "void": every(rf"Lần biểu quyết lúc ({CLOCK}) ở mục (.*?) về .* đã hủy", text),
         "unrecorded votes": last(r"tiếng hay hình lúc biểu quyết mục ([^.]+)", text),
         "recorded": tuple(number(r"(\d+) phút", last(pattern, text)) for pattern in lengths),
+        "cited": every(rf"lần họp \d lúc ({CLOCK}{DAY})", text),
+        "totals of the sittings": _totals(text),
         "reservations": every("Đồng chí (.*?) bảo lưu ý kiến[^“]*“(.*?)”", text),
         "petitions": every(r"kiến nghị với cấp trên[^“\n]*“(.*?)\.”", text),
     }
+
+
+def _totals(text: str) -> tuple[object, ...]:
+    roll = r"Tính chung \d lần họp, có (\S+) .*? có lý do (\d+), không lý do (\d+)"
+    if not (found := last(roll, text)):
+        return ()
+    attendance, excused, unexcused = found
+    minutes = number(r"lần họp, hội nghị làm việc (\d+) phút", text)
+    return attendance, int(excused), int(unexcused), minutes
 
 
 def _times(opened: str, ended: str) -> Facts:
@@ -31,7 +42,7 @@ def _times(opened: str, ended: str) -> Facts:
 
 def read_minutes(text: str) -> Facts:
     opened = "/".join(last(rf"Hồi ({CLOCK} ngày \d+) tháng (\d+) năm (\d+)", text))
-    amendments = every(r"^Đồng chí (.*?) đề nghị sửa điểm .*?“(.*?)”", text)
+    amendments = every(r"Đồng chí ([^.\n]*?) đề nghị sửa điểm .*?“(.*?)”", text)
     return {
         **_in_both(text),
         **attendance_in_minutes(text),
@@ -40,8 +51,8 @@ def read_minutes(text: str) -> Facts:
             re.sub(r"/(\d)/", r"/0\1/", opened),
             last(rf"Hội nghị (?:kết thúc|dừng) lúc ({CLOCK}(?:{DAY})?)", text),
         ),
-        "length": number(r"Hội nghị làm việc (\d+) phút", text),
         "minutes early": number(r"khai mạc sớm (\d+) phút", text),
+        "length": number(r"^Hội nghị làm việc (\d+) phút", text),
         "recesses": periods("giải lao", text),
         "headings": every(r"^(\d\w?)\. .*(?:Tình hình|Khắc phục)", text),
         "items": every(rf"^(\d\w?)\. .* \(từ ({CLOCK})(?:{DAY})?\)", text),
@@ -62,8 +73,14 @@ def read_report(text: str) -> Facts:
         **_times(*last(rf"từ ({CLOCK}{DAY}) đến ({CLOCK}(?:{DAY})?) \(", text) or ("", "")),
         "length": number(r"\((\d+) phút làm việc", text),
         "recess minutes": number(r"(\d+) phút giải lao", text),
+        "tasks of earlier sittings": _earlier_tasks(text),
         "score": _score(text.partition("Tiêu chí · ")[2]),
     }
+
+
+def _earlier_tasks(text: str) -> list[tuple[str, str]]:
+    table = last(r"^Việc đã giao ở lần họp trước.*\n((?:“.*\n)*)", text)
+    return [(name, words) for words, name in every(r"^“(.*?)”.*? · (.*?) · ", table)]
 
 
 def _score(table: str) -> tuple[object, ...]:

@@ -64,7 +64,7 @@ def attendance_in_report(text: str) -> Facts:
     return {
         **_in_both(text),
         "attendance": last(r"Dự họp có (\S+)", text),
-        "partly present": number(r"(\d+) đồng chí không dự trọn buổi", text),
+        "partly present": number(r"trong đó (\d+) đồng chí không dự trọn buổi", text),
         "excused": number(r"vắng có lý do (\d+)", text),
         "unexcused": number(r"vắng không lý do (\d+)", text),
         "kept out": number(r"Có (\d+) đảng viên chờ vào họp", text),

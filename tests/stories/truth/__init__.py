@@ -3,6 +3,7 @@
 from tests.stories.story import Story
 from tests.stories.truth.attendance import Attendance
 from tests.stories.truth.proceedings import proceedings_facts
+from tests.stories.truth.sittings import Session
 from tests.stories.truth.timeline import Facts, Timeline, time_facts
 from tests.stories.truth.verdict import verdict_facts
 from tests.stories.truth.votes import vote_facts
@@ -15,6 +16,7 @@ def true_facts(story: Story) -> Facts:
         **time_facts(timeline),
         **attendance.facts(),
         **vote_facts(timeline),
-        **proceedings_facts(timeline, attendance),
+        **proceedings_facts(timeline),
+        **Session(story).facts(),
         **verdict_facts(timeline, attendance),
     }

@@ -81,7 +81,7 @@ class Attendance:
         lost = (self.timeline.seconds(span.start, span.stop) for span in away)
         return len(self.timeline.working.difference(*lost, self._many_short_losses(person))) // 60
 
-    def _attended_in_part(self, person: str) -> bool:
+    def attended_in_part(self, person: str) -> bool:
         own = [absence for absence in self.absences if absence.person == person]
         end = self.story.approval
         lost = sum(len(self.timeline.seconds(a.start, min(a.end, end))) for a in own)
@@ -140,7 +140,7 @@ class Attendance:
             "unexcused names": names(self.unexcused),
             "kept out names": names(self.kept_out),
             "waited": set(names(list(self._long_waits()))),
-            "partly present": sum(map(self._attended_in_part, self.came)),
+            "partly present": sum(map(self.attended_in_part, self.came)),
             "absences": set(map(self._stated, self.absences)),
             "disconnected": set(names(lost)),
             "minutes of each": {(story.name(p), self.minutes_of(p)) for p in story.members},

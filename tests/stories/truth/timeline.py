@@ -67,8 +67,8 @@ def time_facts(timeline: Timeline) -> Facts:
     return {
         "opened": f"{story.opened:%H giờ %M ngày %d/%m/%Y}",
         "ended": f"{story.time(story.end):%H giờ %M ngày %d/%m/%Y}",
-        "month": f"{story.summoned:%Y-%m}",
         "minutes early": max(0, (story.summoned - story.opened) // timedelta(minutes=1)),
+        "month": f"{story.sittings[0].summoned:%Y-%m}",
         "length": len(timeline.working) // 60,
         "recesses": timeline.periods(story.recesses),
         "recess minutes": sum(map(len, story.recesses)) // 60,

@@ -14,7 +14,6 @@ def verdict_facts(timeline: Timeline, attendance: Attendance) -> Facts:
     in_hall = sum(member.in_hall and member.came != NEVER for member in counted)
     return {
         "half could come together": 2 * in_hall >= len(counted),
-        "too short": closed and len(timeline.working) < 90 * 60,
         "unfinished": int(not closed),
         "voided": sum(vote.void for vote in story.votes),
         "removal decided": any(_hangs_on(story, v, _removed(story, v)) for v in timeline.decided),

@@ -1,0 +1,70 @@
+"""The figures of a whole session: of a story, and of the sittings that it continues."""
+
+from tests.stories.story import NEVER, Story
+from tests.stories.truth.attendance import Attendance
+from tests.stories.truth.timeline import Facts, Timeline
+
+
+class Session:
+    def __init__(self, story: Story) -> None:
+        self.story = story
+        self.sittings = [Attendance(Timeline(sitting)) for sitting in story.sittings]
+        self.came = {person for sitting in self.sittings for person in sitting.came}
+        self.absent = {person for sitting in self.sittings for person in sitting.absent} - self.came
+        self.unexcused = {p for sitting in self.sittings for p in sitting.unexcused} - self.came
+        excused = {person for sitting in self.sittings for person in sitting.excused}
+        self.excused = excused - self.came - self.unexcused
+
+    def minutes(self, until: int = NEVER) -> int:
+        """Returns the working time up to a moment of the last sitting."""
+        *earlier, last = (sitting.timeline for sitting in self.sittings)
+        return (sum(len(one.working) for one in earlier) + len(last.seconds(0, until))) // 60
+
+    def speakers(self, until: int = NEVER) -> set[str]:
+        *earlier, last = self.sittings
+        people = {person for at, person in last.story.opinions if at < until}.intersection(
+            last.came
+        )
+        return people.union(*({p for _, p in s.story.opinions} & {*s.came} for s in earlier))
+
+    def _attended_in_part(self, person: str) -> bool:
+        return any(person in s.absent or s.attended_in_part(person) for s in self.sittings)
+
+    def _score(self) -> tuple[object, ...]:
+        """Returns the grounds of the measured criteria, as they were when the cell scored."""
+        story, last, came = self.story, self.sittings[-1], len(self.came)
+        if story.scored == NEVER:
+            return ()
+        tasks = story.sittings[0].earlier_tasks
+        waited = {wait.person for wait in story.waits}
+        excused_later = {p for p in last.excused if story.members[p].excused > story.scored}
+        return (
+            self.minutes(story.scored),
+            f"{came}/{came + len(self.absent)}",
+            bool(self.unexcused | (excused_later - waited - self.came)),
+            f"{len(self.speakers(story.scored))}/{came}",
+            f"{sum(tasks.values())}/{len(tasks)}" if tasks else "",
+        )
+
+    def facts(self) -> Facts:
+        story, last = self.story, self.sittings[-1].timeline
+        attendance = f"{len(self.came)}/{len(self.came) + len(self.absent)}"
+        totals = attendance, len(self.excused), len(self.unexcused), self.minutes()
+        earlier = story.sittings[:-1]
+        tasks = [(s.name(person), words) for s in earlier for person, words in s.tasks]
+        opinions = [-NEVER for sitting in earlier if sitting.opinions]
+        first_opinion = min([*opinions, *(at for at, _ in story.opinions)], default=NEVER)
+        return {
+            "whole attendance": attendance,
+            "whole excused": len(self.excused),
+            "whole unexcused": len(self.unexcused),
+            "whole partly present": sum(map(self._attended_in_part, self.came)),
+            "whole length": self.minutes(),
+            "speakers": len(self.speakers()),
+            "undiscussed": [vote.item for vote in last.decided if vote.start < first_opinion],
+            "score": self._score(),
+            "too short": story.approval != NEVER and self.minutes() < 90,
+            "cited": [f"{sitting.opened:%H giờ %M ngày %d/%m/%Y}" for sitting in earlier],
+            "totals of the sittings": totals if earlier else (),
+            "tasks of earlier sittings": tasks,
+        }
