@@ -4,6 +4,8 @@ import re
 
 from server.oversight.verdict.record_points import record_grounds
 from server.session.record.record import SessionRecord
+from server.verify.log.vote_history import read_history
+from tests.support.evidence import verified
 from tests.support.meeting import Meeting
 from tests.support.sealed import sealed_texts
 from tests.support.sites import (
@@ -72,3 +74,16 @@ def test_brief_loss_of_a_link_outside_a_vote_is_not_mentioned():
     with_devices(cut_school(m).wait(20), *DEVICES).wait(60).to_close()
     assert "không có kết nối" not in sealed_texts(m)[0]
     assert not [point for point in points(m) if "Điểm cầu" in point]
+
+
+def test_members_at_the_site_of_the_chair_lack_the_time_to_vote_while_it_has_no_link():
+    m = with_devices(at_three_sites().drop("p01", "p03"), "school-device", "station-device")
+    raise_hands(m.wait(60), "p06", SCHOOL).connect("p01")
+    m.give("p01", "close-vote", motion="m1", despite_disconnected=True)
+    m.give("p01", "announce", motion="m1").wait(60).to_close()
+    minutes, _ = sealed_texts(m)
+    hindered = re.search(r"Mất kết nối, không đủ thời gian biểu quyết: [^.]*", minutes)[0]
+    silent = re.search(r"Được tính có mặt, không biểu quyết: [^.]*", minutes)[0]
+    assert numbers_named(hindered) == ["01", "02", "03", "04", "05"]
+    assert numbers_named(silent) == ["10", "11", "12"]
+    assert read_history(verified(m.entries)).votes["m1"].hindered == set(MAIN)
