@@ -7,6 +7,7 @@ from server.verify.answers import Ground, ground
 from server.verify.catalogue import Text, phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.log.session import VIETNAM
+from server.verify.log.sites import MAIN
 from server.verify.log.sittings import EarlierSittings
 from server.verify.log.vote_history import History, read_history
 from server.verify.log.working_time import WorkingTime, is_step
@@ -95,9 +96,9 @@ def _eligibility_ground(history: History, rules: RuleSet) -> Ground:
         for row in history.terms["roster"]
     )
     hindered_members = eligibility(roster, rules).cannot_meet_members
-    in_room_count = sum(
-        people[person].attended and people[person].in_room for person in hindered_members
-    )
+    # Sitting at another site does not show that a member could have come to the meeting room.
+    unlisted = (person for person in hindered_members if history.roll.sites.of(person) == MAIN)
+    in_room_count = sum(people[person].attended and people[person].in_room for person in unlisted)
     if not in_room_count:
         return ground("session.eligible", 1, **share)
     if claimed_count - in_room_count >= needed_count:

@@ -5,6 +5,7 @@ import re
 from server.oversight.verdict.record_points import record_grounds
 from server.session.record.record import SessionRecord
 from server.verify.log.vote_history import read_history
+from tests.server.verify.answering import answers
 from tests.support.evidence import verified
 from tests.support.meeting import Meeting
 from tests.support.sealed import sealed_texts
@@ -87,3 +88,8 @@ def test_members_at_the_site_of_the_chair_lack_the_time_to_vote_while_it_has_no_
     assert numbers_named(hindered) == ["01", "02", "03", "04", "05"]
     assert numbers_named(silent) == ["10", "11", "12"]
     assert read_history(verified(m.entries)).votes["m1"].hindered == set(MAIN)
+
+
+def test_only_those_in_the_main_room_contradict_the_claim_that_they_cannot_meet():
+    grounds = answers(voted_without_school()).lawful.grounds
+    assert [ground.params["came"] for ground in grounds if "came" in ground.params] == [len(MAIN)]
