@@ -15,7 +15,11 @@ const components: [string, Component<any>, object][] = [
   ['films', Films, { base, onplay() {} }],
   ["the committee's copy", RecordingCopy, { base, recording: null }],
   ['fixity checks', FixityChecks, {}],
-  ['room devices', RoomDevices, { session: 's', action: new Action() }],
+  [
+    'room devices',
+    RoomDevices,
+    { controller: { view: { id: 's' }, may: () => false }, action: new Action() },
+  ],
 ];
 
 afterEach(() => {
