@@ -22,7 +22,6 @@ export const answers = {
   points: 'Anomalies',
   'points.count': 'Anomalies: {n}',
   'points.none': 'No anomalies',
-  'points.harmless': 'None of these changes the three answers above.',
   'points.below': 'Points to review below: {n}.',
   'points.result': 'Concerns the result',
   'points.play': 'Listen at',
@@ -69,5 +68,6 @@ export const answers = {
   'step.witnesses': 'See who confirms',
   'step.witnesses.line': 'It is best to ask members directly before accepting.',
   'step.decide.line': 'Accept it, or return it saying what must be added.',
+  'step.accept.points': 'Anomalies to read before accepting: {n}.',
   'step.accept.line': 'The three answers raise no concerns.',
 };

@@ -22,7 +22,6 @@ export const answers = {
   points: 'Điểm cần lưu ý',
   'points.count': '{n} điểm cần lưu ý',
   'points.none': 'Không có điểm nào cần lưu ý',
-  'points.harmless': 'Không điểm nào làm thay đổi ba câu trả lời trên.',
   'points.below': 'Do {n} điểm nêu bên dưới.',
   'points.result': 'Liên quan kết quả',
   'points.play': 'Nghe lúc',
@@ -71,5 +70,6 @@ export const answers = {
   'step.witnesses': 'Xem ai xác nhận',
   'step.witnesses.line': 'Nên hỏi thẳng đảng viên trước khi chấp nhận.',
   'step.decide.line': 'Chấp nhận, hoặc trả lại kèm điều cần bổ sung.',
+  'step.accept.points': 'Mời xem {n} điểm cần lưu ý trước khi chấp nhận.',
   'step.accept.line': 'Ba câu trả lời không nêu điều gì đáng lo.',
 } as const;

@@ -369,6 +369,7 @@
   {answers}
   {disputes}
   {lacking}
+  unheard={situation.unheard}
   onrefused={witnesses.reload}
   {player}
   onreviewed={(reviewed) => (loaded.value = reviewed)}

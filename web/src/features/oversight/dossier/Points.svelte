@@ -19,13 +19,11 @@
   }
   let { points, onplay, onremark, children }: Props = $props();
   const t = texts(answers);
-  const harmless = $derived(points.every(({ tone, affects }) => tone === 'info' && !affects));
 </script>
 
 <section aria-label={t('points')}>
   <header>
     <h2>{points.length ? t('points.count', { n: points.length }) : t('points.none')}</h2>
-    <p class="meta">{points.length && harmless ? t('points.harmless') : ''}</p>
     {@render children()}
   </header>
   <ul>
@@ -84,6 +82,7 @@
     border-top: 1px solid var(--line);
   }
   h2 {
+    flex: 1 1 auto;
     font-size: 1.125rem;
   }
   p {

@@ -13,6 +13,7 @@
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import Unsaved from '$lib/ui/Unsaved.svelte';
   import { answers as words } from '$texts/vi/answers';
+  import { t as chapters } from '$texts/vi/chapters';
   import { desk } from '$texts/vi/desk';
   import { joinSections, type Section } from '$features/documents/issuing/sections';
   import Sections from '$features/documents/issuing/Sections.svelte';
@@ -29,6 +30,8 @@
     disputes: number;
     /** The signed documents that have not come, as a sentence. */
     lacking: string;
+    /** How many key moments the officer has not heard. */
+    unheard: number;
     player: Player | null;
     /** A dispute may have come meanwhile. */
     onrefused: () => void;
@@ -41,6 +44,7 @@
     answers,
     disputes,
     lacking,
+    unheard,
     onrefused,
     player,
     onreviewed,
@@ -100,6 +104,7 @@
         {/each}
       </ul>
     {/if}
+    {#if accept && unheard}<Banner title={chapters('unheard', { n: unheard })} />{/if}
     {#if accept && disputes}
       <Checkboxes
         label={say('disputes.open', { n: disputes })}

@@ -48,6 +48,12 @@
       : t('dossier.review');
   });
 
+  const detail = $derived.by(() => {
+    if (act === 'listen') return points('left', { points: unheard.join(', ') });
+    const n = situation.answers?.points.length;
+    return act === 'accept' && n ? say('step.accept.points', { n }) : say(`step.${act}.line`);
+  });
+
   /** By whom and when, then what they wrote. */
   const judged = $derived(
     [
@@ -66,13 +72,7 @@
 </script>
 
 {#if waits || act === 'disputes'}
-  <NextStepBar
-    brief
-    {title}
-    detail={act === 'listen'
-      ? points('left', { points: unheard.join(', ') })
-      : say(`step.${act}.line`)}
-  >
+  <NextStepBar brief {title} {detail}>
     {#snippet others()}
       {#each waits ? (['return', 'accept'] as const) : [] as other (other)}
         {#if act !== other}
