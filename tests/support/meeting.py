@@ -19,6 +19,7 @@ from server.base.times import from_text, to_text
 from server.session.law import system
 from server.session.law.commands import LAWS, decide_once
 from server.session.law.context import (
+    ROOM,
     CommandContext,
     CommentFact,
     ExternalFacts,
@@ -42,6 +43,8 @@ from voting.rules import RuleValue, rules_at
 from voting.signing import PrivateKey, to_base64url
 
 START = datetime(2026, 12, 3, 12, 30, tzinfo=UTC)  # 19:30 in Vietnam
+GATHERING = timedelta(minutes=10)  # a session's people come so long before its time
+DUE_NOTICE = timedelta(days=3)
 AGENDA = (
     log_events.AgendaLine(id="i1", number=1, kind="report", title="Kết quả tháng 11", minutes=20),
     log_events.AgendaLine(
@@ -137,9 +140,11 @@ def convened(
 class Meeting:
     """A session in memory; `entries` is its log. Every act takes one second of virtual time."""
 
-    def __init__(self, first: log_events.Convened, session_id: str = "s1") -> None:
+    def __init__(
+        self, first: log_events.Convened, session_id: str = "s1", notice: timedelta = GATHERING
+    ) -> None:
         self.session_id = session_id
-        self.now = from_text(first.starts_at) - timedelta(minutes=10)
+        self.now = from_text(first.starts_at) - notice
         self.entries: list[Entry] = []
         self.keys: dict[str, PrivateKey] = {}
         self.counters: dict[str, int] = {}
@@ -155,6 +160,7 @@ class Meeting:
         self.unanswered: frozenset[str] = frozenset()
         self.comments: dict[str, CommentFact] = {}
         self.state = self._first(first)
+        self.now = from_text(first.starts_at) - GATHERING
         self._commands = 0
 
     def copy(self) -> "Meeting":
@@ -286,6 +292,13 @@ class Meeting:
     def confirm(self, *tracks: TrackFact) -> "Meeting":
         """Logs the recorder's statement that it has these tracks."""
         return self.hear_recorder("recording", *tracks)._statement("")
+
+    def in_sound_and_picture(self) -> "Meeting":
+        """Logs that the chair's microphone and camera, and a hall's device, are being recorded."""
+        people = [self.state.chair, *([ROOM] if self.state.convened.mode == "hybrid" else [])]
+        sources = ("microphone", "camera")
+        tracks = (TrackFact(person, source, False, True) for person in people for source in sources)
+        return self.hear_recorder("recording", *tracks)._statement("") if self.recorder_on else self
 
     def recorder_on_off(self, state: str, problem: str) -> "Meeting":
         """Simulates the recorder reporting a state other than recording, with its cause."""

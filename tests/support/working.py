@@ -1,7 +1,7 @@
 """A session with tasks, petitions, steps, corrected notes and a score."""
 
 from server.session.log.events import AnswerLine, TaskLine
-from tests.support.meeting import AGENDA, Meeting, meeting
+from tests.support.meeting import AGENDA, DUE_NOTICE, Meeting, convened
 
 BROUGHT = tuple(
     TaskLine(
@@ -24,7 +24,7 @@ TASK = {"person": "p05", "text": "Vận động làm đường", "due": "2026-12
 
 def at_work() -> Meeting:
     """Returns a session at item 1, with tasks and an answer carried over from the last one."""
-    m = meeting(items=AGENDA[:2], tasks=BROUGHT, answers=(ANSWER,))
+    m = Meeting(convened(items=AGENDA[:2], tasks=BROUGHT, answers=(ANSWER,)), notice=DUE_NOTICE)
     return m.gather().open().roll_call().to_items().item("i1")
 
 

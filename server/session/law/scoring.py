@@ -52,17 +52,24 @@ def duration_counted_from(state: State, now: datetime) -> datetime:
 
 
 def score_sheet(state: State, now: datetime, claimed: Mapping[str, int]) -> tuple[ScoreLine, ...]:
-    least_lead = timedelta(days=state.rules.number("materials.lead_days"))
-    leads = paper_leads(state)
     minutes = (now - duration_counted_from(state, now)) // timedelta(minutes=1)
     tasks = measured_tasks(state)
     measures = {
         "length": Measure(max(0, minutes), least_minutes(state.convened.kind, state.rules)),
         **_participation(state),
-        "papers": Measure(sum(lead >= least_lead for lead in leads), len(leads)),
+        "papers": _timely_papers(state),
         "tasks": Measure(sum(tasks.values()), len(tasks)),
     }
     return tuple(score_lines(state.rules, measures, claimed))
+
+
+def _timely_papers(state: State) -> Measure:
+    least_lead = timedelta(days=state.rules.number("materials.lead_days"))
+    leads = paper_leads(state)
+    # From law 5 on, a late first summons without attachments is itself the one late paper.
+    if not (leads or state.convened.sittings) and state.convened.under_law(5):
+        return Measure(0, int(state.starts_at - state.convened_at < least_lead))
+    return Measure(sum(lead >= least_lead for lead in leads), len(leads))
 
 
 def _participation(state: State) -> dict[str, Measure]:

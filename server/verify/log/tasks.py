@@ -24,6 +24,7 @@ WORK_ENTRY_TYPES = frozenset(
 # From this law version on, the score leaves out idle time and members who were not expected, and
 # no paper counts as sent before the summons.
 _STRICT_SCORE_LAW = 4
+_SUMMONS_LAW = 5  # from it on, a late summons without attachments counts as one late paper
 # From this law version on, whoever the minutes quote counts as a speaker.
 _QUOTED_SPEAKERS_LAW = 5
 # The letter with which the id of a task or a petition begins.
@@ -142,6 +143,9 @@ class WorkChecker:
                 sent_at = max(uploaded_at, self.summoned_at or uploaded_at)
                 leads.append(self.vacancy.starts_at - sent_at)
         least_lead = timedelta(days=self.vacancy.rules.number("materials.lead_days"))
+        if not (leads or self.earlier.rows) and self.summoned_at and self.law >= _SUMMONS_LAW:
+            notice = self.vacancy.starts_at - self.summoned_at
+            return Measure(0, int(notice < least_lead))
         return Measure(sum(lead >= least_lead for lead in leads), len(leads))
 
     def _done_tasks(self) -> Measure:

@@ -17,6 +17,7 @@ from server.session.law.scoring import (
 from server.session.log.events import ScoreAgreed
 from tests.server.session.law.drafted import logged, offered, suspended
 from tests.server.session.showing import REPORT
+from tests.server.verify.answering import answers
 from tests.support.meeting import AGENDA, START, Meeting, at_vote, convened, meeting, refusal_code
 from tests.support.working import BROUGHT
 
@@ -137,3 +138,22 @@ def test_claim_is_outdated_once_the_length_earns_another_point():
     m.give("p03", "claim-score", points=zeros(m)).wait(44 * 60)
     assert not is_score_outdated(CommandContext(m.state, None, "p01", m.now))
     assert m.wait(60).refused("p01", "agree-score", total=14).code == "score_changed"
+
+
+@pytest.mark.parametrize(
+    ("law", "notice", "expected"),
+    [
+        (5, timedelta(minutes=14), (0, 1, False)),
+        (5, timedelta(days=1), (0, 0, False)),
+        (4, timedelta(minutes=14), (0, 0, False)),
+    ],
+)
+def test_late_summons_without_attachments_earns_no_points_for_papers(law, notice, expected):
+    m = Meeting(replace(convened(items=AGENDA[:1]), law=law), notice=notice)
+    m.gather().open().roll_call().to_items().item("i1")
+    assert measured(m, "papers") == expected
+    m.give("p01", "finish-item", item="i1").give("p01", "conclude", text="")
+    refusal = refusal_code(m.give, "p03", "claim-score", points=zeros(m) | {"papers": 2})
+    assert refusal == ("score_is_measured" if expected[1] else None)
+    m.give("p03", "claim-score", points=zeros(m), revision=score_revision(m.state))
+    assert answers(m.give("p01", "abandon", reason="Hết giờ")).intact.tone == "good"
