@@ -264,6 +264,15 @@ _NOTES = {
     "recording.watching_minutes": (
         "How long an opened recording stays viewable, counted from entering that code."
     ),
+    "recording.near_seconds": (
+        "Sound recorded within this time before or after a roll call or a vote belongs to it."
+    ),
+    "recording.pause_seconds": (
+        "In a discussion, a silence up to this length is only a pause between two speakers."
+    ),
+    "recording.silent_percent": (
+        "If more than this share of the discussion has no sound, the officer should ask why."
+    ),
     "recording.confirm_seconds": (
         "A session or a vote opens only if the recorder has confirmed within this time."
     ),

@@ -168,6 +168,22 @@ FROM_LAW_5: tuple[Rule, ...] = (
         "Biên bản đã thông qua mà không ai thao tác trong thời gian này thì hệ thống tự bế mạc và "
         "gửi báo cáo.",
     ),
+    _choice(
+        "recording.near_seconds",
+        60,
+        "Tiếng ghi được trong thời gian này trước hoặc sau khi điểm danh, biểu quyết thì được tính "
+        "là tiếng của việc đó.",
+    ),
+    _choice(
+        "recording.pause_seconds",
+        30,
+        "Khi thảo luận, khoảng không có tiếng đến mức này chỉ là quãng nghỉ giữa hai người nói.",
+    ),
+    _choice(
+        "recording.silent_percent",
+        50,
+        "Thời gian thảo luận không có tiếng trên tỷ lệ này thì cán bộ cấp trên cần hỏi lại.",
+    ),
 )
 
 _WORDS = (

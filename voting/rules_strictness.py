@@ -45,6 +45,7 @@ _LESS = (
     *("reading.grant_days", "reading.many_dossiers"),
     "record.answer_days",
     *("recording.listeners_small", "recording.watching_minutes"),
+    *("recording.near_seconds", "recording.pause_seconds", "recording.silent_percent"),
     "session.last_regular_day",
     *("signature.remind_hours", "signature.server_key"),
     "telephone.allowed",

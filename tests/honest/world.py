@@ -16,6 +16,7 @@ from server.federation.cell.countersigning import SEND_INTERVAL
 from server.federation.cell.progress import build_live_status, event_payloads, header_of
 from server.federation.committee.inbox import countersign_head
 from server.session.law import system
+from server.session.law.context import TrackFact
 from server.session.law.recording import statement_events
 from server.session.log import events
 from server.store import downtime
@@ -140,7 +141,8 @@ class Recorder:
             bytes=disk.size,
         )
         assert m.recording
-        status = replace(m.recording, at=m.clock)
+        camera = TrackFact("p01", "camera", False, True)  # its files are not modelled
+        status = replace(m.recording, at=m.clock, tracks=(*m.recording.tracks, camera))
         m.append(statement_events(m.state, status, "", point, self.gaps), events.RECORDER)
 
     def finish(self) -> None:

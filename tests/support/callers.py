@@ -57,7 +57,7 @@ def with_callers(*callers: str, browsers: str = "p01 p02 p03", **settings: Any) 
     """Returns a session of five voters, at item 2 with motion m1 proposed."""
     documents = settings.pop("documents", ())
     m = Meeting(replace(convened(**{"rules": TELEPHONE_RULING, **settings}), documents=documents))
-    m.gather(*browsers.split()).open().give("p01", "start-roll-call")
+    m.gather(*browsers.split()).open().in_sound_and_picture().give("p01", "start-roll-call")
     for person in m.connected():
         m.check_in(person)
     for person in callers:

@@ -63,6 +63,7 @@ TECHNICAL = frozenset(
         *("reading.night_from", "reading.night_to"),
         *("recording.confirm_seconds", "recording.handed_over_whole"),
         *("recording.listeners_small", "recording.watching_minutes"),
+        *("recording.near_seconds", "recording.pause_seconds", "recording.silent_percent"),
         "register.recent_days",
         "signature.remind_hours",
         *("vote.drop_noticed_seconds", "vote.fair_seconds"),

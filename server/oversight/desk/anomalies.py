@@ -54,15 +54,28 @@ def figure_grounds(
 
     `earlier` has the cell's sessions before this one, oldest first.
     """
-    recent_sessions = [
-        session for session in earlier if stats.opened_at - session.opened_at <= BASELINE_PERIOD
-    ]
-    baseline = [session for session in recent_sessions if session.whole_cell and stats.whole_cell]
     return [
-        *_attendance_grounds(stats, baseline, limits),
+        *_attendance_grounds(stats, _baseline(stats, earlier), limits),
         *_proceedings_grounds(stats, limits),
         *_outcome_grounds(stats),
     ]
+
+
+def always_unexcused(
+    stats: StoredFigures, earlier: Sequence[StoredFigures], sessions: int
+) -> set[str]:
+    """Returns the members absent without a reason from so many sessions, up to this one."""
+    last_sessions = [*_baseline(stats, earlier), stats][-sessions:]
+    if len(last_sessions) != sessions:
+        return set()
+    return set(stats.unexcused).intersection(*(session.unexcused for session in last_sessions))
+
+
+def _baseline(stats: StoredFigures, earlier: Sequence[StoredFigures]) -> list[StoredFigures]:
+    recent_sessions = (
+        session for session in earlier if stats.opened_at - session.opened_at <= BASELINE_PERIOD
+    )
+    return [session for session in recent_sessions if session.whole_cell and stats.whole_cell]
 
 
 def _share(part: int, whole: int) -> str:
@@ -97,14 +110,8 @@ def _attendance_grounds(
                 count=len(baseline),
                 limit=limits.fall,
             )
-    last_sessions = [*baseline, stats][-limits.absences :]
-    always_absent = set(stats.unexcused).intersection(
-        *(session.unexcused for session in last_sessions)
-    )
-    if always_absent and len(last_sessions) == limits.absences:
-        yield ground(
-            "figures.absences", roll_at, count=len(always_absent), sessions=len(last_sessions)
-        )
+    if members := always_unexcused(stats, baseline, limits.absences):
+        yield ground("figures.absences", roll_at, count=len(members), sessions=limits.absences)
     if stats.left and len(stats.left) * 100 > limits.left * attendees:
         yield ground(
             "figures.left",

@@ -139,6 +139,17 @@ def cell_summaries(conn: Connection, scope: AccessScope, key: Cell) -> Sequence[
     return fetch_all(conn, SummaryRow, query)
 
 
+def cell_figures(conn: Connection, key: Cell, begin: datetime, end: datetime) -> list[Any]:
+    """Returns the stored figures of a cell's sessions from `begin` to `end`, oldest first."""
+    query = (
+        select(summary.c.figures)
+        .filter_by(peer_id=key[0], cell_id=key[1])
+        .where(summary.c.starts_at >= begin, summary.c.starts_at < end)
+        .order_by(summary.c.starts_at, summary.c.session_id)
+    )
+    return [figures for figures in conn.scalars(query) if figures is not None]
+
+
 def summaries_between(
     conn: Connection,
     scope: AccessScope,

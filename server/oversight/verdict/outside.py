@@ -7,11 +7,22 @@ from server.base.threads import in_long_task_pool
 from server.base.times import vietnam_day
 from server.documents.issuing.kinds import SessionHistory
 from server.oversight.confirmations.witnesses import members_statements
-from server.oversight.desk.anomalies import AnomalyThresholds, figure_grounds
+from server.oversight.desk import queries as desk
+from server.oversight.desk.anomalies import (
+    BASELINE_PERIOD,
+    AnomalyThresholds,
+    always_unexcused,
+    figure_grounds,
+)
 from server.oversight.desk.figures import StoredFigures, compute_figures
 from server.oversight.register.grounds import register_grounds
 from server.oversight.verdict.own_records import own_record_grounds
-from server.oversight.verdict.record_points import record_facts, record_grounds
+from server.oversight.verdict.record_points import (
+    NOBODY,
+    RepeatedAbsence,
+    record_facts,
+    record_grounds,
+)
 from server.oversight.verdict.restores import restore_grounds
 from server.oversight.verdict.secret_ballots import count_grounds
 from server.oversight.verdict.sittings import sitting_grounds
@@ -74,34 +85,39 @@ async def gather_outside(
 async def _from_record(
     services: CoreServices, row: ReceivedReport, history: SessionHistory, now: datetime
 ) -> Outside:
-    def read() -> tuple[Outside, StoredFigures]:
-        record = SessionRecord(history.state)
-        told = Outside(grounds=list(record_grounds(record)), facts=record_facts(record))
-        return told, compute_figures(record.logged)
-
-    told, figures = await in_long_task_pool(read)
-    if figures.roll_at is None:  # nobody was counted
-        return told
-    points = await services.database.read(_figure_points, row, figures, now)
+    record = SessionRecord(history.state)
+    figures = await in_long_task_pool(compute_figures, record.logged)
+    figure_points: list[Ground] = []
+    repeated = NOBODY
+    if figures.roll_at is not None:  # somebody was counted
+        figure_points, repeated = await services.database.read(_from_figures, row, figures, now)
     if history.state.stage is Stage.ADJOURNED and history.state.convened.under_law(5):
-        points = [point for point in points if point.key not in _OF_WHOLE_SESSION]
-    return told | Outside(grounds=points)
+        figure_points = [point for point in figure_points if point.key not in _OF_WHOLE_SESSION]
+
+    def read() -> Outside:
+        grounds = [*record_grounds(record, repeated), *figure_points]
+        return Outside(grounds=grounds, facts=record_facts(record))
+
+    return await in_long_task_pool(read)
 
 
-def _figure_points(
+def _from_figures(
     conn: Connection, row: ReceivedReport, figures: StoredFigures, now: datetime
-) -> list[Ground]:
+) -> tuple[list[Ground], RepeatedAbsence]:
     followed = peers.followed_row(conn, row.peer_id, row.session_id)
     assert followed is not None
     book = RuleBook(conn)
     cell = (row.peer_id, followed.cell_id)
     begins = followed.starts_at
+    limits = AnomalyThresholds.from_rules(book.of_records(cell, begins, vietnam_day(now)))
+    # A reader may have been granted this session alone, so no figure of another is quoted.
     grounds = figure_grounds(
-        figures.measured_by(book.of_cell(cell, vietnam_day(begins))),
-        (),  # a reader may have been granted this session alone
-        AnomalyThresholds.from_rules(book.of_records(cell, begins, vietnam_day(now))),
+        figures.measured_by(book.of_cell(cell, vietnam_day(begins))), (), limits
     )
-    return [found for found in grounds if found.weight == "point"]
+    stored = desk.cell_figures(conn, cell, begins - BASELINE_PERIOD, begins)
+    earlier = [StoredFigures.model_validate(values) for values in stored]
+    repeated = RepeatedAbsence(always_unexcused(figures, earlier, limits.absences), limits.absences)
+    return [found for found in grounds if found.weight == "point"], repeated
 
 
 def note_reconnections(log: Sequence[VerifiedEntry]) -> Outside:

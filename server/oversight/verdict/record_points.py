@@ -1,6 +1,6 @@
 """The points and facts that the verdict takes from the record of a session. Pure."""
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
@@ -9,7 +9,7 @@ from server.session.log import events
 from server.session.log.state import ItemStage
 from server.session.minutes.current.sentences import vote_names
 from server.session.record.people import Absence, Person, Wait
-from server.session.record.periods import Period, duration, within, without
+from server.session.record.periods import Period, duration, within
 from server.session.record.record import SessionRecord
 from server.session.record.sites import lost_links
 from server.session.record.sittings import WholeSession
@@ -30,13 +30,23 @@ class _AbsenceGroup(NamedTuple):
     names: list[str]
 
 
-def record_grounds(record: SessionRecord) -> Iterator[Ground]:
+class RepeatedAbsence(NamedTuple):
+    """Members who were absent without a reason from several sessions, up to this one."""
+
+    member_ids: Collection[str]
+    sessions: int
+
+
+NOBODY = RepeatedAbsence((), 0)
+
+
+def record_grounds(record: SessionRecord, repeated: RepeatedAbsence = NOBODY) -> Iterator[Ground]:
+    yield from _unexcused_grounds(record, repeated)
     yield from _early_opening_grounds(record)
     yield from _wait_grounds(record)
     yield from _absence_grounds(record)
     yield from _site_grounds(record)
     yield from _interruption_grounds(record)
-    yield from _recording_grounds(record)
     yield from _roll_correction_grounds(record)
     yield from _postponement_grounds(record)
 
@@ -57,6 +67,19 @@ def _site_grounds(record: SessionRecord) -> Iterator[Ground]:
         )
 
 
+def _unexcused_grounds(record: SessionRecord, repeated: RepeatedAbsence) -> Iterator[Ground]:
+    """Names everybody who was absent without a reason, each in one point."""
+    people = [person for person in record.expected if person.unexcused]
+    repeaters = [p.name for p in people if p.member.line.member_id in repeated.member_ids]
+    others = [p.name for p in people if p.member.line.member_id not in repeated.member_ids]
+    roll_at = record.state.roll_at
+    if repeaters:
+        names = ", ".join(repeaters)
+        yield ground("record.always_unexcused", roll_at, names=names, sessions=repeated.sessions)
+    if others:
+        yield ground("record.unexcused", roll_at, names=", ".join(others))
+
+
 def _interruption_grounds(record: SessionRecord) -> Iterator[Ground]:
     end = record.ended_at
     gaps = [Period(gap.start, gap.end or end) for gap in record.state.recorder.gaps]
@@ -73,16 +96,6 @@ def _interruption_grounds(record: SessionRecord) -> Iterator[Ground]:
             yield ground(
                 key, period.start, length=length, votes=_votes_during_phrase(record, period)
             )
-
-
-def _recording_grounds(record: SessionRecord) -> Iterator[Ground]:
-    # Only from law 4 on do checkpoints say which media were being recorded.
-    if record.state.convened.under_law(4) and (motions := record.unrecorded_votes):
-        first_start = record.votes[motions[0]].period.start
-        yield ground("record.vote_unrecorded", first_start, votes=vote_names(record, motions))
-    silent_periods = without(record.recorded("picture"), record.recorded("sound"))
-    if 2 * duration(silent_periods) > duration(record.working):  # more than half of the time
-        yield ground("record.little_sound", silent_periods[0].start)
 
 
 def _roll_correction_grounds(record: SessionRecord) -> Iterator[Ground]:

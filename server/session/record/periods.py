@@ -22,6 +22,17 @@ def whole_minutes(periods: Iterable[Period]) -> int:
     return duration(periods) // timedelta(minutes=1)
 
 
+def merged(periods: Iterable[Period]) -> list[Period]:
+    """Sorts periods, and joins those that touch or overlap."""
+    joined: list[Period] = []
+    for period in sorted(periods, key=lambda period: period.start):
+        if joined and period.start <= joined[-1].end:
+            joined[-1] = Period(joined[-1].start, max(joined[-1].end, period.end))
+        elif period.start < period.end:
+            joined.append(period)
+    return joined
+
+
 def within(periods: Iterable[Period], bounds: Sequence[Period]) -> list[Period]:
     pairs = ((a, b) for a in periods for b in bounds if a.overlaps(b))
     return [Period(max(a.start, b.start), min(a.end, b.end)) for a, b in pairs]

@@ -435,12 +435,3 @@ class SessionRecord:
         changes = ((at, medium in media) for at, media in self.state.history.media)
         gaps = [Period(gap.start, gap.end or end) for gap in self.state.recorder.gaps]
         return without(within(while_true(changes, end), self.working), gaps)
-
-    @property
-    def unrecorded_votes(self) -> list[str]:
-        """The motions at whose vote neither sound nor picture was confirmed, if that was due."""
-        recorded_periods = [*self.recorded("sound"), *self.recorded("picture")]
-        unrecorded_motions = [
-            key for key, vote in self.votes.items() if not within(recorded_periods, [vote.period])
-        ]
-        return [] if self.state.convened.one_room else unrecorded_motions

@@ -11,6 +11,7 @@ from server.verify.log.sites import MAIN
 from server.verify.log.sittings import EarlierSittings
 from server.verify.log.vote_history import History, read_history
 from server.verify.log.working_time import WorkingTime, is_step
+from server.verify.verdict.media import media_grounds
 from server.verify.verdict.telephone import telephone_grounds
 from voting.electorate import voting_base
 from voting.eligibility import Circumstance, MemberCircumstance, eligibility
@@ -38,6 +39,7 @@ def session_grounds(history: History) -> Iterator[Ground]:
     yield from _ending_grounds(history, rules)
     if earlier := EarlierSittings(history.log[0].data or {}).rows:
         yield ground("sittings.stated", n=len(earlier) + 1)
+    yield from media_grounds(history, rules)
 
 
 def attendance(history: History) -> tuple[int, int]:
@@ -114,11 +116,13 @@ def _notice_grounds(history: History, rules: RuleSet) -> Iterator[Ground]:
     starts_at = _starts_at(history)
     summons = [entry for entry in history.log if entry.type in ("convened", "rescheduled")][-1]
     notice = starts_at - summons.time
-    lead = timedelta(days=rules.number("materials.lead_days"))
-    key = "session.notice" if notice >= lead else "session.short_notice"
-    yield ground(
-        key, summons.seq, what=phrase(f"session.{summons.type}"), when=_notice_text(notice)
-    )
+    lead_days = rules.number("materials.lead_days")
+    words = {"what": phrase(f"session.{summons.type}"), "when": _notice_text(notice)}
+    is_continued = bool(history.terms.get("sittings"))  # a session may go on the next day
+    if is_continued or notice >= timedelta(days=lead_days):
+        yield ground("session.notice", summons.seq, **words)
+    else:
+        yield ground("session.short_notice", summons.seq, **words, days=lead_days)
     if late_count := _late_document_count(history):
         yield ground("session.documents_late", count=late_count)
     yield from _start_grounds(history, starts_at)

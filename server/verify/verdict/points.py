@@ -44,7 +44,14 @@ def _is_point(row: Ground) -> bool:
     return row.weight == "point" or row.tone in ("doubt", "bad")
 
 
-def _rank(row: Ground) -> tuple[int, bool, bool, float]:
-    """Sorts the worst points first, then those that affect a result, then by time."""
+def _rank(row: Ground) -> tuple[int, int, bool, float]:
+    """Sorts the worst points first, then by what they may affect, then by time."""
     time = row.at.timestamp() if row.at else 0
-    return WORST_FIRST.index(row.tone), row.affects != "result", row.at is None, time
+    return WORST_FIRST.index(row.tone), _consequence(row), row.at is None, time
+
+
+def _consequence(row: Ground) -> int:
+    """Ranks points of one tone: on a result, other warnings, events, and last mere figures."""
+    if row.affects:
+        return 0 if row.affects == "result" else 1
+    return 3 if row.key.startswith("figures.") else 2

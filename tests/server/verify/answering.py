@@ -12,7 +12,7 @@ from server.verify.log.session import read_session
 from server.verify.verdict.answering import answer
 from tests.support.evidence import lines
 from tests.support.hall import people
-from tests.support.meeting import START, Meeting, convened
+from tests.support.meeting import DUE_NOTICE, START, Meeting, convened
 
 ALL = people(1, 7)
 YES, NO = "approve", "disapprove"
@@ -68,9 +68,9 @@ def seven(in_room: Iterable[str] = (), hindered: int = 7, **settings: Any) -> Me
         for n, row in enumerate(first.roster)
     ]
     claim = replace(first.eligibility, cannot_meet=hindered)
-    m = Meeting(replace(first, roster=tuple(roster), eligibility=claim))
+    m = Meeting(replace(first, roster=tuple(roster), eligibility=claim), notice=DUE_NOTICE)
     remote = [person for person in ALL if person not in in_room]
-    m.gather(*remote).open().give("p01", "start-roll-call")
+    m.gather(*remote).open().in_sound_and_picture().give("p01", "start-roll-call")
     for person in remote:
         m.check_in(person)
     for person in in_room:

@@ -324,7 +324,7 @@ def test_member_added_just_before_session_leaves_verdict_lawful_with_remark():
     m = Meeting(convened())
     added = amendment(m.state, {"p07": {"name": "Vi Văn Mới"}, "p04": None})
     m.append(amend_summons(m.state, "p01", added), "p01")
-    m.gather().open().roll_call().to_items().wait(FULL_LENGTH).to_vote()
+    m.gather().open().in_sound_and_picture().roll_call().to_items().wait(FULL_LENGTH).to_vote()
     m.voted(p01=YES, p02=YES, p07=YES)
     lawful = answers(m.to_close()).lawful
     assert lawful.tone == "good"

@@ -26,7 +26,7 @@ from tests.server.verify.answering import (
 )
 from tests.support.evidence import lines
 from tests.support.hall import hall, people
-from tests.support.meeting import AGENDA, START, Meeting, convened
+from tests.support.meeting import AGENDA, DUE_NOTICE, START, Meeting, convened
 
 
 def grounds_with(m: Meeting, **terms: object) -> dict[str, Ground]:
@@ -66,7 +66,8 @@ def test_missing_or_expired_permit_is_flagged(change, code: str, tone: str):
 @pytest.mark.parametrize(("came", "tone"), [(3, "doubt"), (4, "good")])
 def test_verdict_doubts_quorum_of_exactly_half_even_if_cells_rule_allows_it(came: int, tone: str):
     m = Meeting(convened(official=6, items=AGENDA[:1], rules={"quorum.roll_call_half": False}))
-    m.gather(*people(1, came)).open().roll_call().to_items().item("i1").wait(90 * 60)
+    m.gather(*people(1, came)).open().in_sound_and_picture().roll_call().to_items()
+    m.item("i1").wait(90 * 60)
     m.give("p01", "finish-item", item="i1").give("p01", "conclude", text="Xong.")
     m.give("p01", "read-minutes").give("p01", "agree-minutes", minutes_hash=m.state.minutes_hash)
     lawful = answers(m.give("p01", "close")).lawful
@@ -206,7 +207,8 @@ def test_verdict_omits_signature_counts_of_zero():
 
 @pytest.mark.parametrize(("minutes", "points"), [(16, ["session.short"]), (90, [])])
 def test_length_is_a_matter_of_procedure_and_dissent_is_no_point(minutes, points):
-    m = Meeting(convened(official=7, probationary=0)).gather().open().roll_call().to_items()
+    m = Meeting(convened(official=7, probationary=0), notice=DUE_NOTICE)
+    m.gather().open().in_sound_and_picture().roll_call().to_items()
     m.wait(60 * minutes).to_vote().voted(**split(4))
     m.give("p07", "reserve-opinion", item="i2", text="Tôi bảo lưu.")
     verdict = answers(m.to_close(), confirmed(*ALL))

@@ -82,7 +82,10 @@ def test_an_honest_election_verifies_and_is_recounted(tmp_path: Path, capsys) ->
 
 def test_verdict_shows_secret_votes_turnout_result_and_checks() -> None:
     verdict = answers(elected())
-    assert ([point.code for point in verdict.points], verdict.intact.tone) == (["short"], "good")
+    # The session is brief and convened on the spot, and no recorder confirms anything.
+    codes = {point.code for point in verdict.points}
+    assert codes == {"short", "notice", "no_sound", "no_picture"}
+    assert verdict.intact.tone == "good"
     box = verdict.votes[-1].box
     assert box
     assert (box.voted, box.invalid, box.opened_by) == (4, 1, "Đảng viên 04, Đảng viên 05")

@@ -146,7 +146,7 @@ def test_ended_call_of_a_member_who_stays_by_browser_is_no_doubt() -> None:
 def test_waiting_caller_who_is_taken_off_the_roster_is_no_doubt() -> None:
     m = dial(meeting(rules=TELEPHONE_RULING).gather("p01", "p02", "p03"), "p05")
     m.append([amendment(m.state, {"p05": None})], "p01")
-    m.open().roll_call().to_items().to_vote()
+    m.open().in_sound_and_picture().roll_call().to_items().to_vote()
     assert answers(announced(two_in_favour(m.wait(90 * 60)))).lawful.tone == "good"
 
 

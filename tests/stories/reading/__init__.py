@@ -18,7 +18,7 @@ def _in_both(text: str) -> Facts:
         "guests": every(rf"(Báo cáo viên|Cán bộ)[^.]* (Khách \d+) [^.]* tuyến từ ({CLOCK})", text),
         "postponed": every(r"Mục (\w+) chưa giải quyết", text),
         "void": every(rf"Lần biểu quyết lúc ({CLOCK}) ở mục (.*?) về .* đã hủy", text),
-        "unrecorded votes": last(r"tiếng hay hình lúc biểu quyết mục ([^.]+)", text),
+        "unrecorded votes": last(r"là có tiếng [^.]*?lúc biểu quyết mục ([^.]+)", text),
         "recorded": tuple(number(r"(\d+) phút", last(pattern, text)) for pattern in lengths),
         "cited": every(rf"lần họp \d lúc ({CLOCK}{DAY})", text),
         "totals of the sittings": _totals(text),

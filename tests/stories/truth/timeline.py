@@ -5,6 +5,7 @@ from itertools import groupby, pairwise
 from typing import Any
 
 from tests.stories.story import NEVER, Story, Vote
+from tests.stories.truth.media import silent_votes
 
 Facts = dict[str, Any]
 
@@ -61,8 +62,6 @@ class Timeline:
 def time_facts(timeline: Timeline) -> Facts:
     story, approved = timeline.story, timeline.story.approval != NEVER
     sound, picture = timeline.recorded("microphone"), timeline.recorded("camera")
-    either = sound | picture
-    unrecorded = [v for v in story.votes if either.isdisjoint(range(v.start, v.end))]
     approval = timeline.clock(story.approval), timeline.presence(story.approval)
     return {
         "opened": f"{story.opened:%H giờ %M ngày %d/%m/%Y}",
@@ -75,7 +74,7 @@ def time_facts(timeline: Timeline) -> Facts:
         "outages": timeline.periods(story.outages),
         "hall outages": timeline.periods(story.hall_outages),
         "recorded": (len(timeline.working) // 60, len(sound) // 60, len(picture) // 60),
-        "unrecorded votes": ", ".join(map(timeline.vote_name, unrecorded)),
+        "unrecorded votes": ", ".join(map(timeline.vote_name, silent_votes(story))),
         "approved": approved,
         "approval": approval if approved else "",
     }

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from tests.stories.story import NEVER, Story, Vote
 from tests.stories.truth.attendance import Attendance
+from tests.stories.truth.media import media_facts
 from tests.stories.truth.timeline import Facts, Timeline
 from tests.stories.truth.votes import outcomes
 
@@ -24,6 +25,8 @@ def verdict_facts(timeline: Timeline, attendance: Attendance) -> Facts:
         "not in the summons": _only_reprimanded(timeline),
         "times without a quorum": len(attendance.without_quorum()),
         "fewest above the quorum": _fewest_above_quorum(timeline, attendance),
+        **media_facts(story),
+        "silent discussion, unlike the report": False,
         "other doubts": [],
     }
 

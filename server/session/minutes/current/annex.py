@@ -44,6 +44,7 @@ from server.session.minutes.facts import SessionFacts
 from server.session.minutes.numbers import cited_number
 from server.session.minutes.phrases import group_hex_digits
 from server.session.minutes.table_layout import document_table
+from server.session.record.media import missing_media
 from server.session.record.people import Person
 from server.session.record.periods import Period, duration
 from server.session.record.record import SessionRecord
@@ -148,15 +149,23 @@ def recorded_sentence(facts: SessionFacts) -> str:
 
 
 def recording_faults(facts: SessionFacts) -> Iterator[str]:
-    """Yields the recorder's outages, and the votes of which neither sound nor picture exists."""
+    """Yields the recorder's outages, and the parts of the session that have no sound."""
     record = facts.record
     for gap in (gap for gap in facts.recording.gaps if gap.start < record.ended_at):
         period = Period(gap.start, min(gap.end or record.ended_at, record.ended_at))
         reason = gap.reason or say("recordings.gap.unknown")
         gap_sentence = text("gap", when=closed_period_text(period), reason=reason)
         yield joined(gap_sentence, during_votes(record, period))
-    if unrecorded_motions := record.unrecorded_votes:
-        yield text("votes_unrecorded", votes=vote_names(record, unrecorded_motions))
+    missing = missing_media(record)
+    silent_parts = (
+        text("without_sound.roll_call") if missing.roll_call else "",
+        text("without_sound.discussion") if missing.discussion else "",
+        text("without_sound.votes", votes=vote_names(record, missing.votes))
+        if missing.votes
+        else "",
+    )
+    if any(silent_parts):
+        yield text("without_sound.sentence", parts="; ".join(filter(None, silent_parts)))
 
 
 def _adopted_texts(facts: SessionFacts) -> Iterator[Block]:

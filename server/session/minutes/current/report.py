@@ -1,6 +1,9 @@
 """Builds the report (báo cáo) to the upper committee; it has no official form."""
 
+from collections import defaultdict
 from collections.abc import Iterable, Iterator
+from datetime import timedelta
+from math import inf
 
 from server.base.texts import say
 from server.session.log.stages import Stage
@@ -10,6 +13,8 @@ from server.session.minutes.current.calls import call_sentences
 from server.session.minutes.current.guests import departure_sentences, guest_sentences
 from server.session.minutes.current.proceedings import conclusion_sentence, unfinished_sentence
 from server.session.minutes.current.sentences import (
+    capital,
+    comrades,
     item_title,
     joined,
     text,
@@ -28,8 +33,12 @@ from server.session.minutes.document import (
 from server.session.minutes.facts import SessionFacts
 from server.session.minutes.numbers import cited_number, format_document_number
 from server.session.minutes.phrases import footer, on_behalf, within_sentence
+from server.session.record.media import missing_media
+from server.session.record.people import Absence
 from server.session.record.periods import duration, whole_minutes
 from server.session.record.record import SessionRecord
+from server.session.record.sittings import WholeSession
+from voting.kinds import least_minutes
 
 
 def report_document(facts: SessionFacts) -> Document:
@@ -163,14 +172,14 @@ def _points_to_note(facts: SessionFacts) -> Iterator[str]:
         yield joined(*summons.ending_sentences(record))
     if record.approval is None or not record.count_at(record.approval).quorate:
         yield summons.approval_sentence(record)
+    yield from _procedure_points(record)
     yield from attendance.interruption_sentences(record)
     for vote, vote_details in votes.held_votes(record):
         yield from votes.hindrance_sentences(record, vote)
         yield from votes.remarks_on(record, vote, vote_details)
-    sound_duration = duration(record.recorded("sound"))
-    if 2 * sound_duration < duration(record.working) and not state.convened.one_room:
-        yield text("little_sound" if sound_duration else "no_sound")
     yield from annex.recording_faults(facts)
+    if missing_media(record).picture:
+        yield text("no_picture")
     if unfinished_items := joined(
         *(unfinished_sentence(record, item) for item in state.items.values())
     ):
@@ -179,7 +188,7 @@ def _points_to_note(facts: SessionFacts) -> Iterator[str]:
         yield from attendance.early_opening_sentences(record)
     yield from attendance.wait_sentences(record)
     yield from attendance.unexcused_sentences(record)
-    yield from attendance.absence_sentences(record, record.before_approval)
+    yield from _absence_points(record)
     yield from attendance.uncounted_sentences(record)
     yield from attendance.standing_sentences(state)
     yield from attendance.recovery_sentences(state)
@@ -187,6 +196,44 @@ def _points_to_note(facts: SessionFacts) -> Iterator[str]:
     yield from (correction_sentence(state, step) for step in slips.denied_requests(state))
     yield from call_sentences(state)
     yield from sittings.point_sentences(state)
+
+
+def _procedure_points(record: SessionRecord) -> Iterator[str]:
+    """Yields where the session fell short of its least length, and of due notice."""
+    state = record.state
+    least = least_minutes(state.convened.kind, state.rules)
+    minutes = WholeSession(record).minutes
+    if state.stage is Stage.CLOSED and minutes < least:
+        yield text("too_short", minutes=minutes, least=least)
+    if state.convened.sittings:  # a session may go on the next day
+        return
+    announced_at = state.moves[-1].at if state.moves else state.convened_at
+    lead_days = state.rules.number("materials.lead_days")
+    if state.starts_at - announced_at < timedelta(days=lead_days):
+        key = "short_notice.moved" if state.moves else "short_notice.summoned"
+        yield text(key, time=time_and_day(announced_at), days=lead_days)
+
+
+def _absence_points(record: SessionRecord) -> Iterator[str]:
+    """Yields each member's absences in one point. Those with the same absences share it."""
+    people_and_absences = (
+        (person, list(filter(record.before_approval, person.absences)))
+        for person in record.people.values()
+    )
+    names_by_words = defaultdict[str, list[str]](list)
+    for person, absences in sorted(people_and_absences, key=lambda pair: _first_start(pair[1])):
+        clauses = [attendance.absence_clause(record, absence) for absence in absences]
+        if person.reconnects:
+            clauses.append(attendance.reconnects_clause(person))
+        if clauses:
+            first, *later = dict.fromkeys(clauses)
+            names_by_words[". ".join((first, *map(capital, later)))].append(person.name)
+    for words, names in names_by_words.items():
+        yield capital(f"{comrades(names)} {words}.")
+
+
+def _first_start(absences: list[Absence]) -> float:
+    return absences[0].period.start.timestamp() if absences else inf
 
 
 def _opinions(record: SessionRecord) -> Iterator[str]:

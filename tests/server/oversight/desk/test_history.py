@@ -10,15 +10,17 @@ from typing import Any
 import pytest
 from python_calamine import CalamineWorkbook
 
+from server.base.keys import Keyring
 from server.base.times import VIETNAM
-from server.oversight.desk import sheets
+from server.oversight.desk import queries, sheets
 from server.oversight.desk.anomalies import AnomalyThresholds, find_anomalies
 from server.oversight.desk.figures import StoredFigures, compute_figures
 from server.oversight.desk.models import SessionFigures
 from tests.server.oversight.portal.grants import standing
 from tests.support.correspondence import CELL, DOSSIER
-from tests.support.installations import Pair, ok
+from tests.support.installations import Pair, meeting_of, ok
 from tests.support.meeting import Meeting
+from tests.support.reported import delivered, get_verdict
 from tests.support.working import worked
 
 AT = datetime(2026, 3, 3, 12, tzinfo=UTC)
@@ -97,3 +99,20 @@ async def test_reported_session_appears_in_statistics_and_exports(pair: Pair, re
         await standing(pair[1], "another", "none")
         assert ok(await officer.get(month))["sessions"] == []
         assert "Thử" not in (await officer.get(f"{month}.csv")).text
+
+
+async def test_verdict_names_who_missed_three_sessions_without_a_reason(pair: Pair):
+    m = meeting_of(pair[0]).gather("p02", "p03", "p04").open().roll_call().to_items().to_vote()
+    m.voted(p01="approve", p02="approve", p03="approve").to_close()
+    cell = (Keyring.open(pair[0].config.keys_dir).installation_id, "cell1")
+    for days, unexcused in ((30, ["member5", "member6"]), (60, ["member6"])):
+        held_at = m.state.starts_at - timedelta(days=days)
+        row = queries.UnsummarisedSession(f"s-{days}", *cell, "Chi bộ bản Thử", "Họp", held_at, 1)
+        figures = kept(opened_at=held_at, unexcused=unexcused).model_dump(mode="json")
+        await pair[1].services.database.write(queries.put, row, 1, figures)
+    await delivered(pair, m)
+    points = (await get_verdict(pair[1]))["answers"]["points"]
+    assert [point["sentence"] for point in points if "không lý do" in point["sentence"]] == [
+        "Vắng không lý do ở cả 3 buổi gần nhất đã báo cáo: Đảng viên 06.",
+        "Vắng không lý do: Đảng viên 05.",
+    ]

@@ -17,7 +17,7 @@ from tests.support.recorded_report import recorded
 from tests.support.reported import delivered, get_verdict
 
 
-async def test_second_session_of_the_day_is_pending_for_a_day_and_a_note_once_reported(pair: Pair):
+async def test_second_session_of_the_day_is_pending_for_a_day_and_then_a_point(pair: Pair):
     async def same_day(days_later: int = 0) -> list[Ground]:
         now = pair[1].services.clock() + timedelta(days=days_later)
         services = replace(pair[1].services, clock=lambda: now)
@@ -37,7 +37,7 @@ async def test_second_session_of_the_day_is_pending_for_a_day_and_a_note_once_re
     meeting.roll_call().to_items().to_vote().voted(p01="approve").to_close()
     data = pack_report(build_signed_report("s2", meeting.entries, key), key.public.spki)
     ok(await signed_post(*pair, "/api/peer/reports", data))
-    assert [ground.weight for ground in await same_day(2)] == ["note"]
+    assert [ground.weight for ground in await same_day(2)] == ["point"]
 
 
 async def test_late_report_renews_the_verdict_of_the_next_session(pair: Pair):

@@ -61,7 +61,8 @@ async def test_committee_applies_own_quorum_and_length_despite_cells_invented_ru
         assert "short" in [anomaly["kind"] for anomaly in shown["anomalies"]]
         answer = await first_answer(officer)
     assert answer["tone"] == "doubt"
-    assert "chi bộ dùng 1 phút, mức của cấp ủy là 90 phút" in answer["sentence"]
+    doubts = " ".join(row["sentence"] for row in answer["grounds"] if row["tone"] == "doubt")
+    assert "chi bộ dùng 1 phút, mức của cấp ủy là 90 phút" in doubts
     assert "do cấp ủy đặt" not in str(answer)
 
 

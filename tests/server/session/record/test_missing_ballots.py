@@ -22,7 +22,8 @@ SOUND = TrackFact("p01", "microphone", False, True)
 def before_vote(browsers: int = 7, law: int = 5) -> Meeting:
     first = convened(official=7, probationary=0, mode="online", rules=callers.TELEPHONE_RULING)
     m = Meeting(replace(first, law=law))
-    return m.gather(*people(1, browsers)).open().roll_call().to_items().wait(FULL_LENGTH).to_vote()
+    m.gather(*people(1, browsers)).open().in_sound_and_picture()
+    return m.roll_call().to_items().wait(FULL_LENGTH).to_vote()
 
 
 def voting(m: Meeting, in_favour: int = 3) -> Meeting:

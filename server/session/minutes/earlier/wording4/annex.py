@@ -33,7 +33,7 @@ from server.session.minutes.numbers import cited_number
 from server.session.minutes.phrases import group_hex_digits
 from server.session.minutes.table_layout import document_table
 from server.session.record.people import Person
-from server.session.record.periods import Period, duration
+from server.session.record.periods import Period, duration, within
 from server.session.record.record import SessionRecord
 
 _NOT_ATTENDED = {
@@ -127,8 +127,17 @@ def recording_faults(facts: SessionFacts) -> Iterator[str]:
         reason = gap.reason or say("recordings.gap.unknown")
         gap_sentence = text("gap", when=closed_period_text(period), reason=reason)
         yield joined(gap_sentence, during_votes(record, period))
-    if unrecorded_motions := record.unrecorded_votes:
+    if unrecorded_motions := _unrecorded_votes(record):
         yield text("votes_unrecorded", votes=vote_names(record, unrecorded_motions))
+
+
+def _unrecorded_votes(record: SessionRecord) -> list[str]:
+    """Returns the motions at whose vote neither sound nor picture was confirmed, if due."""
+    recorded_periods = [*record.recorded("sound"), *record.recorded("picture")]
+    unrecorded_motions = [
+        key for key, vote in record.votes.items() if not within(recorded_periods, [vote.period])
+    ]
+    return [] if record.state.convened.one_room else unrecorded_motions
 
 
 def _adopted_texts(facts: SessionFacts) -> Iterator[Block]:

@@ -1,0 +1,237 @@
+"""The report's own list of points and the officer's list name the same kinds of events."""
+
+import re
+from collections.abc import Callable
+from datetime import timedelta
+from itertools import takewhile
+from typing import NamedTuple
+
+import pytest
+
+from server.oversight.verdict.record_points import RepeatedAbsence, record_grounds
+from server.session.law.context import ROOM, TrackFact
+from server.session.record.record import SessionRecord
+from server.verify.answers import Ground, Outside
+from server.verify.catalogue import keys, row_of
+from tests.server.verify.answering import ALL, FULL_LENGTH, YES, answers
+from tests.support import callers, sites
+from tests.support.meeting import AGENDA, DUE_NOTICE, Meeting, convened
+from tests.support.sealed import sealed_texts
+
+MICROPHONE = TrackFact("p01", "microphone", False, True)
+CAMERA = TrackFact("p01", "camera", False, True)
+SIX = ALL[:6]
+
+
+def opened(people=ALL, notice=DUE_NOTICE, tracks=(MICROPHONE, CAMERA), **settings) -> Meeting:
+    m = Meeting(convened(official=7, probationary=0, items=AGENDA[:2], **settings), notice=notice)
+    return m.gather(*people).wait(600).open().confirm(*tracks)
+
+
+def begun(*arguments, **settings) -> Meeting:
+    return opened(*arguments, **settings).roll_call().to_items().item("i1")
+
+
+def decided(m: Meeting, seconds=FULL_LENGTH) -> Meeting:
+    m.wait(seconds).give("p01", "finish-item", item="i1").item("i2")
+    voters = [person for person in m.connected() if person in m.keys]
+    return m.voted(**dict.fromkeys(voters, YES)).give("p01", "finish-item", item="i2")
+
+
+def closed(m: Meeting) -> Meeting:
+    m.give("p01", "conclude", text="Xong.").give("p01", "read-minutes")
+    return m.give("p01", "agree-minutes", minutes_hash=m.state.minutes_hash).give("p01", "close")
+
+
+def ended(m: Meeting) -> Meeting:
+    return closed(decided(m))
+
+
+def opened_early() -> Meeting:
+    m = Meeting(convened(official=7, probationary=0, items=AGENDA[:2]), notice=DUE_NOTICE)
+    m.gather(*SIX).open().in_sound_and_picture().roll_call().to_items().item("i1")
+    return ended(m.wait(300).connect("p07").check_in("p07"))
+
+
+def silent_roll_call() -> Meeting:
+    m = opened(tracks=[CAMERA]).roll_call().wait(120)
+    return ended(m.in_sound_and_picture().to_items().item("i1"))
+
+
+def silent_vote() -> Meeting:
+    m = decided(begun().wait(FULL_LENGTH).confirm(CAMERA), seconds=120)
+    return closed(m)
+
+
+def postponed() -> Meeting:
+    m = begun().wait(FULL_LENGTH).give("p01", "finish-item", item="i1")
+    return closed(m.give("p01", "postpone-item", item="i2", reason="Thiếu hồ sơ"))
+
+
+def hall_lost() -> Meeting:
+    tracks = (MICROPHONE, CAMERA, TrackFact(ROOM, "camera", False, True))
+    m = opened(SIX, tracks=tracks).give("p01", "start-roll-call")
+    for person in SIX:
+        m.check_in(person)
+    m.give("p03", "mark-in-room", person="p07").give("p01", "finish-roll-call")
+    return ended(m.to_items().item("i1").confirm(MICROPHONE, CAMERA).wait(300).confirm(*tracks))
+
+
+def site_lost() -> Meeting:
+    return sites.cut_school(sites.at_three_sites()).wait(300).give("p01", "abandon", reason="Mưa")
+
+
+def lowered_hand() -> Meeting:
+    return ended(begun().give("p04", "ask-floor").give("p01", "lower-hand", person="p04"))
+
+
+def by_telephone() -> Meeting:
+    m = begun(SIX, rules=callers.TELEPHONE_RULING)
+    return ended(callers.join(m.wait(300), "p07"))
+
+
+class Kind(NamedTuple):
+    officer_keys: tuple[str, ...]
+    report_words: str  # a regular expression
+    session: Callable[[], Meeting]  # one that has it
+
+
+KINDS = {
+    "short notice": Kind(
+        ("session.short_notice",),
+        "trước giờ họp chưa đủ 1 ngày",
+        lambda: ended(begun(notice=timedelta(minutes=14))),
+    ),
+    "too short": Kind(
+        ("session.short",), "ngắn hơn mức 90 phút", lambda: closed(decided(begun(), seconds=600))
+    ),
+    "opened early": Kind(("record.early_without",), "khai mạc sớm", opened_early),
+    "broken off": Kind(
+        ("session.abandoned", "session.adjourned"),
+        "Hội nghị dừng lúc",
+        lambda: decided(begun()).give("p01", "abandon", reason="Mất điện"),
+    ),
+    "absent without a reason": Kind(
+        ("record.unexcused", "record.always_unexcused"),
+        "Vắng không lý do: ",
+        lambda: ended(begun(SIX)),
+    ),
+    "kept waiting": Kind(
+        ("record.waited", "record.kept_out"),
+        "chờ được điểm danh",
+        lambda: ended(begun(SIX).connect("p07").wait(1200).drop("p07")),
+    ),
+    "away": Kind(
+        ("record.absence", "record.other_absences"),
+        "mất kết nối từ|vào họp lúc",
+        lambda: ended(begun().drop("p07").wait(300).connect("p07")),
+    ),
+    "no quorum": Kind(
+        ("record.no_quorum",),
+        "Hội nghị không đủ số lượng có mặt",
+        lambda: ended(begun().drop(*ALL[3:]).wait(300).alive(*ALL)),
+    ),
+    "server down": Kind(
+        ("record.server_down", "record.rejoining"),
+        "Máy chủ ngừng hoạt động",
+        lambda: ended(begun().server_down(300).alive(*ALL)),
+    ),
+    "hall lost": Kind(("record.hall_lost",), "Phòng họp không có kết nối", hall_lost),
+    "site lost": Kind(("record.site_lost",), "ở đó không được tính có mặt", site_lost),
+    "left open": Kind(
+        ("record.idle",),
+        "Nhật ký không ghi bước nào",
+        lambda: ended(
+            begun().wait(5 * 3600).give("p04", "ask-floor").give("p04", "withdraw-floor")
+        ),
+    ),
+    "recorder stopped": Kind(
+        ("record.outage",),
+        "Bản ghi gián đoạn",
+        lambda: ended(begun().recorder_stops().recorder_returns().in_sound_and_picture()),
+    ),
+    "silent roll call": Kind(("media.roll_call",), "lúc điểm danh", silent_roll_call),
+    "silent vote": Kind(("media.vote",), "có tiếng lúc biểu quyết mục 2", silent_vote),
+    "silent discussion": Kind(
+        ("media.discussion",),
+        "phần lớn thời gian thảo luận",
+        lambda: closed(
+            decided(begun().confirm(CAMERA).wait(FULL_LENGTH).in_sound_and_picture(), seconds=60)
+        ),
+    ),
+    "no picture": Kind(("media.picture",), "là có hình", lambda: ended(begun(tracks=[MICROPHONE]))),
+    "postponed": Kind(("record.postponed",), "chưa giải quyết", postponed),
+    "hand lowered": Kind(("session.hand_lowered",), "hạ tay", lowered_hand),
+    "telephone": Kind(
+        ("session.telephone", "session.call_unidentified"), "qua cuộc gọi điện thoại", by_telephone
+    ),
+}
+
+# Points of the officer's list that have no kind of their own in the report's, each with the reason.
+OFFICER_ONLY = {
+    "the cell's server refuses to hold such a session": (
+        *("session.permit_missing", "session.permit_expired", "session.ineligible"),
+        *("session.quorum_low", "session.minutes_quorum_low"),
+    ),
+    "a conclusion from times and counts that the report states": (
+        *("session.opened_early", "session.ended_early"),
+        *("session.opened_late", "session.opened_late_with_all"),
+        *("session.eligibility_contradicted", "session.quorum_never"),
+        *("session.callers_kept_out", "session.callers_barred"),
+    ),
+    "the report states it with the vote or the quorum that it touched": ("record.roll_corrected",),
+    "sealed reports of earlier laws keep their bytes": ("media.earlier_law",),
+}
+
+
+def officers_points(m: Meeting, *repeated: RepeatedAbsence) -> tuple[Ground, ...]:
+    grounds = list(record_grounds(SessionRecord(m.state), *repeated))
+    return answers(m, Outside(grounds=grounds, asked=True)).points
+
+
+def reports_points(m: Meeting) -> str:
+    _, report = sealed_texts(m)
+    lines = report.partition("Những điểm cần lưu ý")[2].splitlines()[1:]
+    return "\n".join(takewhile(lambda line: line.startswith("- "), lines))
+
+
+def test_every_point_on_the_course_of_a_session_has_a_kind():
+    listed = {key for kind in KINDS.values() for key in kind.officer_keys}
+    listed |= {key for reason_keys in OFFICER_ONLY.values() for key in reason_keys}
+    own_keys = (key for key in keys() if key.startswith(("record.", "session.", "media.")))
+    points = {key for key in own_keys if row_of(key).weight in ("point", "doubt", "broken")}
+    assert points - listed == set()
+    assert listed <= set(keys())
+
+
+def test_orderly_session_has_no_point_in_either_list():
+    m = ended(begun())
+    assert (officers_points(m), reports_points(m)) == ((), "")
+
+
+@pytest.mark.parametrize("name", KINDS)
+def test_both_lists_have_the_kind(name):
+    kind = KINDS[name]
+    m = kind.session()
+    officer_keys = {point.key for point in officers_points(m)}
+    report = reports_points(m)
+    assert officer_keys.intersection(kind.officer_keys)
+    for other in KINDS.values():
+        is_shown = bool(officer_keys.intersection(other.officer_keys))
+        assert is_shown == bool(re.search(other.report_words, report)), other.report_words
+
+
+def test_report_names_a_member_with_several_absences_once():
+    m = begun(SIX).wait(600).connect("p07").check_in("p07")
+    report = reports_points(ended(m.wait(600).drop("p07").wait(300).connect("p07")))
+    assert report.count("Đảng viên 07") == 1
+    assert "vào họp lúc 19 giờ 40. Mất kết nối từ 19 giờ 50" in report
+
+
+def test_repeated_absence_leads_the_list_and_names_nobody_twice():
+    m = ended(begun(ALL[:5], notice=timedelta(minutes=14)))
+    points = officers_points(m, RepeatedAbsence({"member7"}, sessions=3))
+    assert [point.sentence for point in points[:2]] == [
+        "Vắng không lý do ở cả 3 buổi gần nhất đã báo cáo: Đảng viên 07.",
+        "Vắng không lý do: Đảng viên 06.",
+    ]

@@ -1,0 +1,34 @@
+"""Which parts of a story have no sound, and whether it has a picture."""
+
+from itertools import pairwise
+
+from tests.stories.story import Story, Vote
+
+NEAR = 60  # seconds; sound so near to a roll call or a vote belongs to it
+
+
+def _is_recorded(story: Story, source: str, start: int, end: int) -> bool:
+    spans = pairwise((*story.media, (story.acts[-1].at, [])))
+    return any(source in on and a < end and start < b for (a, on), (b, _) in spans)
+
+
+def _is_heard(story: Story, start: int, end: int) -> bool:
+    return _is_recorded(story, "microphone", start - NEAR, end + NEAR)
+
+
+def silent_votes(story: Story) -> list[Vote]:
+    def announced_at(vote: Vote) -> int:
+        acts = (act for act in story.acts if act.body.get("motion") == vote.motion)
+        return next((act.at for act in acts if act.name == "announce"), vote.end)
+
+    decided = (vote for vote in story.votes if not vote.void)
+    return [vote for vote in decided if not _is_heard(story, vote.start, announced_at(vote))]
+
+
+def media_facts(story: Story) -> dict[str, bool]:
+    roll_start = next(act.at for act in story.acts if act.name == "start-roll-call")
+    return {
+        "silent roll call": not _is_heard(story, roll_start, story.roll),
+        "silent vote": bool(silent_votes(story)),
+        "no picture": not _is_recorded(story, "camera", 0, story.acts[-1].at),
+    }
