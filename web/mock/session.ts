@@ -75,6 +75,8 @@ export function baseView(): SessionView {
       gaps: [],
       tracks: 14,
       media: ['sound', 'picture'],
+      silent_step: null,
+      pause_seconds: 30,
       hall_cut_off: false,
       disk_free: 40_000_000_000,
     },

@@ -2,9 +2,9 @@
 /** The minutes on screen, the recording's badge and warning, and assignments in a draft. */
 import { mount, unmount } from 'svelte';
 import { expect, test } from 'vitest';
-import { act, discussionView } from '../mock/sequence';
+import { act } from '../mock/sequence';
 import { baseView } from '../mock/session';
-import { rollCallView, votingView } from '../mock/stages';
+import { votingView } from '../mock/stages';
 import { barOf } from '../src/features/meeting/console/bar';
 import { unrecorded } from '../src/features/meeting/console/unrecorded';
 import { untrackedTask } from '../src/features/meeting/resolution/assignments';
@@ -33,13 +33,7 @@ test.each([
   const chip = mount(RecordingChip, { target: document.body, props: { recorder, lost } });
   expect(document.body.textContent.trim()).toBe(badge);
   await unmount(chip);
-  const views = [rollCallView(), baseView(), votingView(), discussionView()];
-  expect(views.map((view) => unrecorded({ ...view, recorder }))).toEqual([
-    missing,
-    missing,
-    missing,
-    undefined,
-  ]);
+  expect(unrecorded({ ...baseView(), recorder })?.missing).toBe(missing);
 });
 
 test.each([

@@ -198,6 +198,8 @@ class RecorderState(Model):
     tracks: int
     disk_free: int  # bytes
     media: tuple[Medium, ...] = ()  # what the recorder last confirmed
+    silent_step: Literal["roll_call", "vote"] | None = None  # it is under way, with no sound yet
+    pause_seconds: int = 0  # a longer silence in a discussion is a gap
     hall_cut_off: bool = False  # members sit in the hall, and no device there is connected
 
 

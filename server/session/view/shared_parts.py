@@ -18,6 +18,7 @@ from server.session.log.outage_reasons import reason_text
 from server.session.log.stages import ENDED, GATHERING
 from server.session.log.state import Attendance, Item, ItemStage, Member, Motion, State
 from server.session.minutes.minutes import minutes_to_read_out
+from server.session.record.media import silent_step
 from server.session.record.people import with_distinct_names
 from server.session.view import models
 from server.session.view.agenda_models import LabelledItem, Recess, ShownPlace
@@ -302,6 +303,8 @@ def _recorder(state: State, context: ViewContext, now: datetime) -> models.Recor
     recording_status = recorder_status if stage == "recording" else None
     return models.RecorderState(
         media=recording.confirmed_media(recording_status) if recording_status else (),
+        silent_step=silent_step(state),
+        pause_seconds=state.rules.number("recording.pause_seconds"),
         hall_cut_off=stage == "recording" and state.history.hall_cut_off,
         state=stage,
         since=recorder_state.since,

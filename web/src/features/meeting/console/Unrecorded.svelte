@@ -7,15 +7,15 @@
   import { unrecorded } from './unrecorded';
 
   let { view, media }: { view: SessionView; media: MediaRoom } = $props();
-  /** A shorter lack is a pause between two speakers, or the recorder's delay in reporting. */
-  const PAUSE_MS = 8000;
 
-  const missing = $derived(unrecorded(view));
+  const lack = $derived(unrecorded(view));
+  const missing = $derived(lack?.missing);
+  const afterMs = $derived(lack?.afterMs);
   let lasts = $state(false);
   $effect(() => {
     lasts = false;
     if (!missing) return;
-    const timer = setTimeout(() => (lasts = true), PAUSE_MS);
+    const timer = setTimeout(() => (lasts = true), afterMs);
     return () => clearTimeout(timer);
   });
 
@@ -32,7 +32,7 @@
 
 {#if missing && lasts}
   <PostNotice
-    priority="weak"
+    priority={afterMs ? 'weak' : 'answer'}
     title={t(`unrecorded.${missing}`)}
     actions={[{ label: t(`unrecorded.${source}`), press: switchOn }]}
   />
