@@ -105,7 +105,6 @@ export const chairVote = {
   'ask.close_vote.away':
     'Not connected for long enough to vote: {names}. If you close now, the minutes name them and say why.',
   'ask.close_vote.despite': 'Close vote anyway',
-  'ask.close_vote.wait': 'Add 1 minute',
   'decision.needs': '{name}, needs {needs}',
   'decision.secret': '{name}, secret ballot, needs {needs}',
   'decision.proposed': 'The text contains “{words}”: it may be a matter of the kind “{name}”.',

@@ -108,7 +108,6 @@ export const chairVote = {
   'ask.close_vote.away':
     'Chưa có đủ thời gian kết nối để biểu quyết: {names}. Kết thúc bây giờ thì biên bản nêu tên và lý do.',
   'ask.close_vote.despite': 'Vẫn kết thúc biểu quyết',
-  'ask.close_vote.wait': 'Thêm 1 phút',
 
   'decision.needs': '{name}, cần {needs}',
   'decision.secret': '{name}, phiếu kín, cần {needs}',

@@ -70,9 +70,14 @@
     away.slice(0, MOST_NAMES).join(', ') +
       (away.length > MOST_NAMES ? t('vote.late.more', { n: away.length - MOST_NAMES }) : ''),
   );
+  const extension = $derived({
+    code: 'extend_vote',
+    command: 'extend-vote',
+    body: { motion: motion?.id, seconds: 60 },
+  });
   function addMinute() {
     controller.asking = null;
-    controller.do('extend-vote', { motion: motion?.id, seconds: 60 });
+    controller.press(extension);
   }
   /** Whoever closes the vote has a ballot too, and it is missing. */
   const unvoted = $derived(
@@ -232,7 +237,7 @@
       <Button onclick={vote}>{onDevices ? box('cast') : t('vote.cast')}</Button>
     {/if}
     {#if away.length}
-      <Button onclick={addMinute}>{t('ask.close_vote.wait')}</Button>
+      <Button onclick={addMinute}>{labelsOf(controller, extension).button}</Button>
     {:else}
       <Button onclick={close}>{t('ask.cancel')}</Button>
     {/if}
