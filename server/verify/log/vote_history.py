@@ -425,7 +425,9 @@ def _end_voting(vote: HeldVote, at: datetime, history: History) -> None:
     vote.marked_away = frozenset(vote.why_gone.keys() | not_checked_in) - vote.there - vote.put_out
     fair_since = at - history.seconds("vote.fair_seconds")
     short_of_time = {name for name, since in vote.linked_since.items() if since > fair_since}
-    waiting = {name for name, person in people if person.connected and not person.gone} - vote.here
+    asking = history.roll.attempts.awaiting_recovery(at)
+    asking |= {name for name, person in people if person.connected}
+    waiting = {name for name, person in people if name in asking and not person.gone} - vote.here
     vote.hindered = vote.there.difference(vote.linked_since) | short_of_time | waiting
 
 

@@ -1,4 +1,4 @@
-"""The verifier's independent account of who asked to take part, for the attendance score."""
+"""The verifier's independent account of who asked to take part, and when."""
 
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
@@ -48,6 +48,9 @@ class Attempts:
         if self._at_approval is not None:
             return self._at_approval
         return self._finished | self._running.keys() | self._recovering()
+
+    def awaiting_recovery(self, at: datetime) -> set[str]:
+        return {row.person for row in self._recoveries if row.since <= at < row.until}
 
     def follow(
         self, entry: VerifiedEntry, connected: Collection[str], callers: Collection[str]

@@ -2,10 +2,13 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass, replace
+from datetime import timedelta
 
 import pytest
 
+from server.base.times import to_text
 from server.session.law.context import ROOM, TrackFact
+from server.session.log import events
 from server.session.record.record import SessionRecord
 from tests.server.verify.answering import FULL_LENGTH, answers, ground_of, seven
 from tests.support import callers, sites
@@ -44,6 +47,13 @@ def ended(m: Meeting) -> Meeting:
 
 def on_telephone() -> Meeting:
     return callers.join(before_vote(browsers=6), "p07")
+
+
+def locked_out() -> Meeting:
+    m = before_vote(browsers=6)
+    wait = events.RecoveryAwaited("p07", to_text(m.now), to_text(m.now + timedelta(minutes=15)))
+    m.append([wait], events.SYSTEM)
+    return m
 
 
 def at_main_site() -> Meeting:
@@ -111,6 +121,11 @@ HINDERED = {
     ),
     "not checked in": Case(
         lambda: voting(before_vote(browsers=6).connect("p07")).wait(60),
+        "waiting",
+        f"Còn chờ điểm danh nên không đủ thời gian biểu quyết: {LAST}.",
+    ),
+    "account not recovered": Case(
+        lambda: voting(locked_out()).wait(60),
         "waiting",
         f"Còn chờ điểm danh nên không đủ thời gian biểu quyết: {LAST}.",
     ),
