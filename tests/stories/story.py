@@ -53,7 +53,7 @@ class Vote:
     text: str
     start: int
     method: str = "open"  # or paper, box
-    decision: str = "ordinary"  # or resolution, reprimand, board
+    decision: str = "ordinary"  # or part (of a draft), resolution, reprimand, board
     end: int = NEVER
     void: bool = False
     choices: dict[str, str] = field(default_factory=dict)

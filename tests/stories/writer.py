@@ -156,14 +156,19 @@ class Writer:
 
     def hold_telephones(self, held: bool) -> None:
         """The last command has put the callers on hold, or has released them."""
-        self.telephones_held = held
-        if held:
-            callers = self.story.at_place("telephone", self.story.present(self.now))
-            self.story.absences += [Absence(person, "on_hold", self.now) for person in callers]
+        if held == self.telephones_held:
             return
-        for absence in self.story.absences:
-            if absence.cause == "on_hold":
-                absence.end = min(absence.end, self.now)
+        self.telephones_held, story = held, self.story
+        present = story.present(self.now)
+        for person in story.at_place("telephone", story.members):
+            lasting = [a for a in story.absences if a.covers(person, self.now)]
+            is_waiting = bool(lasting) and self.is_waiting(person)  # to be admitted again
+            for absence in lasting:
+                if is_waiting or absence.cause == "on_hold":
+                    absence.end = self.now
+            if is_waiting or (held and person in present):
+                cause = "on_hold" if held else "disconnected"
+                story.absences.append(Absence(person, cause, self.now))
 
     def change_chair(self, taken: bool = False) -> None:
         other = "p02" if self.chair == "p01" else "p01"

@@ -47,7 +47,7 @@ def _place(draft: Draft, point: str) -> str:
 def _put(w: RandomWriter, command: str, text: str, /, **body: Any) -> bool:
     """Holds a vote, and returns whether its motion passed."""
     w.restore_quorum()
-    w.vote_opened(w.propose(command, seconds=3600, **body), text)
+    w.vote_opened(w.propose(command, seconds=3600, **body), text, decision="part")
     take_ballots(w)
     w.end_vote()
     return w.story.passes(w.story.votes[-1])

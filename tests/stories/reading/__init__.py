@@ -28,12 +28,18 @@ def _in_both(text: str) -> Facts:
 
 
 def _totals(text: str) -> tuple[object, ...]:
-    roll = r"Tính chung \d lần họp, có (\S+) .*? có lý do (\d+), không lý do (\d+)"
+    roll = r"Tính chung \d lần họp, có (\S+) .*? có lý do (\d+), không lý do (\d+)(.*)"
     if not (found := last(roll, text)):
         return ()
-    attendance, excused, unexcused = found
+    attendance, excused, unexcused, rest = found
     minutes = number(r"lần họp, hội nghị làm việc (\d+) phút", text)
-    return attendance, int(excused), int(unexcused), minutes
+    return (
+        attendance,
+        int(excused),
+        int(unexcused),
+        number(r"Có (\d+) đảng viên chờ", rest),
+        minutes,
+    )
 
 
 def _times(opened: str, ended: str) -> Facts:

@@ -67,6 +67,6 @@ def attendance_in_report(text: str) -> Facts:
         "partly present": number(r"trong đó (\d+) đồng chí không dự trọn buổi", text),
         "excused": number(r"vắng có lý do (\d+)", text),
         "unexcused": number(r"vắng không lý do (\d+)", text),
-        "kept out": number(r"Có (\d+) đảng viên chờ vào họp", text),
+        "kept out": number(r"Dự họp có .* Có (\d+) đảng viên chờ vào họp", text),
         "absences": _stated_absences(text),
     }

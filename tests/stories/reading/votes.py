@@ -16,7 +16,11 @@ SENTENCES = {
     "Không tán thành: ([^.]+)": "disapprove",
     "Không có ý kiến: ([^.]+)": "abstain",
     "ó mặt, không biểu quyết: ([^.]+)": "silent",
-    "(?:không đủ thời gian|giây để) biểu quyết: ([^.]+)": "hindered",
+    "Mất kết nối, không đủ [^:]+: ([^.]+)": "disconnected",
+    "Máy chủ ngừng hoạt động nên [^:]+: ([^.]+)": "outage",
+    "tạm ngắt nên [^:]+: ([^.]+)": "on_hold",
+    "Còn chờ điểm danh nên [^:]+: ([^.]+)": "waiting",
+    "giây để biểu quyết: ([^.]+)": "no time",
     "máy chủ nhận biết ([^.]+) mất kết nối": "late drop",
     "khi chưa có phiếu: ([^.]+)": "left",
     "không nhận phiếu: ([^.]+)": "remote",
@@ -32,6 +36,15 @@ PASSAGE = (
 def _question(words: str) -> str:
     is_quoted = words.startswith("“")
     return (words[1:-1] if is_quoted else words).removesuffix(".")
+
+
+def _outcomes(vote: str, words: str) -> list[tuple[str, str, str]]:
+    return [
+        (vote, person, outcome)
+        for pattern, outcome in SENTENCES.items()
+        for who in every(pattern, words)
+        for person in names(who)
+    ]
 
 
 def votes_in_minutes(text: str) -> Facts:
@@ -52,15 +65,15 @@ def votes_in_minutes(text: str) -> Facts:
         facts["times of votes"].append(time)
         facts["present at openings"].append(present)
         facts["counts"].append((name, *sorted((key, n) for key, n in counts.items() if n)))
-        for pattern, outcome in SENTENCES.items():
-            named = (person for who in every(pattern, rest) for person in names(who))
-            facts["outcomes"] += [(name, person, outcome) for person in named]
+        facts["outcomes"] += _outcomes(name, rest)
     return facts | {"adopted": last(r"nội dung, nêu tại mục ([^.]+)", text)}
 
 
 def votes_in_report(text: str) -> Facts:
     rows = every(r"^(.*) · (.*) · (\d+/\d+) · (\S+) \S+ · (\d+) · (.*)", text)
+    points = every(r"^- Biểu quyết mục ([^.]+)\. (.*)", text)
     return {
+        "hindered": {row for name, words in points for row in _outcomes(name, words)},
         "present at openings": [row[2] for row in rows],
         "results": [
             (name, _question(question), share, int(needed), outcome == "Thông qua")

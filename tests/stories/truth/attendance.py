@@ -2,7 +2,7 @@
 
 from tests.stories.story import NEVER, Absence, Vote
 from tests.stories.truth.timeline import Facts, Timeline
-from tests.stories.truth.votes import outcome
+from tests.stories.truth.votes import HINDRANCES, outcome
 
 BRIEF = 120  # a shorter loss of connection or wait is stated only if it cost something
 MUCH = 600  # unless such losses add up to this
@@ -53,7 +53,7 @@ class Attendance:
             return False
         if self.is_reconnection(absence):  # the outage has cost it
             return False
-        return outcome(story, vote, person) in ("hindered", "left", "absent")
+        return outcome(story, vote, person) in {*HINDRANCES, "left", "absent"} - {"late drop"}
 
     def _stated(self, absence: Absence) -> tuple[str, ...]:
         story, timeline = self.story, self.timeline
@@ -96,11 +96,13 @@ class Attendance:
 
     def _long_waits(self) -> set[str]:
         """Returns who waited for long, or until the end, or was never let in."""
-        end = min(self.story.approval, self.story.end)
+        story, end = self.story, min(self.story.approval, self.story.end)
+        removals = [absence for absence in story.absences if absence.cause == "removed"]
+        waits = (w for w in story.waits if not any(r.covers(w.person, w.start) for r in removals))
         return {
             wait.person
-            for wait in self.story.waits
-            if wait.person in self.absent
+            for wait in waits
+            if story.members[wait.person].came == NEVER
             or wait.end > end
             or any(len(run) >= BRIEF for run in self._outside_outages(wait))
             or any(wait.start < vote.end and vote.start < wait.end for vote in self.story.votes)

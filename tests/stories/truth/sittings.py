@@ -11,9 +11,10 @@ class Session:
         self.sittings = [Attendance(Timeline(sitting)) for sitting in story.sittings]
         self.came = {person for sitting in self.sittings for person in sitting.came}
         self.absent = {person for sitting in self.sittings for person in sitting.absent} - self.came
-        self.unexcused = {p for sitting in self.sittings for p in sitting.unexcused} - self.came
-        excused = {person for sitting in self.sittings for person in sitting.excused}
-        self.excused = excused - self.came - self.unexcused
+        self.kept_out = self.absent & {p for sitting in self.sittings for p in sitting.kept_out}
+        unexcused = {person for sitting in self.sittings for person in sitting.unexcused}
+        self.unexcused = (self.absent & unexcused) - self.kept_out
+        self.excused = self.absent - self.kept_out - self.unexcused
 
     def minutes(self, until: int = NEVER) -> int:
         """Returns the working time up to a moment of the last sitting."""
@@ -41,7 +42,7 @@ class Session:
         return (
             self.minutes(story.scored),
             f"{came}/{came + len(self.absent)}",
-            bool(self.unexcused | (excused_later - waited - self.came)),
+            bool(self.unexcused | (excused_later - waited - self.came - self.kept_out)),
             f"{len(self.speakers(story.scored))}/{came}",
             f"{sum(tasks.values())}/{len(tasks)}" if tasks else "",
         )
@@ -49,10 +50,12 @@ class Session:
     def facts(self) -> Facts:
         story, last = self.story, self.sittings[-1].timeline
         attendance = f"{len(self.came)}/{len(self.came) + len(self.absent)}"
-        totals = attendance, len(self.excused), len(self.unexcused), self.minutes()
+        absentees = map(len, (self.excused, self.unexcused, self.kept_out))
+        totals = attendance, *absentees, self.minutes()
         earlier = story.sittings[:-1]
         tasks = [(s.name(person), words) for s in earlier for person, words in s.tasks]
-        opinions = [-NEVER for sitting in earlier if sitting.opinions]
+        # A sitting hands on who of the cell's own members spoke, but nothing of its visitors.
+        opinions = [-NEVER for s in earlier for _, person in s.opinions if person in self.came]
         first_opinion = min([*opinions, *(at for at, _ in story.opinions)], default=NEVER)
         return {
             "whole attendance": attendance,

@@ -6,13 +6,13 @@ from tests.stories.story import NEVER, Story, Vote
 from tests.stories.truth.attendance import Attendance
 from tests.stories.truth.media import media_facts
 from tests.stories.truth.timeline import Facts, Timeline
-from tests.stories.truth.votes import outcomes
+from tests.stories.truth.votes import HINDRANCES, outcomes
 
 
 def verdict_facts(timeline: Timeline, attendance: Attendance) -> Facts:
     story, closed = timeline.story, timeline.story.approval != NEVER
     counted = [m for m in story.members.values() if m.standing not in ("exempt", "visitor")]
-    in_hall = sum(member.in_hall and member.came != NEVER for member in counted)
+    in_hall = sum(m.in_hall and not m.site and m.came != NEVER for m in counted)
     return {
         "half could come together": 2 * in_hall >= len(counted),
         "unfinished": int(not closed),
@@ -46,7 +46,7 @@ def _only_reprimanded(timeline: Timeline) -> bool:
     """Whether an item that was convened for an ordinary decision took none, but a sanction."""
     convened = [vote for vote in timeline.decided if vote.item.isdigit()]
     sanctions = {vote.item for vote in convened if vote.decision == "reprimand"}
-    return bool(sanctions - {vote.item for vote in convened if vote.decision == "ordinary"})
+    return bool(sanctions - {v.item for v in convened if v.decision in ("ordinary", "part")})
 
 
 def _removed(story: Story, vote: Vote) -> set[str]:
@@ -58,7 +58,7 @@ def _hindered(story: Story, vote: Vote) -> set[str]:
     """A rule, and no fault, keeps a caller from a secret matter."""
     held = {a.person for a in story.absences if a.cause == "on_hold" and a.start < vote.end < a.end}
     fates = outcomes(story, vote)
-    return {person for person in fates if fates[person] in ("hindered", "late drop")} - held
+    return {person for person in fates if fates[person] in HINDRANCES} - held
 
 
 def _hangs_on(story: Story, vote: Vote, people: set[str]) -> bool:
@@ -82,6 +82,7 @@ def _hangs_on_recovery(story: Story, vote: Vote) -> bool:
 def voiding_mattered(story: Story, void: Vote) -> bool:
     """Whether the ballots of a voided vote could have given another result than stands."""
     later = [v for v in story.votes if v.item == void.item and v.start > void.start and not v.void]
+    later = [vote for vote in later if vote.decision in ("ordinary", "resolution")]
     if not later:
         return story.passes(void)
     kept = replace(later[0], choices=later[0].choices | void.choices)

@@ -7,7 +7,7 @@ from tests.stories.truth.timeline import Facts, Timeline
 
 FAIR_TIME = 20  # with a link, without a break, up to the close
 NOTICED_WITHIN = 20  # a loss that is logged so soon after the close may have come before it
-KEPT_OUT = ("disconnected", "on_hold", "call_ended")
+HINDRANCES = ("disconnected", "outage", "on_hold", "waiting", "late drop", "no time")
 
 
 def outcome(story: Story, vote: Vote, person: str) -> str:
@@ -16,22 +16,43 @@ def outcome(story: Story, vote: Vote, person: str) -> str:
         return vote.choices[person] if vote.method == "open" else "cast"
     # Where the majority is of those present, whoever misses the opening gets no ballot.
     close = vote.end if person in story.base(vote) else vote.start
-    absences = [absence for absence in story.absences if absence.person == person]
     if person not in story.present(close):
-        causes = [a.cause for a in (*absences, *story.waits) if a.covers(person, close)]
-        if {"waiting", *KEPT_OUT}.intersection(causes):
-            return "hindered"
+        if hindrance := _hindrance(story, vote, person, close):
+            return hindrance
         was_there = any(person in story.present(at) for at in range(vote.start, close))
         return "left" if was_there else "absent"
     if vote.method == "paper":
         return "remote"
-    breaks = [vote.start, *(o.stop for o in story.outages), *(a.end for a in absences)]
-    if story.members[person].in_hall and not story.members[person].site:
-        breaks += [outage.stop for outage in story.hall_outages]
-    if any(close - FAIR_TIME < at <= close for at in breaks):
-        return "hindered"
-    losses = (absence.start for absence in absences if absence.cause == "disconnected")
+    for at in range(close, max(close - FAIR_TIME, vote.start) - 1, -1):
+        if hindrance := _hindrance(story, vote, person, at):
+            return hindrance
+        if person not in story.present(at):
+            return "no time"
+    if close - vote.start < FAIR_TIME:
+        return "no time"
+    losses = (a.start for a in story.absences if (a.person, a.cause) == (person, "disconnected"))
     return "late drop" if any(close < at < close + NOTICED_WITHIN for at in losses) else "silent"
+
+
+def _hindrance(story: Story, vote: Vote, person: str, at: int) -> str:
+    """Returns what kept a member from voting in this second, other than being absent."""
+    absences = [a for a in (*story.absences, *story.waits) if a.covers(person, at)]
+    causes = {absence.cause for absence in absences}
+    for outage in story.outages:
+        was_there = outage.stop > vote.start and person in story.present(outage.start)
+        never_returned = any(absence.start == outage.stop + 1 for absence in absences)
+        if was_there and (at in outage or never_returned):
+            return "outage"
+    if "on_hold" in causes:
+        return "on_hold"
+    if "waiting" in causes:
+        return "waiting"
+    if "call_ended" in causes:
+        return "on_hold"
+    member = story.members[person]
+    in_main_hall = member.in_hall and not member.site and not causes and member.came <= at
+    is_cut_off = in_main_hall and any(at in outage for outage in story.hall_outages)
+    return "disconnected" if is_cut_off or "disconnected" in causes else ""
 
 
 def outcomes(story: Story, vote: Vote) -> dict[str, str]:
@@ -47,7 +68,7 @@ def result(timeline: Timeline, vote: Vote) -> tuple[str, str, str, int, bool]:
 def _counts(timeline: Timeline, vote: Vote) -> tuple[object, ...]:
     """An open vote's counts add up to its voters. A secret vote's are those of its ballots."""
     counted = outcomes(timeline.story, vote) if vote.method == "open" else vote.choices
-    columns = Counter("hindered" if fate == "late drop" else fate for fate in counted.values())
+    columns = Counter("hindered" if fate in HINDRANCES else fate for fate in counted.values())
     return timeline.vote_name(vote), *sorted(columns.items())
 
 
@@ -64,12 +85,14 @@ def _named(timeline: Timeline, vote: Vote) -> set[tuple[str, str, str]]:
 def vote_facts(timeline: Timeline) -> Facts:
     story, decided = timeline.story, timeline.decided
     results = [result(timeline, vote) for vote in decided]
+    named = set().union(*(_named(timeline, vote) for vote in decided))
     return {
         "results": results,
         "times of votes": [timeline.clock(vote.start) for vote in decided],
         "present at openings": [timeline.presence(vote.start) for vote in decided],
         "counts": [_counts(timeline, vote) for vote in decided],
-        "outcomes": sorted(set().union(*(_named(timeline, vote) for vote in decided))),
+        "outcomes": sorted(named),
+        "hindered": {row for row in named if row[-1] in HINDRANCES},
         "adopted": ", ".join(name for name, *_, passed in results if passed),
         "void": [(timeline.clock(v.start), timeline.vote_name(v)) for v in story.votes if v.void],
     }
