@@ -11,6 +11,7 @@ from server.verify.log.sites import MAIN
 from server.verify.log.sittings import EarlierSittings
 from server.verify.log.vote_history import History, read_history
 from server.verify.log.working_time import WorkingTime, is_step
+from server.verify.values import parse_log_time
 from server.verify.verdict.media import media_grounds
 from server.verify.verdict.telephone import telephone_grounds
 from voting.electorate import voting_base
@@ -21,6 +22,7 @@ from voting.rules import RuleSet, rules_of_log
 FAR_TOO_EARLY = timedelta(hours=1)  # before the time in the summons
 A_LITTLE_LATE = timedelta(hours=3)  # an opening this late may fall on the next day
 CLOSING_WORDS = timedelta(minutes=15)  # a later close was forgotten, and does not add time
+_RECONNECTING = timedelta(minutes=2)  # after a restart, in which lost connections are logged
 _HOURS_FROM_MINUTES = 180  # a length of at least this many minutes is stated in hours
 _NO_WORK = ("left", "floor-ended", "chair-asked")
 
@@ -197,6 +199,8 @@ def _ending_grounds(history: History, rules: RuleSet) -> Iterator[Ground]:
         reason = str((end.data or {}).get("reason", "")).rstrip(". ")
         ending = end.type if history.first("opened") or end.type == "adjourned" else "cancelled"
         reason_suffix = f": “{reason}”" if reason else ""
+        if _lost_chair_to_outage(history, end):
+            reason_suffix = phrase("session.after_outage")
         yield ground(f"session.{ending}", end.seq, reason=reason_suffix)
     elif (length := working_time(history)) is not None:
         if (end.data or {}).get("leaderless_since"):
@@ -205,6 +209,18 @@ def _ending_grounds(history: History, rules: RuleSet) -> Iterator[Ground]:
         if (minutes := length // timedelta(minutes=1)) < minimum_minutes:
             last = _approval(history) or end
             yield ground("session.short", last.seq, minutes=minutes, least=minimum_minutes)
+
+
+def _lost_chair_to_outage(history: History, end: VerifiedEntry) -> bool:
+    """Whether the session ended because no chair came back after the server was down."""
+    if not (leaderless_since := (end.data or {}).get("leaderless_since")):
+        return False
+    since = parse_log_time(leaderless_since)
+    return any(
+        parse_log_time(entry.data["since"]) <= since <= entry.time + _RECONNECTING
+        for entry in history.log[: end.seq]
+        if entry.type == "server-restarted" and entry.data
+    )
 
 
 def working_time(history: History) -> timedelta | None:

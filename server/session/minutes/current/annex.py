@@ -45,6 +45,7 @@ from server.session.minutes.numbers import cited_number
 from server.session.minutes.phrases import group_hex_digits
 from server.session.minutes.table_layout import document_table
 from server.session.record.media import missing_media
+from server.session.record.outages import recess_outages
 from server.session.record.people import Person
 from server.session.record.periods import Period, duration
 from server.session.record.record import SessionRecord
@@ -67,7 +68,7 @@ def annex_blocks(facts: SessionFacts, body: Sequence[Block]) -> Iterator[Block]:
         "attendance": list(attendance_list(facts)),
         "guests": list(map(paragraph, waiting_room_sentences(record))),
         "corrections": list(map(paragraph, _corrections_not_in(body, record))),
-        "recording": [paragraph(joined(recorded_sentence(facts), *recording_faults(facts)))],
+        "recording": [paragraph(joined(*_recording_sentences(facts)))],
         "texts": list(_adopted_texts(facts)),
         "codes": [Table((2, 3), head("document", "code"), tuple(_codes(facts)))],
     }
@@ -132,6 +133,13 @@ def _correction_sentences(record: SessionRecord) -> Iterator[str]:
     for approval in record.steps(events.MinutesAgreed):
         if approval is not record.approval:
             yield text("approved_earlier", time=time_vi(approval.at))
+
+
+def _recording_sentences(facts: SessionFacts) -> Iterator[str]:
+    yield recorded_sentence(facts)
+    yield from recording_faults(facts)
+    for outage in recess_outages(facts.record):
+        yield text("down_in_recess", when=closed_period_text(outage))
 
 
 def recorded_sentence(facts: SessionFacts) -> str:

@@ -34,6 +34,7 @@ from server.session.minutes.facts import SessionFacts
 from server.session.minutes.numbers import cited_number, format_document_number
 from server.session.minutes.phrases import footer, on_behalf, within_sentence
 from server.session.record.media import missing_media
+from server.session.record.outages import stopped_at
 from server.session.record.people import Absence
 from server.session.record.periods import duration, whole_minutes
 from server.session.record.record import SessionRecord
@@ -130,7 +131,7 @@ def _session_summary(record: SessionRecord) -> str:
         cell=summons.body_that_met(state),
         manner=attendance.manner_held(record),
         begin=time_and_day(record.opened_at),
-        end=time_in(record, record.ended_at),
+        end=time_in(record, stopped_at(record)),
         minutes=record.minutes,
         recess=text("recess_minutes", n=recess_minutes) if recess_minutes else "",
     )

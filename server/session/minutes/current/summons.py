@@ -19,6 +19,7 @@ from server.session.minutes.current.sentences import (
 )
 from server.session.minutes.origins import noted
 from server.session.minutes.phrases import quoted
+from server.session.record.outages import final_outage, stopped_at
 from server.session.record.record import SessionRecord
 from voting.guidance import online_test_changed, online_test_source
 
@@ -86,6 +87,12 @@ def ending_sentences(record: SessionRecord) -> Iterator[str]:
     end = time_in(record, record.ended_at)
     assert state.ended_at is not None
     reason = quoted(noted(state, "end", None, state.end_reason).brief())
+    logged = time_in(record, state.ended_at)
+    outage = final_outage(record)
+    if outage and stopped_at(record) == outage.start:
+        times = {"end": time_in(record, outage.start), "back": time_in(record, outage.end)}
+        yield text("abandoned_by_outage", **times, time=logged)
+        return
     if state.stage is Stage.CLOSED:
         yield text("closed", end=end)
     elif state.stage is Stage.ADJOURNED:
@@ -93,7 +100,6 @@ def ending_sentences(record: SessionRecord) -> Iterator[str]:
         yield text("adjourned", end=end, until=until, reason=reason)
     else:
         yield text("abandoned", end=end, reason=reason)
-    logged = time_in(record, state.ended_at)
     if state.leaderless_since:
         since = time_in(record, from_text(state.leaderless_since))
         name = state.name(state.ended_by)

@@ -1,0 +1,31 @@
+"""The server's outages that took no working time: those in a recess, and one that ended it all."""
+
+from datetime import datetime
+
+from server.base.times import from_text
+from server.session.log.history import BRIEF
+from server.session.log.stages import Stage
+from server.session.record.periods import Period, duration, within
+from server.session.record.record import SessionRecord
+
+
+def final_outage(record: SessionRecord) -> Period | None:
+    """Returns the outage after which no chair came back, so that the session was broken off."""
+    state = record.state
+    if state.stage is not Stage.ABANDONED or not state.leaderless_since:
+        return None
+    outages = (Period(*outage) for outage in reversed(state.history.outages))
+    since = from_text(state.leaderless_since)
+    return next((one for one in outages if one.start <= since <= one.end + BRIEF), None)
+
+
+def stopped_at(record: SessionRecord) -> datetime:
+    """When the work stopped: at its end, or at the final outage if nobody acted after that."""
+    outage = final_outage(record)
+    return outage.start if outage and record.ended_at <= outage.end + BRIEF else record.ended_at
+
+
+def recess_outages(record: SessionRecord) -> list[Period]:
+    """Returns when the server was down during a recess, for long enough to delay its end."""
+    outages = within((Period(*outage) for outage in record.state.history.outages), record.recesses)
+    return [outage for outage in outages if duration([outage]) >= BRIEF]
