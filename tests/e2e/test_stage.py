@@ -239,14 +239,15 @@ async def test_guest_has_a_tile_in_every_layout(page: Page) -> None:
         await expect(guest_tile).to_be_in_viewport()
 
 
-async def test_lasting_silence_at_the_roll_call_is_reported_with_a_button(page: Page) -> None:
+async def test_silent_roll_call_is_reported_with_a_button(page: Page) -> None:
     await page.set_viewport_size(DESKTOP)
     session = Session(page)
     await session.enter("diem-danh-truc-tuyen", "chu-tri")
     await session.move_to(
-        "diem-danh-truc-tuyen", lambda view: view["recorder"].update(media=["picture"])
+        "diem-danh-truc-tuyen",
+        lambda view: view["recorder"].update(media=["picture"], silent_step="roll_call"),
     )
     repair = page.get_by_role("button", name="Bật tiếng của tôi")
-    await unfold_notices(page, page.get_by_text("Bản ghi đang không có tiếng."))
+    await unfold_notices(page, page.get_by_text("Điểm danh chưa có tiếng."))
     await expect(repair).to_be_visible()
     await expect(page.get_by_role("banner").get_by_role("status")).to_have_text("Đang ghi")
