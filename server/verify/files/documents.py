@@ -34,6 +34,8 @@ MAX_QUOTED = 120  # characters
 # From this version of the wording on, approved minutes are sealed verbatim even if the session was
 # not closed, and the report does not repeat an adopted text.
 _VERBATIM_WORDING = 4
+# From this version on, the minutes do not repeat a text that the attached resolution prints.
+_ATTACHED_RESOLUTION_WORDING = 5
 _MARKUP = re.compile(r"<[^<>]*>")
 
 
@@ -143,10 +145,12 @@ def _json_quotations(log: Sequence[VerifiedEntry]) -> Iterator[Quotation]:
 
 def _html_quotations(log: Sequence[VerifiedEntry], kind: str) -> Iterator[Quotation]:
     """Yields the logged passages that the document's HTML must contain."""
-    attached_texts = set[str]()  # adopted texts that the report does not repeat
+    attached_texts = set[str]()  # adopted texts that the document does not repeat
+    attached_motions = _attached_resolutions(log)
     for adoption in adoptions(log):
+        is_short_report = kind == "report" and _wording(log) >= _VERBATIM_WORDING
         for row in (*adoption.version.text["parts"], *adoption.version.text["tasks"]):
-            if kind == "report" and _wording(log) >= _VERBATIM_WORDING:
+            if is_short_report or adoption.motion in attached_motions:
                 attached_texts.add(row["text"])
             else:
                 yield Quotation(adoption.seq, phrase("quotations.resolution"), row["text"])
@@ -156,6 +160,14 @@ def _html_quotations(log: Sequence[VerifiedEntry], kind: str) -> Iterator[Quotat
         ):
             yield Quotation(seq, label, words)
     yield from _vote_quotations(log)
+
+
+def _attached_resolutions(log: Sequence[VerifiedEntry]) -> set[str]:
+    """Returns the motions whose text, once adopted, only the resolution prints."""
+    if _wording(log) < _ATTACHED_RESOLUTION_WORDING:
+        return set()
+    proposals = (entry.data for entry in log if entry.data and entry.type == "motion-proposed")
+    return {proposal["motion"] for proposal in proposals if proposal["decision"] == "resolution"}
 
 
 def _vote_quotations(log: Sequence[VerifiedEntry]) -> Iterator[Quotation]:

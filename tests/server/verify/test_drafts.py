@@ -7,9 +7,11 @@ from dataclasses import replace
 
 import pytest
 
+from server.base.texts import in_wording
 from server.documents.reports.bundle import report_contents
 from server.session.law.drafts import revision
 from server.session.law.replay import find_breaches
+from server.session.log import events
 from server.session.log.events import Event, RevisionCause, TaskGiven, TaskWithdrawn, VoteAnnounced
 from server.session.log.resolution import Part, text_hash, with_part
 from server.verify.chain import read_log
@@ -101,18 +103,27 @@ def test_verifier_reconstructs_adopted_text_independently() -> None:
     ]
 
 
-def test_report_misquoting_adopted_text_is_detected() -> None:
-    m = debated().to_close()
-    _, files = report_contents("s1", m.entries)
+def quotation_faults(m: Meeting, old: bytes = b"", new: bytes = b"") -> list[str]:
+    """Returns the faults of the sealed documents, with `old` replaced in the minutes."""
+    with in_wording(m.state.convened.wording):
+        _, files = report_contents("s1", m.entries)
     log = read_log(lines(m.entries).splitlines(), Findings())
+    changed = {"minutes.html": files["minutes.html"].replace(old, new)}
+    with zipfile.ZipFile(io.BytesIO(), "w") as package:
+        for name, data in (files | changed).items():
+            package.writestr(name, data)
+        faults = wording_faults(ZipSource(package), log, m.state.minutes_hash)
+    return [fault.sentence for fault in faults]
 
-    def faults_with(changed: dict[str, bytes]) -> list[str]:
-        with zipfile.ZipFile(io.BytesIO(), "w") as package:
-            for name, data in (files | changed).items():
-                package.writestr(name, data)
-            faults = wording_faults(ZipSource(package), log, m.state.minutes_hash)
-        return [fault.sentence for fault in faults]
 
-    assert faults_with({}) == []
-    [fault] = faults_with({"minutes.html": files["minutes.html"].replace(b"400 m", b"40 m")})
+def test_minutes_need_not_repeat_the_attached_resolution() -> None:
+    assert quotation_faults(debated().to_close()) == []
+
+
+def test_minutes_of_wording_4_that_misquote_the_adopted_text_are_detected(monkeypatch) -> None:
+    monkeypatch.setattr(events, "WORDING", 4)
+    with in_wording(4):
+        m = debated().to_close()
+    assert quotation_faults(m) == []
+    [fault] = quotation_faults(m, b"400 m", b"40 m")
     assert "“Lắp xong 400 m ống nước cho khu Nà Lúa.”" in fault
