@@ -188,7 +188,7 @@ def _standing(person: Person) -> Standing:
 def _absences(record: SessionRecord, person: Person) -> Iterator[ChartAbsence]:
     """Yields the member's waits, and the rest of the time in which they were away."""
     wait_periods = [wait.period for wait in person.waits]
-    for wait in person.waits:
+    for wait in (wait for wait in person.waits if wait.period.end > record.opened_at):
         missed = _missed_in(record, person.absences, wait.period)
         yield ChartAbsence(**_times(record, wait.period), cause=wait.cause, missed=missed)
     if not person.attended:

@@ -30,7 +30,7 @@ from server.session.record.periods import (
     without,
 )
 from server.session.record.waits import stated_waits
-from server.session.record.whereabouts import Span, is_reconnection, whereabouts
+from server.session.record.whereabouts import Span, before_opening, is_reconnection, whereabouts
 from voting.electorate import Exclusion
 
 LONG = timedelta(minutes=10)  # short reconnects are stated once they add up to this
@@ -369,6 +369,9 @@ class SessionRecord:
         if not self.state.convened.under_law(5) or (person.attended and not person.absences):
             return person
         spans = self.whereabouts(person.id)
+        # Those who were there at the opening lost nothing by its delay.
+        if not person.attended or person.absences[0].cause == "late":
+            spans = [*before_opening(self.state, person.id), *spans]
         votes = [vote.period for vote in self.votes.values()]
         waits = stated_waits(person.member, spans, votes, self.business_ended_at)
         return replace(person, waits=waits)

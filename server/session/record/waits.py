@@ -1,6 +1,7 @@
 """The waits of a member that the documents, the chart, the score and the verdict state."""
 
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from datetime import datetime
 
 from server.session.log.history import BRIEF
@@ -16,7 +17,7 @@ def stated_waits(
     """Returns the member's waits before `end`, without the moment that any check-in takes."""
     if member.attendance is Attendance.EXPECTED:  # the roll call has not come to them
         return ()
-    waits = list(_waits(spans, end))
+    waits = _joined(_waits(spans, end))
     if member.attended:
         # An outage is stated once for all who attended.
         own_waits = (wait for wait in waits if wait.cause != "server_down")
@@ -35,6 +36,17 @@ def _waits(spans: Iterable[Span], end: datetime) -> Iterator[Wait]:
                 yield Wait(period, span.cause, lasting=period.end == end)
             case _:
                 pass
+
+
+def _joined(waits: Iterable[Wait]) -> list[Wait]:
+    """Joins the two parts of a wait that went on through the opening."""
+    joined: list[Wait] = []
+    for wait in waits:
+        if joined and (joined[-1].cause, joined[-1].period.end) == (wait.cause, wait.period.start):
+            joined[-1] = replace(wait, period=Period(joined[-1].period.start, wait.period.end))
+        else:
+            joined.append(wait)
+    return joined
 
 
 def _unbroken_runs(waits: Iterable[Wait]) -> list[list[Wait]]:

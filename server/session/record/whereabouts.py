@@ -59,6 +59,17 @@ def whereabouts(state: State, person: str, end: datetime) -> list[Span]:
     return _member_spans(state, state.members[person], session)
 
 
+def before_opening(state: State, person: str) -> list[Span]:
+    """Returns where a member or guest was from the summoned time until a later opening."""
+    if state.opened_at is None or state.opened_at <= state.starts_at:
+        return []
+    delay = Period(state.starts_at, state.opened_at)
+    if person in state.guests:
+        return _guest_spans(state, state.guests[person], delay)
+    # Nobody is counted before the opening, whatever they do later.
+    return _member_spans(state, replace(state.members[person], intervals=(), arrivals=()), delay)
+
+
 def periods_of(spans: Iterable[Span], presence: Presence) -> list[Period]:
     """Returns the periods in one state, whatever their source and cause."""
     periods: list[Period] = []

@@ -1,7 +1,7 @@
 """The verifier's independent account of who asked to take part, and when."""
 
 from collections.abc import Collection, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -28,16 +28,28 @@ class _Recovery:
     until: datetime
 
 
+@dataclass(frozen=True, slots=True)
+class _Links:
+    """Who has a page open or a call, from `at` on."""
+
+    at: datetime
+    connected: frozenset[str]
+    callers: frozenset[str]
+
+
 class Attempts:
-    """Follows who asked to take part between the opening and the approval of the minutes."""
+    """Follows who asked to take part, until the approval of the minutes.
+
+    The account begins at the summoned time, or at the opening if that is earlier.
+    """
 
     def __init__(self, summons: Mapping[str, Any]) -> None:
         self._applies = summons.get("law", 0) >= _WAITS_LAW and summons["mode"] != ONE_ROOM
-        self._time: datetime | None = None  # of the last entry, from the opening on
-        self._opened_at: datetime | None = None
+        self._starts_at: str = summons["starts_at"]
+        self._began_at: datetime | None = None  # known from the opening on
+        self._before_opening: list[_Links] = []
+        self._links: _Links | None = None  # after the last entry, from the opening on
         self._recoveries: list[_Recovery] = []
-        self._connected: set[str] = set()
-        self._callers: set[str] = set()
         self._running: dict[str, _Attempt] = {}
         self._finished: set[str] = set()
         self._at_approval: set[str] | None = None
@@ -59,19 +71,30 @@ class Attempts:
         if not self._applies:
             return
         self._follow_recoveries(entry)
-        if entry.type == "opened":
-            self._opened_at = entry.time
-        if self._opened_at is None:
+        if entry.type == "rescheduled" and entry.data:
+            self._starts_at = entry.data["starts_at"]
+        elif entry.type == "opened":
+            self._begin(min(parse_log_time(self._starts_at), entry.time))
+        links = _Links(entry.time, frozenset(connected), frozenset(callers))
+        if self._began_at is None:
+            self._before_opening.append(links)
             return
-        if self._time is not None and self._time < entry.time:
-            self._pass_time(self._time)
-        self._time = entry.time
-        self._connected = set(connected)
-        self._callers = set(callers)
+        self._change(links)
         if entry.type == "minutes-agreed":
             self._at_approval = self.members
         elif entry.type in ("minutes-read", "item-reopened"):
             self._at_approval = None
+
+    def _begin(self, began_at: datetime) -> None:
+        """Goes through the entries before the opening, which has fixed the summoned time."""
+        self._began_at = began_at
+        for links in self._before_opening:
+            self._change(replace(links, at=max(links.at, began_at)))
+
+    def _change(self, links: _Links) -> None:
+        if self._links is not None and self._links.at < links.at:
+            self._pass_time(self._links)
+        self._links = links
 
     def _follow_recoveries(self, entry: VerifiedEntry) -> None:
         if entry.type == "recovery-awaited" and entry.data:
@@ -85,22 +108,22 @@ class Attempts:
                     recovery.until = min(recovery.until, approved_at)
 
     def _recovering(self) -> set[str]:
-        """Those who awaited a recovery at some time since the opening."""
-        if self._opened_at is None or self._time is None:
+        """Those who awaited a recovery at some time since the account began."""
+        if self._began_at is None or self._links is None:
             return set()
         return {
             recovery.person
             for recovery in self._recoveries
-            if max(recovery.since, self._opened_at) < min(recovery.until, self._time)
+            if max(recovery.since, self._began_at) < min(recovery.until, self._links.at)
         }
 
-    def _pass_time(self, since: datetime) -> None:
+    def _pass_time(self, links: _Links) -> None:
         """Accounts for the time from the previous entry on, in which nothing changed."""
-        asking_members = self._connected | self._callers
+        asking_members = links.connected | links.callers
         for person in self._running.keys() - asking_members:
             attempt = self._running.pop(person)
-            if attempt.was_call or since - attempt.since >= _BRIEF:
+            if attempt.was_call or links.at - attempt.since >= _BRIEF:
                 self._finished.add(person)
         for person in asking_members:
-            attempt = self._running.setdefault(person, _Attempt(since))
-            attempt.was_call = attempt.was_call or person in self._callers
+            attempt = self._running.setdefault(person, _Attempt(links.at))
+            attempt.was_call = attempt.was_call or person in links.callers

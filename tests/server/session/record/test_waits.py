@@ -1,6 +1,6 @@
 """A member who waited to be let in is never recorded as absent without a reason.
 
-Each session opens at 19:30. Member 7 is marked absent at its roll call.
+Each session is summoned for 19:30. Member 7 is marked absent at its roll call.
 """
 
 from collections.abc import Callable
@@ -125,6 +125,64 @@ def test_wait_is_stated_and_is_no_absence_without_reason(
     assert statement_of(m.state, "p07").part == "kept_out"
     assert attendance_points(m) == 3  # for 6 of 7
     assert_score_is_verified(m)
+
+
+def summoned() -> Meeting:
+    """Returns the waiting room at 19:25."""
+    m = meeting(official=7, probationary=0, mode="online", rules=callers.TELEPHONE_RULING)
+    return m.gather(*people(1, 6)).wait(5 * MINUTE)
+
+
+def opened_late(m: Meeting) -> Meeting:
+    m.wait((m.state.starts_at - m.now).total_seconds() + 30 * MINUTE)
+    return m.open().roll_call().to_items()
+
+
+@pytest.mark.parametrize(
+    ("wait", "words"),
+    [
+        (call_that_nobody_admits, "xác nhận từ 19 giờ 30 đến 19 giờ 45."),
+        (page_that_is_never_checked_in, "điểm danh từ 19 giờ 30 đến 19 giờ 45."),
+        (recovery_that_nobody_approves, "tài khoản từ 19 giờ 30 đến 19 giờ 42."),
+    ],
+)
+def test_wait_for_a_late_opening_counts_from_the_summoned_time(
+    wait: Callable[[Meeting], Meeting], words: str
+) -> None:
+    m = closed(opened_late(wait(summoned())))
+    minutes, report = sealed_texts(m)
+    assert words in minutes
+    assert words in report
+    assert "Vắng không lý do: không." in minutes
+    assert f"Chờ vào họp nhưng không được điểm danh: đồng chí {LAST}." in minutes
+    assert "Đảng viên 06 đã kết nối" not in minutes
+    assert "Vắng không lý do" not in verdict_points(m)
+    assert compute_figures(m.state).unexcused == []
+    (row,) = (row for row in attendance_chart(SessionRecord(m.state)).members if row.name == LAST)
+    assert [absence.cause for absence in row.absences] == ["kept_out"]
+    assert attendance_points(m) == 3
+    assert_score_is_verified(m)
+
+
+@pytest.mark.parametrize(("minutes", "points"), [(4, 1), (6, 1), (7, 3)])
+def test_page_must_be_open_for_two_minutes_after_the_summoned_time(
+    minutes: int, points: int
+) -> None:
+    m = closed(opened_late(summoned().connect("p07").wait(minutes * MINUTE).drop("p07")))
+    assert attendance_points(m) == points
+    assert_score_is_verified(m)
+
+
+def test_wait_through_the_opening_is_one_wait() -> None:
+    m = opened_late(callers.dial(summoned(), "p07")).wait(5 * MINUTE)
+    _, report = sealed_texts(closed(callers.hang_up(m, "p07")))
+    assert "xác nhận từ 19 giờ 30 đến 20 giờ 05." in report
+
+
+def test_latecomers_earlier_wait_for_the_opening_is_stated() -> None:
+    m = opened_late(page_that_is_never_checked_in(summoned())).wait(10 * MINUTE)
+    _, report = sealed_texts(closed(m.connect("p07").check_in("p07")))
+    assert f"{LAST} đã kết nối, chờ được điểm danh từ 19 giờ 30 đến 19 giờ 45." in report
 
 
 def test_caller_who_still_waits_at_the_end_is_stated_with_the_vote() -> None:
