@@ -35,7 +35,7 @@ def outcome(story: Story, vote: Vote, person: str) -> str:
 
 
 def _hindrance(story: Story, vote: Vote, person: str, at: int) -> str:
-    """Returns what kept a member from voting in this second, other than being absent."""
+    """Returns what hindered a voter in this second, other than being absent."""
     absences = [a for a in (*story.absences, *story.waits) if a.covers(person, at)]
     causes = {absence.cause for absence in absences}
     for outage in story.outages:
