@@ -8,7 +8,6 @@ from server.base.texts import in_wording
 from server.meeting.rounds.summary import GroupSession, summarise_round
 from server.oversight.desk.figures import compute_figures
 from server.oversight.verdict.record_points import record_grounds
-from server.session.record.media import missing_media
 from server.session.record.record import SessionRecord
 from server.verify.answers import Outside
 from tests.server.verify.answering import answers
@@ -35,6 +34,7 @@ DOUBTS = {
     "not in the summons": {"log_rules.other_majority"},
     "silent roll call": {"media.roll_call"},
     "silent vote": {"media.vote"},
+    "silent discussion": {"media.discussion"},
     "no picture": {"media.picture"},
 }
 
@@ -119,15 +119,13 @@ def verdict_differences(story: Story, m: Meeting) -> Differences:
     voided = [point for point in points if "void" in point.params]
     founded = [p for p in voided if p.at in voids and voiding_mattered(story, voids[p.at])]
     doubts = (p.key for p in points if p.tone in ("doubt", "bad") and p not in founded)
-    expected_doubts = {"media.discussion"}.union(*DOUBTS.values())
-    is_mostly_silent = missing_media(record).discussion
+    expected_doubts = set().union(*DOUBTS.values())
     stated = {
         **{fact: any(p.key in keys for p in points) for fact, keys in DOUBTS.items()},
         "unfinished": first["session.abandoned"] + first["session.adjourned"],
         "voided": len(voided),
         "times without a quorum": first["record.no_quorum"],
         "fewest above the quorum": record.lowest_count.present - record.lowest_count.needed,
-        "silent discussion, unlike the report": ("media.discussion" in first) != is_mostly_silent,
         "other doubts": [key for key in doubts if key not in expected_doubts],
     }
     return compare(story, verdict=stated)

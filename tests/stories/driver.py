@@ -8,7 +8,7 @@ from server.base.times import to_text
 from server.session.law import convened, devices, drafts, guests, system
 from server.session.law.carried_amendments import carried_amendments
 from server.session.law.context import ROOM, CommentFact, TrackFact
-from server.session.law.leaderless import leaderless_timeout_events
+from server.session.law.timeouts import timeout_events
 from server.session.log import events
 from server.session.log.resolution import Part, ResolutionText
 from server.session.log.state import State
@@ -170,7 +170,7 @@ def _happen(m: Played, act: Act) -> None:
         case "count-box":
             m.counted()
         case "time-out":
-            m.append(leaderless_timeout_events(m.state, m.state.starts_at, m.now), events.SYSTEM)
+            m.append(timeout_events(m.state, m.state.starts_at, m.now), events.SYSTEM)
         case _:
             m.wait(1).append(_summons_events(m, act), "p01")
 

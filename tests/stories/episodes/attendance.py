@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 
+from tests.stories.episodes.outages import stop_server
 from tests.stories.random_writer import RandomWriter
 from tests.stories.story import NEVER, Absence
 from tests.stories.writer import SECRETARY
@@ -81,7 +82,7 @@ def await_recovery(w: RandomWriter) -> None:
 def recess(w: RandomWriter) -> None:
     start = w.command("recess")
     w.send_out_speakers()
-    w.random.choice((come_or_go, reconnect))(w)
+    w.random.choice((come_or_go, come_or_go, reconnect, stop_server))(w)
     w.pause()
     w.story.recesses.append(range(start, w.command("resume")))
 

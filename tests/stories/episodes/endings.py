@@ -54,6 +54,11 @@ def finish(w: RandomWriter) -> None:
         w.pause()
         excuse_somebody(w)
         w.note(w.chair, w.speech())
+    elif ending == "close forgotten" and w.chance(0.5):  # the chair's page stays open
+        w.story.end = w.last_command
+        w.wait(1805)
+        w.happen("time-out")
+        return
     w.desert(secretary_stays=ending != "close forgotten")
 
 

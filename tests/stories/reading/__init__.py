@@ -59,6 +59,7 @@ def read_minutes(text: str) -> Facts:
         ),
         "minutes early": number(r"khai mạc sớm (\d+) phút", text),
         "length": number(r"^Hội nghị làm việc (\d+) phút", text),
+        "outages in a recess": periods("giải lao, máy chủ không chạy", text),
         "recesses": periods("giải lao", text),
         "headings": every(r"^(\d\w?)\. .*(?:Tình hình|Khắc phục)", text),
         "items": every(rf"^(\d\w?)\. .* \(từ ({CLOCK})(?:{DAY})?\)", text),
@@ -78,6 +79,9 @@ def read_report(text: str) -> Facts:
         **votes_in_report(text),
         **_times(*last(rf"từ ({CLOCK}{DAY}) đến ({CLOCK}(?:{DAY})?) \(", text) or ("", "")),
         "length": number(r"\((\d+) phút làm việc", text),
+        "too short": "ngắn hơn mức" in text,
+        "silent discussion": "phần lớn thời gian thảo luận" in text,
+        "short notice": "trước giờ họp chưa đủ" in text,
         "recess minutes": number(r"(\d+) phút giải lao", text),
         "tasks of earlier sittings": _earlier_tasks(text),
         "score": _score(text.partition("Tiêu chí · ")[2]),
@@ -98,6 +102,7 @@ def _score(table: str) -> tuple[object, ...]:
         "có vắng không lý do" in table,
         last(r"^Tổ chức sinh hoạt · (\d+/\d+)", table),
         last(r"hoàn thành (\d+/\d+) việc", table),
+        number(r"tự chấm (\d+)/100", table),
     )
 
 

@@ -47,6 +47,8 @@ def _in_both(text: str) -> Facts:
 
 def attendance_in_minutes(text: str) -> Facts:
     rows = every(r"^\d+ · (.+?) · (\d+)(.*)", text.partition("PHỤ LỤC")[2])
+    lead, kept_out = last(r"^(- |Đoạn[^:]*: )Chờ vào họp[^:]*: (.*)\.", text) or ("", "")
+    is_withdrawn = "sửa hoặc bỏ" in lead  # after the reading
     seats = every(r"Dự tại điểm cầu “(.*?)” có \d+ đồng chí: ([^.]+)", text)
     return {
         **_in_both(text),
@@ -54,7 +56,7 @@ def attendance_in_minutes(text: str) -> Facts:
         "attendance": last(r"Dự họp: (\S+)", text),
         "excused names": names(last(r"^- Vắng có lý do: (.*)\.", text)),
         "unexcused names": names(last(r"^- Vắng không lý do: (.*)\.", text)),
-        "kept out names": names(last(r"^- Chờ vào họp[^:]*: (.*)\.", text)),
+        "kept out names": [] if is_withdrawn else names(kept_out),
         "minutes of each": {(name, int(minutes)) for name, minutes, _ in rows},
         "absences": {absence for name, _, notes in rows for absence in _absences(name, notes)},
     }

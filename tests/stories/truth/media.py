@@ -16,13 +16,14 @@ def _is_heard(story: Story, start: int, end: int) -> bool:
     return _is_recorded(story, "microphone", start - NEAR, end + NEAR)
 
 
-def silent_votes(story: Story) -> list[Vote]:
-    def announced_at(vote: Vote) -> int:
-        acts = (act for act in story.acts if act.body.get("motion") == vote.motion)
-        return next((act.at for act in acts if act.name == "announce"), vote.end)
+def announced_at(story: Story, vote: Vote) -> int:
+    acts = (act for act in story.acts if act.body.get("motion") == vote.motion)
+    return next((act.at for act in acts if act.name == "announce"), vote.end)
 
+
+def silent_votes(story: Story) -> list[Vote]:
     decided = (vote for vote in story.votes if not vote.void)
-    return [vote for vote in decided if not _is_heard(story, vote.start, announced_at(vote))]
+    return [vote for vote in decided if not _is_heard(story, vote.start, announced_at(story, vote))]
 
 
 def media_facts(story: Story) -> dict[str, bool]:

@@ -4,6 +4,20 @@ from tests.stories.story import NEVER, Story
 from tests.stories.truth.attendance import Attendance
 from tests.stories.truth.timeline import Facts, Timeline
 
+# The points of each measured criterion, by the least percentage.
+SCALES = {
+    "length": {100: 5, 83: 4, 66: 3, 50: 2, 0: 1},
+    "present": {90: 4, 75: 3, 65: 2, 0: 1},
+    "papers": {100: 2, 0: 0},
+    "speakers": {51: 5, 40: 4, 30: 3, 0: 2},
+    "tasks": {90: 30, 80: 27, 70: 24, 60: 20, 50: 15, 0: 10},
+}
+
+
+def _lost_points(criterion: str, part: int, whole: int) -> int:
+    scale = SCALES[criterion]
+    return max(scale.values()) - max(n for least, n in scale.items() if 100 * part >= least * whole)
+
 
 class Session:
     def __init__(self, story: Story) -> None:
@@ -32,20 +46,28 @@ class Session:
         return any(person in s.absent or s.attended_in_part(person) for s in self.sittings)
 
     def _score(self) -> tuple[object, ...]:
-        """Returns the grounds of the measured criteria, as they were when the cell scored."""
+        """Returns the measured grounds and the total, as they were when the cell scored."""
         story, last, came = self.story, self.sittings[-1], len(self.came)
         if story.scored == NEVER:
             return ()
-        tasks = story.sittings[0].earlier_tasks
+        first = story.sittings[0]
+        tasks = first.earlier_tasks
         waited = {wait.person for wait in story.waits}
         excused_later = {p for p in last.excused if story.members[p].excused > story.scored}
-        return (
-            self.minutes(story.scored),
-            f"{came}/{came + len(self.absent)}",
-            bool(self.unexcused | (excused_later - waited - self.came - self.kept_out)),
-            f"{len(self.speakers(story.scored))}/{came}",
-            f"{sum(tasks.values())}/{len(tasks)}" if tasks else "",
+        has_unexcused = bool(self.unexcused | (excused_later - waited - self.came - self.kept_out))
+        minutes, speakers = self.minutes(story.scored), len(self.speakers(story.scored))
+        expected, done = came + len(self.absent), sum(tasks.values())
+        # Without papers the summons counts as one, but a sitting does not hand its notice on.
+        papers = first.papers or int(first is story)
+        lost_points = (
+            _lost_points("length", minutes, 90)
+            + _lost_points("present", 0 if has_unexcused else came, expected)
+            + _lost_points("papers", papers * (first.notice.days > 0), papers)
+            + _lost_points("speakers", speakers, came)
+            + _lost_points("tasks", done, len(tasks))
         )
+        shares = f"{speakers}/{came}", f"{done}/{len(tasks)}" if tasks else ""
+        return minutes, f"{came}/{expected}", has_unexcused, *shares, 100 - lost_points
 
     def facts(self) -> Facts:
         story, last = self.story, self.sittings[-1].timeline

@@ -62,6 +62,7 @@ class Timeline:
 def time_facts(timeline: Timeline) -> Facts:
     story, approved = timeline.story, timeline.story.approval != NEVER
     sound, picture = timeline.recorded("microphone"), timeline.recorded("camera")
+    in_recess = [o for o in story.outages if any(o.start in pause for pause in story.recesses)]
     approval = timeline.clock(story.approval), timeline.presence(story.approval)
     return {
         "opened": f"{story.opened:%H giờ %M ngày %d/%m/%Y}",
@@ -71,7 +72,9 @@ def time_facts(timeline: Timeline) -> Facts:
         "length": len(timeline.working) // 60,
         "recesses": timeline.periods(story.recesses),
         "recess minutes": sum(map(len, story.recesses)) // 60,
-        "outages": timeline.periods(story.outages),
+        "outages": timeline.periods([o for o in story.outages if o not in in_recess]),
+        "outages in a recess": timeline.periods([o for o in in_recess if len(o) >= 120]),
+        "short notice": story.notice < timedelta(days=1),
         "hall outages": timeline.periods(story.hall_outages),
         "recorded": (len(timeline.working) // 60, len(sound) // 60, len(picture) // 60),
         "unrecorded votes": ", ".join(map(timeline.vote_name, silent_votes(story))),

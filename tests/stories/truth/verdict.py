@@ -4,9 +4,15 @@ from dataclasses import replace
 
 from tests.stories.story import NEVER, Story, Vote
 from tests.stories.truth.attendance import Attendance
-from tests.stories.truth.media import media_facts
+from tests.stories.truth.media import announced_at, media_facts
 from tests.stories.truth.timeline import Facts, Timeline
 from tests.stories.truth.votes import HINDRANCES, outcomes
+
+# These commands show no work on an item that is then broken off.
+NO_STEPS = (
+    *("check-in", "check-in-by-code", "cast-ballot", "leave", "end-floor", "leave-floor"),
+    *("ask-chair", "void-vote", "adjourn", "abandon", "end-leaderless"),
+)
 
 
 def verdict_facts(timeline: Timeline, attendance: Attendance) -> Facts:
@@ -26,9 +32,22 @@ def verdict_facts(timeline: Timeline, attendance: Attendance) -> Facts:
         "times without a quorum": len(attendance.without_quorum()),
         "fewest above the quorum": _fewest_above_quorum(timeline, attendance),
         **media_facts(story),
-        "silent discussion, unlike the report": False,
+        "silent discussion": _is_discussion_silent(timeline),
         "other doubts": [],
     }
+
+
+def _is_discussion_silent(timeline: Timeline) -> bool:
+    """Whether pauses of over 30 seconds fill most of the time under items, outside votes."""
+    story = timeline.story
+    last_step = max(act.at for act in story.acts if act.actor and act.name not in NO_STEPS)
+    ends = [act.at for act in story.acts if act.name == "finish-item"]
+    items = zip((at for at, _ in story.items), (*ends, last_step), strict=False)
+    discussion = set().union(*(timeline.seconds(start, end) for start, end in items))
+    votes = (range(vote.start, announced_at(story, vote)) for vote in story.votes)
+    discussion = discussion.difference(*votes)
+    silences = timeline.runs(discussion - timeline.recorded("microphone"))
+    return 2 * sum(len(run) for run in silences if len(run) > 30) > len(discussion)
 
 
 def _fewest_above_quorum(timeline: Timeline, attendance: Attendance) -> int:
