@@ -12,7 +12,9 @@ from server.session.record.whereabouts import Span, periods_of, span_at, whereab
 from voting.electorate import Exclusion
 
 # The voter lacked the fair time with a link. `late_drop`: the loss was logged just after the close.
-Hindrance = Literal["disconnected", "outage", "on_hold", "waiting", "late_drop", "no_time"]
+Hindrance = Literal[
+    "disconnected", "outage", "on_hold", "waiting", "recovery", "late_drop", "no_time"
+]
 # `silent` could have voted. `remote` attended online, where no ballot paper is handed out.
 Outcome = Hindrance | Literal["silent", "remote", "left", "absent"]
 HINDRANCES: tuple[Hindrance, ...] = get_args(Hindrance)
@@ -125,6 +127,8 @@ def _hindrance(span: Span) -> Hindrance:
         return "outage"
     if span.cause in ("on_hold", "call_ended"):
         return "on_hold"
+    if span.cause == "awaiting_recovery":
+        return "recovery"
     if span.presence == "waiting":
         return "waiting"
     return "disconnected" if span.presence == "unreachable" else "no_time"

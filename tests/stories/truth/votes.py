@@ -7,7 +7,7 @@ from tests.stories.truth.timeline import Facts, Timeline
 
 FAIR_TIME = 20  # with a link, without a break, up to the close
 NOTICED_WITHIN = 20  # a loss that is logged so soon after the close may have come before it
-HINDRANCES = ("disconnected", "outage", "on_hold", "waiting", "late drop", "no time")
+HINDRANCES = ("disconnected", "outage", "on_hold", "waiting", "recovery", "late drop", "no time")
 
 
 def outcome(story: Story, vote: Vote, person: str) -> str:
@@ -46,7 +46,7 @@ def _hindrance(story: Story, vote: Vote, person: str, at: int) -> str:
     if "on_hold" in causes:
         return "on_hold"
     if "waiting" in causes:
-        return "waiting"
+        return "recovery" if story.at_place("browser", [person]) else "waiting"
     if "call_ended" in causes:
         return "on_hold"
     member = story.members[person]

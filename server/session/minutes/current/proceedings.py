@@ -107,7 +107,8 @@ class Proceedings:
             yield self._heading(item, text("begun_at", time=time))
         else:
             yield self._heading(item)
-        yield from blocks or [circumstance(text("no_notes"))]
+        empty_key = "done_without_notes" if item.stage is ItemStage.DONE else "no_notes"
+        yield from blocks or [circumstance(text(empty_key))]
 
     def _return_sentence(self, step: Step) -> str:
         for correction in self.state.corrected_steps:

@@ -29,7 +29,7 @@ from server.session.minutes.paper_ballots import PaperFacts, paper_table, slip_c
 from server.session.minutes.phrases import quoted
 from server.session.minutes.secret_ballots import opening_sentences, voided_box_sentences
 from server.session.minutes.vote_facts import VoteFacts, vote_facts
-from server.session.record.missing_ballots import HINDRANCES, Outcome, fair_time
+from server.session.record.missing_ballots import HINDRANCES, Outcome
 from server.session.record.record import SessionRecord, Vote, left_out
 from voting.decision import BaseKind
 from voting.electorate import Exclusion
@@ -88,7 +88,7 @@ def _outcome_sentences(record: SessionRecord, vote: Vote) -> Iterator[str]:
 
 def _outcome_sentence(record: SessionRecord, outcome: Outcome, people: Iterable[str]) -> str:
     who = comrades(map(record.state.name, people))
-    return text(f"outcome.{outcome}", who=who, seconds=fair_time(record.state).seconds)
+    return text(f"outcome.{outcome}", who=who)
 
 
 def hindrance_sentences(record: SessionRecord, vote: Vote) -> Iterator[str]:

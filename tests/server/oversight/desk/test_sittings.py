@@ -126,7 +126,7 @@ async def test_documents_cite_the_first_sitting_and_state_its_work(continued: Si
         assert "Chỉ dự lần họp 2: đồng chí Lò A K." in document
         assert "chưa được kiểm điểm" not in document
         assert "Việc giao kỳ trước" not in document
-        assert "Không có ghi chép" not in document
+        assert "không có ý kiến hay kết luận nào được ghi" not in document
     assert "Đo ống" in report
     assert "Những điểm cần lưu ý. Không có." not in report
 

@@ -74,7 +74,7 @@ class Case:
 
 LOST_LINK = f"Mất kết nối, không đủ thời gian biểu quyết: {LAST}."
 OUTAGE = f"Máy chủ ngừng hoạt động nên không đủ thời gian biểu quyết: {LAST}."
-NO_TIME = f"Có chưa đến 20 giây để biểu quyết: {LAST}."
+NO_TIME = f"Có mặt nhưng không đủ thời gian biểu quyết: {LAST}."
 SILENT = f"Được tính có mặt, không biểu quyết: {LAST}."
 HINDERED = {
     "dropped during": Case(
@@ -126,8 +126,8 @@ HINDERED = {
     ),
     "account not recovered": Case(
         lambda: voting(locked_out()).wait(60),
-        "waiting",
-        f"Còn chờ điểm danh nên không đủ thời gian biểu quyết: {LAST}.",
+        "recovery",
+        f"Còn chờ cấp lại tài khoản nên không đủ thời gian biểu quyết: {LAST}.",
     ),
     "closed at once": Case(lambda: voting(before_vote()), "no_time", NO_TIME, is_refused=False),
 }
