@@ -3,7 +3,7 @@
 Times are milliseconds since the opening.
 """
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from datetime import datetime, timedelta
 from typing import Literal, TypedDict
 
@@ -16,6 +16,7 @@ from server.session.minutes.current.sentences import vote_names
 from server.session.record.people import Absence, Cause, Person, WaitCause, all_absences
 from server.session.record.periods import Period, within, without
 from server.session.record.record import SessionRecord, Vote
+from server.session.record.waits import parts_outside
 from server.verify.log.vote_history import short_title
 
 NeverCame = Literal["excused", "unexcused", "kept_out", "turned_away", "uncalled", "not_counted"]
@@ -193,22 +194,18 @@ def _absences(record: SessionRecord, person: Person) -> Iterator[ChartAbsence]:
         yield ChartAbsence(**_times(record, wait.period), cause=wait.cause, missed=missed)
     if not person.attended:
         cause = _why_never_counted(person)
-        for period in _outside(Period(record.opened_at, record.ended_at), wait_periods):
+        session = Period(record.opened_at, record.ended_at)
+        for period in without([session], wait_periods) if wait_periods else [session]:
             yield ChartAbsence(**_times(record, period), cause=cause, reason=person.member.reason)
         return
     for absence in person.absences:
-        for period in _outside(absence.period, wait_periods):
-            missed = _missed_in(record, [absence], period)
-            yield ChartAbsence.from_row(absence, **_times(record, period), missed=missed)
+        for part in parts_outside(absence, wait_periods, record.vote_periods):
+            missed = vote_names(record, part.missed)
+            yield ChartAbsence.from_row(part, **_times(record, part.period), missed=missed)
     listed = {absence.period for absence in person.absences}
     for absence in all_absences(record.state, person.member, record.ended_at):
         if absence.period not in listed and not record.is_reconnection(absence):
             yield ChartAbsence(**_times(record, absence.period), cause=absence.cause, brief=True)
-
-
-def _outside(period: Period, waits: Sequence[Period]) -> list[Period]:
-    """Returns the parts of a period outside the waits. One without length is kept."""
-    return without([period], waits) if any(map(period.overlaps, waits)) else [period]
 
 
 def _missed_in(record: SessionRecord, absences: Iterable[Absence], period: Period) -> str:

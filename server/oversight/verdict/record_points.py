@@ -151,10 +151,16 @@ def _wait_grounds(record: SessionRecord) -> Iterator[Ground]:
             wait.period.start,
             who=_subject(list(dict.fromkeys(member.name for member, _ in group))),
             what=phrase(f"record.wait_{wait.cause}"),
-            begin=clock_vi(wait.period.start),
-            end=clock_vi(wait.period.end),
+            when=_period_phrase(wait.period),
             votes=_votes_during_phrase(record, wait.period),
         )
+
+
+def _period_phrase(period: Period) -> str:
+    begin = clock_vi(period.start)
+    if duration([period]) < timedelta(minutes=1):
+        return phrase("record.moment", length=rough_length(duration([period])), begin=begin)
+    return phrase("record.period", begin=begin, end=clock_vi(period.end))
 
 
 def _absence_grounds(record: SessionRecord) -> Iterator[Ground]:
@@ -176,7 +182,7 @@ def _absence_grounds(record: SessionRecord) -> Iterator[Ground]:
 def _group_absences(record: SessionRecord) -> list[_AbsenceGroup]:
     groups: dict[tuple[object, ...], _AbsenceGroup] = {}
     for person in record.partly_present:
-        for absence in filter(record.before_approval, person.absences):
+        for absence in filter(record.before_approval, person.stated_absences):
             if absence.cause in ("removed", "barred"):
                 continue  # the findings on votes report removals
             minutes = _minute(absence.period.start), _minute(absence.period.end)

@@ -61,6 +61,7 @@ class Person:
     absences: tuple[Absence, ...]  # without the short reconnects that cost nothing
     reconnects: tuple[Period, ...]  # those, if they add up to much
     waits: tuple[Wait, ...] = ()  # from law 5 on
+    stated_absences: tuple[Absence, ...] = ()  # the parts of `absences` that were no wait
 
     @property
     def id(self) -> str:

@@ -29,7 +29,7 @@ from server.session.record.periods import (
     within,
     without,
 )
-from server.session.record.waits import stated_waits
+from server.session.record.waits import stated_absences, stated_waits
 from server.session.record.whereabouts import Span, before_opening, is_reconnection, whereabouts
 from voting.electorate import Exclusion
 
@@ -281,6 +281,10 @@ class SessionRecord:
             missing=tuple(missing_ballots(self.state, motion, period.end)),
         )
 
+    @cached_property
+    def vote_periods(self) -> dict[str, Period]:
+        return {motion: vote.period for motion, vote in self.votes.items()}
+
     def votes_during(self, period: Period) -> list[Vote]:
         return [vote for vote in self.votes.values() if vote.period.overlaps(period)]
 
@@ -367,14 +371,15 @@ class SessionRecord:
     def _with_waits(self, person: Person) -> Person:
         # Before law 5, a member who was never counted was absent like any other.
         if not self.state.convened.under_law(5) or (person.attended and not person.absences):
-            return person
+            return replace(person, stated_absences=person.absences)
         spans = self.whereabouts(person.id)
         # Those who were there at the opening lost nothing by its delay.
         if not person.attended or person.absences[0].cause == "late":
             spans = [*before_opening(self.state, person.id), *spans]
-        votes = [vote.period for vote in self.votes.values()]
-        waits = stated_waits(person.member, spans, votes, self.business_ended_at)
-        return replace(person, waits=waits)
+        missed_votes = [vote.period for vote in self.votes.values() if person.id in vote.not_cast]
+        waits = stated_waits(person.member, spans, missed_votes, self.business_ended_at)
+        absences = stated_absences(person.absences, waits, spans, self.vote_periods)
+        return replace(person, waits=waits, stated_absences=tuple(absences))
 
     def _absences(self, member: Member) -> Iterator[Absence]:
         def has_missed_vote(vote: Vote, absence_period: Period) -> bool:

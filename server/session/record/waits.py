@@ -1,18 +1,18 @@
-"""The waits of a member that the documents, the chart, the score and the verdict state."""
+"""The waits of a member that documents, chart, score and verdict state, and what else remains."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 
 from server.session.log.history import BRIEF
 from server.session.log.state import Attendance, Member
-from server.session.record.people import Wait
-from server.session.record.periods import Period, duration
+from server.session.record.people import Absence, Wait
+from server.session.record.periods import Period, duration, without
 from server.session.record.whereabouts import Span
 
 
 def stated_waits(
-    member: Member, spans: Iterable[Span], votes: Sequence[Period], end: datetime
+    member: Member, spans: Iterable[Span], missed_votes: Sequence[Period], end: datetime
 ) -> tuple[Wait, ...]:
     """Returns the member's waits before `end`, without the moment that any check-in takes."""
     if member.attendance is Attendance.EXPECTED:  # the roll call has not come to them
@@ -22,10 +22,59 @@ def stated_waits(
         # An outage is stated once for all who attended.
         own_waits = (wait for wait in waits if wait.cause != "server_down")
         return tuple(
-            wait for wait in own_waits if _is_long([wait]) or any(map(wait.period.overlaps, votes))
+            wait
+            for wait in own_waits
+            if _is_long([wait]) or any(map(wait.period.overlaps, missed_votes))
         )
     attempts = (run for run in _unbroken_runs(waits) if _is_long(run) or _was_deliberate(run))
-    return tuple(wait for run in attempts for wait in run)
+    return tuple(wait for run in attempts for wait in _main_parts(run))
+
+
+def stated_absences(
+    absences: Iterable[Absence],
+    waits: Sequence[Wait],
+    spans: Iterable[Span],
+    votes: Mapping[str, Period],
+) -> Iterator[Absence]:
+    """Yields the absences without the stated waits, so that no moment is stated twice."""
+    # A wait is stated until the approval of the minutes, but may go on after it.
+    waiting_periods = [
+        span.period for span in spans if any(wait.period.overlaps(span.period) for wait in waits)
+    ]
+    for absence in absences:
+        # Of a latecomer, only the arrival is stated.
+        if absence.cause == "late" or not any(map(absence.period.overlaps, waiting_periods)):
+            yield absence
+            continue
+        parts = parts_outside(absence, waiting_periods, votes)
+        yield from (part for part in parts if not _is_brief_loss(part))
+
+
+def parts_outside(
+    absence: Absence, waiting_periods: Sequence[Period], votes: Mapping[str, Period]
+) -> Iterator[Absence]:
+    """Yields the parts of an absence around the waits, each with the votes that fell into it."""
+    if not any(map(absence.period.overlaps, waiting_periods)):
+        yield absence
+        return
+    for period in without([absence.period], waiting_periods):
+        yield replace(
+            absence,
+            period=period,
+            lasting=absence.lasting and period.end == absence.period.end,
+            missed=tuple(motion for motion in absence.missed if votes[motion].overlaps(period)),
+        )
+
+
+def _is_brief_loss(part: Absence) -> bool:
+    had_effect = part.missed or part.lasting or part.explained
+    return part.cause == "disconnected" and duration([part.period]) < BRIEF and not had_effect
+
+
+def _main_parts(run: Sequence[Wait]) -> list[Wait]:
+    """Returns the long parts of an unbroken wait; if it has none, the longest."""
+    long_parts = [wait for wait in run if _is_long([wait])]
+    return long_parts or [max(run, key=lambda wait: duration([wait.period]))]
 
 
 def _waits(spans: Iterable[Span], end: datetime) -> Iterator[Wait]:

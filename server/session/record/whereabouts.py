@@ -207,6 +207,8 @@ def _recovery_waits(state: State, member: Member) -> list[Period]:
 
 def _wait(link: Link, cause: SpanCause, is_recovering: bool) -> SpanCause | None:
     """Returns what a member who is not counted waits for, if they are asking to take part."""
+    if cause == "on_hold":  # nobody can admit a call during a hold
+        return "on_hold"
     if link.call in ("waiting", "identifying") or (link.call and cause in _NOT_YET_THERE):
         return "awaiting_admission"
     if link.call == "held":

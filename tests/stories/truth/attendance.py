@@ -1,5 +1,7 @@
 """Who attended a story's session, who was away when, and who was kept waiting."""
 
+from dataclasses import replace
+
 from tests.stories.story import NEVER, Absence, Vote
 from tests.stories.truth.timeline import Facts, Timeline
 from tests.stories.truth.votes import HINDRANCES, outcome
@@ -94,24 +96,44 @@ class Attendance:
         explained = set().union(*(timeline.seconds(a.start, a.end) for a in reconnections))
         return [run for run in timeline.runs(timeline.no_quorum) if not explained.issuperset(run)]
 
-    def _long_waits(self) -> set[str]:
-        """Returns who waited for long, or until the end, or was never let in."""
+    def _stated_waits(self, person: str) -> list[range]:
+        """Returns the waits that were long, lasted, cost a ballot, or never led to attending."""
         story, end = self.story, min(self.story.approval, self.story.end)
-        removals = [absence for absence in story.absences if absence.cause == "removed"]
-        waits = (w for w in story.waits if not any(r.covers(w.person, w.start) for r in removals))
-        return {
-            wait.person
-            for wait in waits
-            if story.members[wait.person].came == NEVER
-            or wait.end > end
-            or any(len(run) >= BRIEF for run in self._outside_outages(wait))
-            or any(wait.start < vote.end and vote.start < wait.end for vote in self.story.votes)
-            if wait.start < end
-        }
+        waits = (wait for wait in story.waits if wait.person == person)
+        seconds = {at for wait in waits for at in range(wait.start, min(wait.end, story.end + 1))}
+        for absence in story.absences:
+            if absence.person == person and absence.cause in ("removed", "on_hold"):
+                seconds = {at for at in seconds if not absence.covers(person, at)}
+        has_come = story.members[person].came != NEVER
+        runs = self.timeline.runs(seconds.difference(*story.outages) if has_come else seconds)
+        missed = [v for v in story.votes if person in story.voters(v.start)]
+        missed = [vote for vote in missed if person not in vote.choices]
+        return [
+            run
+            for run in runs
+            if run.start < end
+            if not has_come
+            or run.stop > end
+            or len(run) >= BRIEF
+            or any(run.start < vote.end and vote.start < run.stop for vote in missed)
+        ]
 
-    def _outside_outages(self, wait: Absence) -> list[range]:
-        seconds = set(range(wait.start, wait.end)).difference(*self.story.outages)
-        return self.timeline.runs(seconds)
+    def _outside_waits(self, absence: Absence) -> list[Absence]:
+        """Returns what is stated of an absence: the parts in which the member did not wait."""
+        waits = self._stated_waits(absence.person)
+        waits = [run for run in waits if absence.start < run.stop and run.start < absence.end]
+        if absence.cause == "late" or not waits:
+            return [absence]
+        starts = [absence.start, *(run.stop for run in waits)]
+        ends = [*(run.start for run in waits), absence.end]
+        bounds = zip(starts, ends, strict=True)
+        parts = (replace(absence, start=start, end=end) for start, end in bounds)
+        return [
+            part
+            for part in parts
+            if part.start < min(part.end, self.story.end)
+            if part.cause != "disconnected" or part.end - part.start >= BRIEF or self.missed(part)
+        ]
 
     def _site_outages(self) -> set[tuple[str, str]]:
         """A site's loss of its link is stated if it touched a vote, or its members' absence is."""
@@ -130,7 +152,8 @@ class Attendance:
 
     def facts(self) -> Facts:
         story, timeline, names = self.story, self.timeline, self.timeline.names
-        lost = [a.person for a in self.absences if a.cause == "disconnected"]
+        stated = [part for absence in self.absences for part in self._outside_waits(absence)]
+        lost = [a.person for a in stated if a.cause == "disconnected"]
         chairs = [(timeline.clock(at) if at else "", story.name(p)) for at, p in story.chairs]
         joined = [person for person, member in story.members.items() if member.joined]
         return {
@@ -141,9 +164,9 @@ class Attendance:
             "excused names": names(self.excused),
             "unexcused names": names(self.unexcused),
             "kept out names": names(self.kept_out),
-            "waited": set(names(list(self._long_waits()))),
+            "waited": set(names(list(filter(self._stated_waits, story.members)))),
             "partly present": sum(map(self.attended_in_part, self.came)),
-            "absences": set(map(self._stated, self.absences)),
+            "absences": set(map(self._stated, stated)),
             "disconnected": set(names(lost)),
             "minutes of each": {(story.name(p), self.minutes_of(p)) for p in story.members},
             "roll": (timeline.clock(story.roll), timeline.presence(story.roll)),

@@ -108,8 +108,8 @@ def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
     yield from (say(f"issuing.roll.{key}") for key, applies in facts.items() if applies)
     if member.reason and not person.attended:
         yield text("noted_reason", reason=in_quotes(member.reason))
-    yield from (absence_clause(record, absence) for absence in person.absences)
-    yield from (wait_clause(record, wait) for wait in person.waits)
+    yield from (absence_clause(record, absence) for absence in person.stated_absences)
+    yield from (wait_clause(record, person, wait) for wait in person.waits)
     if person.reconnects:
         yield reconnects_clause(person)
 

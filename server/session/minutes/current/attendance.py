@@ -232,7 +232,8 @@ def absence_sentences(
     record: SessionRecord, is_wanted: Callable[[Absence], bool], so_far: bool = False
 ) -> Iterator[str]:
     """Yields the absences in time order. Those who were away together share a sentence."""
-    absences = ((a, p.name) for p in record.people.values() for a in p.absences if is_wanted(a))
+    people = record.people.values()
+    absences = ((a, p.name) for p in people for a in p.stated_absences if is_wanted(a))
     names_by_clause = defaultdict(list)
     for absence, name in sorted(absences, key=lambda pair: pair[0].period.start):
         names_by_clause[absence_clause(record, absence, so_far)].append(name)
@@ -242,10 +243,12 @@ def absence_sentences(
         yield capital(f"{comrade(person.name)} {reconnects_clause(person)}.")
 
 
-def wait_clause(record: SessionRecord, wait: Wait, so_far: bool = False) -> str:
+def wait_clause(record: SessionRecord, person: Person, wait: Wait, so_far: bool = False) -> str:
     period_words = closed_period_text(wait.period)
     if wait.lasting and so_far:
-        period_words = text("still_waiting", begin=time_in(record, wait.period.start))
+        has_been_present = person.attended and person.member.intervals[0].start < wait.period.start
+        key = "so_far" if has_been_present else "still_waiting"
+        period_words = text(key, begin=time_in(record, wait.period.start))
     clause = text(f"wait.{wait.cause}", when=period_words)
     if motions := [vote.motion.id for vote in record.votes_during(wait.period)]:
         return f"{clause}; {text('wait.votes', votes=vote_names(record, motions))}"
@@ -254,10 +257,10 @@ def wait_clause(record: SessionRecord, wait: Wait, so_far: bool = False) -> str:
 
 def wait_sentences(record: SessionRecord, so_far: bool = False) -> Iterator[str]:
     """Yields the waits in time order. Those who waited together share a sentence."""
-    waits = ((wait, person.name) for person in record.people.values() for wait in person.waits)
+    waits = ((wait, person) for person in record.people.values() for wait in person.waits)
     names_by_clause = defaultdict(list)
-    for wait, name in sorted(waits, key=lambda pair: pair[0].period.start):
-        names_by_clause[wait_clause(record, wait, so_far)].append(name)
+    for wait, person in sorted(waits, key=lambda pair: pair[0].period.start):
+        names_by_clause[wait_clause(record, person, wait, so_far)].append(person.name)
     for clause, group in names_by_clause.items():
         yield capital(f"{comrades(dict.fromkeys(group))} {clause}.")
 
@@ -372,6 +375,6 @@ def manner_held(record: SessionRecord) -> str:
 
 
 def delay_sentences(record: SessionRecord) -> Iterator[str]:
-    absences = (absence for person in record.people.values() for absence in person.absences)
+    absences = (absence for person in record.people.values() for absence in person.stated_absences)
     if any(absence.cause == "disconnected" for absence in absences):
         yield text("annex.delay")

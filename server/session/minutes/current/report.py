@@ -218,7 +218,7 @@ def _procedure_points(record: SessionRecord) -> Iterator[str]:
 def _absence_points(record: SessionRecord) -> Iterator[str]:
     """Yields each member's absences in one point. Those with the same absences share it."""
     people_and_absences = (
-        (person, list(filter(record.before_approval, person.absences)))
+        (person, list(filter(record.before_approval, person.stated_absences)))
         for person in record.people.values()
     )
     names_by_words = defaultdict[str, list[str]](list)

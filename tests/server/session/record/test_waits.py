@@ -3,6 +3,7 @@
 Each session is summoned for 19:30. Member 7 is marked absent at its roll call.
 """
 
+import re
 from collections.abc import Callable
 from datetime import timedelta
 
@@ -233,3 +234,53 @@ def test_closing_review_names_whoever_was_never_counted() -> None:
     assert named(m) == [(LAST, False)]
     assert named(m.give("p03", "mark-absent", person="p07", with_reason=True, reason="Ốm")) == []
     assert named(concluded(call_that_nobody_admits(begun()))) == [(LAST, True)]
+
+
+def test_member_who_rings_after_a_lost_connection_is_in_one_state_at_a_time() -> None:
+    m = callers.dial(begun().drop("p06").wait(2 * MINUTE), "p06").wait(33 * MINUTE)
+    call = callers.call(m, "p06")
+    m.give("p01", "admit-call", **call).give("p01", "vouch", **call).give("p03", "vouch", **call)
+    m.give("p01", "abandon", reason="Mưa")
+    for document in sealed_texts(m):
+        assert set(re.findall(r"[Mm]ất kết nối (từ [^.]*)", document)) == {
+            "từ 19 giờ 35 đến 19 giờ 37"
+        }
+        assert "xác nhận từ 19 giờ 37 đến 20 giờ 10." in document
+    assert "06 mất kết nối 2 phút." in verdict_points(m)
+    assert "06 có cuộc gọi chờ được xác nhận từ 19:37 đến 20:10." in verdict_points(m)
+    assert SessionRecord(m.state).people["p06"].minutes == 5
+
+
+def test_attendee_who_still_waits_at_the_approval_is_not_back_yet() -> None:
+    m = callers.dial(concluded(begun()).drop("p06").wait(30), "p06").wait(5 * MINUTE)
+    m.in_sound_and_picture()
+    m.give("p01", "read-minutes").give("p01", "agree-minutes", minutes_hash=m.state.minutes_hash)
+    minutes, report = sealed_texts(m.wait(3 * MINUTE).give("p01", "close"))
+    assert "xác nhận từ 19 giờ 36, chưa vào lại." in minutes
+    assert "mất kết nối" not in (minutes + report).lower()
+
+
+def test_caller_who_rings_again_during_a_hold_is_only_on_hold() -> None:
+    m = callers.join(begun(), "p07").give("p01", "hold-telephones", held=True).wait(5 * MINUTE)
+    callers.dial(callers.hang_up(m, "p07"), "p07").wait(8 * MINUTE)
+    m.give("p01", "abandon", reason="Mưa")
+    texts = "".join(sealed_texts(m)) + verdict_points(m)
+    assert "tạm ngắt cuộc gọi từ 19 giờ 40" in texts
+    assert "cuộc gọi chờ" not in texts
+
+
+@pytest.mark.parametrize("has_voted", [True, False])
+def test_short_wait_in_a_vote_is_stated_only_if_no_ballot_followed(has_voted: bool) -> None:
+    m = begun().to_vote().open_vote().connect("p07").wait(5).check_in("p07").certify("p07")
+    for person in people(1, 7 if has_voted else 6):
+        m.cast(person, "approve")
+    m.give("p01", "abandon", reason="Mưa")
+    assert ("chờ được điểm danh" in sealed_texts(m)[1]) != has_voted
+    assert ("chờ được điểm danh trong 6 giây lúc 19:35" in verdict_points(m)) != has_voted
+
+
+def test_wait_through_an_outage_is_stated_once() -> None:
+    m = begun().connect("p07").wait(30).server_down(20 * MINUTE).alive(*people(1, 6))
+    _, report = sealed_texts(closed(m))
+    assert report.count(LAST) == 1
+    assert f"{LAST} chờ máy chủ chạy lại từ 19 giờ 35 đến 19 giờ 55." in report
