@@ -16,9 +16,9 @@ def with_devices(m: Meeting, *devices: str) -> Meeting:
     return m.wait(1).confirm(TrackFact("p01", "microphone", False, True), *tracks)
 
 
-def with_sites_named() -> Meeting:
+def with_sites_named(rules: dict | None = None) -> Meeting:
     """Returns the session at its roll call. Only chair and session secretary are connected."""
-    m = Meeting(convened(official=12)).gather("p01", "p03")
+    m = Meeting(convened(official=12, rules=rules)).gather("p01", "p03")
     school = {"people": SCHOOL, "teller": "p06", "devices": ["school-device"]}
     m.give("p01", "name-site", name="Điểm trường bản", **school)
     station = {"people": STATION, "teller": "p10", "devices": ["station-device"]}
@@ -30,6 +30,13 @@ def at_three_sites() -> Meeting:
     """Returns the session at an open vote, with everybody checked in at their site."""
     m = with_sites_named().give("p03", "mark-all-in-room", people=MAIN + SCHOOL + STATION)
     return m.give("p01", "finish-roll-call").to_items().to_vote().open_vote()
+
+
+def called_without_school(rules: dict | None = None) -> Meeting:
+    """Returns the session after a roll call at which the school had no link."""
+    m = cut_school(with_sites_named(rules)).wait(60)
+    m.give("p03", "mark-all-in-room", people=[*MAIN, *STATION, "p13"])
+    return m.give("p01", "finish-roll-call")
 
 
 def cut_school(m: Meeting) -> Meeting:

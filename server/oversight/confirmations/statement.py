@@ -31,7 +31,7 @@ OwnVote = Literal["approve", "disapprove", "abstain", "voted", "paper", "secret"
 CHOICES = ("approve", "disapprove", "abstain")
 # Why a voter cast no ballot, as far as the log tells. The member may say otherwise.
 Missed = Literal["by_choice", "unable"]
-_NOT_BY_CHOICE = ("disconnected", "on_hold", "call_ended", "removed", "barred")
+_NOT_BY_CHOICE = ("unreached", "disconnected", "on_hold", "call_ended", "removed", "barred")
 WHOLE_SESSION = "session"
 MAX_NOTE = 8000  # characters; no lawful log has longer words
 

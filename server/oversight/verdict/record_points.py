@@ -63,7 +63,7 @@ def _site_grounds(record: SessionRecord) -> Iterator[Ground]:
             else phrase("record.main_site"),
             length=rough_length(duration([link.period])),
             votes=_votes_during_phrase(record, link.period),
-            names=", ".join(map(state.name, link.people)),
+            names=", ".join(map(state.name, (*link.people, *link.unreached))),
         )
 
 

@@ -239,7 +239,9 @@ def mark_in_room(context: CommandContext[MarkInRoom]) -> Events:
         raise Unlawful("present_remotely", name=member.line.name)
     if not has_own_link(member):
         require_link(context.state, body.person)
-    return [events.CheckedIn(body.person, "in_room", "secretary", all_along=body.all_along)]
+    # Nobody was present while their site had no link, even if they sat there.
+    all_along = body.all_along and member.unreached is None
+    return [events.CheckedIn(body.person, "in_room", "secretary", all_along=all_along)]
 
 
 def mark_absent(context: CommandContext[MarkAbsent]) -> Events:
@@ -365,7 +367,7 @@ def abbreviate_names(names: list[str]) -> str:
 def finish_roll_call(context: CommandContext) -> Events:
     state = context.state
     absent: Events = [
-        _absence(m, context.facts.excuses.get(person) or _site_excuse(state, person))
+        _unless_unreached(state, _absence(m, context.facts.excuses.get(person, "")))
         for person, m in state.members.items()
         if m.attendance is Attendance.EXPECTED
     ]
@@ -374,12 +376,12 @@ def finish_roll_call(context: CommandContext) -> Events:
     return [*absent, events.RollCallFinished(count.present, base_now(state).size)]
 
 
-def _site_excuse(state: State, person: str) -> str:
-    """Returns the reason why the roll could not be called at the person's named site, if any."""
-    site = state.sites.get(site_of(state, person))
-    if site is None or not is_cut_off(state, site.site):
-        return ""
-    return str(say("session.sites.not_called", site=site.name))
+def _unless_unreached(state: State, absence: events.MarkedAbsent) -> events.MarkedAbsent:
+    """Adds the member's named site, if they gave no excuse and it has no link."""
+    site = site_of(state, absence.person)
+    if absence.with_reason or site not in state.sites or not is_cut_off(state, site):
+        return absence
+    return replace(absence, site=site)
 
 
 def _absence(member: Member, excuse: str) -> events.MarkedAbsent:

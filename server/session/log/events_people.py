@@ -1,7 +1,9 @@
 """Log events for attendance: connections, device keys, check-ins, absences, removal, guests."""
 
 from dataclasses import dataclass
-from typing import Any, ClassVar, Literal
+from typing import Annotated, Any, ClassVar, Literal
+
+from server.session.log.resolution import OMITTED_IF_NONE
 
 Standing = Literal["suspended", "prosecuted", "as_convened"]
 StatedCause = Literal["disconnected", "permitted", "unpermitted"]
@@ -130,6 +132,8 @@ class MarkedAbsent:
     person: str
     with_reason: bool
     reason: str
+    # Their site, if it had no link when the roll call ended. They are unreached, and not absent.
+    site: Annotated[str | None, OMITTED_IF_NONE] = None
 
 
 @dataclass(frozen=True, slots=True)

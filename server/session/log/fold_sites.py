@@ -7,9 +7,9 @@ from server.session.log.copying import replace
 from server.session.log.events import LoggedEvent
 from server.session.log.fold_people import start_presence, stop_presence
 from server.session.log.site_state import MAIN_SITE, SiteOutage
-from server.session.log.sites import is_cut_off, seated_at
+from server.session.log.sites import awaited_at, is_cut_off, seated_at, site_of
 from server.session.log.stages import ENDED
-from server.session.log.state import Attendance, Member, State
+from server.session.log.state import Attendance, Interval, Member, State
 
 
 def apply_site_event(state: State, logged: LoggedEvent) -> State | None:
@@ -37,14 +37,42 @@ def update_sites(state: State, logged: LoggedEvent) -> State:
     event = logged.event
     if isinstance(event, events.Checkpointed) and event.room_devices is not None:
         state = replace(state, room_devices=event.room_devices)
+    state = _update_unreached(state, logged)
     for site in (MAIN_SITE, *state.sites):
         state = _update_site(state, site, logged.time)
     return state
 
 
+def _update_unreached(state: State, logged: LoggedEvent) -> State:
+    event = logged.event
+    changed_members = {
+        person: replace(member, unreached=replace(member.unreached, end=logged.time))
+        for person, member in state.members.items()
+        if member.unreached and member.is_unreached and _is_reached(state, person, event)
+    }
+    if isinstance(event, events.MarkedAbsent) and event.site is not None:
+        member = state.members[event.person]
+        changed_members[event.person] = replace(member, unreached=Interval(logged.time, None))
+    if not changed_members:
+        return state
+    return replace(state, members={**state.members, **changed_members})
+
+
+def _is_reached(state: State, person: str, event: events.Event) -> bool:
+    """Whether the entry settles the member's attendance, or calls the roll at their site."""
+    member = state.members[person]
+    site = site_of(state, person)
+    if member.attendance is not Attendance.ABSENT or member.barred or site == MAIN_SITE:
+        return True
+    if isinstance(event, events.CheckedIn):
+        return event.how == "secretary" and site_of(state, event.person) == site
+    return isinstance(event, events.MarkedAbsent) and event.person == person
+
+
 def _update_site(state: State, site: str, now: datetime) -> State:
     seated = seated_at(state, site)
-    is_cut = bool(seated) and is_cut_off(state, site)
+    is_awaited = state.opened_at is not None and bool(awaited_at(state, site))
+    is_cut = (bool(seated) or is_awaited) and is_cut_off(state, site)
     change = _drop if is_cut else _restore
     changed_members = {
         person: change(state.members[person], now)
@@ -53,7 +81,7 @@ def _update_site(state: State, site: str, now: datetime) -> State:
     }
     if changed_members:
         state = replace(state, members={**state.members, **changed_members})
-    return _with_outage(state, site, tuple(seated) if is_cut else (), now)
+    return _with_outage(state, site, tuple(seated) if is_cut else None, now)
 
 
 def _drop(member: Member, now: datetime) -> Member:
@@ -64,14 +92,14 @@ def _restore(member: Member, now: datetime) -> Member:
     return start_presence(replace(member, attendance=Attendance.PRESENT, since=now), now)
 
 
-def _with_outage(state: State, site: str, people: tuple[str, ...], now: datetime) -> State:
-    """Notes who is unreachable at the site now. A change of those people begins a new outage."""
+def _with_outage(state: State, site: str, people: tuple[str, ...] | None, now: datetime) -> State:
+    """Notes who is checked in at a site without a link; else None. A change begins a new outage."""
     current = state.outage_of(site)
-    if (current.people if current else ()) == people:
+    if (current.people if current else None) == people:
         return state
     outages = [
         replace(outage, end=now) if outage is current else outage for outage in state.site_outages
     ]
-    if people:
+    if people is not None:
         outages.append(SiteOutage(site, people, now, None))
     return replace(state, site_outages=tuple(outages))

@@ -2,7 +2,7 @@
 
 from server.base.texts import say
 from server.session.log.site_state import MAIN_SITE
-from server.session.log.state import Member, Place, State
+from server.session.log.state import Attendance, Member, Place, State
 
 
 def site_of(state: State, person: str) -> str:
@@ -24,6 +24,17 @@ def seated_at(state: State, site: str) -> list[str]:
         person
         for person, member in state.members.items()
         if member.checked_in and member.place is Place.IN_ROOM and site_of(state, person) == site
+    ]
+
+
+def awaited_at(state: State, site: str) -> list[str]:
+    """Returns the members of a named site to whom the roll call has not come yet."""
+    listed_people = state.sites[site].people if site != MAIN_SITE else ()
+    return [
+        person
+        for person, member in state.members.items()
+        if person in listed_people
+        and (member.attendance is Attendance.EXPECTED or member.is_unreached)
     ]
 
 

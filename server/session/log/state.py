@@ -161,7 +161,13 @@ class Member:
     call: TelephoneCall | None = None  # `connected` is about browsers only
     statuses: tuple[Status, ...] = ()
     links: tuple[Link, ...] = ()
+    # From a roll call at which their site had no link, until the roll was called there.
+    unreached: Interval | None = None
     explanations: Mapping[str, AbsenceExplained] = field(default_factory=dict)  # by `since`
+
+    @property
+    def is_unreached(self) -> bool:
+        return self.unreached is not None and self.unreached.end is None
 
     @property
     def on_telephone(self) -> bool:

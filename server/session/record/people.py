@@ -17,6 +17,7 @@ from server.session.record.periods import Period
 # `permitted` and `unpermitted` are leaving with and without permission, as the chair states it.
 Cause = Literal[
     "late",
+    "unreached",
     "disconnected",
     "on_hold",
     "call_ended",
@@ -87,11 +88,16 @@ class Person:
     @property
     def kept_out(self) -> bool:
         """Whether the member was marked absent, but asked to take part and was never counted."""
-        return self._marked_absent and bool(self.waits)
+        return self._marked_absent and (bool(self.waits) or self.unreached)
+
+    @property
+    def unreached(self) -> bool:
+        """Whether the member's site had no link at the roll call, and was never called."""
+        return self._marked_absent and self.member.is_unreached
 
     @property
     def unexcused(self) -> bool:
-        return self._marked_absent and not self.waits
+        return self._marked_absent and not self.kept_out
 
     @property
     def _marked_absent(self) -> bool:
@@ -125,7 +131,9 @@ def all_absences(state: State, member: Member, end: datetime) -> Iterator[Absenc
     if state.opened_at and (came := _late_arrival(state, member, state.opened_at)):
         last_said = [status for status in member.statuses if status.at < came][-1:]
         excuses = (s.reason for s in last_said if s.attendance is Attendance.ABSENT_REASON)
-        yield Absence(Period(state.opened_at, came), "late", next(excuses, ""))
+        reached_at = member.unreached.end if member.unreached else None
+        cause: Cause = "unreached" if reached_at and came - reached_at < BRIEF else "late"
+        yield Absence(Period(state.opened_at, came), cause, next(excuses, ""))
     for stay, following in zip_longest(member.intervals, member.intervals[1:]):
         if stay.end is None or stay.end > end or (member.present and following is None):
             continue

@@ -8,7 +8,7 @@ from datetime import datetime
 from server.session.log import events
 from server.session.log.site_state import MAIN_SITE, SiteOutage
 from server.session.log.sites import site_of
-from server.session.log.state import Member, Place
+from server.session.log.state import Member, Place, State
 from server.session.record.periods import Period
 from server.session.record.record import SessionRecord
 
@@ -16,7 +16,8 @@ from server.session.record.record import SessionRecord
 @dataclass(frozen=True, slots=True)
 class LostLink:
     site: str
-    people: tuple[str, ...]
+    people: tuple[str, ...]  # who were checked in there
+    unreached: tuple[str, ...]  # whom the roll call missed because of it
     period: Period
     lasting: bool  # to the end of the session, or until now
 
@@ -71,19 +72,33 @@ def _site_after(named: events.SiteNamed, person: str, old_site: str) -> str:
 
 
 def lost_links(record: SessionRecord) -> list[LostLink]:
-    """Returns the sites' outages that touched a vote, or that the record states as an absence."""
+    """Returns the sites' outages that touched the roll call, a vote or a stated absence."""
     end = record.ended_at
-    links = [_lost_link(outage, end) for outage in record.state.site_outages if outage.start <= end]
+    outages = (outage for outage in record.state.site_outages if outage.start <= end)
+    links = (_lost_link(record.state, outage, end) for outage in outages)
     return [link for link in links if _is_worth_mentioning(record, link)]
 
 
-def _lost_link(outage: SiteOutage, end: datetime) -> LostLink:
+def _lost_link(state: State, outage: SiteOutage, end: datetime) -> LostLink:
     period = Period(outage.start, min(outage.end or end, end))
     is_lasting = outage.end is None or outage.end > end
-    return LostLink(outage.site, outage.people, period, is_lasting)
+    unreached_people = tuple(
+        person
+        for person, member in state.members.items()
+        if site_of(state, person) == outage.site and _was_unreached_in(member, period)
+    )
+    return LostLink(outage.site, outage.people, unreached_people, period, is_lasting)
+
+
+def _was_unreached_in(member: Member, period: Period) -> bool:
+    if member.unreached is None or member.unreached.start > period.end:
+        return False
+    return member.unreached.end is None or member.unreached.end > period.start
 
 
 def _is_worth_mentioning(record: SessionRecord, link: LostLink) -> bool:
+    if link.unreached or not link.people:
+        return bool(link.unreached)
     period = link.period
     absences = (absence for person in link.people for absence in record.people[person].absences)
     is_stated = any(a.period.start <= period.start <= a.period.end for a in absences)

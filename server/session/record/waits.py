@@ -43,7 +43,9 @@ def stated_absences(
     ]
     for absence in absences:
         # Of a latecomer, only the arrival is stated.
-        if absence.cause == "late" or not any(map(absence.period.overlaps, waiting_periods)):
+        if absence.cause in ("late", "unreached") or not any(
+            map(absence.period.overlaps, waiting_periods)
+        ):
             yield absence
             continue
         parts = parts_outside(absence, waiting_periods, votes)

@@ -11,6 +11,7 @@ from typing import Literal
 
 from server.base.times import from_text
 from server.session.log.history import BRIEF
+from server.session.log.sites import site_of
 from server.session.log.state import Attendance, Guest, Interval, Link, Member, Place, State
 from server.session.record.people import Absence, Cause, WaitCause, all_absences, with_explanation
 from server.session.record.periods import Period
@@ -18,7 +19,7 @@ from server.session.record.periods import Period
 Presence = Literal["present", "waiting", "unreachable", "absent"]
 # The person's own device or call, what somebody entered about them, or the server's outage.
 Source = Literal["device", "word", "outage"]
-SpanCause = Cause | WaitCause | Literal["", "never_came"]
+SpanCause = Cause | WaitCause | Literal["", "never_came", "site_cut_off"]
 
 _BY_CAUSE: dict[SpanCause, tuple[Presence, Source]] = {
     "never_came": ("absent", "word"),
@@ -28,6 +29,8 @@ _BY_CAUSE: dict[SpanCause, tuple[Presence, Source]] = {
     "unpermitted": ("absent", "word"),
     "removed": ("absent", "word"),
     "barred": ("absent", "word"),
+    "unreached": ("waiting", "word"),  # their site has a link, and the roll is still to be called
+    "site_cut_off": ("unreachable", "device"),
     "disconnected": ("unreachable", "device"),
     "call_ended": ("unreachable", "word"),
     "server_down": ("unreachable", "outage"),
@@ -39,6 +42,7 @@ _BY_CAUSE: dict[SpanCause, tuple[Presence, Source]] = {
 _EXCLUDED = ("removed", "barred")
 _GONE = ("left", "permitted", "unpermitted")
 _NOT_YET_THERE = ("never_came", "late")
+_NOT_YET_COUNTED = (*_NOT_YET_THERE, "unreached", "site_cut_off")
 
 
 @dataclass(frozen=True, slots=True)
@@ -132,6 +136,11 @@ def _member_spans(state: State, member: Member, session: Period) -> list[Span]:
     ]
     downtimes = [*outages, *reconnections]
     recovery_waits = _recovery_waits(state, member)
+    reached_at = (member.unreached.end or session.end) if member.unreached else session.start
+    site = site_of(state, member.line.id)
+    site_outages = [
+        Period(o.start, o.end or session.end) for o in state.site_outages if o.site == site
+    ]
 
     def span_of(period: Period) -> Span:
         link = _link_at(member, period.start)
@@ -142,6 +151,11 @@ def _member_spans(state: State, member: Member, session: Period) -> list[Span]:
         cause = absence.cause if absence else _cause_before_coming(member, period.start)
         if cause in _EXCLUDED:
             return _away(period, cause)
+        if period.start < reached_at:
+            is_cut_off = any(map(period.overlaps, site_outages))
+            cause = "site_cut_off" if is_cut_off else "unreached"
+        elif cause == "unreached":
+            cause = "late"
         is_recovering = any(map(period.overlaps, recovery_waits))
         # A session in one room is attended by walking in, for which no device asks.
         if not state.convened.one_room and (wait := _wait(link, cause, is_recovering)):
@@ -155,6 +169,8 @@ def _member_spans(state: State, member: Member, session: Period) -> list[Span]:
         *_edges(absence.period for absence in absences),
         *_edges(outages),
         *_edges(recovery_waits),
+        *_edges(site_outages),
+        reached_at,
         *(link.at for link in member.links),
         *(status.at for status in member.statuses),
         *(arrival.at for arrival in member.arrivals),
@@ -209,7 +225,7 @@ def _wait(link: Link, cause: SpanCause, is_recovering: bool) -> SpanCause | None
     """Returns what a member who is not counted waits for, if they are asking to take part."""
     if cause == "on_hold":  # nobody can admit a call during a hold
         return "on_hold"
-    if link.call in ("waiting", "identifying") or (link.call and cause in _NOT_YET_THERE):
+    if link.call in ("waiting", "identifying") or (link.call and cause in _NOT_YET_COUNTED):
         return "awaiting_admission"
     if link.call == "held":
         return "on_hold"

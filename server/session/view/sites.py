@@ -17,7 +17,8 @@ class SiteShown(Model):
     teller: str | None
     devices: list[str]  # empty for the meeting room
     cut_off: bool  # it has no link to the chair's site
-    cut_off_at: datetime | None  # since when members who are checked in there are not counted
+    cut_off_at: datetime | None  # since when members who sit or are awaited there are not counted
+    unreached: list[str]  # who are not absent: the roll call is still to come to them
 
 
 def sites_view(state: State) -> list[SiteShown]:
@@ -28,10 +29,12 @@ def sites_view(state: State) -> list[SiteShown]:
 def _site(state: State, site: str) -> SiteShown:
     named = state.sites.get(site)
     outage = state.outage_of(site)
+    people = [person for person in state.members if site_of(state, person) == site]
     return SiteShown(
         id=site,
         name=site_name(state, site),
-        people=[person for person in state.members if site_of(state, person) == site],
+        people=people,
+        unreached=[person for person in people if state.members[person].is_unreached],
         teller=named.teller if named else None,
         devices=list(named.devices) if named else [],
         cut_off=state.stage in RUNNING and is_cut_off(state, site),

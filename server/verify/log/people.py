@@ -10,7 +10,7 @@ from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding, Findings, finding
 from server.verify.log.amendments import names_of
-from server.verify.log.sites import Sites
+from server.verify.log.sites import MAIN, Sites
 from server.verify.log.telephone import CallChecker
 from server.verify.log.waits import Attempts
 from server.verify.malformed import Known, Malformed
@@ -49,6 +49,7 @@ class Person:
     gone: bool = False
     in_room: bool = False  # Their last check-in was in a room, so they drop only with their site.
     site_lost: int = 0  # The last entry before or after which their site was cut off; else 0.
+    unreached: bool = False  # Their site had no link at the roll call, and is still to be called.
     by_telephone: bool = False  # Their last check-in was by telephone; a browser does not count.
     attended: bool = False  # They checked in at some time. Leaving does not reset this.
     excused: bool = False  # They were last marked absent with a reason.
@@ -105,6 +106,10 @@ class AttendanceChecker:
         ]
 
     @property
+    def unreached(self) -> set[str]:
+        return {person_id for person_id, person in self.people.items() if person.unreached}
+
+    @property
     def came(self) -> list[str]:
         """The members who checked in and have since been disconnected or removed."""
         return [
@@ -151,6 +156,20 @@ class AttendanceChecker:
                 person.site_lost = entry.seq
             person.here = is_reachable
             person.dropped = not is_reachable
+        self._read_unreached(entry, reachable_sites)
+
+    def _read_unreached(self, entry: VerifiedEntry, reachable_sites: set[str]) -> None:
+        data = entry.data or {}
+        is_roll_called = entry.type == "checked-in" and data["how"] == "secretary"
+        called_site = self.sites.of(data["person"]) if is_roll_called else None
+        for person_id in self.unreached:
+            person = self.people[person_id]
+            if person.attended or person.gone or self.sites.of(person_id) in (MAIN, called_site):
+                person.unreached = False
+        if entry.type == "marked-absent" and data["person"] in self.people:
+            site = self.sites.of(data["person"])
+            is_cut_off = site != MAIN and site not in reachable_sites
+            self.people[data["person"]].unreached = is_cut_off and data.get("site") == site
 
     def _read_attempts(self, entry: VerifiedEntry) -> None:
         connected_members = [
@@ -337,6 +356,7 @@ class AttendanceChecker:
         person.dropped = previous_state.dropped and not is_back_online
         person.in_room = previous_state.in_room
         person.attended = previous_state.attended
+        person.unreached = previous_state.unreached
         person.gone = previous_state.gone
         person.unmarked = None
 

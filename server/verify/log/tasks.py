@@ -119,7 +119,7 @@ class WorkChecker:
         }
         expected_ids = expected.keys() | earlier.expected
         attendees = {key for key, person in people.items() if person.attended} | earlier.attended
-        kept_out = self.roll.attempts.members
+        kept_out = self.roll.attempts.members | self.roll.unreached
         unexcused = {
             key
             for key, p in expected.items()

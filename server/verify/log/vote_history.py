@@ -426,7 +426,7 @@ def _end_voting(vote: HeldVote, at: datetime, history: History) -> None:
     fair_since = at - history.seconds("vote.fair_seconds")
     short_of_time = {name for name, since in vote.linked_since.items() if since > fair_since}
     asking = history.roll.attempts.awaiting_recovery(at)
-    asking |= {name for name, person in people if person.connected}
+    asking |= {name for name, person in people if person.connected or person.unreached}
     waiting = {name for name, person in people if name in asking and not person.gone} - vote.here
     vote.hindered = vote.there.difference(vote.linked_since) | short_of_time | waiting
 

@@ -8,7 +8,7 @@ import pytest
 from server.session.law.recording import statement_events
 from server.session.law.replay import find_breaches
 from server.session.log import events
-from server.session.log.attendance import present
+from server.session.log.attendance import base_now, present
 from server.session.log.state import Attendance
 from server.verify.log.vote_history import read_history
 from tests.support.evidence import faults, verified
@@ -19,11 +19,13 @@ from tests.support.sites import (
     SCHOOL,
     STATION,
     at_three_sites,
+    called_without_school,
     cut_school,
     raise_hands,
     with_devices,
     with_sites_named,
 )
+from voting.decision import BaseKind
 
 EVERYBODY = MAIN + SCHOOL + STATION
 
@@ -120,13 +122,37 @@ def test_entered_hands_stay_and_no_others_are_taken_from_a_site_without_a_link()
     assert (faults(m.entries), breaches(m)) == ([], [])
 
 
-def test_roll_call_marks_nobody_at_a_site_without_a_link_absent_without_reason():
-    m = cut_school(with_sites_named())
+def assert_unreached(m: Meeting, expected: list[str]) -> None:
+    assert m.view("p01").sites[1].unreached == expected
+    assert read_history(verified(m.entries)).roll.unreached == set(expected)
+
+
+def test_members_of_a_site_without_a_link_at_the_roll_call_stay_in_every_base():
+    m = called_without_school({"base.clause_e_ordinary": True})
     assert m.refused("p03", "mark-in-room", person="p06").code == "site_cut_off"
-    m.give("p03", "mark-all-in-room", people=[*MAIN, "p10", "p11"]).give("p01", "finish-roll-call")
-    assert {m.state.members[person].attendance for person in SCHOOL} == {Attendance.ABSENT_REASON}
-    assert m.state.members["p12"].attendance is Attendance.ABSENT
-    assert breaches(m) == []
+    assert_unreached(m, SCHOOL)
+    for kind in (BaseKind.OFFICIAL, BaseKind.ELECTION):
+        assert list(base_now(m.state, kind).members) == EVERYBODY
+    m.to_items().to_vote().open_vote()
+    assert (faults(m.entries), breaches(m)) == ([], [])
+
+
+def test_members_are_unreached_until_the_roll_is_called_at_their_site():
+    m = with_devices(called_without_school(), *DEVICES)
+    assert_unreached(m, SCHOOL)
+    m.give("p03", "mark-absent", person="p09", with_reason=False, reason="")
+    assert_unreached(m, ["p06", "p07", "p08"])
+    m.connect("p08").check_in("p08")
+    assert_unreached(m, ["p06", "p07"])
+    m.give("p03", "mark-in-room", person="p06", all_along=True)
+    assert_unreached(m, [])
+    assert m.state.members["p06"].intervals[0].start == m.now
+    assert (faults(m.entries), breaches(m)) == ([], [])
+
+
+def test_member_who_was_absent_at_the_roll_call_stays_so_when_their_site_is_cut_off():
+    m = with_sites_named().give("p03", "mark-all-in-room", people=[*MAIN, "p06", "p07"])
+    assert_unreached(cut_school(m.give("p01", "finish-roll-call")), [])
 
 
 def test_site_takes_its_members_and_devices_from_the_others():

@@ -94,16 +94,13 @@ def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
         yield text("by_chair")
     if person.id in (state.secretary, *state.secretaries):
         yield text("by_secretary")
-    absence_key = (
-        "kept_out" if person.kept_out else _NOT_ATTENDED.get(member.attendance, "uncalled")
-    )
     facts = {
         "probationary": not line.official,
         "exempt": line.exempt,
         line.temporary: line.temporary != "none",
         "in_room": member.place == "in_room" and not state.convened.one_room,
         "telephone": state.attended_by_telephone(person.id),
-        absence_key if person.expected else "not_counted": not person.attended,
+        _absence_key(person) if person.expected else "not_counted": not person.attended,
     }
     yield from (say(f"issuing.roll.{key}") for key, applies in facts.items() if applies)
     if member.reason and not person.attended:
@@ -112,6 +109,12 @@ def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
     yield from (wait_clause(record, person, wait) for wait in person.waits)
     if person.reconnects:
         yield reconnects_clause(person)
+
+
+def _absence_key(person: Person) -> str:
+    if person.kept_out:
+        return "unreached" if person.unreached else "kept_out"
+    return _NOT_ATTENDED.get(person.member.attendance, "uncalled")
 
 
 def _corrections_not_in(body: Sequence[Block], record: SessionRecord) -> Iterator[str]:

@@ -149,7 +149,9 @@ def _attendance_lists(record: SessionRecord) -> Iterator[str]:
         )
         yield text("excused", who=_with_reasons([p for p in expected_people if p.excused]))
         yield text("unexcused", who=_with_reasons([p for p in expected_people if p.unexcused]))
-        if kept_out_people := [person for person in expected_people if person.kept_out]:
+        if unreached_names := [person.name for person in expected_people if person.unreached]:
+            yield text("site.never_reached", who=comrades(unreached_names))
+        if kept_out_people := [p for p in expected_people if p.kept_out and not p.unreached]:
             yield text("kept_out", who=comrades(person.name for person in kept_out_people))
         if unexpected_people := [person for person in _own_members(record) if not person.expected]:
             yield text("not_expected", who=_with_reasons(unexpected_people))

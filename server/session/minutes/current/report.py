@@ -144,7 +144,8 @@ def _session_summary(record: SessionRecord) -> str:
         excused=sum(person.excused for person in record.expected),
         unexcused=sum(person.unexcused for person in record.expected),
     )
-    kept_out_count = sum(person.kept_out for person in record.expected)
+    unreached_count = sum(person.unreached for person in record.expected)
+    kept_out_count = sum(person.kept_out for person in record.expected) - unreached_count
     own_member_count = sum(member.line.temporary != "here" for member in state.members.values())
     uncounted_count = own_member_count - len(record.expected)
     uncounted_sentence = (
@@ -159,6 +160,7 @@ def _session_summary(record: SessionRecord) -> str:
         *offices,
         attendance_sentence if state.roll_seq else "",
         text("kept_out_count", count=kept_out_count) if kept_out_count else "",
+        text("site.never_reached_count", count=unreached_count) if unreached_count else "",
         uncounted_sentence,
         *guests,
         *departure_sentences(record),

@@ -35,12 +35,14 @@ def seating_sentences(record: SessionRecord) -> Iterator[str]:
 def lost_link_sentences(record: SessionRecord) -> Iterator[str]:
     for link in lost_links(record):
         sentence = text(
-            "site.lost",
+            "site.lost" if link.people else "site.unlinked",
             site=_site_words(record.state, link.site),
             when=period_text(record, link.period, holds_now=link.lasting),
             count=len(link.people),
         )
-        yield joined(capital(sentence), during_votes(record, link.period))
+        names = [record.state.name(person) for person in link.unreached]
+        unreached_sentence = text("site.unreached", who=comrades(names)) if names else ""
+        yield joined(capital(sentence), unreached_sentence, during_votes(record, link.period))
 
 
 def _site_words(state: State, site: str) -> str:

@@ -15,6 +15,7 @@ from tests.support.sites import (
     SCHOOL,
     STATION,
     at_three_sites,
+    called_without_school,
     cut_school,
     raise_hands,
     with_devices,
@@ -88,6 +89,40 @@ def test_members_at_the_site_of_the_chair_lack_the_time_to_vote_while_it_has_no_
     assert numbers_named(hindered) == ["01", "02", "03", "04", "05"]
     assert numbers_named(silent) == ["10", "11", "12"]
     assert read_history(verified(m.entries)).votes["m1"].hindered == set(MAIN)
+
+
+def test_site_that_never_has_a_link_is_not_absent_and_puts_a_close_result_in_doubt():
+    m = called_without_school().to_items().to_vote().open_vote()
+    raise_hands(raise_hands(m, "p03", MAIN), "p10", STATION, "disapprove").wait(180)
+    assert AT_SCHOOL in m.refused("p01", "close-vote", motion="m1").reason
+    m.give("p01", "close-vote", motion="m1", despite_disconnected=True)
+    m.give("p01", "announce", motion="m1").to_close()
+    minutes, report = sealed_texts(m)
+    assert "Vắng có lý do: không." in minutes
+    assert "Vắng không lý do: không." in minutes
+    assert "Vắng lúc biểu quyết" not in minutes
+    assert "vắng có lý do 0, vắng không lý do 0. Có 4 đảng viên không điểm danh được" in report
+    for document in (minutes, report):
+        assert "Điểm cầu “Điểm trường bản” không có kết nối từ 19 giờ 20" in document
+        assert f"không đủ thời gian biểu quyết: các đồng chí {AT_SCHOOL}." in document
+    [point] = [point for point in points(m) if AT_SCHOOL in point]
+    assert point.startswith("Điểm cầu “Điểm trường bản” không có kết nối")
+    [doubt] = [ground for ground in answers(m).lawful.grounds if ground.key == "votes.hindered"]
+    assert doubt.params["names"] == AT_SCHOOL
+
+
+def test_members_of_a_site_that_gets_its_link_after_the_roll_call_are_not_late():
+    m = with_devices(called_without_school().to_items().wait(24 * 60), *DEVICES).wait(300)
+    for person in ("p06", "p07", "p08"):
+        m.wait(10).give("p03", "mark-in-room", person=person)
+    raise_hands(m.to_vote().open_vote(), "p03", MAIN + STATION).wait(180)
+    m.give("p01", "close-vote", motion="m1").give("p01", "announce", motion="m1")
+    minutes, _ = sealed_texts(m.to_close())
+    assert "vào họp lúc" not in minutes
+    assert "Vắng không lý do: đồng chí Đảng viên 09." in minutes
+    outage = line_with("Điểm cầu “Điểm trường bản” không có kết nối", minutes)
+    assert "từ 19 giờ 20 đến 19 giờ 45" in outage
+    assert not [point for point in points(m) if "vào họp sau" in point]
 
 
 def test_only_those_in_the_main_room_contradict_the_claim_that_they_cannot_meet():

@@ -51,6 +51,7 @@ export const t = {
   late: 'Joined at',
   disconnected: 'Disconnected',
   on_hold: 'Call on hold',
+  unreached: 'Roll not yet called at the site',
   call_ended: 'Chair ended the call',
   left: 'Left',
   permitted: 'Left with permission',

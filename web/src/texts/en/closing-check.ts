@@ -18,6 +18,7 @@ export const t = {
   'cause.missing': 'Please choose what the minutes will say.',
   'cause.late': 'Arrived late',
   'cause.disconnected': 'Disconnected',
+  'cause.unreached': 'Roll not yet called at the site',
   'cause.call_ended': 'Chair ended the call',
   'cause.on_hold': 'Call on hold',
   'cause.left': 'Left',

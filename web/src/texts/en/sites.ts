@@ -26,6 +26,7 @@ export const sites = {
   'lost.title': 'No link to {sites}.',
   'lost.people': 'Not counted as present: {names}.',
   'lost.remedy': 'Reconnect the hall device, or ask somebody there to join on their own device.',
+  unreached: '{name}: not reached by the roll call',
   hands: 'Enter the site’s hands',
   'hands.recorded': 'Entered.',
 };

@@ -21,6 +21,7 @@ export const t = texts({
   'cause.missing': 'Mời đồng chí chọn điều biên bản sẽ ghi.',
   'cause.late': 'Đến muộn',
   'cause.disconnected': 'Mất kết nối',
+  'cause.unreached': 'Điểm cầu chưa được điểm danh',
   'cause.call_ended': 'Chủ trì ngắt cuộc gọi',
   'cause.on_hold': 'Điện thoại giữ máy',
   'cause.left': 'Rời họp',

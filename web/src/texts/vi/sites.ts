@@ -29,6 +29,7 @@ export const sites = {
   'lost.title': '{sites} không có kết nối.',
   'lost.people': 'Không tính có mặt: {names}.',
   'lost.remedy': 'Xin nối lại máy chung, hoặc mời một đồng chí ở đó vào họp bằng máy của mình.',
+  unreached: '{name}: chưa điểm danh được',
   hands: 'Ghi giơ tay của điểm cầu',
   'hands.recorded': 'Đã ghi.',
 } as const;

@@ -14,6 +14,7 @@
   import { inGroups } from '$lib/ui/fingerprint';
   import ConnectionQuality from '$lib/ui/ConnectionQuality.svelte';
   import { t } from '$texts/vi/chair';
+  import { t as sites } from '$texts/vi/sites';
   import { isOver } from '$features/session/sessions';
   import type { ConsoleController } from '$features/session/console/controller.svelte';
   import { siteOf } from '$features/session/site-of';
@@ -55,6 +56,10 @@
     controller.view.stage === 'open' || controller.view.stage === 'roll_call',
   );
 
+  const unreachedAt = $derived(
+    controller.view.sites?.find((site) => site.unreached.includes(person.id)),
+  );
+
   function role(): string {
     if (person.id === controller.view.chair) return t('person.chair');
     if (person.id === controller.view.secretary) return t('head.role.secretary');
@@ -77,7 +82,7 @@
           ? t('person.absent_reason', { reason: person.reason })
           : t('person.absent_reason.bare');
       case 'absent':
-        return t('person.absent');
+        return unreachedAt ? sites('unreached', { name: unreachedAt.name }) : t('person.absent');
       case 'left':
         return person.since ? t('person.left', { time: clock(person.since) }) : '';
       case 'removed':
@@ -182,12 +187,12 @@
       if (person.attendance !== 'dropped' || controller.view.stage === 'roll_call') {
         inRoom();
         if (/^(expected|absent)/.test(person.attendance)) {
-          if (!uncounted && person.attendance !== 'expected') {
+          if (!uncounted && !unreachedAt && person.attendance !== 'expected') {
             offer('mark-in-room', t('roll.all_along'), { all_along: true });
           }
           const known = person.reason ? { reason: person.reason } : {};
           offer('mark-absent', t('roll.absent_reason'), { with_reason: true, ...known });
-          if (person.attendance !== 'absent') {
+          if (person.attendance !== 'absent' || unreachedAt) {
             offer('mark-absent', t('roll.absent'), { with_reason: false, reason: '' });
           }
         }

@@ -86,14 +86,12 @@
   }
 
   function aboutSites(): MaybeNotice {
-    // During the roll call it matters too that nobody can be checked in at a named site.
-    const awaited = view.stage === 'roll_call' ? (view.sites?.slice(1) ?? []) : [];
-    const lost = (view.sites ?? []).filter(
-      (site) => site.cut_off && (site.cut_off_at || (awaited.includes(site) && site.people.length)),
-    );
+    const lost = (view.sites ?? []).filter((site) => site.cut_off && site.cut_off_at);
     if (!lost.length || view.stage === 'recess') return null;
     const missed = view.people.filter(
-      (one) => one.attendance === 'dropped' && one.place === 'in_room',
+      (one) =>
+        (one.attendance === 'dropped' && one.place === 'in_room') ||
+        lost.some((site) => site.unreached.includes(one.id)),
     );
     const title = sites('lost.title', { sites: lost.map((site) => site.name).join(', ') });
     const names = missed.map((one) => one.name).join(', ');
