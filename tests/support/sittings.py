@@ -40,6 +40,14 @@ class Sittings:
         self.ids.append(detail.id)
         return detail
 
+    async def prepare_month(self) -> Any:
+        """Prepares the month's session again, for the day after the last one."""
+        body = {"starts_at": (await self.state()).starts_at + timedelta(days=1)}
+        path = "/api/cells/{cell_id}/month/prepare"
+        detail = await self.cell.desk("POST", path, body, cell_id=self.cell.id)
+        self.ids.append(detail.id)
+        return detail
+
     async def state(self) -> State:
         return await self.cell.state(self.ids[-1])
 
@@ -88,6 +96,19 @@ class Sittings:
 
     async def adjourn(self) -> None:
         await self.give("adjourn", reason="Mất điện", until=self.cell.desk.now + timedelta(days=1))
+
+    async def finish(self) -> None:
+        """Goes through the whole agenda, carries each motion, and closes after 95 minutes."""
+        for number in range(1, len((await self.state()).items) + 1):
+            item = await self.start_item(number)
+            await self.speak(3)
+            for motion in (await self.state()).motions_on(item):
+                await self.give("open-vote", motion=motion.id)
+                await self.carry()
+            await self.give("finish-item", item=item)
+        self.wait(95)
+        await self.give("conclude", text="Xong.")
+        await self.close()
 
     async def close(self) -> None:
         state = await self.give("read-minutes")

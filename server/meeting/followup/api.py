@@ -86,6 +86,7 @@ def _calendar_session(row: CalendarEntry) -> CalendarSession:
     stored_roll = (row.figures or {}).get("roll")
     roll = Roll.model_validate(stored_roll) if stored_roll else None
     kind, part = (roll.kind, roll.round) if roll else (row.kind, row.part)
+    earlier_ids = row.figures.get("sittings", []) if row.figures else [row.first_sitting_id]
     return CalendarSession(
         title=row.title,
         kind=kind,
@@ -96,4 +97,5 @@ def _calendar_session(row: CalendarEntry) -> CalendarSession:
         id=row.session_id,
         for_month=row.for_month,
         part=part,
+        first_sitting_id=next(iter(earlier_ids), None),
     )

@@ -39,6 +39,7 @@ class CalendarSession:
     id: str | None = None
     for_month: str | None = None
     part: RoundPart | None = None
+    first_sitting_id: str | None = None  # if it continues a session that was broken off
 
     @property
     def month(self) -> int:
@@ -169,7 +170,7 @@ def _monthly_duties(
         session = _month_session(month_sessions)
         if session is None:
             yield _unmet_month_duty(month, month_sessions, unfinished_sessions)
-        elif duty := _session_day_duty(month, session):
+        elif duty := _session_day_duty(month, session, unfinished_sessions):
             yield duty
 
 
@@ -194,17 +195,40 @@ def _describe_month(month_index: int, rules: RuleSet, today: date) -> _Month:
     )
 
 
-def _session_day_duty(month: _Month, session: CalendarSession) -> Duty | None:
+def _first_day(session: CalendarSession, broken_off: Sequence[CalendarSession]) -> date:
+    """Returns the day on which a session began, also if its log has not been read yet."""
+    if session.roll or session.first_sitting_id is None:
+        return session.day
+    days = (
+        row.day
+        for row in broken_off
+        if session.first_sitting_id in (row.id, row.first_sitting_id)
+        and row.kind == session.kind
+        and row.roll
+        and row.roll.began_at
+    )
+    return min(days, default=session.day)
+
+
+def _session_day_duty(
+    month: _Month, session: CalendarSession, broken_off: Sequence[CalendarSession]
+) -> Duty | None:
     """Assesses the day of the month's session. Returns None for a past month that met in time."""
     is_closed = session.stage == "closed"
-    status = say(f"course.duty.{'held' if is_closed else 'convened'}", day=f"{session.day:%d/%m}")
+    day = _first_day(session, broken_off)
+    status = say(f"course.duty.{'held' if is_closed else 'convened'}", day=f"{day:%d/%m}")
+    if not is_closed and day != session.day:
+        days = {"day": f"{day:%d/%m}", "next": f"{session.day:%d/%m}"}
+        key = "continues_late" if day > month.last_date else "continues"
+        urgency: Urgency = "missed" if day > month.last_date else "due"
+        return _duty("month", urgency, key, session, **month.params, **days)
     group_note = say("course.duty.by_groups") if session.kind == "group" else ""
     params = {**month.params, "what": join((status, group_note), "")}
-    if session.day > month.last_date:
+    if day > month.last_date:
         return _duty("month", "missed", "late_day", session, **params)
     if month.is_over:
         return None
-    if session.day == month.usual_date:
+    if day == month.usual_date:
         key = "usual_day"
     elif month.is_usual_date_off:
         key = "moved"
@@ -309,7 +333,9 @@ def _absence_duties(
 ) -> Iterator[Duty]:
     """Yields the members who missed too many months of a year, or too many sessions in a row."""
     absences = _Absences()
-    for session in closed_sessions:
+    # Two logs that continue the same sitting are one session.
+    sessions = {row.first_sitting_id or n: row for n, row in enumerate(closed_sessions)}
+    for session in sessions.values():
         if session.roll is not None and session.kind in MONTHLY:
             absences.add(session, session.roll)
     streaks = absences.streaks

@@ -93,6 +93,7 @@ class CalendarEntry:
     figures: dict[str, Any] | None
     received: bool  # the upper committee has its report
     round: dict[str, Any] | None  # of a local session
+    first_sitting_id: str | None  # of a local copy of a session that was broken off
 
     @property
     def part(self) -> RoundPart | None:
@@ -111,7 +112,7 @@ def own_sessions(conn: Connection, cell_id: str, since: datetime) -> Sequence[Ca
         select(*session.c["cell_id", "title", "kind", "starts_at", "stage"], summary.c.figures)
         .add_columns(literal("").label("peer_id"), is_received.label("received"))
         .add_columns(session.c.id.label("session_id"), session.c.for_month, meets_at(session))
-        .add_columns(session.c.round)
+        .add_columns(session.c.round, session.c.first_sitting_id)
         .outerjoin(summary, summary.c.session_id == session.c.id)
         .where(
             session.c.cell_id == cell_id,
@@ -133,7 +134,7 @@ def followed_sessions(
         select(*followed.c["peer_id", "cell_id", "title", "starts_at", "stage"], summary.c.figures)
         .add_columns(literal("").label("kind"), exists().where(report_condition).label("received"))
         .add_columns(followed.c.session_id, followed.c.for_month, meets_at(followed))
-        .add_columns(null().label("round"))
+        .add_columns(null().label("round"), null().label("first_sitting_id"))
         .outerjoin(summary, summary_condition)
         .where(followed.c.starts_at >= since, scope_filter(scope, followed))
     )

@@ -36,10 +36,10 @@ from server.session.minutes.facts import fold_ended_entries
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import peers
+from server.store.federation import peers, verdicts
 from server.store.meeting import events
 
-INDEX_VERSION = 6  # increase when the computation changes, to reindex every session
+INDEX_VERSION = 7  # increase when the computation changes, to reindex every session
 BATCH_SIZE = 20  # sessions per run, so that other jobs are not starved
 RETRY_DELAY = timedelta(minutes=10)  # until a report whose file was unavailable is retried
 RECEIPT_PRIORITY = timedelta(seconds=10)  # after a session's end
@@ -115,6 +115,12 @@ class Indexer:
 def store_index_entry(conn: Connection, row: UnsummarisedSession, entry: IndexEntry) -> None:
     session_id = row.session_id
     queries.put(conn, row, INDEX_VERSION, entry.figures)
+    if row.peer_id and entry.figures and (earlier_ids := entry.figures["sittings"]):
+        # The verdicts on all sittings of the session say how it was continued.
+        verdicts.mark_stale(conn, row.peer_id, earlier_ids[0])
+        for other in queries.sittings_near(conn, row.peer_id, session_id):
+            if earlier_ids[0] in (other.earlier_sittings or ()):
+                verdicts.mark_stale(conn, row.peer_id, other.session_id)
     queries.put_petitions(conn, session_id, entry.petitions if row.peer_id else {})
     search_index.put(conn, session_id, entry.passages)
     index_issued(conn, row.peer_id, session_id, entry.history)

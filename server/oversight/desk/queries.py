@@ -13,11 +13,12 @@ from server.meeting.rounds.month import RoundPart, sessions_meeting_month, store
 from server.oversight.desk.tables import session_figures
 from server.session.log.stages import BROKEN_OFF, ENDED
 from server.store.accounts.scopes import cell_filter, figures_filter, work_filter
-from server.store.federation.verdicts import IDS_PER_QUERY
+from server.store.federation.verdicts import CONTINUED_BY, IDS_PER_QUERY
 from server.store.rows import fetch_all, insert_if_absent, one_of
 from server.store.tables.meeting import session
 from server.store.tables.messages import notice
 from server.store.tables.oversight import (
+    FollowedRow,
     InboxRow,
     ReviewState,
     SummaryRow,
@@ -125,7 +126,16 @@ def put(conn: Connection, row: UnsummarisedSession, reckoning: int, figures: Any
     if row.peer_id and figures:
         opened_at = datetime.fromisoformat(figures["opened_at"])
         change = followed.update().filter_by(peer_id=row.peer_id, session_id=row.session_id)
-        conn.execute(change.values(for_month=figures.get("month"), opened_at=opened_at))
+        from_log = {"for_month": figures.get("month"), "earlier_sittings": figures.get("sittings")}
+        conn.execute(change.values(opened_at=opened_at, **from_log))
+
+
+def sittings_near(conn: Connection, peer_id: str, session_id: str) -> list[FollowedRow]:
+    """Returns this session and those of its cell that may be other sittings of it, oldest first."""
+    own = conn.execute(select(followed).filter_by(peer_id=peer_id, session_id=session_id)).one()
+    span = followed.c.starts_at.between(own.starts_at - CONTINUED_BY, own.starts_at + CONTINUED_BY)
+    query = select(followed).filter_by(peer_id=peer_id, cell_id=own.cell_id).where(span)
+    return fetch_all(conn, FollowedRow, query.order_by(followed.c.starts_at))
 
 
 def put_petitions(conn: Connection, session_id: str, texts: Mapping[str, str]) -> None:

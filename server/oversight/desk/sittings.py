@@ -15,10 +15,22 @@ def _earlier_ids(row: SummaryRow) -> list[str]:
     return ids
 
 
+def _first_id(row: SummaryRow) -> str:
+    return next(iter(_earlier_ids(row)), row.session_id)
+
+
 def without_continued(rows: Sequence[SummaryRow]) -> list[SummaryRow]:
-    """Leaves out each sitting that another row continues, because its figures include it."""
-    continued = {(row.peer_id, row.cell_id, key) for row in rows for key in _earlier_ids(row)}
-    return [row for row in rows if (row.peer_id, row.cell_id, row.session_id) not in continued]
+    """Keeps each session's last sitting, whose figures include the others. Rows are oldest first.
+
+    Of two that continue the same sitting it keeps one, so that this sitting counts once.
+    """
+    last_ids = {
+        (row.peer_id, row.cell_id, _first_id(row)): row.session_id
+        for row in sorted(rows, key=lambda row: len(_earlier_ids(row)))
+    }
+    return [
+        row for row in rows if last_ids[row.peer_id, row.cell_id, _first_id(row)] == row.session_id
+    ]
 
 
 def sitting_links(
@@ -28,12 +40,15 @@ def sitting_links(
     if (cell := assignments.cell_of(conn, session_id)) is None:
         return []
     scope = assignments.access_scope(conn, account_id, today, cell)
-    rows = {row.session_id: row for row in queries.cell_summaries(conn, scope, cell)}
-    chains = ([*_earlier_ids(row), row.session_id] for row in rows.values())
-    chain = max((ids for ids in chains if session_id in ids), key=len, default=[])
+    rows = queries.cell_summaries(conn, scope, cell)
+    first_id = next((_first_id(row) for row in rows if row.session_id == session_id), None)
     links = [
-        SittingLink(session_id=key, number=number, meets_at=figures["opened_at"])
-        for number, key in enumerate(chain, 1)
-        if key in rows and (figures := rows[key].figures)
+        SittingLink(
+            session_id=row.session_id,
+            number=len(_earlier_ids(row)) + 1,
+            meets_at=row.figures["opened_at"],
+        )
+        for row in rows
+        if row.figures and _first_id(row) == first_id
     ]
     return links if len(links) > 1 else []

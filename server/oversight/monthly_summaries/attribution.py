@@ -10,6 +10,7 @@ from server.base.tree import Cell, Placements, Tree
 from server.base.user_text import shorten
 from server.meeting.followup.task_counting import count_once
 from server.meeting.rounds.month import sessions_meeting_month
+from server.oversight.desk.sitting_chains import by_session, key_of
 from server.oversight.monthly_summaries.figures import (
     MAX_NAME,
     ROUND,
@@ -78,7 +79,10 @@ def session_rows(
     petitions: Iterable[ReportedPetition],
     disputes: Iterable[Dispute],
 ) -> dict[Cell, list[CountedSession]]:
-    """Builds each cell's session rows, omitting sessions cancelled before they opened."""
+    """Builds each cell's session rows, omitting sessions cancelled before they opened.
+
+    A session of several sittings has one row, with the verdicts, disputes and petitions of all.
+    """
     petitions_by_session = defaultdict(list)
     disputes_by_session = defaultdict(list)
     for petition in petitions:
@@ -86,16 +90,26 @@ def session_rows(
     for dispute in disputes:
         disputes_by_session[dispute.session_id].append(dispute)
     by_cell = defaultdict[Cell, list[CountedSession]](list)
-    for session in _adjust_sessions(sessions):
+    sittings_by_last = {key_of(rows[-1]): rows for rows in by_session(sessions)}
+    for session in _adjust_sessions(map(_as_one_session, sittings_by_last.values())):
         if progress := _progress(session):
+            ids = [sitting.session_id for sitting in sittings_by_last[key_of(session)]]
             row = _row(
                 session,
                 progress,
-                petitions_by_session.get(session.session_id, ()),
-                disputes_by_session.get(session.session_id, ()),
+                [petition for id_ in ids for petition in petitions_by_session.get(id_, ())],
+                [dispute for id_ in ids for dispute in disputes_by_session.get(id_, ())],
             )
             by_cell[session.peer_id, session.cell_id].append(row)
     return by_cell
+
+
+def _as_one_session(sittings: Sequence[AnnouncedSession]) -> AnnouncedSession:
+    """Returns the last sitting, with the doubts about the others among its own marks."""
+    *others, last = sittings
+    marks = (mark for sitting in others for mark in sitting.marks or ())
+    doubts = [mark for mark in marks if mark["tone"] in ("doubt", "bad")]
+    return replace(last, marks=[*(last.marks or ()), *doubts]) if doubts else last
 
 
 def _adjust_sessions(sessions: Iterable[AnnouncedSession]) -> Iterator[AnnouncedSession]:
@@ -223,7 +237,7 @@ def trend_counts(
     sums = defaultdict[str, Counter[str]](Counter)
     meeting_body_ids = dict[Cell, str]()
     by_cell = defaultdict[Cell, list[MeasuredMeeting]](list)
-    for meeting in meetings:
+    for *_, meeting in by_session(meetings):
         by_cell[meeting.peer_id, meeting.cell_id].append(meeting)
     for cell in by_cell.keys() & known_cells.keys():
         monthly_meetings = sessions_meeting_month(by_cell[cell])

@@ -89,13 +89,14 @@ class LoadedMonth:
         return summary is not None and MonthCounts(**summary.counts) != self.counts(body_id)
 
     def needs_correction(self, body_id: str) -> bool:
-        """Checks if, since the signing, the session count changed or a missing summary came."""
+        """Checks if, since the signing, a session came, went or was finished, or a summary came."""
         if (summary := self.newest_summary(body_id)) is None:
             return False
         signed_counts = MonthCounts(**summary.counts)
         current_counts = self.counts(body_id)
         return (
             current_counts.sessions != signed_counts.sessions
+            or current_counts.met > signed_counts.met
             or current_counts.bodies_missing < signed_counts.bodies_missing
         )
 

@@ -155,6 +155,7 @@ class AnnouncedSession:
     tasks_done: int | None
     tasks: list[Any] | None
     marks: list[dict[str, str]] | None
+    earlier_sittings: list[str] | None
     round: list[Any] | None
 
     @property
@@ -168,6 +169,9 @@ class MeasuredMeeting:
 
     peer_id: str
     cell_id: str
+    session_id: str
+    stage: str
+    earlier_sittings: list[str] | None
     meets_at: datetime
     kind: str
     expected: int
@@ -228,7 +232,7 @@ def sessions(conn: Connection, span: Span) -> list[AnnouncedSession]:
     newest = verdict_summary.c.version == inbox.c.number
     query = (
         select(
-            *followed.c["peer_id", "cell_id", "session_id", "stage"],
+            *followed.c["peer_id", "cell_id", "session_id", "stage", "earlier_sittings"],
             meets_at(followed),
             reported.label("reported"),
             case((~reported, followed.c.status)).label("status"),
@@ -248,7 +252,7 @@ def sessions(conn: Connection, span: Span) -> list[AnnouncedSession]:
 def meetings(conn: Connection, span: Span) -> list[MeasuredMeeting]:
     """Returns the completed sessions in the span that have figures, oldest first."""
     query = select(
-        *followed.c["peer_id", "cell_id"],
+        *followed.c["peer_id", "cell_id", "session_id", "stage", "earlier_sittings"],
         meets_at(followed),
         *session_figures.c["kind", "expected", "attended", "score", "round"],
     ).join_from(followed, session_figures, _same(session_figures))

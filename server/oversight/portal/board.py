@@ -18,6 +18,7 @@ from server.base.times import VIETNAM
 from server.federation.protocol.models import CellBoard, CellTile, DossierListed
 from server.meeting.rounds.month import RoundPart, sessions_meeting_month
 from server.oversight.desk.models import verdict_summary
+from server.oversight.desk.sitting_chains import finished_later, key_of
 from server.session.log.stages import BROKEN_OFF, ENDED, GATHERING, RUNNING, Stage
 from server.store.federation.peers import BoardSession
 from server.store.federation.verdicts import StoredMarks
@@ -67,7 +68,7 @@ class CellInstallation:
 def build_board(
     committee: str,
     peers: Iterable[CellInstallation],
-    sessions: Iterable[BoardSession],
+    sessions: Sequence[BoardSession],
     deadline_days: int,
     now: datetime,
     marks: Iterable[StoredMarks] = (),
@@ -110,7 +111,7 @@ class _SessionsSummary:
 
 
 def _summarise_sessions(
-    sessions: Iterable[BoardSession],
+    sessions: Sequence[BoardSession],
     marks: Iterable[StoredMarks],
     deadline_days: int,
     now: datetime,
@@ -118,17 +119,21 @@ def _summarise_sessions(
     verdicts = {(mark.peer_id, mark.session_id): mark for mark in marks}
     month = month_of(now)
     summary = _SessionsSummary()
+    finished = finished_later(sessions)
     for row in sessions:
         cell = (row.peer_id, row.cell_id)
         summary.cell_names[cell] = row.cell_name
         if row.review is not None:
             summary.dossiers.setdefault(cell, []).append(_dossier(row))
+        is_finished = key_of(row) in finished
         if _awaits_signatures(row, now):
-            summary.unsigned.append(_tile(row, deadline_days, now))
+            summary.unsigned.append(_tile(row, deadline_days, now, is_finished))
         is_of_past_month = row.month < month
         if row.review == "accepted" and is_of_past_month:
             continue
-        tile = _tile(row, deadline_days, now, verdicts.get((row.peer_id, row.session_id)))
+        tile = _tile(
+            row, deadline_days, now, is_finished, verdicts.get((row.peer_id, row.session_id))
+        )
         if tile.to_review or tile.state in ("late", "returned"):
             summary.waiting.append(tile)
         if tile.state == "reported" and is_of_past_month:
@@ -281,7 +286,11 @@ def _dossier(row: BoardSession) -> DossierListed:
 
 
 def _tile(
-    row: BoardSession, deadline_days: int, now: datetime, marks: StoredMarks | None = None
+    row: BoardSession,
+    deadline_days: int,
+    now: datetime,
+    is_finished: bool,
+    marks: StoredMarks | None = None,
 ) -> CellTile:
     status = row.status
     stage = Stage(row.stage)
@@ -319,7 +328,7 @@ def _tile(
         signatures=_signature_status(row, now),
         overdue=state == "due" and stage in GATHERING and now > row.starts_at,
         corrected=row.review == "received" and bool(row.corrected),
-        broken_off=stage in BROKEN_OFF and state != "idle",
+        broken_off=stage in BROKEN_OFF and state != "idle" and not is_finished,
         verdict=verdict_summary(marks) if marks else None,
         dossiers=[],
     )

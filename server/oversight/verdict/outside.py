@@ -1,6 +1,7 @@
 """Collects the committee's own evidence about a session, beyond its report, for the verdict."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import datetime
 
 from server.base.threads import in_long_task_pool
@@ -25,7 +26,7 @@ from server.oversight.verdict.record_points import (
 )
 from server.oversight.verdict.restores import restore_grounds
 from server.oversight.verdict.secret_ballots import count_grounds
-from server.oversight.verdict.sittings import sitting_grounds
+from server.oversight.verdict.sittings import finishing_ground, sitting_grounds
 from server.recordings.committee.evidence_types import RecordingEvidence
 from server.recordings.presence.grounds import recorded_presence
 from server.session.log.stages import Stage
@@ -40,7 +41,7 @@ from server.verify.chain import VerifiedEntry
 from server.verify.findings import Findings
 from server.verify.guard import attempting
 
-# Figures that an adjourned sitting does not settle, because the next one adds to them.
+# Figures that a continued sitting does not settle, because the next one adds to them.
 _OF_WHOLE_SESSION = ("figures.short", "figures.silent", "figures.attendance", "figures.tasks")
 
 
@@ -75,10 +76,20 @@ async def gather_outside(
         with attempting("secret_votes", findings):
             evidence |= await count_grounds(services, row, log)
     if history:
+        state = history.state
+        finishing = None
         with attempting("session", findings):
             evidence |= await _from_record(services, row, history, now)
         with attempting("other_sessions", findings):
-            evidence |= await sitting_grounds(services, row.peer_id, history.state)
+            evidence |= await sitting_grounds(services, row.peer_id, state)
+            finishing = await finishing_ground(services, row.peer_id, state)
+        if finishing:
+            evidence |= Outside(grounds=[finishing])
+        if finishing or (state.stage is Stage.ADJOURNED and state.convened.under_law(5)):
+            own_grounds = [
+                found for found in evidence.grounds if found.key not in _OF_WHOLE_SESSION
+            ]
+            evidence = replace(evidence, grounds=own_grounds)
     return evidence
 
 
@@ -91,8 +102,6 @@ async def _from_record(
     repeated = NOBODY
     if figures.roll_at is not None:  # somebody was counted
         figure_points, repeated = await services.database.read(_from_figures, row, figures, now)
-    if history.state.stage is Stage.ADJOURNED and history.state.convened.under_law(5):
-        figure_points = [point for point in figure_points if point.key not in _OF_WHOLE_SESSION]
 
     def read() -> Outside:
         grounds = [*record_grounds(record, repeated), *figure_points]

@@ -1,20 +1,23 @@
-"""Checks what a log states of its earlier sittings, against their own reports and verdicts."""
+"""Compares a sitting with the reports and verdicts of its session's other sittings."""
 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 
 from server.base.threads import in_long_task_pool
-from server.base.times import from_text, stamp_vi
+from server.base.times import date_vi, from_text, stamp_vi
 from server.documents.reports.bundle import PackageUnusable, unpack_report
 from server.federation.committee.document_check import entries_of
+from server.oversight.desk.queries import sittings_near
+from server.oversight.desk.sitting_chains import are_rivals
 from server.session.log.events import Sitting
-from server.session.log.stages import BROKEN_OFF
+from server.session.log.stages import BROKEN_OFF, Stage
 from server.session.log.state import State
 from server.session.minutes.facts import SessionFacts, fold_ended_entries
 from server.session.record.sittings import sitting_of
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
+from server.store.database import Connection
 from server.store.federation import peers, verdicts
 from server.store.federation.verdicts import StoredMarks
 from server.verify.answers import Ground, Outside, ground
@@ -35,7 +38,37 @@ async def sitting_grounds(services: CoreServices, peer_id: str, state: State) ->
         grounds.append(ground("sittings.checked" if agrees else "sittings.differs", at=at))
         marks = await services.database.read(verdicts.marks_of, [sitting.session])
         grounds += _inherited_grounds([row for row in marks if row.peer_id == peer_id], at)
+    if state.convened.sittings:
+        grounds += await services.database.read(_rival_grounds, peer_id, state.session)
     return Outside(grounds=grounds)
+
+
+def _rival_grounds(conn: Connection, peer_id: str, session_id: str) -> list[Ground]:
+    rows = sittings_near(conn, peer_id, session_id)
+    (own,) = (row for row in rows if row.session_id == session_id)
+    rivals = (row for row in rows if are_rivals(own, row))
+    return [ground("sittings.continued_twice", at=stamp_vi(row.meets_at)) for row in rivals]
+
+
+async def finishing_ground(services: CoreServices, peer_id: str, state: State) -> Ground | None:
+    """Says when a sitting that was broken off was finished, if the closing log has come."""
+    if state.stage not in BROKEN_OFF:
+        return None
+    for row in await services.database.read(sittings_near, peer_id, state.session):
+        if state.session not in (row.earlier_sittings or ()):
+            continue
+        later = await _reported_facts(services, peer_id, row.session_id)
+        if later and _finishes(later.record.state, state):
+            return ground(f"sittings.{state.stage}_finished", day=date_vi(later.record.ended_at))
+    return None
+
+
+def _finishes(later: State, state: State) -> bool:
+    return (
+        later.stage is Stage.CLOSED
+        and _session_of(later) == _session_of(state)
+        and state.session in _ids(later.convened.sittings)
+    )
 
 
 async def _reported_facts(

@@ -28,6 +28,7 @@ class FollowedRow:
     heard_at: dt.datetime
     for_month: Annotated[str | None, Sql(7)]  # from the schedule, and later from the report's log
     opened_at: dt.datetime | None  # from the report's log
+    earlier_sittings: list[str] | None  # that it continues, oldest first; from the report's log
 
     @property
     def meets_at(self) -> dt.datetime:

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 from dataclasses import asdict, replace
-from datetime import timedelta
+from datetime import date, timedelta
 from typing import Any
 
 import pytest
@@ -11,7 +11,10 @@ from server.meeting.convening import preparation
 from server.meeting.convening.sittings import earlier_sittings
 from server.oversight.desk.figures import compute_figures
 from server.oversight.desk.indexing import Indexer
+from server.oversight.monthly_summaries.loading import load_months
 from server.session.law.scoring import score_sheet
+from server.store.bodies.tree import tree_on
+from server.store.database import Connection
 from server.store.tables.accounts import sign_in
 from tests.support.desk import Desk
 from tests.support.installations import Pair, ok, report_delivered
@@ -320,8 +323,7 @@ async def test_preparing_the_month_continues_a_session_with_nothing_left(
     await s.begin()
     await s.give("finish-item", item=await s.start_item())
     await (s.adjourn() if ending == "adjourn" else s.give("abandon", reason="Mất điện"))
-    body = {"starts_at": EVENING + timedelta(days=1)}
-    draft = await s.cell.desk("POST", "/api/cells/{cell_id}/month/prepare", body, cell_id=s.cell.id)
+    draft = await s.prepare_month()
     assert ([item.title for item in draft.items], draft.obstacles) == (["Kết luận buổi họp"], [])
     assert [link.session_id for link in draft.sittings] == [s.ids[0], draft.id]
 
@@ -347,3 +349,104 @@ async def test_month_is_met_on_the_day_that_the_session_began(s: Sittings) -> No
     calendar = await s.cell.desk("GET", "/api/cells/{cell_id}/calendar", cell_id=s.cell.id)
     (month,) = (duty for duty in calendar.duties if "05/11" in duty.sentence)
     assert (month.topic, month.urgency) == ("month", "met")
+
+
+async def test_convened_continuation_does_not_make_the_month_late(s: Sittings) -> None:
+    await s.draft()
+    await first_evening(s)
+    await s.copy(days=20)
+    await s.convene()
+    s.wait(15 * 24 * 60)
+    await Indexer(s.cell.desk.services).index()
+    calendar = await s.cell.desk("GET", "/api/cells/{cell_id}/calendar", cell_id=s.cell.id)
+    (month,) = (duty for duty in calendar.duties if duty.session_id == s.ids[1])
+    assert month.urgency == "due"
+    assert month.sentence.endswith("buổi họp bắt đầu ngày 05/11, họp tiếp ngày 25/11.")
+
+
+@pytest.mark.parametrize("ending", ["adjourn", "abandon"])
+async def test_first_sitting_is_unfinished_until_the_closing_one_has_come(
+    pair: Pair, s: Sittings, ending: str
+) -> None:
+    first = await s.draft()
+    await s.begin()
+    await s.start_item()
+    await s.speak(3)
+    await (s.adjourn() if ending == "adjourn" else s.give("abandon", reason="Mất điện"))
+
+    async def first_dossier() -> tuple[Any, Any]:
+        verdict, board = await at_committee(pair, s, f"sessions/{first}/verdict", "board")
+        (tile,) = (row for row in board["waiting"] if row["session_id"] == first)
+        return verdict["answers"]["lawful"], tile
+
+    lawful, tile = await first_dossier()
+    assert (lawful["headline"], tile["broken_off"]) == ("Họp chưa xong", True)
+    await s.prepare_month()
+    await s.begin()
+    await s.adjourn()
+    lawful, tile = await first_dossier()
+    assert (lawful["headline"], tile["broken_off"]) == ("Họp chưa xong", True)
+    await s.copy(days=0.5)
+    await s.begin()
+    await s.finish()
+    lawful, tile = await first_dossier()
+    assert (lawful["tone"], lawful["headline"]) == ("good", "Đã họp tiếp, xong ngày 07/11/2026")
+    assert "figures.short" not in keys(lawful)
+    assert not tile["broken_off"]
+    assert tile["verdict"]["answers"][0]["headline"] == lawful["headline"]
+    s.wait(24 * 60)
+    lawful, _ = await first_dossier()
+    assert (lawful["tone"], lawful["grounds"][0]["code"]) == ("doubt", "unsigned")
+    assert f"sittings.{ending}ed_finished" in keys(lawful)
+
+
+async def month_counts(pair: Pair, s: Sittings) -> Any:
+    await at_committee(pair, s, *(f"sessions/{key}/verdict" for key in s.ids))
+
+    def read(conn: Connection) -> Any:
+        root = tree_on(conn, date(2026, 12, 1)).root
+        _, november = load_months(conn, root, "2026-12", date(2026, 12, 31), earlier=1)
+        (in_full,) = load_months(conn, root, "2026-11", date(2026, 12, 31), earlier=0)
+        assert november.trend(root) == in_full.trend(root)
+        return in_full.counts(root)
+
+    return await pair[1].services.database.read(read)
+
+
+async def test_monthly_summary_counts_one_session(pair: Pair, s: Sittings) -> None:
+    await s.draft()
+    await s.begin(present=range(7))
+    await s.start_item()
+    await s.give("petition", person=s.people[3], text="Đề nghị xã sửa cầu.")
+    await s.adjourn()
+    await s.copy()
+    await s.begin(present=[*range(6), 7])
+    await s.finish()
+    counts = await month_counts(pair, s)
+    assert (counts.met, counts.sessions, counts.attended, counts.expected) == (1, 1, 8, 9)
+    assert counts.sound + counts.unchecked + counts.doubtful + counts.bad == 1
+    assert counts.petitions_open == 1
+
+
+async def test_two_logs_that_continue_one_sitting_are_doubted_and_count_once(
+    pair: Pair, s: Sittings, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    first = await s.draft()
+    await first_evening(s)
+    await s.copy()
+    await last_evening(s)
+    stated = (await s.state()).convened.sittings
+    assert list(map(faults, await answers(pair, s))) == [[], []]
+    monkeypatch.setattr(preparation, "earlier_sittings", lambda *_: stated)
+    s.ids.append(first)
+    await s.copy(days=1.75)
+    del s.ids[-2]
+    await last_evening(s)
+    _, one, other = (verdict["lawful"] for verdict in await answers(pair, s))
+    assert keys(one)[0] == keys(other)[0] == "sittings.continued_twice"
+    assert ("07/11/2026" in one["sentence"], "06/11/2026" in other["sentence"]) == (True, True)
+    month, dossier = await at_committee(pair, s, "periods/2026-11/figures", f"sessions/{first}")
+    assert [row["figures"]["minutes"] for row in month["sessions"]] == [98]
+    assert [link["number"] for link in dossier["sittings"]] == [1, 2, 2]
+    counts = await month_counts(pair, s)
+    assert (counts.sessions, counts.doubtful, counts.attended) == (1, 1, 8)

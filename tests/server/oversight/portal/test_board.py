@@ -26,6 +26,7 @@ def row(n: int, stage: str, starts: timedelta, **more: Any) -> BoardSession:
         "heard_at": NOW,
         "for_month": None,
         "opened_at": None,
+        "earlier_sittings": None,
         "review": None,
         "received_at": None,
         "corrected": False,
