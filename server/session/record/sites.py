@@ -44,6 +44,16 @@ def seating(record: SessionRecord) -> dict[str, list[str]]:
     return {site: people for site, people in people_by_site.items() if people}
 
 
+def sites_in_use(state: State, at: datetime) -> list[str]:
+    """Returns the sites at which, by that time, somebody had sat or had been out of reach."""
+    used_sites = {
+        site_of(state, person)
+        for person, member in state.members.items()
+        if _came_to_room_by(member, at) or member.unreached
+    }
+    return [site for site in (MAIN_SITE, *state.sites) if site in used_sites]
+
+
 def _came_to_room_by(member: Member, at: datetime) -> bool:
     return any(arrival.place is Place.IN_ROOM and arrival.at <= at for arrival in member.arrivals)
 

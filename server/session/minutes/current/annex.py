@@ -31,6 +31,7 @@ from server.session.minutes.current.sentences import (
     text,
     vote_names,
 )
+from server.session.minutes.current.sites import seat_words
 from server.session.minutes.document import (
     Block,
     Heading,
@@ -94,11 +95,14 @@ def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
         yield text("by_chair")
     if person.id in (state.secretary, *state.secretaries):
         yield text("by_secretary")
+    is_in_room = member.place == "in_room" and not state.convened.one_room
+    if is_in_room and state.sites:
+        yield text("site.at", site=seat_words(state, person.id))
     facts = {
         "probationary": not line.official,
         "exempt": line.exempt,
         line.temporary: line.temporary != "none",
-        "in_room": member.place == "in_room" and not state.convened.one_room,
+        "in_room": is_in_room and not state.sites,
         "telephone": state.attended_by_telephone(person.id),
         _absence_key(person) if person.expected else "not_counted": not person.attended,
     }

@@ -30,7 +30,12 @@ from server.session.minutes.current.sentences import (
     time_in,
     vote_names,
 )
-from server.session.minutes.current.sites import lost_link_sentences, seating_sentences
+from server.session.minutes.current.sites import (
+    lost_link_sentences,
+    manner_at_sites,
+    seat_words,
+    seating_sentences,
+)
 from server.session.minutes.document import Paragraph, paragraph, time_vi
 from server.session.minutes.origins import cite, noted
 from server.session.minutes.phrases import comrade, manner_of, quoted
@@ -308,7 +313,11 @@ def _place_sentences(record: SessionRecord) -> Iterator[str]:
     for member in members:
         for move in member.moves:
             time = time_vi(move.at)
-            yield say(f"reports.minutes.to_{move.place}", name=member.line.name, time=time)
+            if record.state.sites:
+                site = seat_words(record.state, member.line.id)
+                yield text(f"site.to_{move.place}", name=member.line.name, time=time, site=site)
+            else:
+                yield say(f"reports.minutes.to_{move.place}", name=member.line.name, time=time)
     if vouched_names := [member.line.name for member in members if member.vouched]:
         yield say("reports.minutes.vouched", names=comrades(vouched_names))
 
@@ -371,6 +380,8 @@ def manner_held(record: SessionRecord) -> str:
     arrivals = (arrival for member in state.members.values() for arrival in member.arrivals)
     # Only arrivals up to the first reading of the minutes count.
     places = {arrival.place for arrival in arrivals if arrival.at <= read_at}
+    if manner := manner_at_sites(state, read_at):
+        return manner
     if state.convened.mode == "hybrid" and len(places) == 1:
         return text(f"only.{places.pop()}", place=state.place)
     return manner_of(state.convened.mode, state.place)

@@ -21,6 +21,7 @@ from server.session.minutes.current.sentences import (
     time_and_day,
     time_in,
 )
+from server.session.minutes.current.sites import seating_count_sentences
 from server.session.minutes.document import (
     Block,
     Document,
@@ -162,6 +163,7 @@ def _session_summary(record: SessionRecord) -> str:
         text("kept_out_count", count=kept_out_count) if kept_out_count else "",
         text("site.never_reached_count", count=unreached_count) if unreached_count else "",
         uncounted_sentence,
+        *seating_count_sentences(record),
         *guests,
         *departure_sentences(record),
     )

@@ -1,8 +1,10 @@
 """Sentences on the sites of a session: who sat where, and which site was cut off."""
 
 from collections.abc import Iterator
+from datetime import datetime
 
 from server.session.log.site_state import MAIN_SITE
+from server.session.log.sites import site_of
 from server.session.log.state import State
 from server.session.minutes.current.sentences import (
     capital,
@@ -14,7 +16,26 @@ from server.session.minutes.current.sentences import (
 )
 from server.session.minutes.document import time_vi
 from server.session.record.record import SessionRecord
-from server.session.record.sites import lost_links, reseatings, seating
+from server.session.record.sites import lost_links, reseatings, seating, sites_in_use
+
+
+def manner_at_sites(state: State, at: datetime) -> str | None:
+    """Says how the cell met, if by that time a named site was in use."""
+    sites = sites_in_use(state, at)
+    if not state.sites.keys() & sites:
+        return None
+    names = [state.place if site == MAIN_SITE else state.sites[site].name for site in sites]
+    return text("site.held", count=len(names), names="; ".join(names))
+
+
+def seat_words(state: State, person: str) -> str:
+    """Names the site at which a member sits when they are in a room."""
+    return _site_words(state, site_of(state, person))
+
+
+def seating_count_sentences(record: SessionRecord) -> Iterator[str]:
+    for site, people in seating(record).items():
+        yield text("site.seated_count", site=_site_words(record.state, site), count=len(people))
 
 
 def seating_sentences(record: SessionRecord) -> Iterator[str]:

@@ -64,7 +64,7 @@ def vote_blocks(record: SessionRecord, vote: Vote, vote_details: VoteFacts) -> I
         yield from (
             _secret_vote_blocks(vote_details, vote_details.paper)
             if vote_details.paper
-            else _open_vote_blocks(vote, vote_details)
+            else _open_vote_blocks(record, vote, vote_details)
         )
         if outcome_sentences := joined(*_outcome_sentences(record, vote)):
             yield paragraph(outcome_sentences)
@@ -155,14 +155,21 @@ def _open_vote_counts(vote: Vote, vote_details: VoteFacts) -> dict[str, int | No
     return {**cast_counts, **_missing_counts(vote)}
 
 
-def _open_vote_blocks(vote: Vote, vote_details: VoteFacts) -> Iterator[Block]:
+def _open_vote_blocks(
+    record: SessionRecord, vote: Vote, vote_details: VoteFacts
+) -> Iterator[Block]:
     counts = _open_vote_counts(vote, vote_details)
     weights = (6, *(4 if column == "away" else 7 for column in counts))
     row = (_approval_share(vote_details), *map(str, counts.values()))
     yield Table(weights, head("approve", *counts), (row,))
     name_sentences = (
         text(key, names=comrades(names))
-        for key in ("against", "abstaining", "by_hand", "by_hand_chair")
+        for key in ("against", "abstaining")
+        if (names := getattr(vote_details, key))
+    )
+    hand_sentences = (
+        text(f"site.{key}" if record.state.sites else key, names=comrades(names))
+        for key in ("by_hand", "by_hand_chair")
         if (names := getattr(vote_details, key))
     )
     teller_sentences = (
@@ -171,7 +178,9 @@ def _open_vote_blocks(vote: Vote, vote_details: VoteFacts) -> Iterator[Block]:
     )
     outcome = say("reports.minutes.passed" if vote_details.passed else "reports.minutes.failed")
     needed_sentence = text("needed", needed=vote_details.needed)
-    yield paragraph(joined(needed_sentence, *name_sentences, *teller_sentences), outcome)
+    yield paragraph(
+        joined(needed_sentence, *name_sentences, *hand_sentences, *teller_sentences), outcome
+    )
 
 
 def _secret_vote_blocks(vote_details: VoteFacts, paper: PaperFacts) -> Iterator[Block]:

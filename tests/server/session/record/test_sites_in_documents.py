@@ -51,6 +51,19 @@ def test_minutes_name_each_site_and_who_sat_there():
     assert "Dự tại điểm cầu “Trạm kiểm lâm” có 3 đồng chí: Đảng viên 10, " in minutes
 
 
+def test_no_document_puts_everybody_into_one_room():
+    m = raise_hands(at_three_sites(), "p03", MAIN + SCHOOL + STATION)
+    m.give("p01", "close-vote", motion="m1").give("p01", "announce", motion="m1")
+    minutes, report = sealed_texts(m.connect("p07").check_in("p07").to_close())
+    for document in (minutes, report):
+        assert "họp trực tiếp" not in document
+        assert f"với 3 điểm cầu ({m.state.place}; Điểm trường bản; Trạm kiểm lâm)" in document
+        assert not re.search("tại phòng họp(?! chính)", document, re.IGNORECASE)
+    assert "Dự tại điểm cầu “Trạm kiểm lâm” có 3 đồng chí." in report
+    assert line_with("8 · Đảng viên 08", minutes).endswith("Tại điểm cầu “Điểm trường bản”")
+    assert line_with("5 · Đảng viên 05", minutes).endswith("Tại phòng họp chính")
+
+
 def test_minutes_and_verdict_name_exactly_the_members_of_the_site_that_was_cut_off():
     m = voted_without_school()
     minutes, _ = sealed_texts(m)
