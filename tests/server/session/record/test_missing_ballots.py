@@ -242,7 +242,7 @@ def test_site_that_is_cut_off_before_its_hands_are_entered_is_named_everywhere()
     assert (shown.approve, shown.hindered, shown.disapprove, shown.absent) == (5, 4, 3, 0)
     minutes, _ = sealed_texts(ended(close(m)))
     assert f"không đủ thời gian biểu quyết: các đồng chí {names}." in minutes
-    assert "Biểu quyết bằng giơ tay tại phòng họp, do thư ký ghi lại" in minutes
+    assert "Biểu quyết bằng giơ tay, do thư ký ghi lại" in minutes
     assert f"({names})" in ground_of(answers(m).lawful, "hindered").sentence
 
 
