@@ -7,7 +7,7 @@ from datetime import datetime
 from server.session.log.history import BRIEF
 from server.session.log.state import Attendance, Member
 from server.session.record.people import Absence, Wait
-from server.session.record.periods import Period, duration, without
+from server.session.record.periods import Period, duration, whole_minutes, without
 from server.session.record.whereabouts import Span
 
 
@@ -69,8 +69,9 @@ def parts_outside(
 
 
 def _is_brief_loss(part: Absence) -> bool:
+    """Whether this is only the seconds that it takes to ring again."""
     had_effect = part.missed or part.lasting or part.explained
-    return part.cause == "disconnected" and duration([part.period]) < BRIEF and not had_effect
+    return part.cause == "disconnected" and not whole_minutes([part.period]) and not had_effect
 
 
 def _main_parts(run: Sequence[Wait]) -> list[Wait]:

@@ -93,4 +93,6 @@ def test_chair_is_told_that_a_record_would_prevent_the_approval() -> None:
 def test_callers_who_are_held_together_share_one_title() -> None:
     m = approve(concluded(with_four_callers().item("i1"))).give("p01", "close")
     names = "Đảng viên 04, Đảng viên 05, Đảng viên 06, Đảng viên 07"
-    assert f"cuộc gọi của các đồng chí {names} tạm ngắt tiếng" in sealed_texts(m)[0]
+    body = sealed_texts(m)[0].partition("PHỤ LỤC")[0]
+    assert f"Các đồng chí {names} bị tạm ngắt cuộc gọi" in body
+    assert "tạm ngắt tiếng" not in body

@@ -8,7 +8,7 @@ from tests.stories.truth import Facts
 CAUSES = {
     "vào họp lúc": "late",
     "mất kết nối": "disconnected",
-    "được tạm ngắt cuộc gọi": "on_hold",
+    "bị tạm ngắt cuộc gọi": "on_hold",
     "vắng từ": "call_ended",
     "vắng trong": "call_ended",
     "rời họp": "left",

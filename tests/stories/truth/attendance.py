@@ -132,7 +132,7 @@ class Attendance:
             part
             for part in parts
             if part.start < min(part.end, self.story.end)
-            if part.cause != "disconnected" or part.end - part.start >= BRIEF or self.missed(part)
+            if part.cause != "disconnected" or part.end - part.start >= 60 or self.missed(part)
         ]
 
     def _site_outages(self) -> set[tuple[str, str]]:

@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Callable, Iterator
+from dataclasses import replace
 from datetime import timedelta
 from itertools import groupby
 from typing import Literal
@@ -90,7 +91,7 @@ def _circumstance_sentences(record: SessionRecord) -> Iterator[str]:
     yield from _place_sentences(record)
     yield from call_sentences(record.state)
     yield from recovery_sentences(record.state)
-    yield from interruption_sentences(record)
+    yield from interruption_sentences(record, so_far)
 
 
 def _is_brief_removal(record: SessionRecord, absence: Absence) -> bool:
@@ -210,20 +211,27 @@ def _readmission_sentences(record: SessionRecord) -> Iterator[str]:
 
 
 def _with_reasons(people: list[Person]) -> str:
-    if not any(person.member.reason for person in people):
-        return comrades(person.name for person in people)
-    return "; ".join(
-        text("with_reason", name=person.name, reason=in_quotes(person.member.reason))
-        if person.member.reason
-        else comrade(person.name)
-        for person in people
+    """Names absent members. Those with the same reason share it."""
+    names_by_reason = defaultdict[str, list[str]](list)
+    for person in people:
+        names_by_reason[person.member.reason].append(person.name)
+    groups = (
+        text("with_reason", who=comrades(names), reason=in_quotes(reason))
+        if reason
+        else comrades(names)
+        for reason, names in names_by_reason.items()
     )
+    return "; ".join(groups) or say("reports.none")
 
 
 def absence_clause(record: SessionRecord, absence: Absence, so_far: bool = False) -> str:
     period = absence.period
     open_period_text = text("so_far" if so_far else "lasting", begin=time_in(record, period.start))
-    period_words = open_period_text if absence.lasting else closed_period_text(period)
+    # Closing the session ends a hold, but brings nobody back.
+    is_held_to_end = so_far and absence.cause == "on_hold" and period.end == record.ended_at
+    period_words = (
+        open_period_text if absence.lasting or is_held_to_end else closed_period_text(period)
+    )
     clauses = [text(f"away.{absence.cause}", when=period_words, end=time_in(record, period.end))]
     if absence.reason:
         key = "chairs_reason" if absence.cause == "removed" else "noted_reason"
@@ -240,14 +248,36 @@ def absence_sentences(
 ) -> Iterator[str]:
     """Yields the absences in time order. Those who were away together share a sentence."""
     people = record.people.values()
-    absences = ((a, p.name) for p in people for a in p.stated_absences if is_wanted(a))
+    absences = ((a, p) for p in people for a in p.stated_absences if is_wanted(a))
+    read_out = _open_at_reading(record)
     names_by_clause = defaultdict(list)
-    for absence, name in sorted(absences, key=lambda pair: pair[0].period.start):
-        names_by_clause[absence_clause(record, absence, so_far)].append(name)
+    for absence, person in sorted(absences, key=lambda pair: pair[0].period.start):
+        clause = absence_clause(record, absence, so_far)
+        open_clause = absence_clause(record, replace(absence, lasting=True), so_far)
+        # To what was read out, only the member's return is added.
+        if (person.id, open_clause) in read_out:
+            if clause == open_clause:
+                continue
+            if any(stay.start == absence.period.end for stay in person.member.intervals):
+                clause = text("back", time=time_in(record, absence.period.end))
+        names_by_clause[clause].append(person.name)
     for clause, group in names_by_clause.items():
         yield capital(f"{comrades(dict.fromkeys(group))} {clause}.")
     for person in (person for person in record.people.values() if person.reconnects):
         yield capital(f"{comrade(person.name)} {reconnects_clause(person)}.")
+
+
+def _open_at_reading(record: SessionRecord) -> set[tuple[str, str]]:
+    """Returns who was not back yet according to the approved minutes, and the words for it."""
+    if record.approval is None or record.state.at_reading is None:
+        return set()
+    read = SessionRecord(replace(record.state.at_reading, minutes_agreed=False))
+    return {
+        (person.id, absence_clause(read, absence, so_far=True))
+        for person in read.people.values()
+        for absence in person.stated_absences
+        if absence.lasting
+    }
 
 
 def wait_clause(record: SessionRecord, person: Person, wait: Wait, so_far: bool = False) -> str:
@@ -283,8 +313,8 @@ def reconnects_clause(person: Person) -> str:
     )
 
 
-def interruption_sentences(record: SessionRecord) -> Iterator[str]:
-    yield from lost_link_sentences(record)
+def interruption_sentences(record: SessionRecord, so_far: bool = False) -> Iterator[str]:
+    yield from lost_link_sentences(record, so_far)
     hall_key = "site.chairs_lost" if record.state.sites else "hall_lost"
     for key, periods, holds_now in (
         ("server_down", record.outages, False),
@@ -297,7 +327,7 @@ def interruption_sentences(record: SessionRecord) -> Iterator[str]:
             votes = list(record.votes_during(period))
             all_began_earlier = all(vote.period.start < period.start for vote in votes)
             earlier_vote_note = text("vote_begun") if votes and all_began_earlier else ""
-            period_words = period_text(record, period, holds_now=holds_now)
+            period_words = period_text(record, period, holds_now=holds_now, so_far=so_far)
             yield joined(
                 text(key, when=period_words), during_votes(record, period), earlier_vote_note
             )

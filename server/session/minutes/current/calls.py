@@ -12,6 +12,8 @@ from server.session.minutes.document import time_vi
 def call_sentences(state: State) -> Iterator[str]:
     if state.call_steps:
         yield say("reports.telephone.ruling", ruling=state.rules.rule("telephone.allowed").source)
-    for (kind, time), steps in groupby(state.call_steps, lambda s: (s.kind, time_vi(s.at))):
+    # A hold is stated among the absences.
+    other_steps = (step for step in state.call_steps if step.kind not in ("held", "resumed"))
+    for (kind, time), steps in groupby(other_steps, lambda s: (s.kind, time_vi(s.at))):
         who = comrades(dict.fromkeys(state.name(step.person) for step in steps))
         yield say(f"reports.telephone.{kind}", names=who, time=time)

@@ -5,17 +5,20 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from server.base.texts import say
+from server.session.log.history import BRIEF
 from server.session.log.state import Guest, State
-from server.session.minutes.current.sentences import text
+from server.session.minutes.current.sentences import closed_period_text, text
 from server.session.minutes.document import time_vi
+from server.session.record.periods import Period, duration, without
 from server.session.record.record import SessionRecord
+from server.session.record.whereabouts import before_opening, periods_of
 
 
 @dataclass(frozen=True, slots=True)
 class _Move:
     at: datetime
     sentence: str
-    is_wait: bool  # to or from the waiting room, as the session required
+    is_wait: bool  # in the waiting room, or to or from it as the session required
 
 
 def guest_sentences(state: State) -> Iterator[str]:
@@ -45,8 +48,33 @@ def waiting_room_sentences(record: SessionRecord) -> list[str]:
 
 
 def _moves(record: SessionRecord) -> list[_Move]:
-    moves = (move for guest in record.state.guests.values() for move in _moves_of(guest))
+    guests = record.state.guests
+    moves = [move for guest in guests.values() for move in _moves_of(guest)]
+    moves += [wait for guest_id in guests for wait in _waits_of(record, guest_id)]
     return sorted((move for move in moves if move.at <= record.ended_at), key=lambda move: move.at)
+
+
+def _waits_of(record: SessionRecord, guest_id: str) -> Iterator[_Move]:
+    """Yields the waits that the guest began by asking, if they were long or led to nothing."""
+    guest = record.state.guests[guest_id]
+    spans = [*before_opening(record.state, guest_id), *record.whereabouts(guest_id)]
+    periods = periods_of(spans, "waiting")
+    if periods and not guest.stays:
+        when = ", ".join(map(closed_period_text, periods))
+        sentence = text("guest.kept_out", name=guest.name, committee=guest.committee, when=when)
+        yield _Move(periods[0].start, sentence, is_wait=True)
+        return
+    # A wait that began when the session sent the guest out is stated by its two moves.
+    sent_out_at = {guest.stays[index].end for index, _ in guest.barred}
+    imposed_waits = [
+        Period(wait.start, wait.end or record.ended_at)
+        for wait in guest.waits
+        if wait.start in sent_out_at
+    ]
+    for period in without(periods, imposed_waits):
+        if duration([period]) >= BRIEF:
+            sentence = text("guest.waited", name=guest.name, when=closed_period_text(period))
+            yield _Move(period.start, sentence, is_wait=True)
 
 
 def _moves_of(guest: Guest) -> Iterator[_Move]:

@@ -100,11 +100,18 @@ def _to_read(state: State) -> list[Block]:
 def _appended(read: Sequence[Block], final: Sequence[Block]) -> list[Block]:
     before = Counter(read)
     after = Counter(final)
-    changes = list((after - before).elements())
+    changes = list(map(_without_dash, (after - before).elements()))
     for gone in before - after:
         if isinstance(gone, Paragraph) and not isinstance(gone, Circumstance):
             changes.append(paragraph(plain(gone).removeprefix("- "), text("no_longer")))
     return [Heading(text("part.appended"), text("not_read")), *changes] if changes else []
+
+
+def _without_dash(block: Block) -> Block:
+    """Returns an entry of a list as a paragraph that can stand alone."""
+    if isinstance(block, Circumstance):
+        return circumstance(plain(block).removeprefix("- "))
+    return block
 
 
 def _body(record: SessionRecord) -> Iterator[Block]:

@@ -69,9 +69,11 @@ def length_text(length: timedelta) -> str:
     return text("under_a_minute") if length and not minutes else text("minutes", n=minutes)
 
 
-def period_text(record: SessionRecord, period: Period, *, holds_now: bool) -> str:
+def period_text(
+    record: SessionRecord, period: Period, *, holds_now: bool, so_far: bool = False
+) -> str:
     """Words a period in which a condition held. The last one has no end while it still holds."""
-    if holds_now and record.running and period.end == record.ended_at:
+    if holds_now and (record.running or so_far) and period.end == record.ended_at:
         return text("since", begin=time_vi(period.start))
     return closed_period_text(period)
 

@@ -53,12 +53,12 @@ def seating_sentences(record: SessionRecord) -> Iterator[str]:
         )
 
 
-def lost_link_sentences(record: SessionRecord) -> Iterator[str]:
+def lost_link_sentences(record: SessionRecord, so_far: bool) -> Iterator[str]:
     for link in lost_links(record):
         sentence = text(
             "site.lost" if link.people else "site.unlinked",
             site=_site_words(record.state, link.site),
-            when=period_text(record, link.period, holds_now=link.lasting),
+            when=period_text(record, link.period, holds_now=link.lasting, so_far=so_far),
             count=len(link.people),
         )
         names = [record.state.name(person) for person in link.unreached]

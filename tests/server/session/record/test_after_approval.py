@@ -44,7 +44,7 @@ APPENDED = {
     "drop p04 | explain-absence p04 since=2026-12-03T14:00:00Z cause=permitted": "đã xin phép",
     "p04 check-in-by-code": "từ 21 giờ 01 dự tại phòng họp",
     "p04 check-in-by-code | name_site p04": "sang danh sách của điểm cầu “Điểm trường”",
-    "join p05 | hold-telephones": "05 được tạm ngắt cuộc gọi",
+    "join p05 | hold-telephones": "05 bị tạm ngắt cuộc gọi",
     "join p05 | end-call p05": "21 giờ 01",
     "recess, at 21:05, resume": "giải lao từ 21 giờ 01 đến 21 giờ 05",
     "drop p02 p04, petition": "Kiến nghị với cấp trên",  # too few to approve it
@@ -137,3 +137,22 @@ def test_withdrawal_is_read_again_or_appended(script):
 @pytest.mark.parametrize("script", UNCHANGED)
 def test_other_commands_append_nothing(script):
     assert [appended for _, appended in sealed_parts(approved(script), "close")] == [""] * 4
+
+
+def appended_lines(m):
+    """Returns what is appended to the minutes once they are closed, without their last words."""
+    body = sealed_texts(m.give(m.state.chair, "close"))[0].partition("PHỤ LỤC")[0]
+    return body.partition(APPENDIX)[2].splitlines()[1:-1]
+
+
+def test_hold_that_lasts_until_the_close_is_not_appended():
+    assert appended_lines(approved("join p05, hold-telephones | at 21:05")) == []
+
+
+def test_only_the_return_of_a_member_who_was_read_out_as_away_is_appended():
+    m = approved("drop p04 p06 | at 21:05").connect("p04")
+    assert appended_lines(m) == ["Đồng chí Đảng viên 04 vào lại lúc 21 giờ 05."]
+
+
+def test_appended_change_of_the_chair_is_no_entry_of_a_list():
+    assert appended_lines(approved("hand-chair p02"))[0].startswith("Chủ trì: ")

@@ -1,5 +1,6 @@
 """A guest attends from entering, and every way of going ends their turn."""
 
+import re
 from collections.abc import Callable
 
 import pytest
@@ -55,10 +56,11 @@ def closed(m: Meeting) -> Meeting:
     return m.voted(p01="approve", p02="approve", p03="approve").to_close()
 
 
-def test_guest_who_never_takes_up_the_admission_is_not_named() -> None:
+def test_guest_who_never_takes_up_the_admission_does_not_attend() -> None:
     m = asks(at_first_item()).wait(100).give("p01", "answer-guest", guest="g1", admitted=True)
     m.refused("p01", "give-floor", person="g1")
-    assert NAMES["g1"] not in "".join(sealed_texts(closed(page_is_closed(m))))
+    minutes, report = sealed_texts(closed(page_is_closed(m)))
+    assert NAMES["g1"] not in minutes.partition("PHỤ LỤC")[0] + report
 
 
 def test_guest_attends_from_entering_and_not_from_the_admission() -> None:
@@ -102,3 +104,20 @@ def test_time_in_the_waiting_room_is_only_in_the_annex() -> None:
     for words in ("ra phòng chờ", "vào lại"):
         assert words in annex
         assert words not in body + report
+
+
+def test_guest_who_is_never_admitted_is_named_only_in_the_annex() -> None:
+    minutes, report = sealed_texts(closed(leaves(asks(at_first_item()).wait(20 * MINUTE))))
+    body, annex = minutes.split("PHỤ LỤC")
+    assert (
+        "Khách mời Bế Thị Cán (Đảng ủy xã Thử) ở phòng chờ từ 19 giờ 30 đến 19 giờ 50, "
+        "và không dự họp."
+    ) in annex
+    assert NAMES["g1"] not in body + report
+
+
+@pytest.mark.parametrize(("minutes", "waits"), [(1, []), (19, ["từ 19 giờ 30 đến 19 giờ 49"])])
+def test_long_wait_before_the_admission_is_in_the_annex(minutes: int, waits: list[str]) -> None:
+    m = let_in(asks(at_first_item(), kind="speaker").wait(minutes * MINUTE), "g1")
+    let_in(is_sent_out_for_a_recess(m).wait(10 * MINUTE), "g1")
+    assert re.findall(r"Cán ở phòng chờ ([^.]*)", sealed_texts(closed(m))[0]) == waits

@@ -204,7 +204,7 @@ def test_member_who_was_read_out_as_disconnected_is_stated_to_be_back():
     m = after("concluded, at 21:00, drop p04, read-minutes, later 20, connect p04, agree-minutes")
     read, appended = sealed_texts(m.play("close"))[0].split("SAU KHI ĐỌC BIÊN BẢN")
     assert "mất kết nối từ 21 giờ 00, chưa vào lại" in read
-    assert "Đảng viên 04 mất kết nối trong chưa đầy một phút" in appended
+    assert "Đảng viên 04 vào lại lúc 21 giờ 00." in appended
 
 
 def test_move_is_stated_with_its_time_and_reason():
