@@ -27,6 +27,7 @@ from server.oversight.exports.committee import export
 from server.oversight.exports.downloads import record_download
 from server.oversight.portal import live_board
 from server.oversight.portal.live_board import current_board
+from server.oversight.verdict.readers import for_reader
 from server.oversight.verdict.stored import check_and_store, current_verdict
 from server.recordings.committee import handover
 from server.recordings.models import HandedRecording
@@ -109,13 +110,15 @@ async def review(call: Call[ReviewBody]) -> Dossier:
 
 async def show_verdict(call: Call) -> Verdict:
     row = await dossiers.access_dossier(call)
-    return await current_verdict(call.services, row, call.services.web_bundle)
+    verdict = await current_verdict(call.services, row, call.services.web_bundle)
+    return await for_reader(call, row.session_id, verdict)
 
 
 async def continue_verification(call: Call) -> Verdict:
     """Checks everything again. A large recording's files follow in the background."""
     row = await dossiers.access_dossier(call)
-    return await check_and_store(call.services, row, call.services.web_bundle, "full")
+    verdict = await check_and_store(call.services, row, call.services.web_bundle, "full")
+    return await for_reader(call, row.session_id, verdict)
 
 
 async def show_recording(call: Call) -> HandedRecording:

@@ -34,6 +34,7 @@ from server.federation.committee.corrections import version_of
 from server.federation.committee.document_check import entries_of, verify_received_document
 from server.federation.committee.inbox import load_received_package
 from server.http.call import Call
+from server.oversight.verdict.readers import for_reader
 from server.oversight.verdict.stored import current_verdict
 from server.recordings.chapters import Chapters, chapters_of
 from server.session.log.state import State
@@ -151,7 +152,8 @@ async def list_chapters(call: Call) -> Chapters:
     """Lists the roll call, agenda items, votes and incidents of a reported session."""
     report = await dossiers.access_dossier(call)
     package = await load_received_package(call.services, report.blob)
-    answers = (await current_verdict(call.services, report, call.services.web_bundle)).answers
+    verdict = await current_verdict(call.services, report, call.services.web_bundle)
+    answers = (await for_reader(call, report.session_id, verdict)).answers
     points = answers.points if answers else ()
     try:
         log = await in_thread_pool(lambda: [entry.logged() for entry in entries_of(package)])

@@ -68,16 +68,15 @@ def _site_grounds(record: SessionRecord) -> Iterator[Ground]:
 
 
 def _unexcused_grounds(record: SessionRecord, repeated: RepeatedAbsence) -> Iterator[Ground]:
-    """Names everybody who was absent without a reason, each in one point."""
+    """Names everybody who was absent without a reason, also where the repeaters are hidden."""
     people = [person for person in record.expected if person.unexcused]
     repeaters = [p.name for p in people if p.member.line.member_id in repeated.member_ids]
-    others = [p.name for p in people if p.member.line.member_id not in repeated.member_ids]
     roll_at = record.state.roll_at
     if repeaters:
         names = ", ".join(repeaters)
         yield ground("record.always_unexcused", roll_at, names=names, sessions=repeated.sessions)
-    if others:
-        yield ground("record.unexcused", roll_at, names=", ".join(others))
+    if people:
+        yield ground("record.unexcused", roll_at, names=", ".join(p.name for p in people))
 
 
 def _interruption_grounds(record: SessionRecord) -> Iterator[Ground]:

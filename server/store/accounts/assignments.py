@@ -171,6 +171,7 @@ def locate(conn: Connection, session_id: str) -> SessionLocation | None:
 class SessionAccess(NamedTuple):
     readable: bool
     in_own_body: bool  # the session's cell is now in one of the officer's own Party bodies
+    whole_cell: bool  # the officer may read all of the cell's sessions
 
 
 def session_access(
@@ -183,7 +184,11 @@ def session_access(
     scope = access_scope(conn, account_id, today, cell)
     if not scope.knows_session(cell, starts_at):
         return None
-    return SessionAccess(scope.covers_session(cell, session_id, starts_at), scope.in_own_body(cell))
+    return SessionAccess(
+        readable=scope.covers_session(cell, session_id, starts_at),
+        in_own_body=scope.in_own_body(cell),
+        whole_cell=scope.covers_cell(cell),
+    )
 
 
 def administered(

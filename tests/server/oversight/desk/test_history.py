@@ -18,9 +18,9 @@ from server.oversight.desk.figures import StoredFigures, compute_figures
 from server.oversight.desk.models import SessionFigures
 from tests.server.oversight.portal.grants import standing
 from tests.support.correspondence import CELL, DOSSIER
-from tests.support.installations import Pair, meeting_of, ok
+from tests.support.installations import SESSION, Pair, meeting_of, ok
 from tests.support.meeting import Meeting
-from tests.support.reported import delivered, get_verdict
+from tests.support.reported import delivered
 from tests.support.working import worked
 
 AT = datetime(2026, 3, 3, 12, tzinfo=UTC)
@@ -101,7 +101,7 @@ async def test_reported_session_appears_in_statistics_and_exports(pair: Pair, re
         assert "Thử" not in (await officer.get(f"{month}.csv")).text
 
 
-async def test_verdict_names_who_missed_three_sessions_without_a_reason(pair: Pair):
+async def test_three_absences_in_a_row_are_told_only_to_a_reader_of_the_whole_cell(pair: Pair):
     m = meeting_of(pair[0]).gather("p02", "p03", "p04").open().roll_call().to_items().to_vote()
     m.voted(p01="approve", p02="approve", p03="approve").to_close()
     cell = (Keyring.open(pair[0].config.keys_dir).installation_id, "cell1")
@@ -111,8 +111,13 @@ async def test_verdict_names_who_missed_three_sessions_without_a_reason(pair: Pa
         figures = kept(opened_at=held_at, unexcused=unexcused).model_dump(mode="json")
         await pair[1].services.database.write(queries.put, row, 1, figures)
     await delivered(pair, m)
-    points = (await get_verdict(pair[1]))["answers"]["points"]
-    assert [point["sentence"] for point in points if "không lý do" in point["sentence"]] == [
-        "Vắng không lý do ở cả 3 buổi gần nhất đã báo cáo: Đảng viên 06.",
-        "Vắng không lý do: Đảng viên 05.",
-    ]
+    repeated = "Vắng không lý do ở cả 3 buổi gần nhất đã báo cáo: Đảng viên 06."
+    absent = "Vắng không lý do: Đảng viên 05, Đảng viên 06."
+    dossier = f"/api/officer/sessions/{SESSION}"
+    async with await pair[1].officer() as officer:
+        for assigned, grant in (("me", "none"), ("another", "session"), ("another", "cell")):
+            await standing(pair[1], assigned, grant)
+            for method, path in (("GET", "verdict"), ("POST", "verdict"), ("GET", "chapters")):
+                shown = str(ok(await officer.request(method, f"{dossier}/{path}")))
+                assert absent in shown
+                assert (repeated in shown) == (grant != "session"), (grant, method, path)
