@@ -18,6 +18,9 @@ def stated_waits(
     if member.attendance is Attendance.EXPECTED:  # the roll call has not come to them
         return ()
     waits = _joined(_waits(spans, end))
+    # The record of a running session ends with its last entry, which may be this check-in.
+    if any(stay.start == end for stay in member.intervals):
+        waits = [replace(wait, lasting=False) for wait in waits]
     if member.attended:
         # An outage is stated once for all who attended.
         own_waits = (wait for wait in waits if wait.cause != "server_down")

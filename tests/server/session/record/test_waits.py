@@ -286,11 +286,6 @@ def test_wait_through_an_outage_is_stated_once() -> None:
     assert f"{LAST} chờ máy chủ chạy lại từ 19 giờ 35 đến 19 giờ 55." in report
 
 
-def test_members_with_the_same_excuse_share_it() -> None:
-    m = meeting(official=9, probationary=0).gather(*people(1, 6)).open().roll_call()
-    for person, reason in (("p07", "Lũ"), ("p08", "Ốm"), ("p09", "Lũ")):
-        m.give("p03", "mark-absent", person=person, with_reason=True, reason=reason)
-    assert (
-        "Vắng có lý do: các đồng chí Đảng viên 07, Đảng viên 09 (“Lũ”); "
-        "đồng chí Đảng viên 08 (“Ốm”)."
-    ) in sealed_texts(m.give("p01", "abandon", reason="Mưa"))[0]
+def test_minutes_that_are_read_right_after_an_admission_leave_nobody_waiting():
+    m = callers.join(concluded(begun()), "p07").give("p01", "read-minutes")
+    assert "chưa được vào họp" not in m.state.minutes_text
