@@ -71,15 +71,15 @@ def _command(m: Played, act: Act) -> None:
         case "check-in":
             m.check_in(act.actor)
         case "cast-ballot":
-            if act.actor not in m.keys:  # somebody vouched for the member
-                m.certify(act.actor)
             m.cast(act.actor, **act.body)
+        case "vouch" if not m.state.members[act.body["person"]].call:
+            m.certify(act.body["person"]).give(act.actor, act.name, **act.body)
         case "agree-in-vain":
             refusal_code(m.give, act.actor, "agree-minutes", minutes_hash=m.state.minutes_hash)
         case "abandon" if m.state.minutes_agreed:  # an earlier law accepted too few
             m.give(act.actor, "close")
         case _:
-            if act.name in ("check-in-by-code", "show-slip") and act.actor not in m.keys:
+            if act.name == "check-in-by-code" and act.actor not in m.keys:
                 m.certify(act.actor)
             m.give(act.actor, act.name, **_request(m, act))
 

@@ -3,11 +3,10 @@
 from dataclasses import replace
 
 from tests.stories.story import NEVER, Absence, Vote
-from tests.stories.truth.timeline import Facts, Timeline
+from tests.stories.truth.timeline import BRIEF, Facts, Timeline
 from tests.stories.truth.votes import HINDRANCES, outcome
 
-BRIEF = 120  # a shorter loss of connection or wait is stated only if it cost something
-MUCH = 600  # unless such losses add up to this
+MUCH = 600  # brief losses of connection are stated if they add up to this
 
 
 class Attendance:

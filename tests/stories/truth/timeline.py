@@ -8,6 +8,7 @@ from tests.stories.story import NEVER, Story, Vote
 from tests.stories.truth.media import silent_votes
 
 Facts = dict[str, Any]
+BRIEF = 120  # a shorter loss of connection or wait is stated only if it cost something
 
 
 class Timeline:
@@ -73,7 +74,7 @@ def time_facts(timeline: Timeline) -> Facts:
         "recesses": timeline.periods(story.recesses),
         "recess minutes": sum(map(len, story.recesses)) // 60,
         "outages": timeline.periods([o for o in story.outages if o not in in_recess]),
-        "outages in a recess": timeline.periods([o for o in in_recess if len(o) >= 120]),
+        "outages in a recess": timeline.periods([o for o in in_recess if len(o) >= BRIEF]),
         "short notice": story.notice < timedelta(days=1),
         "hall outages": timeline.periods(story.hall_outages),
         "recorded": (len(timeline.working) // 60, len(sound) // 60, len(picture) // 60),

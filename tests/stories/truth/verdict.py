@@ -75,7 +75,11 @@ def _removed(story: Story, vote: Vote) -> set[str]:
 
 def _hindered(story: Story, vote: Vote) -> set[str]:
     """A rule, and no fault, keeps a caller from a secret matter."""
-    held = {a.person for a in story.absences if a.cause == "on_hold" and a.start < vote.end < a.end}
+    is_secret = any(
+        other.item == vote.item and other.decision == "board" and other.start <= vote.start
+        for other in story.votes
+    )
+    held = set(story.at_place("telephone", story.members) if is_secret else ())
     fates = outcomes(story, vote)
     return {person for person in fates if fates[person] in HINDRANCES} - held
 
@@ -105,4 +109,14 @@ def voiding_mattered(story: Story, void: Vote) -> bool:
     if not later:
         return story.passes(void)
     kept = replace(later[0], choices=later[0].choices | void.choices)
-    return story.passes(later[0]) != story.passes(kept)
+    was_lost = not story.passes(replace(void, choices=_undecided(story, void) | void.choices))
+    return story.passes(later[0]) != story.passes(kept) or (was_lost and story.passes(later[0]))
+
+
+def _undecided(story: Story, void: Vote) -> dict[str, str]:
+    """Returns an approval for each voter who was there, or only cut off."""
+    cut_off = (
+        a.person for a in story.absences if a.cause == "disconnected" and a.start < void.end < a.end
+    )
+    there = {*story.present(void.end), *cut_off}
+    return dict.fromkeys(there.intersection(story.base(void)), "approve")

@@ -3,7 +3,7 @@
 from collections import Counter
 
 from tests.stories.story import Story, Vote
-from tests.stories.truth.timeline import Facts, Timeline
+from tests.stories.truth.timeline import BRIEF, Facts, Timeline
 
 FAIR_TIME = 20  # with a link, without a break, up to the close
 NOTICED_WITHIN = 20  # a loss that is logged so soon after the close may have come before it
@@ -40,8 +40,9 @@ def _hindrance(story: Story, vote: Vote, person: str, at: int) -> str:
     causes = {absence.cause for absence in absences}
     for outage in story.outages:
         was_there = outage.stop > vote.start and person in story.present(outage.start)
-        never_returned = any(absence.start == outage.stop + 1 for absence in absences)
-        if was_there and (at in outage or never_returned):
+        cut_off = [absence for absence in absences if absence.start == outage.stop + 1]
+        is_reconnecting = any(absence.end <= outage.stop + BRIEF for absence in cut_off)
+        if is_reconnecting or (was_there and (at in outage or cut_off)):
             return "outage"
     if "on_hold" in causes:
         return "on_hold"
