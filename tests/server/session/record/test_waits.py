@@ -5,6 +5,7 @@ Each session is summoned for 19:30. Member 7 is marked absent at its roll call.
 
 import re
 from collections.abc import Callable
+from dataclasses import replace
 from datetime import timedelta
 
 import pytest
@@ -18,9 +19,11 @@ from server.session.law.devices import recovery_wait_events
 from server.session.law.scoring import score_sheet
 from server.session.log import events
 from server.session.record.record import SessionRecord
+from server.session.record.sittings import sitting_of
 from server.session.view.closing_check import closing_check
 from tests.server.verify.answering import answers
 from tests.support import callers
+from tests.support.evidence import faults
 from tests.support.hall import people
 from tests.support.meeting import Meeting, meeting
 from tests.support.sealed import sealed_texts
@@ -289,3 +292,12 @@ def test_wait_through_an_outage_is_stated_once() -> None:
 def test_minutes_that_are_read_right_after_an_admission_leave_nobody_waiting():
     m = callers.join(concluded(begun()), "p07").give("p01", "read-minutes")
     assert "chưa được vào họp" not in m.state.minutes_text
+
+
+def test_verifier_scores_an_excused_caller_of_a_later_sitting_as_the_law_does():
+    first = begun().give("p01", "abandon", reason="Mất điện")
+    sittings = (sitting_of(SessionRecord(first.state), ()),)
+    m = Meeting(replace(first.state.convened, sittings=sittings), "s2")
+    m.gather(*people(1, 6)).wait(10 * MINUTE).open().roll_call().to_items()
+    m.give("p03", "mark-absent", person="p07", with_reason=True, reason="Ốm")
+    assert faults(closed(callers.dial(m, "p07")).entries) == []
