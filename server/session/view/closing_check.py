@@ -1,5 +1,6 @@
 """What chair and minute-taker check before the minutes are read. None of it blocks a step."""
 
+from collections.abc import Iterator, Sequence
 from datetime import datetime
 
 from server.base.interface_text import InterfaceText
@@ -66,9 +67,7 @@ def closing_check(state: State) -> ClosingCheck | None:
     record = SessionRecord(state)
     people = record.people.values()
     return ClosingCheck(
-        absences=[
-            _absence(record, person, absence) for person in people for absence in person.absences
-        ],
+        absences=[shown for person in people for shown in _absences(record, person)],
         never_counted=[
             NeverCounted(person=person.id, name=person.name, waited=person.kept_out)
             for person in record.expected
@@ -89,22 +88,39 @@ def _is_due(state: State) -> bool:
     )
 
 
-def _absence(record: SessionRecord, person: Person, absence: Absence) -> AbsenceShown:
+def _absences(record: SessionRecord, person: Person) -> Iterator[AbsenceShown]:
+    """Yields each absence up to the wait that ended it. Its logged start identifies it."""
+    for absence in person.absences:
+        period = absence.period
+        parts = [
+            part
+            for part in person.stated_absences
+            if period.start <= part.period.start and part.period.end <= period.end
+            if part.cause == absence.cause
+        ]
+        if parts:
+            yield _absence(record, person, absence, parts)
+
+
+def _absence(
+    record: SessionRecord, person: Person, absence: Absence, parts: Sequence[Absence]
+) -> AbsenceShown:
     state = record.state
     logged_absences = all_absences(state, person.member, record.ended_at)
     logged_cause = next(
         candidate.cause for candidate in logged_absences if candidate.period == absence.period
     )
+    missed_motions = dict.fromkeys(motion for part in parts for motion in part.missed)
     return AbsenceShown(
         person=person.id,
         name=person.name,
         since=absence.period.start,
-        until=None if absence.lasting else absence.period.end,
+        until=None if parts[-1].lasting else parts[-1].period.end,
         cause=absence.cause,
         reason=absence.reason,
         explained=absence.explained,
         choices=STATED_CAUSES.get(logged_cause, ()) if state.convened.under_law(4) else (),
-        missed=[vote_names(record, [motion]) for motion in absence.missed],
+        missed=[vote_names(record, [motion]) for motion in missed_motions],
     )
 
 

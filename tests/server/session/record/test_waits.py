@@ -301,3 +301,19 @@ def test_verifier_scores_an_excused_caller_of_a_later_sitting_as_the_law_does():
     m.gather(*people(1, 6)).wait(10 * MINUTE).open().roll_call().to_items()
     m.give("p03", "mark-absent", person="p07", with_reason=True, reason="Ốm")
     assert faults(closed(callers.dial(m, "p07")).entries) == []
+
+
+def test_members_with_the_same_excuse_share_it() -> None:
+    m = meeting(official=9, probationary=0).gather(*people(1, 6)).open().roll_call()
+    for person, reason in (("p07", "Lũ"), ("p08", "Ốm"), ("p09", "Lũ")):
+        m.give("p03", "mark-absent", person=person, with_reason=True, reason=reason)
+    assert (
+        "Vắng có lý do: các đồng chí Đảng viên 07, Đảng viên 09 (“Lũ”); "
+        "đồng chí Đảng viên 08 (“Ốm”)."
+    ) in sealed_texts(m.give("p01", "abandon", reason="Mưa"))[0]
+
+
+def test_closing_review_ends_a_lost_connection_where_the_wait_begins() -> None:
+    m = callers.dial(concluded(begun()).drop("p06").wait(2 * MINUTE), "p06")
+    (absence,) = closing_check(m.wait(30 * MINUTE).in_sound_and_picture().state).absences
+    assert absence.until - absence.since == timedelta(minutes=2)
