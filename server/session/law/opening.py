@@ -237,7 +237,8 @@ def mark_in_room(context: CommandContext[MarkInRoom]) -> Events:
         if member.place is Place.IN_ROOM:
             return []
         raise Unlawful("present_remotely", name=member.line.name)
-    if not has_own_link(member):
+    # The main room has no list, so only a check-in keeps its members from being marked absent.
+    if not has_own_link(member) and site_of(context.state, body.person) in context.state.sites:
         require_link(context.state, body.person)
     # Nobody was present while their site had no link, even if they sat there.
     all_along = body.all_along and member.unreached is None

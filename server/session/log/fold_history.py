@@ -10,7 +10,7 @@ from server.session.log.copying import replace
 from server.session.log.events import LoggedEvent
 from server.session.log.fold_people import with_link_noted
 from server.session.log.history import Headcount, History, Step
-from server.session.log.sites import has_link, seated_at, site_of
+from server.session.log.sites import has_link, seated_at, site_of_chair
 from server.session.log.stages import CALLED, ENDED
 from server.session.log.state import Attendance, Member, Place, RecorderStage, State, Status
 from voting.electorate import Category, MemberStanding
@@ -165,7 +165,9 @@ def _hall_is_cut_off(state: State, history: History) -> bool:
     Of several sites, this concerns the chair's. The members of the others drop out instead.
     """
     if state.sites:
-        site = site_of(state, state.chair)
+        site = site_of_chair(state)
+        if site is None:
+            return False
         chair_is_there = site in state.sites and state.members[state.chair].connected
         return bool(seated_at(state, site)) and not (chair_is_there or has_link(state, site))
     members_in_room = [m for m in state.members.values() if m.present and m.place is Place.IN_ROOM]

@@ -54,9 +54,16 @@ def has_link(state: State, site: str) -> bool:
     return any(has_own_link(state.members[person]) for person in seated_at(state, site))
 
 
+def site_of_chair(state: State) -> str | None:
+    """Returns where the chair sits; None if they attend online and no site lists them."""
+    site = site_of(state, state.chair)
+    is_online = state.members[state.chair].place is Place.REMOTE
+    return None if site == MAIN_SITE and is_online else site
+
+
 def is_cut_off(state: State, site: str) -> bool:
-    """Whether the site has lost every link to the chair's site."""
-    return site != site_of(state, state.chair) and not has_link(state, site)
+    """Whether the site has lost every link to the chair."""
+    return site != site_of_chair(state) and not has_link(state, site)
 
 
 def site_of_teller(state: State, person: str) -> str | None:

@@ -16,7 +16,7 @@ class SiteShown(Model):
     people: list[str]  # who sit here if they check in to a room
     teller: str | None
     devices: list[str]  # empty for the meeting room
-    cut_off: bool  # it has no link to the chair's site
+    cut_off: bool  # it has no link to the chair
     cut_off_at: datetime | None  # since when members who sit or are awaited there are not counted
     unreached: list[str]  # who are not absent: the roll call is still to come to them
 

@@ -66,6 +66,22 @@ def test_members_at_the_site_of_the_chair_stay_present():
     assert m.state.history.hall_cut_off
 
 
+def test_main_room_is_cut_off_when_the_chair_attends_online():
+    m = at_three_sites().check_in("p01").drop("p03")
+    assert_present(with_devices(m, "school-device", "station-device"), ["p01", *SCHOOL, *STATION])
+    assert not m.state.history.hall_cut_off
+    assert m.refused("p01", "close-vote", motion="m1").code == "voters_disconnected"
+    assert_present(with_devices(m, *DEVICES), EVERYBODY)
+
+
+def test_members_of_a_main_room_without_a_link_are_checked_in_and_not_present():
+    m = with_devices(with_sites_named().check_in("p01"), "school-device", "station-device")
+    m.give("p01", "mark-all-in-room", people=["p04", "p05", *SCHOOL, *STATION])
+    assert_present(m.drop("p03").give("p01", "finish-roll-call"), ["p01", *SCHOOL, *STATION])
+    assert {m.state.members[person].attendance for person in ("p04", "p05")} == {Attendance.DROPPED}
+    assert (faults(m.entries), breaches(m)) == ([], [])
+
+
 def test_main_room_is_cut_off_when_the_chair_sits_elsewhere():
     m = at_three_sites().connect("p06").give("p01", "hand-chair", person="p06").drop("p01", "p03")
     assert_present(with_devices(m, "school-device", "station-device"), SCHOOL + STATION)

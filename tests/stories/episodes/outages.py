@@ -14,8 +14,8 @@ def stop_recorder(w: RandomWriter) -> None:
 
 
 def cut_hall(w: RandomWriter) -> None:
-    in_hall = w.story.at_place("hall", w.ordinary())
-    if all(w.story.members[person].site for person in in_hall):  # an empty hall needs no link
+    """The only hall loses its link. One of several is cut off by `cut_site`."""
+    if w.story.sites or not w.story.at_place("hall", w.ordinary()):  # an empty hall needs no link
         return
     w.record(["microphone"], hall=False)
     start = w.now
