@@ -434,7 +434,7 @@ ENTRY_SHAPES: Mapping[str, Shape] = {
     "item-reopened": {"item": str},
     "item-started": {"item": str},
     "left": {"person": str, "reason": str},
-    "marked-absent": {"person": str, "with_reason": bool, "reason": str, "site?": str},
+    "marked-absent": {"person": str, "with_reason": bool, "reason": str, "site?": nullable(str)},
     "message-said": {"person": str, "text": str},
     "minutes-agreed": {"hash": str},
     "minutes-read": {"text": str, "hash": str, "verbatim?": bool},
