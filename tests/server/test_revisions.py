@@ -47,7 +47,7 @@ NOT_EDITS = """
     NameSecretary NoteStanding Objection OpenVote PersonCommand PetitionCommand PhotographSheet
     PostponeItem ProposeMatter ProposeMotion Reason RemovePerson ReserveOpinion RevokeDevice Say
     TaskCommand VoidVote AmendmentCommand EnterHands MarkAllInRoom ShowPaper RequestBox AddItem
-    CallCommand HoldTelephones Vouch ExplainAbsence BeginRecess EndFloor
+    CallCommand HoldTelephones Vouch ExplainAbsence BeginRecess EndFloor NameSite
     NewRoomSystem TelephoneCodeFor RecoveryCodeBody StartRecoveryBody
 """
 OTHERWISE_GUARDED = {

@@ -63,7 +63,8 @@ def test_attendance_counts_members_and_the_roll_call_counts_voters() -> None:
     roster[6], roster[7] = replace(roster[6], suspended=True), replace(roster[7], temporary="here")
     eligibility = replace(summons.eligibility, cannot_meet=7, denominator=7, needed=4)
     meeting = Meeting(replace(summons, roster=tuple(roster), eligibility=eligibility))
-    cast(at_vote(meeting, *ALL[:5], "p08", "p09", "p10").open_vote(), split(5, 5))
+    meeting.gather(*ALL[:5], "p08", "p09", "p10").open().in_sound_and_picture()
+    cast(meeting.roll_call().to_items().to_vote().open_vote(), split(5, 5))
     meeting.cast("p10", "approve").give("p01", "close-vote", motion="m1")
     meeting.give("p01", "announce", motion="m1").wait(90 * 60).to_agreement().give("p01", "close")
 

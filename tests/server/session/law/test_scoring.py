@@ -78,11 +78,15 @@ def test_speakers_had_the_floor_or_an_opinion_noted():
     assert measured(m, "speakers") == (2, 5, False)
 
 
+def tasks_by_id(state):
+    return {line.id: is_done for line, is_done in measured_tasks(state).items()}
+
+
 def test_tasks_count_if_they_are_due_by_the_sessions_day_or_done_early():
     m = at_report().give("p03", "review-task", task="s0:t1", outcome="dropped", result="Hết vốn")
-    assert measured_tasks(m.state) == {"s0:t1": False, "s0:t2": False}
+    assert tasks_by_id(m.state) == {"s0:t1": False, "s0:t2": False}
     m.give("p03", "review-task", task="s0:t3", outcome="done")
-    assert measured_tasks(m.state) == {"s0:t1": False, "s0:t2": False, "s0:t3": True}
+    assert tasks_by_id(m.state) == {"s0:t1": False, "s0:t2": False, "s0:t3": True}
 
 
 def test_score_waits_until_no_vote_is_left_on_the_agenda():
