@@ -29,7 +29,7 @@ from server.session.law.sites import require_link
 from server.session.law.standing import require_fit_cell
 from server.session.log import events
 from server.session.log.attendance import base_now, needed_for_roll, quorum_now
-from server.session.log.sites import has_own_link, is_cut_off, site_of
+from server.session.log.sites import has_own_link, is_cut_off, place_on_own_device, site_of
 from server.session.log.stages import Stage
 from server.session.log.state import Attendance, Interval, Member, MotionStage, Place, State
 from voting.electorate import not_expected
@@ -136,14 +136,15 @@ def check_in(context: CommandContext[CheckIn]) -> Events:
     body = context.body
     member = member_of(context.state, context.actor)
     counted = member.present and not member.checked_in_by_telephone
-    if counted and not _goes_remote(member, body.statement):
+    place = place_on_own_device(context.state, context.actor)
+    if counted and not _moves_to(place, member, body.statement):
         return []
     require_factor(context, member)
     _check_statement(context, member, body.statement, body.signature)
     statement = body.statement.model_dump()
     event = events.CheckedIn(
         person=context.actor,
-        place="remote",
+        place=place.value,
         how="device",
         statement=statement,
         signature=body.signature,
@@ -151,13 +152,13 @@ def check_in(context: CommandContext[CheckIn]) -> Events:
     return [with_sign_in(context, event)]
 
 
-def _goes_remote(member: Member, statement: CheckInStatement) -> bool:
-    """Whether this check-in moves a member from the meeting room to remote attendance.
+def _moves_to(place: Place, member: Member, statement: CheckInStatement) -> bool:
+    """Whether this check-in moves a member between a room and remote attendance.
 
-    The device must have seen the in-room check-in: a request that was already in flight does not
+    The device must have seen the last check-in: a request that was already in flight does not
     count.
     """
-    return member.place is Place.IN_ROOM and statement.seen_seq >= member.arrivals[-1].seq
+    return member.place is not place and statement.seen_seq >= member.arrivals[-1].seq
 
 
 def _check_statement(
@@ -340,7 +341,8 @@ def vouch(context: CommandContext[PersonCommand]) -> Events:
         return []
     vouched = events.Vouched(body.person, "chair" if context.actor == state.chair else "secretary")
     if {*member.vouched_by, context.actor} >= {state.chair, state.secretary}:
-        return [vouched, events.CheckedIn(body.person, "remote", "vouch")]
+        place = place_on_own_device(state, body.person)
+        return [vouched, events.CheckedIn(body.person, place.value, "vouch")]
     return [vouched]
 
 

@@ -66,6 +66,12 @@ def is_cut_off(state: State, site: str) -> bool:
     return site != site_of_chair(state) and not has_link(state, site)
 
 
+def place_on_own_device(state: State, person: str) -> Place:
+    """Returns where a check-in on the member's own device puts them. A teller needs it on site."""
+    is_teller = any(site.teller == person for site in state.sites.values())
+    return Place.IN_ROOM if is_teller else Place.REMOTE
+
+
 def site_of_teller(state: State, person: str) -> str | None:
     """Returns the site whose hands the person may enter now, because they sit there."""
     site = state.sites.get(site_of(state, person))

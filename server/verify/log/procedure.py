@@ -269,6 +269,11 @@ class ProcedureChecker:
                 ]
             case "checked-in":
                 place = _PLACES.get(data["how"])
+                if (
+                    data["how"] in ("device", "vouch")
+                    and person in self.roll.sites.tellers.values()
+                ):
+                    place = "in_room"
                 offices = {self.chair, self.secretary}
                 is_vouched = offices <= self.vouchers.get(person, set()) or not self.vouching_known
                 checks = [

@@ -60,6 +60,21 @@ def test_member_of_a_site_who_attends_online_is_no_link_for_it():
     assert_present(cut_school(m), [*MAIN, "p08", *STATION])
 
 
+def test_teller_who_checks_in_on_their_phone_sits_at_their_site_and_is_its_link():
+    m = cut_school(with_sites_named()).connect("p06").check_in("p06")
+    m.give("p03", "mark-all-in-room", people=EVERYBODY).give("p01", "finish-roll-call")
+    assert_present(m.to_items().to_vote().open_vote(), EVERYBODY)
+    assert "enter-hands" in m.view("p06").may
+    assert "check-in" not in m.view("p06").may
+    raise_hands(m, "p06", SCHOOL)
+    assert (faults(m.entries), breaches(m)) == ([], [])
+
+
+def test_teller_who_was_entered_at_their_site_stays_there_after_checking_in():
+    m = cut_school(at_three_sites().connect("p06").check_in("p06"))
+    assert_present(m, EVERYBODY)
+
+
 def test_members_at_the_site_of_the_chair_stay_present():
     m = with_devices(at_three_sites().drop("p01", "p03"), "school-device", "station-device")
     assert_present(m, EVERYBODY)
