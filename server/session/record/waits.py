@@ -42,7 +42,7 @@ def stated_absences(
     """Yields the absences without the stated waits, so that no moment is stated twice."""
     # A wait is stated until the approval of the minutes, but may go on after it.
     waiting_periods = [
-        span.period for span in spans if any(wait.period.overlaps(span.period) for wait in waits)
+        span.period for span in spans if any(_is_part_of(wait, span) for wait in waits)
     ]
     for absence in absences:
         # Of a latecomer, only the arrival is stated.
@@ -53,6 +53,12 @@ def stated_absences(
             continue
         parts = parts_outside(absence, waiting_periods, votes)
         yield from (part for part in parts if not _is_brief_loss(part))
+
+
+def _is_part_of(wait: Wait, span: Span) -> bool:
+    """Whether the span is this wait, or an outage that continues it."""
+    is_outage_after = span.cause == "server_down" and span.period.start == wait.period.end
+    return is_outage_after or wait.period.overlaps(span.period)
 
 
 def parts_outside(

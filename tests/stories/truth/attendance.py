@@ -123,7 +123,8 @@ class Attendance:
         waits = [run for run in waits if absence.start < run.stop and run.start < absence.end]
         if absence.cause == "late" or not waits:
             return [absence]
-        starts = [absence.start, *(run.stop for run in waits)]
+        restarts = {outage.start: outage.stop for outage in self.story.outages}
+        starts = [absence.start, *(restarts.get(run.stop, run.stop) for run in waits)]
         ends = [*(run.start for run in waits), absence.end]
         bounds = zip(starts, ends, strict=True)
         parts = (replace(absence, start=start, end=end) for start, end in bounds)

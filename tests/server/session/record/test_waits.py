@@ -317,3 +317,9 @@ def test_closing_review_ends_a_lost_connection_where_the_wait_begins() -> None:
     m = callers.dial(concluded(begun()).drop("p06").wait(2 * MINUTE), "p06")
     (absence,) = closing_check(m.wait(30 * MINUTE).in_sound_and_picture().state).absences
     assert absence.until - absence.since == timedelta(minutes=2)
+
+
+def test_outage_during_an_attendees_wait_is_not_their_lost_connection() -> None:
+    m = callers.dial(begun().drop("p06"), "p06").wait(5 * MINUTE).server_down(5 * MINUTE)
+    m.alive(*people(1, 5)).wait(5 * MINUTE).give("p01", "abandon", reason="Mưa")
+    assert "mất kết nối" not in sealed_texts(m)[1].lower()
