@@ -18,8 +18,9 @@ def stated_waits(
     if member.attendance is Attendance.EXPECTED:  # the roll call has not come to them
         return ()
     waits = _joined(_waits(spans, end))
-    # The record of a running session ends with its last entry, which may be this check-in.
-    if any(stay.start == end for stay in member.intervals):
+    # The record of a running session ends with its last entry, which may have ended the wait.
+    is_just_held = any(status.on_hold and status.at == end for status in member.statuses)
+    if is_just_held or any(stay.start == end for stay in member.intervals):
         waits = [replace(wait, lasting=False) for wait in waits]
     if member.attended:
         # An outage is stated once for all who attended.
@@ -36,7 +37,7 @@ def stated_waits(
 def stated_absences(
     absences: Iterable[Absence],
     waits: Sequence[Wait],
-    spans: Iterable[Span],
+    spans: Sequence[Span],
     votes: Mapping[str, Period],
 ) -> Iterator[Absence]:
     """Yields the absences without the stated waits, so that no moment is stated twice."""
@@ -44,6 +45,7 @@ def stated_absences(
     waiting_periods = [
         span.period for span in spans if any(_is_part_of(wait, span) for wait in waits)
     ]
+    downtimes = [span.period for span in spans if span.source == "outage"]
     for absence in absences:
         # Of a latecomer, only the arrival is stated.
         if absence.cause in ("late", "unreached") or not any(
@@ -52,7 +54,9 @@ def stated_absences(
             yield absence
             continue
         parts = parts_outside(absence, waiting_periods, votes)
-        yield from (part for part in parts if not _is_brief_loss(part))
+        # An outage that interrupts a wait is no absence of the member's own.
+        own_parts = (part for part in parts if without([part.period], downtimes))
+        yield from (part for part in own_parts if not _is_brief_loss(part))
 
 
 def _is_part_of(wait: Wait, span: Span) -> bool:

@@ -112,7 +112,7 @@ class Attendance:
             for run in runs
             if run.start < end
             if not has_come
-            or run.stop > end
+            or run.stop >= end
             or len(run) >= BRIEF
             or any(run.start < vote.end and vote.start < run.stop for vote in missed)
         ]
@@ -132,6 +132,7 @@ class Attendance:
             part
             for part in parts
             if part.start < min(part.end, self.story.end)
+            if not any(o.start <= part.start and part.end <= o.stop for o in self.story.outages)
             if part.cause != "disconnected" or part.end - part.start >= 60 or self.missed(part)
         ]
 

@@ -319,7 +319,7 @@ def test_closing_review_ends_a_lost_connection_where_the_wait_begins() -> None:
     assert absence.until - absence.since == timedelta(minutes=2)
 
 
-def test_outage_during_an_attendees_wait_is_not_their_lost_connection() -> None:
-    m = callers.dial(begun().drop("p06"), "p06").wait(5 * MINUTE).server_down(5 * MINUTE)
-    m.alive(*people(1, 5)).wait(5 * MINUTE).give("p01", "abandon", reason="Mưa")
-    assert "mất kết nối" not in sealed_texts(m)[1].lower()
+def test_outage_during_a_callers_wait_is_not_their_lost_connection():
+    m = callers.dial(callers.hang_up(callers.join(begun(), "p07"), "p07"), "p07")
+    m.wait(5 * MINUTE).server_down(5 * MINUTE).alive(*people(1, 6)).wait(5 * MINUTE)
+    assert f"{LAST} mất kết nối" not in "".join(sealed_texts(m))
