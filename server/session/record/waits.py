@@ -37,7 +37,7 @@ def stated_waits(
 def stated_absences(
     absences: Iterable[Absence],
     waits: Sequence[Wait],
-    spans: Sequence[Span],
+    spans: Iterable[Span],
     votes: Mapping[str, Period],
 ) -> Iterator[Absence]:
     """Yields the absences without the stated waits, so that no moment is stated twice."""
@@ -45,7 +45,6 @@ def stated_absences(
     waiting_periods = [
         span.period for span in spans if any(_is_part_of(wait, span) for wait in waits)
     ]
-    downtimes = [span.period for span in spans if span.source == "outage"]
     for absence in absences:
         # Of a latecomer, only the arrival is stated.
         if absence.cause in ("late", "unreached") or not any(
@@ -54,9 +53,7 @@ def stated_absences(
             yield absence
             continue
         parts = parts_outside(absence, waiting_periods, votes)
-        # An outage that interrupts a wait is no absence of the member's own.
-        own_parts = (part for part in parts if without([part.period], downtimes))
-        yield from (part for part in own_parts if not _is_brief_loss(part))
+        yield from (part for part in parts if not _is_brief_loss(part))
 
 
 def _is_part_of(wait: Wait, span: Span) -> bool:

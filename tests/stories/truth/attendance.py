@@ -132,7 +132,6 @@ class Attendance:
             part
             for part in parts
             if part.start < min(part.end, self.story.end)
-            if not any(o.start <= part.start and part.end <= o.stop for o in self.story.outages)
             if part.cause != "disconnected" or part.end - part.start >= 60 or self.missed(part)
         ]
 
