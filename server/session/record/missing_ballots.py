@@ -66,7 +66,8 @@ def kept_from_voting(state: State, motion: Motion, now: datetime) -> list[Missin
 
 def _missing_ballot(state: State, motion: Motion, person: str, voting: Period) -> MissingBallot:
     noticed_by = voting.end + timedelta(seconds=state.rules.number("vote.drop_noticed_seconds"))
-    spans = whereabouts(state, person, noticed_by)
+    # A lost link may be noted as leaving at any later time.
+    spans = whereabouts(state, person, max(noticed_by, state.time))
     at_close = span_at(spans, voting.end)
     assert at_close is not None
     stays = [stay for stay in periods_of(spans, "present") if stay.start <= voting.end]
@@ -86,7 +87,8 @@ def _missing_ballot(state: State, motion: Motion, person: str, voting: Period) -
     linked_since = max(voting.start, stays[-1].start, *restarts, *hall_changes)
     fair_at = linked_since + fair_time(state)
     if fair_at <= voting.end:
-        has_dropped = any(_is_drop(span) and span.period.start > voting.end for span in spans)
+        drop_times = (span.period.start for span in spans if _is_drop(span))
+        has_dropped = any(voting.end < at < noticed_by for at in drop_times)
         return MissingBallot(person, "late_drop" if has_dropped else "silent", fair_at)
     if linked_since == voting.start:
         return MissingBallot(person, "no_time", fair_at)

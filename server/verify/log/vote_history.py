@@ -7,9 +7,11 @@ from datetime import datetime, timedelta
 from typing import Any, Literal
 
 from server.verify.chain import VerifiedEntry
+from server.verify.log.drops import Drop, Drops
 from server.verify.log.people import AttendanceChecker
 from server.verify.log.session import ENDS
 from server.verify.log.sites import Sites
+from server.verify.values import parse_log_time
 from voting.ballot import Choice
 from voting.electorate import Base, voting_base
 from voting.tally import Origin, Tally, Vote, tally
@@ -17,6 +19,8 @@ from voting.threshold import Threshold
 
 TITLE_LENGTH = 80
 JUST_BEFORE = timedelta(minutes=5)  # before a vote opens
+# From this law version on, a result that voters without the fair time could change is in doubt.
+_FAIR_TIME_LAW = 5
 Data = Mapping[str, Any]
 
 
@@ -81,10 +85,16 @@ class HeldVote:
     linked_since: dict[str, datetime] = field(default_factory=dict)
     # Without a link at the end, back or come too late, or noticed as cut off just afterwards.
     hindered: frozenset[str] = frozenset()
+    noted_gone_later: frozenset[str] = frozenset()  # their lost link was since noted as leaving
+    not_yet_due: frozenset[str] = frozenset()  # not come or excused, before the summoned time
 
     @property
     def title(self) -> str:
         return short_title(self.proposal["text"])
+
+    @property
+    def ended_at(self) -> datetime:
+        return self.opening.time + self.lasted
 
     @property
     def on_devices(self) -> bool:
@@ -188,6 +198,10 @@ class History:
         return self.first(*ENDS)
 
     @property
+    def has_fair_time(self) -> bool:
+        return bool(self.terms.get("law", 0) >= _FAIR_TIME_LAW)
+
+    @property
     def announced(self) -> list[HeldVote]:
         return [vote for vote in self.votes.values() if vote.state == "announced"]
 
@@ -227,10 +241,12 @@ def read_history(log: Sequence[VerifiedEntry]) -> History:
     heads = [entry.hash for entry in log]
     proposals: dict[str, Data] = {}
     key_seqs: dict[str, int] = {}  # the entry that first certified each device key
+    drops = Drops()
     for entry in log:
         if (data := entry.data) is None:
             continue
         history.roll.read(entry, heads)
+        drops.follow(entry, history.roll)
         if entry.type == "checkpointed" and data.get("media") is not None:
             history.media = data["media"]
         if entry.type not in ("ballot-cast", "box-ballot"):
@@ -267,7 +283,26 @@ def read_history(log: Sequence[VerifiedEntry]) -> History:
                 _update_vote(history.votes[data["motion"]], entry, data, history)
             case _:
                 pass
+    for drop in drops.all:
+        if drop.is_leaving and history.has_fair_time:
+            for vote in history.announced:
+                _take_as_leaving(history, vote, drop)
     return history
+
+
+def _take_as_leaving(history: History, vote: HeldVote, drop: Drop) -> None:
+    """Follows the minutes, in which a member is gone from the start of a drop that is so noted."""
+    if drop.person not in vote.hindered or not drop.lasts_beyond(vote.ended_at):
+        return
+    if drop.person not in vote.here:
+        if drop.since <= vote.ended_at:
+            vote.hindered -= {drop.person}
+            vote.noted_gone_later |= {drop.person}
+        return
+    is_just_after = drop.since - vote.ended_at < history.seconds("vote.drop_noticed_seconds")
+    linked_time = vote.ended_at - vote.linked_since.get(drop.person, vote.ended_at)
+    if is_just_after and linked_time >= history.seconds("vote.fair_seconds"):
+        vote.hindered -= {drop.person}
 
 
 def _open_vote(history: History, opening: VerifiedEntry, proposal: Data) -> HeldVote:
@@ -318,7 +353,7 @@ def _follow_links(history: History, vote: HeldVote, entry: VerifiedEntry) -> Non
             person: unbroken_links.get(person, entry.time) for person in _linked_members(history)
         }
     elif entry.actor not in people:
-        since_close = entry.time - vote.opening.time - vote.lasted
+        since_close = entry.time - vote.ended_at
         if since_close < history.seconds("vote.drop_noticed_seconds"):
             calls = history.roll.telephones
             dropped_members = {person for person in vote.here if people[person].dropped}
@@ -429,6 +464,9 @@ def _end_voting(vote: HeldVote, at: datetime, history: History) -> None:
     asking |= {name for name, person in people if person.connected or person.unreached}
     waiting = {name for name, person in people if name in asking and not person.gone} - vote.here
     vote.hindered = vote.there.difference(vote.linked_since) | short_of_time | waiting
+    if history.has_fair_time and at < parse_log_time(history.terms["starts_at"]):
+        missing = {name for name, person in people if not (person.attended or person.excused)}
+        vote.not_yet_due = frozenset(missing) - vote.put_out
 
 
 def _lost_site_during(vote: HeldVote, history: History, person: str) -> bool:

@@ -13,8 +13,6 @@ from voting.texts import logged_text
 from voting.translatable import join
 
 RESEMBLING = 2 / 3  # share of common words from which two motions count as similar
-# From this law version on, a result that voters without the fair time could change is in doubt.
-_FAIR_TIME_LAW = 5
 
 
 def vote_grounds(history: History) -> Iterator[Ground]:
@@ -213,12 +211,12 @@ def missing_ballot_grounds(history: History) -> Iterator[Ground]:
     """Reports attendees who did not vote, where their ballots could have changed the result."""
     for vote in history.announced:
         voters = vote.counted.keys() | vote.secret_voters
-        marked_members = sorted(
-            who for who in vote.marked_away - voters if history.could_vote(vote, who)
-        )
+        noted_away = vote.marked_away | vote.noted_gone_later
+        marked_members = sorted(who for who in noted_away - voters if history.could_vote(vote, who))
         is_marked_away = bool(marked_members) and vote.could_change(marked_members)
         if is_marked_away:
             yield _marked_away_ground(history, vote, marked_members)
+        yield from _early_vote_grounds(history, vote)
         if vote.secret and not vote.on_devices:
             continue
         non_voters = (vote.came - voters - vote.put_out).intersection(vote.base.members)
@@ -234,6 +232,16 @@ def missing_ballot_grounds(history: History) -> Iterator[Ground]:
             yield _non_voters_ground(vote, non_voters)
 
 
+def _early_vote_grounds(history: History, vote: HeldVote) -> Iterator[Ground]:
+    """Names the voters who had not come before the summoned time, if they could change a vote."""
+    people = sorted(person for person in vote.not_yet_due if history.could_vote(vote, person))
+    if people and vote.could_change(people):
+        names = history.names(people)
+        yield ground(
+            "votes.before_time", vote.last.seq, title=vote.title, count=len(people), names=names
+        )
+
+
 def _may_lack_votes(vote: HeldVote) -> bool:
     """Whether uncast ballots may matter: in a failed vote or an election."""
     return bool(vote.for_names) or not vote.result["passed"]
@@ -247,13 +255,16 @@ def _marked_away_ground(history: History, vote: HeldVote, people: list[str]) -> 
         return {"count": len(these), "names": f" ({history.names(these)})" if are_several else ""}
 
     parts = []
-    if departed_members := [person for person in people if person in vote.why_gone]:
+    if later_members := [person for person in people if person in vote.noted_gone_later]:
+        parts.append(phrase("votes.noted_gone_later", **who(later_members)))
+    others = [person for person in people if person not in later_members]
+    if departed_members := [person for person in others if person in vote.why_gone]:
         reasons = "; ".join(
             dict.fromkeys(filter(None, (vote.why_gone[person] for person in departed_members)))
         )
         reasons_suffix = f": “{reasons}”" if reasons else ""
         parts.append(phrase("votes.just_gone", **who(departed_members), reasons=reasons_suffix))
-    if connected_members := [person for person in people if person not in departed_members]:
+    if connected_members := [person for person in others if person not in departed_members]:
         parts.append(phrase("votes.not_checked_in", **who(connected_members)))
     key = "votes.marked_away" if are_several else "votes.one_marked_away"
     return ground(key, vote.last.seq, title=vote.title, who=join(parts, "; "))
@@ -283,9 +294,8 @@ def _hindrance_ground(
     if set(people) <= vote.callers_kept_out or are_marked or not vote.could_change(people):
         return None
     is_lost = not (vote.for_names or vote.result["passed"])
-    is_doubted = history.terms.get("law", 0) >= _FAIR_TIME_LAW
     return ground(
-        "votes.hindered" if is_doubted else "votes.hindered_earlier",
+        "votes.hindered" if history.has_fair_time else "votes.hindered_earlier",
         vote.last.seq,
         title=vote.title,
         outcome=phrase("votes.lost" if is_lost else "votes.decided"),

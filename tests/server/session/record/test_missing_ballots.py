@@ -205,6 +205,74 @@ def test_reconnecting_after_our_outage_is_not_stated_as_the_members_own_lost_lin
     )
 
 
+def dropped_at(m: Meeting):
+    return m.state.members["p07"].intervals[-1].end
+
+
+def noted_as_gone(m: Meeting) -> Meeting:
+    return m.give("p01", "mark-absent", person="p07", with_reason=False, reason="")
+
+
+def explained(m: Meeting, cause: str = "permitted") -> Meeting:
+    return m.give("p01", "explain-absence", person="p07", since=dropped_at(m), cause=cause)
+
+
+def vote_grounds(m: Meeting) -> dict[str, str]:
+    verdict = answers(m)
+    codes = ("hindered", "marked_away", "before_time")
+    grounds = (*verdict.lawful.grounds, *verdict.points)
+    return {ground.code: ground.sentence for ground in grounds if ground.code in codes}
+
+
+@pytest.mark.parametrize("note", [noted_as_gone, explained, lambda m: explained(m, "unpermitted")])
+@pytest.mark.parametrize("outcome", ["left", "absent"])
+def test_drop_that_is_later_noted_as_leaving_is_leaving_in_the_verdict_too(note, outcome):
+    m = voting(before_vote()) if outcome == "left" else voting(before_vote().drop("p07"))
+    if outcome == "left":
+        m.drop("p07")
+    ended(note(close(m.wait(60)).wait(60)))
+    assert SessionRecord(m.state).votes["m1"].those(outcome) == ["p07"]
+    assert LOST_LINK not in sealed_texts(m)[0]
+    assert list(vote_grounds(m)) == ["marked_away"]
+    assert "về sau được ghi là đã rời họp" in vote_grounds(m)["marked_away"]
+
+
+def test_drop_is_a_lost_link_again_once_its_explanation_is_corrected():
+    m = close(voting(before_vote()).drop("p07").wait(60))
+    ended(explained(explained(m), "disconnected"))
+    assert LOST_LINK in sealed_texts(m)[0]
+    assert list(vote_grounds(m)) == ["hindered"]
+
+
+def test_leaving_after_a_return_does_not_explain_the_earlier_drop():
+    m = close(voting(before_vote()).drop("p07").wait(60)).wait(60).connect("p07")
+    ended(noted_as_gone(m.wait(60).drop("p07")))
+    assert LOST_LINK in sealed_texts(m)[0]
+    assert list(vote_grounds(m)) == ["hindered"]
+
+
+def test_leaving_just_after_the_close_does_not_excuse_silence():
+    m = ended(explained(close(voting(before_vote()).wait(60)).wait(4).drop("p07")))
+    assert SILENT in sealed_texts(m)[0]
+    assert vote_grounds(m) == {}
+
+
+@pytest.mark.parametrize(
+    ("seconds", "in_favour", "excuses", "is_doubted"),
+    [(0, 3, {}, True), (0, 4, {}, False), (0, 3, {"p07": "Ốm"}, False), (600, 3, {}, False)],
+)
+def test_vote_before_the_summoned_time_is_doubted(seconds, in_favour, excuses, is_doubted):
+    m = Meeting(convened(official=7, probationary=0, mode="online"))  # ten minutes ahead
+    m.excuses = excuses
+    m.gather(*people(1, 6)).open().roll_call().to_items().wait(seconds).to_vote()
+    close(voting(m, in_favour).wait(60)).give("p01", "announce", motion="m1")
+    m.wait(120).connect("p07").check_in("p07").wait(FULL_LENGTH).to_close()
+    assert list(vote_grounds(m)) == ["before_time"] * is_doubted
+    if is_doubted:
+        assert "(Đảng viên 07) chưa vào họp" in vote_grounds(m)["before_time"]
+        assert ground_of(answers(m).lawful, "before_time").tone == "doubt"
+
+
 def test_later_drop_does_not_excuse_silence():
     m = ended(close(voting(before_vote()).wait(60)).wait(30).drop("p07"))
     assert SILENT in sealed_texts(m)[0]
