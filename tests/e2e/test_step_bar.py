@@ -191,6 +191,7 @@ async def guest(session: Sitting) -> None:
         await session.log(events.GuestAsked(GUEST, name, clinic, ""), events.SYSTEM)
         admission = session.lead("answer-guest", guest=GUEST, admitted=True)
         await session.press_during("Mời khách vào", admission)
+        await session.log(events.GuestEntered(GUEST), events.SYSTEM)
         await expect(chair.step_bar()).to_contain_text(f"Khách mời {name} đang chờ phát biểu")
     await chair.picture("bar-guest")
 
