@@ -109,7 +109,7 @@ def closing_events(state: State, leaderless_since: str | None = None) -> Events:
         official=sums.official,
         attended=sums.attended,
         absent_with_reason=len(sums.absent_with_reason),
-        absent=sums.away_without_reason,
+        absent=sums.other_absentees,
         minutes_hash=state.minutes_hash,
         leaderless_since=leaderless_since,
     )

@@ -152,8 +152,8 @@ class AttendanceCounts:
     own: AttendanceFigures  # of this cell's members, whom guests do not add to
 
     @property
-    def away_without_reason(self) -> int:
-        """The number of members who did not attend and were not excused."""
+    def other_absentees(self) -> int:
+        """The number who neither attended nor were excused, even if they were kept out."""
         return self.members - self.attended - len(self.absent_with_reason)
 
 

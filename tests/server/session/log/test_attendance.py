@@ -105,7 +105,7 @@ def test_everybody_is_counted_once_and_visitors_are_not_the_cells_own():
             absent=1,
         ),
     )
-    assert counts.away_without_reason == 3
+    assert counts.other_absentees == 3
 
 
 def test_time_present_leaves_out_a_lost_connection():

@@ -33,7 +33,7 @@ export const chairPeople = {
   'person.excused': 'Not joined, gave notice of absence: {reason}',
   'person.absent_reason': 'Absent, excused: {reason}',
   'person.absent_reason.bare': 'Absent, excused',
-  'person.absent': 'Absent, unexcused',
+  'person.absent': 'Not in, no reason noted',
   'person.left': 'Left {time}',
   'act.readmit': 'Readmit',
   'person.removed': 'Removed from the room',

@@ -51,9 +51,10 @@ const MOST_ABSENT_NAMES = 3;
 
 /** Names those whom the end of the roll call marks absent without a reason. Empty if nobody. */
 function unexcusedLine(people: readonly Person[]): string {
-  const unexcused = people.filter(
-    (person) => person.attendance === 'expected' && !person.reason && !person.excused_by_standing,
-  );
+  // Somebody who is connected waits to be counted, which is no absence without a reason.
+  const unexcused = people
+    .filter((person) => person.attendance === 'expected' && !person.connected)
+    .filter((person) => !person.reason && !person.excused_by_standing);
   if (!unexcused.length) return '';
   const named = unexcused.slice(0, MOST_ABSENT_NAMES);
   const names = named.map((person) => person.name).join(', ');
