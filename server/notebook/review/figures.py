@@ -39,6 +39,7 @@ class HeldSession:
     score: log_events.ScoreClaimed | None  # if the cell agreed to it
     part: RoundPart | None = None
     kept_out: int = 0  # waited to be let in, and were never counted
+    uncounted: int = 0  # did not attend, but are no absentees
 
 
 @dataclass(frozen=True, slots=True)
@@ -136,6 +137,7 @@ def _held_session(
         score,
         row.part,
         stored.kept_out,
+        stored.uncounted,
     )
 
 

@@ -74,6 +74,8 @@ def _attendance_sentences(figures: YearFigures) -> Iterator[str]:
     if expected_count:
         excused_count = sum(row.excused for row in counted_sessions)
         kept_out_count = sum(row.kept_out for row in counted_sessions)
+        uncounted_count = sum(row.uncounted for row in counted_sessions)
+        absent_count = expected_count - attended_count - kept_out_count - uncounted_count
         share = percent_vi(attended_count, expected_count)
         yield text(
             "attendance",
@@ -81,7 +83,7 @@ def _attendance_sentences(figures: YearFigures) -> Iterator[str]:
             members=expected_count,
             share=share,
             excused=excused_count,
-            unexcused=expected_count - attended_count - excused_count - kept_out_count,
+            unexcused=absent_count - excused_count,
         )
         if kept_out_count:
             yield text("kept_out", count=kept_out_count)

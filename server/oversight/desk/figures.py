@@ -36,6 +36,8 @@ class StoredFigures(Model):
     month: str | None = None
     excused: int | None = None
     kept_out: int = 0  # waited to be let in, and were never counted
+    # Did not attend, but are no absentees: never called, sent away, or not yet due.
+    uncounted: int = 0
     roll: Roll | None = None  # for the calendar
     whole_cell: bool = True  # only sessions of the whole cell are compared
     recorded: bool = True
@@ -84,6 +86,7 @@ def compute_figures(state: State) -> StoredFigures:
         month=fitting_month(state.month, state.starts_at) or month_of(opened_at),
         excused=sum(member.excused for member in session.expected),
         kept_out=sum(member.kept_out for member in session.expected),
+        uncounted=sum(member.uncounted for member in session.expected),
         roll=roll_of(record),
         least_minutes=least_minutes(state.convened.kind, state.rules),
         whole_cell=state.convened.kind not in PARTIAL,

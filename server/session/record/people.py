@@ -62,6 +62,7 @@ class Person:
     absences: tuple[Absence, ...]  # without the short reconnects that cost nothing
     reconnects: tuple[Period, ...]  # those, if they add up to much
     waits: tuple[Wait, ...] = ()  # from law 5 on
+    is_ahead_of_summons: bool = False  # the session's work ended before the summoned time
     stated_absences: tuple[Absence, ...] = ()  # the parts of `absences` that were no wait
 
     @property
@@ -96,8 +97,13 @@ class Person:
         return self._marked_absent and self.member.is_unreached
 
     @property
+    def not_yet_due(self) -> bool:
+        """Whether the member was marked absent, but the work ended before the summoned time."""
+        return self._marked_absent and not self.kept_out and self.is_ahead_of_summons
+
+    @property
     def unexcused(self) -> bool:
-        return self._marked_absent and not self.kept_out
+        return self._marked_absent and not (self.kept_out or self.not_yet_due)
 
     @property
     def _marked_absent(self) -> bool:

@@ -121,6 +121,17 @@ class SessionRecord:
         """When the minutes were approved; without an approval, the end."""
         return self.approval.at if self.approval else self.ended_at
 
+    @cached_property
+    def ended_ahead(self) -> bool:
+        """Whether the work ended before the summoned time. Before law 5, that excused nobody.
+
+        The conclusion counts as the end, so that the minutes do not change while they are read.
+        """
+        last_steps = self.steps(events.Concluded, events.ItemReopened, events.ItemAdded)[-1:]
+        conclusions = (step.at for step in last_steps if isinstance(step.event, events.Concluded))
+        end = next(conclusions, self.ended_at)
+        return self.state.convened.under_law(5) and end < self.state.starts_at
+
     def _recesses_until(self, end: datetime) -> list[Period]:
         begun_recesses = (pause for pause in self.state.recesses if pause.start <= end)
         return [Period(pause.start, min(pause.end or end, end)) for pause in begun_recesses]
@@ -300,7 +311,10 @@ class SessionRecord:
     def people(self) -> dict[str, Person]:
         """Everybody on the roster, in its order."""
         people = map(self._person, self.state.members.values())
-        return {person.id: self._with_waits(person) for person in people}
+        return {
+            person.id: replace(self._with_waits(person), is_ahead_of_summons=self.ended_ahead)
+            for person in people
+        }
 
     @cached_property
     def expected(self) -> list[Person]:

@@ -49,6 +49,11 @@ class SessionMember:
         return not (self.attended or self.kept_out or self.unexcused) and self._ever("excused")
 
     @property
+    def uncounted(self) -> bool:
+        """Whether the member did not attend, and is in none of the other groups."""
+        return not (self.attended or self.kept_out or self.unexcused or self.excused)
+
+    @property
     def spoke(self) -> bool:
         return any(row.spoke for row in self.sittings.values())
 

@@ -24,6 +24,7 @@ WORK_ENTRY_TYPES = frozenset(
 # From this law version on, the score leaves out idle time and members who were not expected, and
 # no paper counts as sent before the summons.
 _STRICT_SCORE_LAW = 4
+_EARLY_END_LAW = 5  # from it on, nobody is unexcused if the work ends before the summoned time
 _SUMMONS_LAW = 5  # from it on, a late summons without attachments counts as one late paper
 # From this law version on, whoever the minutes quote counts as a speaker.
 _QUOTED_SPEAKERS_LAW = 5
@@ -52,6 +53,8 @@ class WorkChecker:
         self.time = WorkingTime(counts_idle=self.law < _STRICT_SCORE_LAW)
         self.summoned_at: datetime | None = None  # only set from `_STRICT_SCORE_LAW` on
         self.total: int | None = None
+        self.is_concluded = False
+        self.worked_until: datetime | None = None  # the conclusion, or else the last entry
 
     def contradiction(self, entry: VerifiedEntry, data: Data, current: str | None) -> str:
         """Returns how an entry on a task, petition, note or score contradicts the log, or ""."""
@@ -129,6 +132,8 @@ class WorkChecker:
         kept_out_ids = earlier.kept_out | {
             key for key, p in expected.items() if p.standing.member in kept_out and not p.excused
         }
+        if self._is_ahead_of_summons():
+            unexcused.clear()
         has_unexcused = bool((unexcused | earlier.unexcused) - attendees - kept_out_ids)
         quoted = {member_ids.get(person) for person in self.speakers.values()}
         speakers = {key for key, p in people.items() if p.attended and key in quoted}
@@ -161,6 +166,7 @@ class WorkChecker:
 
     def follow(self, entry: VerifiedEntry, data: Data) -> None:
         self.time.follow(entry, self.roll.people)
+        self._follow_conclusion(entry)
         if self.law >= _QUOTED_SPEAKERS_LAW:
             self._follow_quotation(entry, data)
         match entry.type:
@@ -193,6 +199,16 @@ class WorkChecker:
                 self.total = data["total"]
             case _:
                 pass
+
+    def _follow_conclusion(self, entry: VerifiedEntry) -> None:
+        if entry.type in ("concluded", "item-reopened", "item-added"):
+            self.is_concluded = entry.type == "concluded"
+        if entry.type == "concluded" or not self.is_concluded:
+            self.worked_until = entry.time
+
+    def _is_ahead_of_summons(self) -> bool:
+        is_early = self.worked_until is not None and self.worked_until < self.vacancy.starts_at
+        return is_early and self.law >= _EARLY_END_LAW
 
     def _follow_quotation(self, entry: VerifiedEntry, data: Data) -> None:
         match entry.type:

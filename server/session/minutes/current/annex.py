@@ -98,13 +98,14 @@ def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
     is_in_room = member.place == "in_room" and not state.convened.one_room
     if is_in_room and state.sites:
         yield text("site.at", site=seat_words(state, person.id))
+    is_counted = person.expected and not person.not_yet_due
     facts = {
         "probationary": not line.official,
         "exempt": line.exempt,
         line.temporary: line.temporary != "none",
         "in_room": is_in_room and not state.sites,
         "telephone": state.attended_by_telephone(person.id),
-        _absence_key(person) if person.expected else "not_counted": not person.attended,
+        _absence_key(person) if is_counted else "not_counted": not person.attended,
     }
     yield from (say(f"issuing.roll.{key}") for key, applies in facts.items() if applies)
     if member.reason and not person.attended:
