@@ -156,6 +156,7 @@ NOT_HINDERED = {
     ),
 }
 CASES = HINDERED | NOT_HINDERED
+WITHOUT_BALLOT = ("Không biểu quyết", "Không kịp biểu quyết", "Rời họp giữa chừng", "Vắng mặt")
 
 
 def vote_table(minutes: str) -> dict[str, str]:
@@ -187,6 +188,11 @@ def test_voter_has_one_outcome_everywhere(name):
     share, *counts = vote_table(minutes).values()
     assert share.startswith("3/7")
     assert sum(map(int, counts)) == 4
+    # A member's result screen has one figure for all columns of voters without a ballot.
+    table = vote_table(minutes)
+    result = next(motion for motion in m.view("p02").motions if motion.id == "m1")
+    assert result.not_voted == sum(int(table.get(column, 0)) for column in WITHOUT_BALLOT)
+    assert result.hindered == int(table.get("Không kịp biểu quyết", 0))
     assert (answers(m).lawful.tone == "doubt") == is_hindered
 
 
@@ -312,6 +318,19 @@ def test_site_that_is_cut_off_before_its_hands_are_entered_is_named_everywhere()
     assert f"không đủ thời gian biểu quyết: các đồng chí {names}." in minutes
     assert "Biểu quyết bằng giơ tay, do thư ký ghi lại" in minutes
     assert f"({names})" in ground_of(answers(m).lawful, "hindered").sentence
+
+
+@pytest.mark.parametrize(("seconds_back", "outcome"), [(5, "disconnected"), (30, "silent")])
+def test_lost_link_at_the_site_where_the_chair_sits_counts_against_the_fair_time(
+    seconds_back, outcome
+):
+    m = sites.raise_hands(sites.at_three_sites(), "p03", sites.SCHOOL)
+    sites.raise_hands(m, "p03", sites.STATION, "disapprove").wait(60)
+    sites.with_devices(m.drop("p01", "p03"), "school-device", "station-device").wait(60)
+    sites.with_devices(m.connect("p01", "p03"), *sites.DEVICES).wait(seconds_back)
+    ended(close(m))
+    assert SessionRecord(m.state).votes["m1"].those(outcome) == sites.MAIN
+    assert list(vote_grounds(m)) == ["hindered"] * (outcome == "disconnected")
 
 
 def test_hands_that_an_outage_left_no_time_to_enter_are_not_silence():
