@@ -79,8 +79,9 @@ def _hindered(story: Story, vote: Vote) -> set[str]:
         other.item == vote.item and other.decision == "board" and other.start <= vote.start
         for other in story.votes
     )
-    held = set(story.at_place("telephone", story.members) if is_secret else ())
     fates = outcomes(story, vote)
+    on_the_line = (person for person in fates if fates[person] in ("on_hold", "waiting"))
+    held = set(story.at_place("telephone", on_the_line) if is_secret else ())
     return {person for person in fates if fates[person] in HINDRANCES} - held
 
 
