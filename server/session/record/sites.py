@@ -46,12 +46,23 @@ def seating(record: SessionRecord) -> dict[str, list[str]]:
 
 def sites_in_use(state: State, at: datetime) -> list[str]:
     """Returns the sites at which, by that time, somebody had sat or had been out of reach."""
+    site_by_person = _seats_at(state, at)
     used_sites = {
-        site_of(state, person)
+        site_by_person[person]
         for person, member in state.members.items()
         if _came_to_room_by(member, at) or member.unreached
     }
     return [site for site in (MAIN_SITE, *state.sites) if site in used_sites]
+
+
+def _seats_at(state: State, at: datetime) -> dict[str, str]:
+    """Returns each member's site as it was listed at that time."""
+    site_by_person = dict.fromkeys(state.members, MAIN_SITE)
+    for step in state.history.steps:
+        if isinstance(step.event, events.SiteNamed) and step.at <= at:
+            for person, old_site in site_by_person.items():
+                site_by_person[person] = _site_after(step.event, person, old_site)
+    return site_by_person
 
 
 def _came_to_room_by(member: Member, at: datetime) -> bool:
