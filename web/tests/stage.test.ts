@@ -39,6 +39,21 @@ describe('the stage', () => {
     expect([large?.key, floorHolder(speaks, large!)?.id]).toEqual(['room.x', id]);
   });
 
+  it('keeps a tile for a site without a link, and gives it no speaker', () => {
+    const base = baseView();
+    const { id } = base.people.find((one) => one.place === 'in_room')!;
+    const site = { teller: null, devices: [], unreached: [] };
+    const sites = [
+      { ...site, id: 'main', name: 'Main', people: [id], cut_off: false, cut_off_at: null },
+      { ...site, id: 's1', name: 'School', people: [], cut_off: true, cut_off_at: base.starts_at },
+    ];
+    const view = { ...base, sites, floor: { ...base.floor!, person: id } };
+    const rooms = everybody(view, [seat(null)]).filter((one) => one.room);
+    expect(keys(rooms)).toEqual(['room.x', 's1']);
+    expect(rooms.map((one) => standing(view, one))).toEqual(['', 'droppedNow']);
+    expect(rooms.map((one) => floorHolder(view, one)?.id)).toEqual([id, undefined]);
+  });
+
   it('shows one person once, however many devices they have', () => {
     const picture = {} as MediaParticipant['camera'];
     const seats = [seat('p03'), seat('p02'), seat('p02', { identity: 'p02.y', camera: picture })];

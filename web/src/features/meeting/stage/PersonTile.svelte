@@ -38,7 +38,7 @@
 
   const large = $derived(as === 'large');
   const holder = $derived(spot.screen ? undefined : floorHolder(view, spot));
-  const site = $derived(spot.room ? siteOfSeat(view, spot.seat) : undefined);
+  const site = $derived(spot.cutSite ?? (spot.room ? siteOfSeat(view, spot.seat) : undefined));
   const name = $derived(
     spot.room ? (site?.name ?? t('roomPlate')) : (spot.person?.name ?? spot.seat?.name ?? ''),
   );
@@ -56,7 +56,7 @@
     return holder ? t('onFloor') : spot.seat?.speaking ? t('speaking') : '';
   });
   const called = $derived.by(() => {
-    const count = hallCount(view, spot.seat);
+    const count = spot.cutSite ? 0 : hallCount(view, spot.seat);
     if (site) return count && as !== 'tiny' ? `${name} (${count})` : name;
     if (spot.room) return count && as !== 'tiny' ? t('roomCount', { count }) : name;
     if (large) return [name, role].filter(Boolean).join(', ');
@@ -100,7 +100,7 @@
   room={spot.room}
   speaker={large}
   speaking={!spot.screen && speaks(view, spot)}
-  empty={spot.person?.attendance === 'dropped'}
+  empty={!!spot.cutSite || spot.person?.attendance === 'dropped'}
   corner={onRoll ? rollMark : corner}
   button={holder ? endTurn : undefined}
   {pressed}

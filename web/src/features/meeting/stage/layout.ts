@@ -1,7 +1,7 @@
 /** The stage's layout: one large video and a few beside, or everybody in pages. */
 import type { MediaParticipant } from '$lib/media/room.svelte';
 import type { Person, SessionView } from '$lib/api/types';
-import { siteOfDevice } from '$features/session/site-of';
+import { siteOfDevice, type Site } from '$features/session/site-of';
 import { isGuest } from '$lib/media/identity';
 
 /** One place on the stage: a person or the meeting room, with media or without. */
@@ -13,6 +13,8 @@ export interface Spot {
   room: boolean;
   own: boolean;
   screen: boolean;
+  /** A site without a link, and so without a picture. */
+  cutSite?: Site;
 }
 
 interface Layout {
@@ -75,7 +77,9 @@ function ofPerson(view: SessionView, seats: readonly MediaParticipant[], id: str
 }
 
 /** Who has the floor in this picture: its person, or somebody in the meeting room. */
-export function floorHolder(view: SessionView, { person, room, seat }: Spot): Person | undefined {
+export function floorHolder(view: SessionView, one: Spot): Person | undefined {
+  const { person, room, seat, cutSite } = one;
+  if (cutSite) return undefined;
   const holder = personOf(view, view.floor?.person);
   return holder &&
     (room ? holder.place === 'in_room' && sitsAt(view, holder.id, seat) : holder.id === person?.id)
@@ -115,7 +119,8 @@ export function layout(
   const there = (one: Spot) => all.some((known) => known.key === one.key);
   // While nobody speaks: the chair, who in turn sees the meeting room or somebody else.
   const chair = view.chair && view.chair !== view.me ? ofPerson(view, seats, view.chair) : null;
-  const idle = chair && there(chair) ? chair : (all.find((one) => !one.own) ?? all[0] ?? null);
+  const somebodyElse = all.find((one) => !one.own && !one.cutSite);
+  const idle = chair && there(chair) ? chair : (somebodyElse ?? all[0] ?? null);
   const talker = floor
     ? ofPerson(view, seats, floor)
     : speaking
@@ -156,6 +161,9 @@ function rank(view: SessionView, person: Person): number {
  */
 export function everybody(view: SessionView, seats: readonly MediaParticipant[]): Spot[] {
   const halls = seats.filter((seat) => seat.room).map((seat) => spot(view, seat, null));
+  const cutSites = (view.sites ?? [])
+    .filter((site) => site.cut_off_at)
+    .map((cutSite) => ({ ...spot(view, null, null), key: cutSite.id, room: true, cutSite }));
   const online = (person: Person) =>
     person.attendance !== 'removed' &&
     (person.connected ||
@@ -164,6 +172,7 @@ export function everybody(view: SessionView, seats: readonly MediaParticipant[])
       !!seatOf(seats, person.id));
   return [
     ...(halls.length || !hallCount(view) ? halls : [{ ...spot(view, null, null), room: true }]),
+    ...cutSites,
     ...withGuests(view)
       .filter((person) => online(person) && !inHall(person, seats))
       .toSorted((a, b) => rank(view, a) - rank(view, b))
@@ -183,7 +192,8 @@ export function columns(pictures: number, width: number, height: number): number
 type Standing = 'voted' | 'notVoted' | 'droppedNow' | 'checkedIn' | 'notCheckedIn';
 
 /** What a small picture says beside the name; never how somebody voted. */
-export function standing(view: SessionView, { person }: Spot): Standing | '' {
+export function standing(view: SessionView, { person, cutSite }: Spot): Standing | '' {
+  if (cutSite) return 'droppedNow';
   if (!person) return '';
   const { motion } = view;
   // Names are told to those who lead while the vote is open, and to all after it.
