@@ -103,8 +103,10 @@ async def pair_three_sites(session: Session) -> None:
 
 
 async def code_shown_at(hall: Screen) -> str:
+    address = hall.page.url
+    await hall.page.goto("about:blank")  # an answer to the old page could not be read afterwards
     async with hall.page.expect_response("**/api/room-device/screen") as answered:
-        await hall.page.reload()
+        await hall.page.goto(address)
     return str((await (await answered.value).json())["code"])
 
 
