@@ -72,7 +72,7 @@ def story_of(seed: int, times: tuple[datetime, datetime] | None = None) -> Story
     random = Random(seed)
     story = _setting(random)
     story.summoned, story.opened = times or (story.summoned, story.opened)
-    # A round's group that breaks off begins anew, so its session has one sitting.
+    # A round's group is convened again with the whole agenda, which `test_round.py` covers.
     for _ in range(0 if times or story.in_round else random.choice((0, 0, 0, 0, 0, 1, 1, 2))):
         story.ending = random.choice(BROKEN_OFF)
         _write(RandomWriter(story, random))

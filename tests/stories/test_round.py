@@ -5,8 +5,8 @@ Each group has 30 members, of whom 29 vote. The expected figures follow from thi
 group  meets                 present  excused  for the motion  for the draft
 1      5 November            28       1        20              27
 2      beside it, ends first 25       2        10              20
-3      abandons 6 November,  22       0        15              16, on an amended text
-       meets 2 December
+3      abandons 6 November,  29       0
+       continues 2 December  22       0        15              16, on an amended text
 """
 
 from datetime import date, timedelta
@@ -131,7 +131,7 @@ async def test_round_with_a_late_group_has_its_true_figures_on_both_sides(pair: 
             assert (counts.met, counts.attended, counts.expected) == (met, attended, expected)
         year = await site.services.database.read(load_figures, cell.id, 2026, end)
         text = drafted_sections(year)["sessions"]
-        assert ("10, 12" in text, "75/90" in text, year.resolutions) == (met, met, 0)
+        assert ("10, 12" in text, "82/90" in text, year.resolutions) == (met, met, 0)
         return own
 
     await begin(cell, 0, one, 28, 1, "Ống đã cũ.")
@@ -167,8 +167,9 @@ async def test_round_with_a_late_group_has_its_true_figures_on_both_sides(pair: 
     await finish(cell, 2, again, (15, 16), amends="Góp một ngày công.")
     await report()
 
-    summary = await check_month(1, 75, 90, "đã họp ngày 02/12, theo tổ đảng, sau hạn")
-    assert summary["attendance"] == {"expected": 90, "attended": 75, "excused": 3}
+    summary = await check_month(1, 82, 90, "Tháng 12/2026")
+    assert "Tháng 11/2026" not in str(await officer("calendars"))  # the last group began in time
+    assert summary["attendance"] == {"expected": 90, "attended": 82, "excused": 3}
     assert summary["warnings"] == []
     votes = [([g["approve"] for g in v["groups"]], v["approve"]) for v in summary["votes"]]
     assert votes == [([20, 10, 15], 45), ([27, 20], None), ([16], None)]

@@ -33,7 +33,7 @@ from voting.translatable import join
 
 _COPIED = (
     *("cell_id", "title", "starts_at", "place", "mode", "kind"),
-    *("participants", "for_month", "minute_taker_id", "round"),
+    *("participants", "for_month", "minute_taker_id", "round", "first_sitting_id"),
 )
 
 
@@ -72,13 +72,15 @@ async def divide_draft(call: Call) -> None:
 async def draft_again(call: Call, old: CellSession, starts_at: datetime, place: str) -> str:
     """Drafts the whole agenda again for a group whose session was broken off; returns its id.
 
+    It is that session's next sitting.
     Papers and draft resolutions are those that the leaders last sent to any group.
     """
     database = call.services.database
     rows = [row for _, row in await database.read(round_sessions, old)]
     source = await _last_circulated(call, rows)
+    first_id = next((row.id for row in rows if row.round == old.round and row.opened_at), None)
     own_preparation = await database.read(
-        load_preparation, replace(old, starts_at=starts_at, place=place)
+        load_preparation, replace(old, starts_at=starts_at, place=place, first_sitting_id=first_id)
     )
     preparation = replace(
         own_preparation,

@@ -31,15 +31,17 @@ def earlier_sittings(conn: Connection, draft: SessionRow) -> tuple[Sitting, ...]
         return ()
     chain = store.sittings(conn, draft.first_sitting_id)
     convened_rows = [
-        row
-        for row in chain
-        if row.stage != "draft" and (row.kind, row.month) == (draft.kind, draft.month)
+        row for row in chain if row.stage != "draft" and _session_of(row) == _session_of(draft)
     ]
     if all(row.id != draft.first_sitting_id for row in convened_rows):
         return ()
     if any(row.stage not in BROKEN_OFF for row in convened_rows):
         return ()
     return tuple(_read_sitting(conn, row.id) for row in convened_rows if row.opened_at)
+
+
+def _session_of(row: SessionRow) -> tuple[object, ...]:
+    return row.kind, row.month, row.round
 
 
 def sitting_links(

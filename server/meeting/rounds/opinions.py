@@ -8,6 +8,7 @@ from server.meeting.rounds.models import RoundOpinion
 from server.session.log.drafts import IN_TEXT, Draft, DraftAmendment, DraftVersion
 from server.session.log.resolution import DraftTask
 from server.session.log.resolution_difference import difference
+from server.session.log.stages import BROKEN_OFF
 from server.session.log.state import Motion, State
 from server.session.minutes.phrases import place_at, place_of
 from server.session.minutes.vote_facts import in_order_held, vote_facts
@@ -36,6 +37,20 @@ class GroupOpinions:
                 yield self._opinion(motion.item, person, _text("objection"), words)
         for petition in state.work.petitions.values():
             yield self._opinion(None, petition.person, _text("petition"), petition.text)
+        if state.stage in BROKEN_OFF:  # the summary's votes leave out those that are held again
+            yield from self._whole_votes()
+
+    def _whole_votes(self) -> Iterator[RoundOpinion]:
+        for motion in in_order_held(list(self.state.motions.values())):
+            is_on_part_of_draft = motion.draft and not motion.draft.whole
+            if motion.result and not motion.matter and not is_on_part_of_draft:
+                outcome = self._outcome(motion)
+                yield self._opinion(motion.item, None, _text("vote"), motion.text, outcome=outcome)
+
+    def _outcome(self, motion: Motion) -> str:
+        assert motion.result is not None
+        fate = say(f"round.outcome.{'adopted' if motion.result.passed else 'rejected'}")
+        return join((fate, self._count(motion)), " ")
 
     def _opinion(
         self,
@@ -91,11 +106,10 @@ class GroupOpinions:
                 text = draft.text_of(question.version)
                 part = text.part(question.part)
                 assert part is not None
-                assert motion.result is not None
                 kind = _text("point_vote", place=place_of(text, part.id))
-                fate = say(f"round.outcome.{'adopted' if motion.result.passed else 'rejected'}")
-                outcome = join((fate, self._count(motion)), " ")
-                yield self._opinion(draft.item, None, kind, part.text, outcome=outcome)
+                yield self._opinion(
+                    draft.item, None, kind, part.text, outcome=self._outcome(motion)
+                )
 
     def _decided_motions(self, draft: Draft) -> Iterator[Motion]:
         motions = in_order_held(self.state.motions_on(draft.item))
@@ -113,11 +127,12 @@ class GroupOpinions:
         new_text = version.text
         last_text = draft.current.text
         author = None if version.cause == "voted" else version.by
+        kept = "stood" if self.state.stage in BROKEN_OFF else "stands"
         requester = self.state.name(version.asked_by)
         request = _text("asked_by", name=requester) if requester else ""
 
         def change(kind: str, place: str, old: str, new: str, stands: bool) -> RoundOpinion:
-            outcome = say(f"round.outcome.{'stands' if stands else 'changed_again'}")
+            outcome = say(f"round.outcome.{kept if stands else 'changed_again'}")
             words = old if kind == "deleted" else new
             replaced = old if kind == "changed" else ""
             description = join((_text(kind, place=place), request), " ")

@@ -26,8 +26,8 @@ from server.session.log.stages import BROKEN_OFF, RUNNING, Stage
 from server.session.log.state import Motion, State
 from server.session.minutes.course_facts import cell_counted_at
 from server.session.minutes.vote_facts import vote_facts
-from server.session.record.people import Person
 from server.session.record.record import SessionRecord
+from server.session.record.sittings import SessionMember, WholeSession
 from server.store.accounts.member_history import MemberHistory
 
 VOTES_ADDED = "kind.group.votes_added"
@@ -67,6 +67,14 @@ class GroupSession:
     def record(self) -> SessionRecord:
         return SessionRecord(self.state)
 
+    @property
+    def expected(self) -> list[SessionMember]:
+        return WholeSession(self.record).expected
+
+    @property
+    def label(self) -> str:
+        return self.name if self.closed else say("round.broken_off", group=self.name)
+
     def shares_round(self, other: "GroupSession") -> bool:
         own_part = self.part
         other_part = other.part
@@ -97,8 +105,8 @@ def summarise_round(
 ) -> RoundSummary:
     """Summarises the known sessions of one round; there must be at least one.
 
-    Attendance and votes are those of each group's first closed session. Opinions also come from
-    sessions that were broken off.
+    Attendance and votes are those of each group's first closed session, with its earlier sittings.
+    Opinions also come from other sessions that were broken off.
     """
     round_line = sessions[0].state.convened.round
     assert round_line is not None
@@ -123,7 +131,7 @@ def summarise_round(
             _group(group.name, group_sessions.get(n)) for n, group in enumerate(round_line.groups)
         ],
         attendance=_attendance(
-            person for session in closed_sessions for person in session.record.expected
+            member for session in closed_sessions for member in session.expected
         ),
         cell_size=say(
             "round.cell_size",
@@ -131,12 +139,12 @@ def summarise_round(
             members=latest_state.convened.cell_members,
         ),
         warnings=list(dict.fromkeys(warnings)),
-        votes=list(_votes(closed_sessions, obstacle)),
+        votes=list(_votes(closed_sessions, sessions, obstacle)),
         opinions=[
             opinion
             for session in sorted_sessions
             if session.state.opened_at and session.state.ended_at
-            for opinion in _opinions(session)
+            for opinion in GroupOpinions(session.record.state, session.label)
         ],
     )
 
@@ -170,14 +178,14 @@ def _group(name: str, session: GroupSession | None) -> RoundGroup:
         session_id=state.session,
         meets_at=state.opened_at or state.starts_at,
         chair=state.name(state.chair),
-        attendance=_attendance(session.record.expected) if session.closed else None,
+        attendance=_attendance(session.expected) if session.closed else None,
     )
 
 
-def _attendance(expected: Iterable[Person]) -> RoundAttendance:
+def _attendance(expected: Iterable[SessionMember]) -> RoundAttendance:
     # A member on several rosters counts once. The best attendance sorts last and so is kept.
     sorted_people = sorted(expected, key=lambda person: (person.attended, person.excused))
-    people = {person.member.line.member_id: person for person in sorted_people}.values()
+    people = {person.member_id: person for person in sorted_people}.values()
     return RoundAttendance(
         expected=len(people),
         attended=sum(person.attended for person in people),
@@ -233,9 +241,11 @@ def _question(state: State, motion: Motion) -> Hashable:
     return item.number, text.title, parts, tasks
 
 
-def _votes(closed_sessions: Sequence[GroupSession], obstacle: str | None) -> Iterator[RoundVote]:
+def _votes(
+    closed_sessions: Sequence[GroupSession], sessions: Sequence[GroupSession], obstacle: str | None
+) -> Iterator[RoundVote]:
     """Yields each group's last vote on each text, with the total unless there is an obstacle."""
-    questions = _voted_questions(closed_sessions)
+    questions = _voted_questions(closed_sessions, sessions)
     if not all(session.state.rules.flag(VOTES_ADDED) for session in closed_sessions):
         obstacle = "no_ruling"
     for question in questions:
@@ -248,18 +258,39 @@ def _votes(closed_sessions: Sequence[GroupSession], obstacle: str | None) -> Ite
             yield _add_votes(question.motion, group_votes, closed_sessions[0].state)
 
 
-def _voted_questions(closed_sessions: Sequence[GroupSession]) -> list[_VotedQuestion]:
+def _voted_questions(
+    closed_sessions: Sequence[GroupSession], sessions: Sequence[GroupSession]
+) -> list[_VotedQuestion]:
     """Groups the counted votes by their text. A session's later vote replaces its earlier one."""
     questions: dict[Hashable, _VotedQuestion] = {}
     for session in closed_sessions:
-        for motion in _decided_motions(session):
-            facts = vote_facts(session.state, motion)
-            key = _question(session.state, motion)
+        for sitting, motion in _standing_motions(session, sessions):
+            facts = vote_facts(sitting.state, motion)
+            key = _question(sitting.state, motion)
             if facts.approve is not None and facts.base is not None:
                 question = questions.setdefault(key, _VotedQuestion(motion, {}))
-                vote = GroupVote(group=session.name, approve=facts.approve, base=facts.base)
+                vote = GroupVote(group=sitting.label, approve=facts.approve, base=facts.base)
                 question.votes_by_session[session.state.session] = vote
     return list(questions.values())
+
+
+def _standing_motions(
+    closed: GroupSession, sessions: Sequence[GroupSession]
+) -> list[tuple[GroupSession, Motion]]:
+    """Returns the votes on each item from the group's last sitting that voted on it."""
+    by_id = {session.state.session: session for session in sessions}
+    earlier = [by_id[row.session] for row in closed.state.convened.sittings if row.session in by_id]
+    standing: list[tuple[GroupSession, Motion]] = []
+    for sitting in (*earlier, closed):
+        votes = [(sitting, motion) for motion in _decided_motions(sitting)]
+        voted_items = {_item_of(*vote) for vote in votes}
+        standing = [*(vote for vote in standing if _item_of(*vote) not in voted_items), *votes]
+    return standing
+
+
+def _item_of(sitting: GroupSession, motion: Motion) -> tuple[int, str]:
+    line = sitting.state.items[motion.item].line
+    return line.number, line.title
 
 
 def _decided_motions(session: GroupSession) -> Iterator[Motion]:
@@ -286,8 +317,3 @@ def _add_votes(motion: Motion, group_votes: list[GroupVote], state: State) -> Ro
     return RoundVote(
         text=motion.text, groups=group_votes, approve=approve, base=base, sentence=sentence
     )
-
-
-def _opinions(session: GroupSession) -> GroupOpinions:
-    group = session.name if session.closed else say("round.broken_off", group=session.name)
-    return GroupOpinions(session.record.state, group)

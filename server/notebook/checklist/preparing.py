@@ -11,6 +11,7 @@ from server.base.texts import say
 from server.base.times import VIETNAM, from_text
 from server.http.call import Call
 from server.meeting.convening.agenda import YEARS, item_bars, validate_items, validate_session
+from server.meeting.convening.attachments import delete_blobs
 from server.meeting.convening.copying import closing_row, remaining_agenda
 from server.meeting.convening.models import AgendaItemBody, SessionBody, SessionDetail
 from server.meeting.convening.named_months import shift_months
@@ -18,6 +19,7 @@ from server.meeting.convening.preparation import vietnamese_day
 from server.meeting.convening.queries import drafts
 from server.meeting.convening.resolution.agenda_tie import copy_drafts, resolution_items
 from server.meeting.convening.resolution.sources import left_by
+from server.meeting.convening.round_drafts import copied_files
 from server.meeting.convening.sittings import first_sitting_id
 from server.meeting.convening.views import session_detail
 from server.notebook.checklist import schedule
@@ -48,7 +50,10 @@ async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
     state = await services.session.state(model.id)
     model_month = month_number(model.month)
 
-    def create(conn: Connection) -> str:
+    first_id = first_sitting_id(model) if unfinished_session else None
+    documents = await services.database.read(store.documents, model.id, None) if first_id else ()
+
+    def create(conn: Connection, document_ids: Mapping[str, str]) -> str:
         # The lock keeps two simultaneous requests from each creating a draft.
         lock_cell(conn, cell_id)
         if existing_session := schedule.monthly_session(cell_sessions(conn, cell_id), month):
@@ -76,10 +81,15 @@ async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
         session_id = services.new_id()
         items = validate_items(body, (), rules, services.new_id)
         values = validate_session(body) | {"id": session_id, "cell_id": cell_id, "stage": "draft"}
-        values["first_sitting_id"] = first_sitting_id(model) if unfinished_session else None
+        values["first_sitting_id"] = first_id
         store.create_session(conn, values | {"participants": [], "created_at": call.now})
         store.put_agenda(conn, session_id, items)
         new_ids = {old.id: new["id"] for old, new in zip(copied_items, items, strict=True)}
+        for row in documents:
+            if row.item_id is None or row.item_id in new_ids:
+                item_id = new_ids.get(row.item_id or "")
+                copy = replace(row, id=document_ids[row.id], session_id=session_id, item_id=item_id)
+                store.create_document(conn, copy)
         carried_texts = _texts_to_carry(texts, copied_items, model_month, month)
         if unfinished_session:
             copy_drafts(conn, model.id, session_id, carried_texts, new_ids)
@@ -90,7 +100,13 @@ async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
         call.actor.audit(conn, "session.create", values["title"])
         return session_id
 
-    return await session_detail(call, await services.database.write(create), None)
+    async with copied_files(call, documents, 1) as (document_ids,):
+        draft_id = await services.database.write(create, document_ids)
+    attached_rows = await services.database.read(store.documents, draft_id, None)
+    # The files of finished items are not needed, and none is if the draft existed already.
+    for unused_id in {*document_ids.values()} - {row.id for row in attached_rows}:
+        await delete_blobs(services, unused_id)
+    return await session_detail(call, draft_id, None)
 
 
 def _draft_body(

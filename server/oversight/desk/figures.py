@@ -14,7 +14,7 @@ from server.session.law.scoring import measured_tasks, score_sheet
 from server.session.log.state import State
 from server.session.record.opinions import opinions
 from server.session.record.record import SessionRecord
-from server.session.record.sittings import WholeSession, paper_leads
+from server.session.record.sittings import WholeSession, earlier_score, paper_leads
 from voting.errors import RuleMissing
 from voting.kinds import PARTIAL, least_minutes
 from voting.rules import RuleSet
@@ -137,6 +137,8 @@ def _score_and_task_figures(state: State, ended_at: datetime) -> dict[str, int]:
     if claim:
         computed_score = sum(min(line.points, line.most) for line in lines)
         figures |= {"score_claimed": claim.total, "score_reckoned": computed_score}
+    if (agreed_score := earlier_score(state)) is not None:  # that sitting's verdict recalculates it
+        figures |= {"score_claimed": agreed_score, "score_reckoned": agreed_score}
     for line in lines:
         if line.key == "tasks" and line.whole:
             figures |= {"tasks_due": line.whole, "tasks_done": line.part}
@@ -151,7 +153,7 @@ def _first_contribution_time(state: State) -> datetime | None:
 
 def _undiscussed_votes(state: State) -> list[tuple[datetime, int | str, int]]:
     """Lists the votes that were opened before anybody had spoken, on any agenda item."""
-    if any(member.spoke for sitting in state.convened.sittings for member in sitting.members):
+    if any(sitting.discussed for sitting in state.convened.sittings):
         return []
     first_spoken_at = _first_contribution_time(state)
     votes = []

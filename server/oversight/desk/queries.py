@@ -149,15 +149,17 @@ def cell_summaries(conn: Connection, scope: AccessScope, key: Cell) -> Sequence[
     return fetch_all(conn, SummaryRow, query)
 
 
-def cell_figures(conn: Connection, key: Cell, begin: datetime, end: datetime) -> list[Any]:
-    """Returns the stored figures of a cell's sessions from `begin` to `end`, oldest first."""
+def summaries_before(
+    conn: Connection, key: Cell, begin: datetime, end: datetime
+) -> list[SummaryRow]:
+    """Returns the summaries of a cell's sessions from `begin` to `end`, oldest first."""
     query = (
-        select(summary.c.figures)
+        select(summary)
         .filter_by(peer_id=key[0], cell_id=key[1])
         .where(summary.c.starts_at >= begin, summary.c.starts_at < end)
         .order_by(summary.c.starts_at, summary.c.session_id)
     )
-    return [figures for figures in conn.scalars(query) if figures is not None]
+    return fetch_all(conn, SummaryRow, query)
 
 
 def summaries_between(

@@ -16,6 +16,7 @@ from server.oversight.desk.anomalies import (
     figure_grounds,
 )
 from server.oversight.desk.figures import StoredFigures, compute_figures
+from server.oversight.desk.sittings import without_continued
 from server.oversight.register.grounds import register_grounds
 from server.oversight.verdict.own_records import own_record_grounds
 from server.oversight.verdict.record_points import (
@@ -42,7 +43,10 @@ from server.verify.findings import Findings
 from server.verify.guard import attempting
 
 # Figures that a continued sitting does not settle, because the next one adds to them.
-_OF_WHOLE_SESSION = ("figures.short", "figures.silent", "figures.attendance", "figures.tasks")
+_OF_WHOLE_SESSION = (
+    *("figures.short", "figures.silent", "figures.attendance", "figures.tasks"),
+    *("record.unexcused", "record.always_unexcused"),
+)
 
 
 async def gather_outside(
@@ -123,8 +127,12 @@ def _from_figures(
     grounds = figure_grounds(
         figures.measured_by(book.of_cell(cell, vietnam_day(begins))), (), limits
     )
-    stored = desk.cell_figures(conn, cell, begins - BASELINE_PERIOD, begins)
-    earlier = [StoredFigures.model_validate(values) for values in stored]
+    rows = desk.summaries_before(conn, cell, begins - BASELINE_PERIOD, begins)
+    earlier = [
+        StoredFigures.model_validate(other.figures)
+        for other in without_continued(rows)
+        if other.figures and other.session_id not in figures.sittings
+    ]
     repeated = RepeatedAbsence(always_unexcused(figures, earlier, limits.absences), limits.absences)
     return [found for found in grounds if found.weight == "point"], repeated
 

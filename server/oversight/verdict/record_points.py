@@ -68,9 +68,9 @@ def _site_grounds(record: SessionRecord) -> Iterator[Ground]:
 
 
 def _unexcused_grounds(record: SessionRecord, repeated: RepeatedAbsence) -> Iterator[Ground]:
-    """Names everybody who was absent without a reason, also where the repeaters are hidden."""
-    people = [person for person in record.expected if person.unexcused]
-    repeaters = [p.name for p in people if p.member.line.member_id in repeated.member_ids]
+    """Names the whole session's unexcused absentees, also where the repeaters are hidden."""
+    people = WholeSession(record).unexcused
+    repeaters = [member.name for member in people if member.member_id in repeated.member_ids]
     roll_at = record.state.roll_at
     if repeaters:
         names = ", ".join(repeaters)

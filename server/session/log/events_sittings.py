@@ -72,13 +72,16 @@ class Sitting:
     ended_at: str
     minutes_number: int | None  # None if its documents had no numbers yet
     resolution_number: int | None
-    seconds: int  # of working time
+    minutes: int  # of working time; 0 if it took up no item
+    quorate: bool  # at any moment
+    discussed: bool  # it has an opinion on record that is not a guest's
     members: tuple[SittingMember, ...]
     items: tuple[SittingItem, ...]
     papers: tuple[SittingPaper, ...]
     passed: int  # motions
     reserved: int  # opinions
     petitions: int
+    score: int | None  # the total, if it agreed one
     tasks: tuple[TaskLine, ...]  # that it gave
     reviews: tuple[SittingReview, ...]
     amendments: tuple[OpenAmendment, ...]

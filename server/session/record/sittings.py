@@ -10,8 +10,8 @@ from server.session.log import events
 from server.session.log.drafts import Draft
 from server.session.log.events import Participation, Sitting, SittingMember
 from server.session.log.state import ItemStage, State
+from server.session.record.opinions import opinions
 from server.session.record.people import Person
-from server.session.record.periods import duration
 from server.session.record.record import SessionRecord
 
 _SECOND = timedelta(seconds=1)
@@ -42,11 +42,11 @@ class SessionMember:
 
     @property
     def unexcused(self) -> bool:
-        return not (self.attended or self.kept_out) and self._ever("unexcused")
+        return not (self.attended or self.kept_out or self.excused) and self._ever("unexcused")
 
     @property
     def excused(self) -> bool:
-        return not (self.attended or self.kept_out or self.unexcused) and self._ever("excused")
+        return not (self.attended or self.kept_out) and self._ever("excused")
 
     @property
     def uncounted(self) -> bool:
@@ -67,8 +67,7 @@ class WholeSession:
 
     @property
     def minutes(self) -> int:
-        worked = earlier_working_time(self.record.state) + duration(self.record.working)
-        return worked // timedelta(minutes=1)
+        return sum(sitting.minutes for sitting in self.earlier) + self.record.minutes
 
     @cached_property
     def expected(self) -> list[SessionMember]:
@@ -86,6 +85,10 @@ class WholeSession:
         return [member for member in self.expected if member.attended]
 
     @property
+    def unexcused(self) -> list[SessionMember]:
+        return [member for member in self.expected if member.unexcused]
+
+    @property
     def partly_present(self) -> list[SessionMember]:
         return [member for member in self.expected if member.partly_present]
 
@@ -95,7 +98,13 @@ class WholeSession:
 
 
 def earlier_working_time(state: State) -> timedelta:
-    return sum(sitting.seconds for sitting in state.convened.sittings) * _SECOND
+    return timedelta(minutes=sum(sitting.minutes for sitting in state.convened.sittings))
+
+
+def earlier_score(state: State) -> int | None:
+    """Returns the last score that an earlier sitting agreed, unless this one has agreed another."""
+    scores = [sitting.score for sitting in state.convened.sittings if sitting.score is not None]
+    return scores[-1] if scores and not state.work.score_agreed else None
 
 
 def paper_leads(state: State) -> list[timedelta]:
@@ -120,6 +129,11 @@ def sitting_of(record: SessionRecord, numbers: Sequence[tuple[str, int]]) -> Sit
     """Describes a sitting for the next one. `record` must end with the entry that ended it."""
     state = record.state
     results = (vote.motion.result for vote in record.votes.values())
+    items = tuple(
+        events.SittingItem(item.line.title, item.stage is ItemStage.DONE)
+        for item in state.items.values()
+        if item.started_at
+    )
     return Sitting(
         session=state.session,
         head=state.head,
@@ -128,19 +142,18 @@ def sitting_of(record: SessionRecord, numbers: Sequence[tuple[str, int]]) -> Sit
         ended_at=to_text(record.ended_at),
         minutes_number=dict(numbers).get("minutes"),
         resolution_number=dict(numbers).get("resolution"),
-        seconds=duration(record.working) // _SECOND,
+        minutes=record.minutes if items else 0,
+        quorate=any(count.quorate for count in state.history.counts),
+        discussed=any(opinion.person not in state.guests for opinion in opinions(state)),
         members=_members(record),
-        items=tuple(
-            events.SittingItem(item.line.title, item.stage is ItemStage.DONE)
-            for item in state.items.values()
-            if item.started_at
-        ),
+        items=items,
         papers=tuple(
             events.SittingPaper(sha256, lead // _SECOND) for sha256, lead in _own_leads(state)
         ),
         passed=sum(bool(result and result.passed) for result in results),
         reserved=sum(note.kind == "reserved" for note in state.notes),
         petitions=len(state.work.petitions),
+        score=state.work.score.total if state.work.score and state.work.score_agreed else None,
         tasks=tuple(_given_tasks(record)),
         reviews=tuple(
             events.SittingReview(task, state.work.reviews[task.id].outcome)

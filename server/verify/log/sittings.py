@@ -19,10 +19,11 @@ class EarlierSittings:
     def __init__(self, first: Data) -> None:
         self.rows: Sequence[Data] = first.get("sittings", ())
         members = [member for row in self.rows for member in row["members"]]
-        self.worked = timedelta(seconds=sum(row["seconds"] for row in self.rows))
+        self.worked = timedelta(minutes=sum(row["minutes"] for row in self.rows))
         self.expected = {member["member_id"] for member in members}
         self.attended = _with_participation(members, "present", "partly")
         self.unexcused = _with_participation(members, "unexcused")
+        self.excused = _with_participation(members, "excused")
         self.kept_out = _with_participation(members, "kept_out")
         self.speakers = {member["member_id"] for member in members if member["spoke"]}
 

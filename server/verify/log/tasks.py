@@ -128,13 +128,11 @@ class WorkChecker:
             for key, p in expected.items()
             if not (p.excused or p.removed or p.standing.member in kept_out)
         }
-        # A member who is excused from this sitting counts as such, even if they asked to join.
-        kept_out_ids = earlier.kept_out | {
-            key for key, p in expected.items() if p.standing.member in kept_out and not p.excused
-        }
         if self._is_ahead_of_summons():
             unexcused.clear()
-        has_unexcused = bool((unexcused | earlier.unexcused) - attendees - kept_out_ids)
+        kept_out_ids = {member_ids[key] for key in kept_out if key in member_ids} | earlier.kept_out
+        excused = {key for key, p in expected.items() if p.excused} | earlier.excused
+        has_unexcused = bool((unexcused | earlier.unexcused) - attendees - kept_out_ids - excused)
         quoted = {member_ids.get(person) for person in self.speakers.values()}
         speakers = {key for key, p in people.items() if p.attended and key in quoted}
         return {

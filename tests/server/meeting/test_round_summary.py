@@ -118,7 +118,7 @@ def object_to_the_vote(m: Meeting) -> Meeting:
 
 
 PROPOSAL = ("Đảng viên 04, đề nghị sửa điểm 2", LABOUR, LEVY)
-KEPT = "Bản cuối của tổ giữ thay đổi này."
+KEPT = "Khi dừng họp, bản của tổ có thay đổi này."
 BY_HEAD = "Đảng viên 01, đã sửa điểm 2"
 ON_REQUEST = f"{BY_HEAD} theo ý kiến của đồng chí Đảng viên 04"
 SAID_AND_CHANGED = {

@@ -26,14 +26,17 @@ class Session:
         self.came = {person for sitting in self.sittings for person in sitting.came}
         self.absent = {person for sitting in self.sittings for person in sitting.absent} - self.came
         self.kept_out = self.absent & {p for sitting in self.sittings for p in sitting.kept_out}
-        unexcused = {person for sitting in self.sittings for person in sitting.unexcused}
-        self.unexcused = (self.absent & unexcused) - self.kept_out
-        self.excused = self.absent - self.kept_out - self.unexcused
+        excused = {person for sitting in self.sittings for person in sitting.excused}
+        self.excused = (self.absent & excused) - self.kept_out
+        self.unexcused = self.absent - self.kept_out - self.excused
 
     def minutes(self, until: int = NEVER) -> int:
         """Returns the working time up to a moment of the last sitting."""
         *earlier, last = (sitting.timeline for sitting in self.sittings)
-        return (sum(len(one.working) for one in earlier) + len(last.seconds(0, until))) // 60
+        return (
+            sum(len(one.working) // 60 for one in earlier if one.story.items)
+            + len(last.seconds(0, until)) // 60
+        )
 
     def speakers(self, until: int = NEVER) -> set[str]:
         *earlier, last = self.sittings
@@ -54,6 +57,7 @@ class Session:
         tasks = first.earlier_tasks
         waited = {wait.person for wait in story.waits}
         excused_later = {p for p in last.excused if story.members[p].excused > story.scored}
+        excused_later -= {person for sitting in self.sittings[:-1] for person in sitting.excused}
         has_unexcused = bool(self.unexcused | (excused_later - waited - self.came - self.kept_out))
         minutes, speakers = self.minutes(story.scored), len(self.speakers(story.scored))
         expected, done = came + len(self.absent), sum(tasks.values())
@@ -77,7 +81,7 @@ class Session:
         earlier = story.sittings[:-1]
         tasks = [(s.name(person), words) for s in earlier for person, words in s.tasks]
         # A sitting hands on who of the cell's own members spoke, but nothing of its visitors.
-        opinions = [-NEVER for s in earlier for _, person in s.opinions if person in self.came]
+        opinions = [-NEVER for sitting in earlier if sitting.opinions]
         first_opinion = min([*opinions, *(at for at, _ in story.opinions)], default=NEVER)
         return {
             "whole attendance": attendance,

@@ -43,6 +43,7 @@ from server.session.minutes.phrases import comrade, manner_of, quoted
 from server.session.record.people import Absence, Person, Wait
 from server.session.record.periods import Period, duration, whole_minutes
 from server.session.record.record import SessionRecord
+from server.session.record.sittings import WholeSession
 
 # A removal that was undone sooner, and touched no vote or quorum, appears only in the annex.
 BRIEF_REMOVAL = timedelta(minutes=5)
@@ -305,8 +306,11 @@ def wait_sentences(record: SessionRecord, so_far: bool = False) -> Iterator[str]
 
 
 def unexcused_sentences(record: SessionRecord) -> Iterator[str]:
-    if unexcused_people := [person for person in record.expected if person.unexcused]:
-        yield text("unexcused", who=_with_reasons(unexcused_people))
+    session = WholeSession(record)
+    if session.earlier and session.unexcused:
+        yield text("sittings.unexcused", who=comrades(member.name for member in session.unexcused))
+    elif session.unexcused:
+        yield text("unexcused", who=_with_reasons([p for p in record.expected if p.unexcused]))
 
 
 def reconnects_clause(person: Person) -> str:

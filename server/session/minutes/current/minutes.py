@@ -155,3 +155,4 @@ def _conclusions(record: SessionRecord, course: CourseFacts) -> Iterator[str]:
         yield text("answer", text=quoted(answer.text), answer=in_quotes(answer.answer))
     if course.score:
         yield work.score_sentence(course.score)
+    yield from sittings.score_sentences(record.state)

@@ -81,7 +81,11 @@ def _blocks(facts: SessionFacts) -> Iterator[Block]:
         "session": (_session_summary(record), map(paragraph, _session_notes(record))),
         "agenda": (titles and f"{titles}.", ()),
         "results": (
-            joined(work.score_sentence(score) if score else "", results),
+            joined(
+                work.score_sentence(score) if score else "",
+                *sittings.score_sentences(state),
+                results,
+            ),
             votes.result_blocks(facts),
         ),
         "points": ("" if points else text("nothing"), points),
@@ -160,6 +164,7 @@ def _session_summary(record: SessionRecord) -> str:
         meeting_sentence,
         text("minutes_without_quorum", n=minutes_without_quorum) if minutes_without_quorum else "",
         *offices,
+        text("sittings.this_one") if state.roll_seq and state.convened.sittings else "",
         attendance_sentence if state.roll_seq else "",
         text("kept_out_count", count=kept_out_count) if kept_out_count else "",
         text("site.never_reached_count", count=unreached_count) if unreached_count else "",

@@ -19,7 +19,7 @@ from server.session.minutes.current.sentences import (
 from server.session.minutes.document import Block, Table
 from server.session.minutes.numbers import cited_number
 from server.session.record.record import SessionRecord
-from server.session.record.sittings import WholeSession
+from server.session.record.sittings import WholeSession, earlier_score
 
 
 def citation_sentences(state: State) -> Iterator[str]:
@@ -54,8 +54,11 @@ def earlier_work_sentences(record: SessionRecord) -> Iterator[str]:
 
 def _work_sentences(n: int, sitting: Sitting) -> Iterator[str]:
     came = sum(member.attended for member in sitting.members)
-    minutes = sitting.seconds // 60
-    yield text("sittings.held", n=n, minutes=minutes)
+    yield text(
+        "sittings.held" if sitting.items else "sittings.no_item", n=n, minutes=sitting.minutes
+    )
+    if not sitting.quorate:
+        yield text("sittings.no_quorum")
     if came:
         yield text("sittings.came", count=came, expected=len(sitting.members))
     for item in sitting.items:
@@ -70,6 +73,8 @@ def _work_sentences(n: int, sitting: Sitting) -> Iterator[str]:
         "amendments": len(sitting.amendments),
     }
     yield from (text(f"sittings.count.{key}", count=n) for key, n in counts.items() if n)
+    if sitting.score is not None:
+        yield text("sittings.scored", total=sitting.score)
     if sitting.resolution_number is not None:
         number = cited_number("resolution", [("resolution", sitting.resolution_number)])
         yield text("sittings.resolution", number=number)
@@ -130,6 +135,14 @@ def earlier_decision_sentences(state: State) -> Iterator[str]:
     for n, sitting in enumerate(state.convened.sittings, 1):
         if sitting.passed:
             yield text("sittings.passed_earlier", n=n, count=sitting.passed)
+
+
+def score_sentences(state: State) -> Iterator[str]:
+    """Says which score stands, if an earlier sitting agreed one."""
+    if (total := earlier_score(state)) is not None:
+        yield text("sittings.score_stands", total=total)
+    elif any(sitting.score is not None for sitting in state.convened.sittings):
+        yield text("sittings.score_replaced")
 
 
 def point_sentences(state: State) -> Iterator[str]:

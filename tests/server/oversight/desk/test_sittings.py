@@ -18,7 +18,7 @@ from server.store.database import Connection
 from server.store.tables.accounts import sign_in
 from tests.support.desk import Desk
 from tests.support.installations import Pair, ok, report_delivered
-from tests.support.rounds import EVENING
+from tests.support.rounds import EVENING, WATER, grouped_cell
 from tests.support.sittings import AGENDA, Sittings, cell_of_nine
 
 RESOLUTION = [{**AGENDA[1], "decision": "resolution"}]
@@ -178,7 +178,7 @@ async def test_sittings_add_up_across_a_cancelled_one(pair: Pair, s: Sittings) -
     del s.ids[1]
     assert await measures(s) == {
         "length": (108, 90, False),
-        "present": (8, 9, True),
+        "present": (8, 9, False),
         "speakers": (4, 8, False),
     }
     minutes, _ = await s.documents()
@@ -191,7 +191,7 @@ async def test_sittings_add_up_across_a_cancelled_one(pair: Pair, s: Sittings) -
 
 
 def overstated(*args: Any) -> Any:
-    return tuple(replace(row, seconds=row.seconds + 600) for row in earlier_sittings(*args))
+    return tuple(replace(row, minutes=row.minutes + 10) for row in earlier_sittings(*args))
 
 
 async def test_overstated_sitting_is_doubted_also_in_the_next_ones_verdict(
@@ -450,3 +450,97 @@ async def test_two_logs_that_continue_one_sitting_are_doubted_and_count_once(
     assert [link["number"] for link in dossier["sittings"]] == [1, 2, 2]
     counts = await month_counts(pair, s)
     assert (counts.sessions, counts.doubtful, counts.attended) == (1, 1, 8)
+
+
+async def test_session_that_was_broken_off_keeps_the_papers_of_its_open_items(
+    s: Sittings, pdf: Callable[..., bytes]
+) -> None:
+    draft = await s.cell.at(await s.draft(), "GET")
+    for pages, item in enumerate(draft.items, 1):
+        await s.cell.upload(draft.id, pdf(pages), item_id=item.id)
+    await s.begin()
+    await s.give("finish-item", item=await s.start_item())
+    await s.give("abandon", reason="Mất điện")
+    blobs = s.cell.desk.services.blobs
+    continuation = await s.prepare_month()
+    (paper,), (item,) = continuation.documents, continuation.items
+    assert (paper.pages, paper.item_id, continuation.obstacles) == (2, item.id, [])
+    assert await blobs.get(f"document/{paper.id}/file.pdf")
+    assert sum(name.endswith("/file.pdf") for name in await blobs.list_folder("document/")) == 3
+
+
+async def test_absence_from_three_sittings_is_one_absence(pair: Pair, s: Sittings) -> None:
+    await s.draft()
+    for _ in range(2):
+        await s.begin(present=range(8))
+        await s.start_item()
+        await s.adjourn()
+        await s.copy(days=0.5)
+    await s.begin(present=range(8))
+    await s.finish()
+    *earlier, last = (keys(verdict["lawful"]) for verdict in await answers(pair, s))
+    assert [key for key in last if "unexcused" in key] == ["record.unexcused"]
+    assert not [key for found in earlier for key in found if "unexcused" in key]
+    calendars, month = await at_committee(pair, s, "calendars", "periods/2026-11/figures")
+    assert "vắng" not in str(calendars)
+    assert "gần nhất" not in str(month)
+
+
+async def test_reconvened_group_keeps_what_it_said_changed_and_voted(desk: Desk) -> None:
+    s = Sittings(await grouped_cell(desk, 51))
+    group = range(0, 51, 3)
+
+    async def begin(session: str, present: int) -> None:
+        s.ids.append(session)
+        s.cell.become(3)
+        state = await s.state()
+        s.cell.desk.now = state.starts_at
+        s.people = {n: str(state.person_of(s.cell.members[n].id)) for n in group}
+        await s.give("open")
+        await s.give("name-secretary", person=s.people[0])
+        await s.give("start-roll-call")
+        await s.give("mark-all-in-room", people=[*s.people.values()][:present])
+        await s.give("finish-roll-call")
+        await s.give("approve-agenda")
+
+    async def decide(motion: str, item: str) -> None:
+        hands = [{"person": s.people[n], "choice": "approve"} for n in group[:10]]
+        await s.give("enter-hands", motion=motion, hands=hands)
+        await s.give("close-vote", motion=motion)
+        await s.give("announce", motion=motion)
+        await s.give("finish-item", item=item)
+
+    draft = await s.cell.round_draft()
+    await s.cell.save_resolution(draft.id, "Góp hai ngày công.")
+    first, *_ = await s.cell.convene(draft.id)
+    await begin(first, present=17)
+    item = await s.start_item()
+    await s.give("note", item=item, person=s.people[6], text="Ống đã cũ.")
+    await s.give("open-vote", motion="m1")
+    await decide("m1", item)
+    change = {"version": 1, "action": "change", "part": "levy", "text": "Góp một ngày công."}
+    await s.give("propose-amendment", item=await s.start_item(2), **change)
+    await s.give("take-amendment", amendment="a1")
+    await s.give("abandon", reason="Mất điện")
+
+    await begin(await s.cell.choose_time(first, 1), present=12)
+    await s.give("postpone-item", item=next(iter((await s.state()).items)), reason="Đã biểu quyết")
+    item = await s.start_item(2)
+    state = await s.give("put-draft", item=item, version=1)
+    assert state.pending is not None
+    await decide(state.pending.id, item)
+    await s.give("conclude", text="Xong.")
+    await s.close()
+
+    summary = await s.cell.summary(first)
+    stopped = "Tổ 1 (buổi dừng giữa chừng)"
+    assert [(row.group, row.text, row.outcome) for row in summary.opinions] == [
+        (stopped, "Ống đã cũ.", ""),
+        (stopped, "Góp một ngày công.", "Đã tiếp thu, không biểu quyết riêng."),
+        (stopped, WATER, "Tổ biểu quyết và tán thành. Tán thành: 10/16."),
+    ]
+    votes = [(group.group, group.approve) for vote in summary.votes for group in vote.groups]
+    assert votes == [(stopped, 10), ("Tổ 1", 10)]
+    assert (summary.attendance.attended, summary.attendance.expected) == (17, 17)
+    minutes, _ = await s.documents()
+    assert "Đây là lần họp thứ 2" in minutes

@@ -16,7 +16,6 @@ from server.oversight.desk.figures import compute_figures
 from server.oversight.portal.attendance import attendance_chart
 from server.oversight.verdict.record_points import record_grounds
 from server.session.law.devices import recovery_wait_events
-from server.session.law.scoring import score_sheet
 from server.session.log import events
 from server.session.record.record import SessionRecord
 from server.session.record.sittings import sitting_of
@@ -26,6 +25,7 @@ from tests.support import callers
 from tests.support.evidence import faults
 from tests.support.hall import people
 from tests.support.meeting import Meeting, meeting
+from tests.support.scored import closed, concluded
 from tests.support.sealed import sealed_texts
 
 MINUTE = 60
@@ -37,19 +37,6 @@ def begun() -> Meeting:
     m = meeting(official=7, probationary=0, mode="online", rules=callers.TELEPHONE_RULING)
     m.gather(*people(1, 6)).wait(10 * MINUTE)
     return m.open().roll_call().to_items().wait(5 * MINUTE)
-
-
-def concluded(m: Meeting) -> Meeting:
-    m.wait(MINUTE).to_vote().voted(**dict.fromkeys(people(1, 6), "approve"))
-    m.give("p01", "finish-item", item="i2").give("p01", "postpone-item", item="i3", reason="Để sau")
-    return m.give("p01", "conclude", text="Xong.")
-
-
-def closed(m: Meeting) -> Meeting:
-    sheet = score_sheet(concluded(m).state, m.now, {})
-    m.give("p01", "claim-score", points={line.key: line.most for line in sheet if not line.whole})
-    m.give("p01", "agree-score", total=m.state.work.score.total).give("p01", "read-minutes")
-    return m.give("p01", "agree-minutes", minutes_hash=m.state.minutes_hash).give("p01", "close")
 
 
 def call_that_nobody_admits(m: Meeting) -> Meeting:
