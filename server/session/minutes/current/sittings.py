@@ -120,8 +120,8 @@ def attendance_sentences(record: SessionRecord) -> Iterator[str]:
         text("sittings.only", n=", ".join(map(str, attended)), who=comrades(names))
         for attended, names in sorted(names_by_sittings.items())
     )
-    kept_out_count = sum(member.kept_out for member in session.expected)
-    kept_out = text("kept_out_count", count=kept_out_count) if kept_out_count else ""
+    kept_out_names = [member.name for member in session.expected if member.kept_out]
+    kept_out = text("sittings.kept_out", who=comrades(kept_out_names)) if kept_out_names else ""
     yield joined(totals, kept_out, *some_sittings)
 
 

@@ -3,7 +3,7 @@ export const confirm = {
   'part.attended': 'You attended',
   'part.put_out': 'You were not allowed to attend the whole session',
   'part.absent': 'You were absent, with no reason recorded',
-  'part.kept_out': 'You waited to join, but were never counted',
+  'part.kept_out': 'You could not get in',
   'part.excused': 'You were absent, excused',
   'part.barred': 'You were not entitled to attend',
   'part.not_summoned': 'You were not summoned',

@@ -5,7 +5,7 @@ export const witnesses = {
   'part.attended': 'Attended {from}–{to}',
   'part.put_out': 'Not allowed to attend the whole session',
   'part.absent': 'Absent',
-  'part.kept_out': 'Waited, never counted',
+  'part.kept_out': 'Could not get in',
   'part.excused': 'Excused',
   'part.barred': 'Not entitled to attend',
   'part.not_summoned': 'Not summoned',

@@ -4,7 +4,7 @@ export const confirm = {
   'part.attended': 'Đồng chí dự họp',
   'part.put_out': 'Đồng chí không được dự hết buổi họp',
   'part.absent': 'Đồng chí vắng buổi họp, không ghi lý do',
-  'part.kept_out': 'Đồng chí chờ vào họp nhưng không được điểm danh',
+  'part.kept_out': 'Đồng chí không vào họp được',
   'part.excused': 'Đồng chí vắng có lý do',
   'part.barred': 'Đồng chí không thuộc diện dự buổi họp',
   'part.not_summoned': 'Đồng chí không được triệu tập',

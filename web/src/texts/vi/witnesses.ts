@@ -8,7 +8,7 @@ export const witnesses = {
   'part.attended': 'Dự họp {from}–{to}',
   'part.put_out': 'Không được dự hết buổi họp',
   'part.absent': 'Vắng',
-  'part.kept_out': 'Chờ vào họp, không được điểm danh',
+  'part.kept_out': 'Không vào họp được',
   'part.excused': 'Vắng có lý do',
   'part.barred': 'Không thuộc diện dự họp',
   'part.not_summoned': 'Không được triệu tập',
