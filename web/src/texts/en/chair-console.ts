@@ -120,7 +120,7 @@ export const chairConsole = {
   'unrecorded.picture': 'The recording has no video right now.',
   'unrecorded.both': 'The recording has no audio or video right now.',
   'unrecorded.roll_call': 'The roll call has no audio yet. Please call it aloud.',
-  'unrecorded.vote': 'This vote has no audio yet. Please say the question aloud.',
+  'unrecorded.vote': 'No audio of this vote. Please restate it.',
   'unrecorded.microphone': 'Turn on my audio',
   'unrecorded.camera': 'Turn on my video',
   'unrecorded.hall': 'The meeting room is not connected or recorded.',

@@ -16,7 +16,6 @@ export const course = {
     'No audio or video recording. This device is for checking in, reading attachments and voting.',
   short: 'Only {minutes} min so far, excluding recesses; the rules require at least {least} min.',
   unreviewed: 'Earlier tasks not yet reviewed: {n}.',
-  unexcused: 'The minutes will say absent without a reason: {names}.',
   unexplained: 'Departures with no reason entered: {n}. See “Minutes”, tab “Review”.',
   unnoted: 'Items still without notes: {n}.',
   unelected: 'The congress has not elected a secretary yet.',

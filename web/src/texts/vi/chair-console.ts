@@ -127,7 +127,7 @@ export const chairConsole = {
   'unrecorded.picture': 'Bản ghi đang không có hình.',
   'unrecorded.both': 'Bản ghi đang không có tiếng và hình.',
   'unrecorded.roll_call': 'Điểm danh chưa có tiếng. Mời đồng chí đọc điểm danh.',
-  'unrecorded.vote': 'Lần biểu quyết này chưa có tiếng. Mời đồng chí nêu lại nội dung.',
+  'unrecorded.vote': 'Biểu quyết chưa có tiếng. Mời nêu lại.',
   'unrecorded.microphone': 'Bật tiếng của tôi',
   'unrecorded.camera': 'Bật hình của tôi',
   'unrecorded.hall': 'Phòng họp không có kết nối, không được ghi âm.',

@@ -15,7 +15,6 @@ export const course = {
   'room.device': 'Không ghi âm, ghi hình. Máy này để điểm danh, xem tài liệu và biểu quyết.',
   short: 'Mới họp {minutes} phút, không kể giải lao; quy định ít nhất {least} phút.',
   unreviewed: 'Còn {n} việc kỳ trước chưa kiểm điểm.',
-  unexcused: 'Biên bản sẽ ghi vắng không lý do: {names}.',
   unexplained: 'Còn {n} lần rời họp chưa ghi lý do: xem “Biên bản”, thẻ “Rà soát”.',
   unnoted: 'Còn {n} mục chưa có ghi chép.',
   unelected: 'Đại hội chưa bầu được bí thư.',

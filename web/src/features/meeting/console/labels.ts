@@ -12,6 +12,7 @@ import { codeOf, opensVote } from '$features/session/console/acts';
 import { spent } from '$features/session/console/clock';
 import type { ConsoleController, Pressed } from '$features/session/console/controller.svelte';
 import { t as course } from '$texts/vi/course';
+import { unexcusedLine } from './unexcused';
 
 interface ActLabels {
   button: string;
@@ -47,19 +48,12 @@ function standing(late: readonly Person[], motion: Motion | null, me: string | n
   return `${own} ${rest || allVoted}`;
 }
 
-const MOST_ABSENT_NAMES = 3;
-
-/** Names those whom the end of the roll call marks absent without a reason. Empty if nobody. */
-function unexcusedLine(people: readonly Person[]): string {
+/** Those whom the end of the roll call marks absent without a reason. */
+function unexcusedAtRoll(people: readonly Person[]): Person[] {
   // Somebody who is connected waits to be counted, which is no absence without a reason.
-  const unexcused = people
+  return people
     .filter((person) => person.attendance === 'expected' && !person.connected)
     .filter((person) => !person.reason && !person.excused_by_standing);
-  if (!unexcused.length) return '';
-  const named = unexcused.slice(0, MOST_ABSENT_NAMES);
-  const names = named.map((person) => person.name).join(', ');
-  const more = unexcused.length - named.length;
-  return more ? t('step.unexcused.many', { names, more }) : t('step.unexcused', { names });
 }
 
 /** Before the announcement the server judges nothing yet, so only the count is said. */
@@ -82,7 +76,7 @@ function parameters(controller: ConsoleController, act: Pick<Act, 'body'> & Part
     items: view.items.length,
     present: present.length,
     absent: view.people.length - present.length,
-    unexcused_line: unexcusedLine(view.people),
+    unexcused_line: unexcusedLine(unexcusedAtRoll(view.people)),
     name: person?.name ?? '',
     guest: person?.name ?? '',
     given: person ? givenName(person.name) : '',

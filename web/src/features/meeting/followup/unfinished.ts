@@ -1,6 +1,7 @@
 /** Warnings for the chair before the session ends. None of it forbids going on. */
 import { t } from '$texts/vi/course';
 import type { SessionView } from '$lib/api/types';
+import { unexcusedLine } from '$features/meeting/console/unexcused';
 import type { Absence } from '$features/session/types';
 
 export const isUnexplained = (away: Absence) =>
@@ -12,9 +13,8 @@ export function unfinished({ work, check }: SessionView, now: number): string[] 
   const unexplained = check?.absences.filter(isUnexplained).length;
   const unnoted = check?.without_notes.length;
   const unexcused = check?.never_counted.filter(({ waited }) => !waited) ?? [];
-  const names = unexcused.map(({ name }) => name).join(', ');
   return [
-    names ? t('unexcused', { names }) : '',
+    unexcusedLine(unexcused),
     minutes < work.least_minutes ? t('short', { minutes, least: work.least_minutes }) : '',
     n ? t('unreviewed', { n }) : '',
     unexplained ? t('unexplained', { n: unexplained }) : '',
