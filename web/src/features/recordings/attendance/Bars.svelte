@@ -4,6 +4,7 @@
   import { lengthOf } from '$texts/vi/late-speech';
   import {
     absenceLabel,
+    isWait,
     lowestKey,
     nameOf,
     snapped,
@@ -77,7 +78,7 @@
       .map((absence) => ({
         ...absence,
         text: absenceLabel(chart, member, absence),
-        short: absence.missed && t(absence.cause),
+        short: absence.missed || isWait(absence) ? t(absence.cause) : '',
       }));
 
   const most = $derived(Math.max(1, ...chart.counts.map(({ base }) => base)));
@@ -168,7 +169,7 @@
             pause: [...chart.pauses, ...chart.server_outages],
             away: member.absences,
           }
-        : { absent: [whole] }}
+        : { absent: [whole], away: member.absences.filter(isWait) }}
       <div class={['row', { marked: absences.length }]} data-member={index}>
         <span class="name">{nameOf(member)}</span>
         <span class="figure">{member.minutes}</span>

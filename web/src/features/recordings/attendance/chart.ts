@@ -15,14 +15,16 @@ export const QUESTION_MS = 5000;
 
 export const timeAt = (chart: Chart, at: number) => clock(Date.parse(chart.opened_at) + at);
 
+export const isWait = ({ cause }: Absence) =>
+  cause.startsWith('awaiting_') || cause === 'server_down';
+
 export const nameOf = ({ name, standing }: Member) =>
   standing === 'official' ? name : `${name} (${t(standing)})`;
 
 export function absenceLabel(chart: Chart, member: Member, absence: Absence): string {
   const [from, to] = [timeAt(chart, absence.start_ms), timeAt(chart, absence.end_ms)];
   const cause = t(absence.cause);
-  const isWait = absence.cause.startsWith('awaiting_') || absence.cause === 'server_down';
-  if (!member.attended && !isWait) return cause;
+  if (!member.attended && !isWait(absence)) return cause;
   if (absence.cause === 'late' || from === to) return `${cause} ${to}`;
   return `${cause} ${absence.end_ms < chart.length_ms ? `${from}–${to}` : t('since', { time: from })}`;
 }
