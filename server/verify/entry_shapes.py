@@ -126,7 +126,7 @@ _SITTING: Shape = {
     **dict.fromkeys(("starts_at", "opened_at", "ended_at"), TIME),
     **dict.fromkeys(("minutes_number", "resolution_number", "score"), nullable(NUMBER)),
     **dict.fromkeys(("minutes", "passed", "reserved", "petitions"), NUMBER),
-    **dict.fromkeys(("quorate", "discussed"), bool),
+    **dict.fromkeys(("quorate", "discussed", "lacks_media"), bool),
     "members": [_SITTING_MEMBER],
     "items": [{"title": str, "finished": bool}],
     "papers": [{"sha256": str, "lead_seconds": NUMBER}],

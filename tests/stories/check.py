@@ -36,6 +36,7 @@ DOUBTS = {
     "silent vote": {"media.vote"},
     "silent discussion": {"media.discussion"},
     "no picture": {"media.picture"},
+    "earlier sitting lacks media": {"sittings.lacks_media"},
 }
 
 

@@ -75,6 +75,7 @@ class Sitting:
     minutes: int  # of working time; 0 if it took up no item
     quorate: bool  # at any moment
     discussed: bool  # it has an opinion on record that is not a guest's
+    lacks_media: bool  # its recording lacks sound or picture, which puts its verdict in doubt
     members: tuple[SittingMember, ...]
     items: tuple[SittingItem, ...]
     papers: tuple[SittingPaper, ...]

@@ -10,6 +10,7 @@ from server.session.log import events
 from server.session.log.drafts import Draft
 from server.session.log.events import Participation, Sitting, SittingMember
 from server.session.log.state import ItemStage, State
+from server.session.record.media import MissingMedia, missing_media
 from server.session.record.opinions import opinions
 from server.session.record.people import Person
 from server.session.record.record import SessionRecord
@@ -145,6 +146,7 @@ def sitting_of(record: SessionRecord, numbers: Sequence[tuple[str, int]]) -> Sit
         minutes=record.minutes if items else 0,
         quorate=any(count.quorate for count in state.history.counts),
         discussed=any(opinion.person not in state.guests for opinion in opinions(state)),
+        lacks_media=state.convened.under_law(5) and missing_media(record) != MissingMedia(),
         members=_members(record),
         items=items,
         papers=tuple(

@@ -41,6 +41,9 @@ def session_grounds(history: History) -> Iterator[Ground]:
     yield from _ending_grounds(history, rules)
     if earlier := EarlierSittings(history.log[0].data or {}).rows:
         yield ground("sittings.stated", n=len(earlier) + 1)
+    for number, sitting in enumerate(earlier, 1):
+        if sitting["lacks_media"]:
+            yield ground("sittings.lacks_media", n=number)
     yield from media_grounds(history, rules)
 
 

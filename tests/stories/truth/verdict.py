@@ -33,8 +33,13 @@ def verdict_facts(timeline: Timeline, attendance: Attendance) -> Facts:
         "fewest above the quorum": _fewest_above_quorum(timeline, attendance),
         **media_facts(story),
         "silent discussion": _is_discussion_silent(timeline),
+        "earlier sitting lacks media": any(map(_lacks_media, story.sittings[:-1])),
         "other doubts": [],
     }
+
+
+def _lacks_media(story: Story) -> bool:
+    return any(media_facts(story).values()) or _is_discussion_silent(Timeline(story))
 
 
 def _is_discussion_silent(timeline: Timeline) -> bool:

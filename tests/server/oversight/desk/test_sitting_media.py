@@ -13,6 +13,7 @@ from server.session.record.record import SessionRecord
 from server.session.record.sittings import sitting_of
 from server.store.tables.access import reading_grant
 from tests.server.oversight.portal.grants import standing
+from tests.server.verify.answering import answers
 from tests.server.verify.test_media import CAMERA, MICROPHONE
 from tests.support.countersigning import say, told
 from tests.support.installations import SESSION, Pair, meeting_of, ok, signed_post
@@ -22,8 +23,8 @@ from tests.support.reported import delivered, get_verdict, issue_cited_permit
 LATER = "/api/officer/sessions/s2"
 
 
-async def report_two_sittings(pair: Pair, *first_tracks: Any) -> None:
-    """The second sitting has sound and picture throughout."""
+async def report_two_sittings(pair: Pair, *first_tracks: Any) -> Meeting:
+    """Returns the second sitting, which has sound and picture throughout."""
     first = meeting_of(pair[0], mode="online").gather().open().confirm(*first_tracks)
     first.roll_call().wait(60).give("p01", "abandon", reason="Mất điện")
     sitting = sitting_of(SessionRecord(first.state), [])
@@ -38,6 +39,7 @@ async def report_two_sittings(pair: Pair, *first_tracks: Any) -> None:
     data = pack_report(build_signed_report("s2", later.entries, key), key.public.spki)
     ok(await signed_post(*pair, "/api/peer/reports", data))
     await Indexer(pair[1].services).index()
+    return later
 
 
 def doubts(verdict: Any) -> list[str]:
@@ -56,7 +58,9 @@ def doubts(verdict: Any) -> list[str]:
 async def test_later_sitting_is_in_doubt_if_the_earlier_lacks_sound_or_picture(
     pair: Pair, tracks: tuple[Any, ...], lacks: list[str]
 ) -> None:
-    await report_two_sittings(pair, *tracks)
+    last_sitting = await report_two_sittings(pair, *tracks)
+    from_log_alone = answers(last_sitting, outside=None).points
+    assert ("sittings.lacks_media" in [row.key for row in from_log_alone]) == bool(lacks)
     assert doubts(await get_verdict(pair[1])) == lacks
     async with await pair[1].officer() as officer:
         later = ok(await officer.get(f"{LATER}/verdict"))
