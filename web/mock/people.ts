@@ -51,6 +51,7 @@ export function people(): Person[] {
       checked_in: !away,
       entered: false,
       barred: false,
+      excused_by_standing: false,
       vouched_by: [],
       reason: excused ? 'Đi công tác tại tỉnh' : '',
       line: dropped ? 'none' : line,

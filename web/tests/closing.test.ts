@@ -4,7 +4,6 @@ import { mount, unmount } from 'svelte';
 import { expect, test } from 'vitest';
 import { act } from '../mock/sequence';
 import { baseView } from '../mock/session';
-import { votingView } from '../mock/stages';
 import { barOf } from '../src/features/meeting/console/bar';
 import { unrecorded } from '../src/features/meeting/console/unrecorded';
 import { untrackedTask } from '../src/features/meeting/resolution/assignments';
