@@ -10,8 +10,10 @@ from pydantic_core import core_schema
 
 from server.base.times import from_text, vietnam_day
 from server.session.log import events
+from server.session.log.attendance import base_now
 from server.session.log.history import BRIEF, Headcount, Step
 from server.session.log.state import Member, Motion, Place, State
+from server.session.record.early_quorum import too_few_there
 from server.session.record.missing_ballots import MissingBallot, Outcome, missing_ballots
 from server.session.record.opinions import opinions
 from server.session.record.people import (
@@ -24,6 +26,7 @@ from server.session.record.people import (
 from server.session.record.periods import (
     Period,
     duration,
+    merged,
     while_true,
     whole_minutes,
     within,
@@ -221,10 +224,20 @@ class SessionRecord:
 
     @cached_property
     def without_quorum(self) -> list[Period]:
-        """Working time without the quorum, from the roll call to the approval of the minutes."""
+        """Working time without the quorum, from the opening to the approval of the minutes."""
         counts = self.state.history.counts
         changes = ((count.at, not self.corrected(count, count.at).quorate) for count in counts)
-        return within(while_true(changes, self.business_ended_at), self.working)
+        periods = while_true(changes, self.business_ended_at)
+        # The documents of earlier laws were sealed with the time after the roll call alone.
+        if counts and self.state.convened.under_law(5):
+            periods = merged([*self._too_few_before(counts[0]), *periods])
+        return within(periods, self.working)
+
+    def _too_few_before(self, roll: Headcount) -> list[Period]:
+        voters = [
+            self.whereabouts(person) for person in {*base_now(self.state).members, *self._voters}
+        ]
+        return too_few_there(voters, roll.needed, roll.at)
 
     @cached_property
     def quorum_lost(self) -> list[Period]:
