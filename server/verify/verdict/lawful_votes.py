@@ -9,6 +9,7 @@ from server.verify.chain import VerifiedEntry
 from server.verify.log.vote_history import HeldVote, History
 from server.verify.verdict.box_grounds import box_grounds, with_count
 from server.verify.verdict.lawful import rough_length
+from server.verify.verdict.paperless import paperless_grounds
 from voting.texts import logged_text
 from voting.translatable import join
 
@@ -218,6 +219,7 @@ def missing_ballot_grounds(history: History) -> Iterator[Ground]:
             yield _marked_away_ground(history, vote, marked_members)
         yield from _early_vote_grounds(history, vote)
         if vote.secret and not vote.on_devices:
+            yield from paperless_grounds(history, vote)
             continue
         non_voters = (vote.came - voters - vote.put_out).intersection(vote.base.members)
         # The grounds on telephone calls already report a vote that lacks only these callers.

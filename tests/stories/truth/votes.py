@@ -93,7 +93,7 @@ def vote_facts(timeline: Timeline) -> Facts:
         "present at openings": [timeline.presence(vote.start) for vote in decided],
         "counts": [_counts(timeline, vote) for vote in decided],
         "outcomes": sorted(named),
-        "hindered": {row for row in named if row[-1] in HINDRANCES},
+        "hindered": {row for row in named if row[-1] in (*HINDRANCES, "remote")},
         "adopted": ", ".join(name for name, *_, passed in results if passed),
         "void": [(timeline.clock(v.start), timeline.vote_name(v)) for v in story.votes if v.void],
     }

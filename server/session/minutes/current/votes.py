@@ -92,10 +92,11 @@ def _outcome_sentence(record: SessionRecord, outcome: Outcome, people: Iterable[
 
 
 def hindrance_sentences(record: SessionRecord, vote: Vote) -> Iterator[str]:
-    """Names, for the report, the voters who lacked the fair time in a decided vote."""
+    """Names, for the report, the voters who lacked the fair time or a paper in a decided vote."""
+    outcomes: tuple[Outcome, ...] = (*HINDRANCES, "remote")
     sentences = [
         _outcome_sentence(record, outcome, people)
-        for outcome in HINDRANCES
+        for outcome in outcomes
         if (people := vote.those(outcome))
     ]
     if sentences and vote.motion.result:

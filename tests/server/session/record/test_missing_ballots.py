@@ -13,7 +13,7 @@ from server.session.record.record import SessionRecord
 from tests.server.verify.answering import FULL_LENGTH, answers, ground_of, seven
 from tests.support import callers, sites
 from tests.support.ballot_box import APPROVE, DISAPPROVE, online
-from tests.support.hall import classified, people
+from tests.support.hall import classified, hall, people
 from tests.support.meeting import Meeting, convened, refusal_code
 from tests.support.sealed import sealed_texts
 
@@ -352,5 +352,22 @@ def test_secret_ballot_on_devices_names_who_had_no_link_and_counts_the_silent():
 
 
 def test_paper_ballot_names_who_got_no_paper():
-    minutes, _ = sealed_texts(classified().closed())
-    assert "Dự trực tuyến nên không nhận phiếu: đồng chí Đảng viên 05." in minutes
+    m = classified().closed()
+    minutes, report = sealed_texts(m)
+    sentence = "Dự trực tuyến nên không nhận phiếu: đồng chí Đảng viên 05."
+    assert sentence in minutes
+    assert f"- Biểu quyết mục 1 (lượt 2). {sentence}" in report
+    assert "votes.no_paper" not in [point.key for point in answers(m).points]  # 4 of 7 decided
+
+
+@pytest.mark.parametrize(
+    ("marks", "could_change"),
+    [((8, 4, 3), True), ((8, 3, 3), False), ((6, 5, 4), True), ((7, 6, 3), False)],
+)
+def test_verdict_names_who_got_no_paper_if_they_could_have_changed_an_election(marks, could_change):
+    """Nine voters elect two of three, and five votes are needed. One voter is online."""
+    m = hall("elect_committee", 9, afar=("p09",))
+    m.propose("delegates", "p02", "p04", "p05", seats=2).board().on_paper(*([n] for n in marks))
+    points = [p.sentence for p in answers(m.closed()).points if p.key == "votes.no_paper"]
+    assert len(points) == could_change
+    assert all("1 đồng chí (Đảng viên 09) dự họp từ xa" in sentence for sentence in points)
