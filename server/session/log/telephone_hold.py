@@ -1,10 +1,11 @@
 """When telephones are on hold. It follows from the state, so that no command can omit it."""
 
+from dataclasses import replace
 from typing import Literal
 
 from server.session.log import events
 from server.session.log.stages import Stage
-from server.session.log.state import State
+from server.session.log.state import Motion, State
 from voting.telephone import barred_from_telephone
 
 Hold = Literal["", "chair", "matter"]
@@ -25,6 +26,14 @@ def item_is_barred(state: State, item: str) -> bool:
     decisions = {line.decision, *(motion.kind for motion in motions)}
     secret = any(motion.slip for motion in motions)
     return secret or barred_from_telephone(decisions, (*line.contents, *attached), state.rules)
+
+
+def was_barred_at(state: State, motion: Motion) -> bool:
+    """Whether the motion's item was barred from the telephone without the motions made later."""
+    motion_ids = list(state.motions)
+    earlier_ids = motion_ids[: motion_ids.index(motion.id) + 1]
+    motions = {key: state.motions[key] for key in earlier_ids}
+    return item_is_barred(replace(state, motions=motions), motion.item)
 
 
 def paper_is_barred(state: State, document: str) -> bool:

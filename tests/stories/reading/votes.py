@@ -19,6 +19,7 @@ SENTENCES = {
     "Mất kết nối, không đủ [^:]+: ([^.]+)": "disconnected",
     "Máy chủ ngừng hoạt động nên [^:]+: ([^.]+)": "outage",
     "tạm ngắt nên [^:]+: ([^.]+)": "on_hold",
+    "qua điện thoại nên không biểu quyết: ([^.]+)": "barred call",
     "Còn chờ điểm danh nên [^:]+: ([^.]+)": "waiting",
     "Còn chờ cấp lại tài khoản nên [^:]+: ([^.]+)": "recovery",
     "Có mặt nhưng không đủ [^:]+: ([^.]+)": "no time",

@@ -6,7 +6,7 @@ from tests.stories.story import NEVER, Story, Vote
 from tests.stories.truth.attendance import Attendance
 from tests.stories.truth.media import announced_at, media_facts
 from tests.stories.truth.timeline import Facts, Timeline
-from tests.stories.truth.votes import HINDRANCES, outcomes
+from tests.stories.truth.votes import HINDRANCES, is_secret_matter, outcomes
 
 # These commands show no work on an item that is then broken off.
 NO_STEPS = (
@@ -80,10 +80,7 @@ def _removed(story: Story, vote: Vote) -> set[str]:
 
 def _hindered(story: Story, vote: Vote) -> set[str]:
     """A rule, and no fault, keeps a caller from a secret matter."""
-    is_secret = any(
-        other.item == vote.item and other.decision == "board" and other.start <= vote.start
-        for other in story.votes
-    )
+    is_secret = is_secret_matter(story, vote)
     fates = outcomes(story, vote)
     on_the_line = (person for person in fates if fates[person] in ("on_hold", "waiting"))
     held = set(story.at_place("telephone", on_the_line) if is_secret else ())

@@ -56,6 +56,13 @@ def _hindrance(story: Story, vote: Vote, person: str, at: int) -> str:
     return "disconnected" if is_cut_off or "disconnected" in causes else ""
 
 
+def is_secret_matter(story: Story, vote: Vote) -> bool:
+    return any(
+        other.item == vote.item and other.decision == "board" and other.start <= vote.start
+        for other in story.votes
+    )
+
+
 def outcomes(story: Story, vote: Vote) -> dict[str, str]:
     return {person: outcome(story, vote, person) for person in story.voters(vote.start)}
 
@@ -67,8 +74,10 @@ def result(timeline: Timeline, vote: Vote) -> tuple[str, str, str, int, bool]:
 
 
 def _counts(timeline: Timeline, vote: Vote) -> tuple[object, ...]:
-    """An open vote's counts add up to its voters. A secret vote's are those of its ballots."""
-    counted = outcomes(timeline.story, vote) if vote.method == "open" else vote.choices
+    """An open vote's counts add up to its base. A secret vote's are those of its ballots."""
+    story = timeline.story
+    in_base = {person: outcome(story, vote, person) for person in story.base(vote)}
+    counted = in_base if vote.method == "open" else vote.choices
     columns = Counter("hindered" if fate in HINDRANCES else fate for fate in counted.values())
     return timeline.vote_name(vote), *sorted(columns.items())
 
@@ -76,8 +85,9 @@ def _counts(timeline: Timeline, vote: Vote) -> tuple[object, ...]:
 def _named(timeline: Timeline, vote: Vote) -> set[tuple[str, str, str]]:
     """Nobody is named for approving, and in a secret vote nobody for what they chose to do."""
     unnamed = ("approve",) if vote.method == "open" else ("cast", "silent")
+    stated = {"on_hold": "barred call"} if is_secret_matter(timeline.story, vote) else {}
     return {
-        (timeline.vote_name(vote), timeline.story.name(person), fate)
+        (timeline.vote_name(vote), timeline.story.name(person), stated.get(fate, fate))
         for person, fate in outcomes(timeline.story, vote).items()
         if fate not in unnamed
     }
@@ -93,7 +103,7 @@ def vote_facts(timeline: Timeline) -> Facts:
         "present at openings": [timeline.presence(vote.start) for vote in decided],
         "counts": [_counts(timeline, vote) for vote in decided],
         "outcomes": sorted(named),
-        "hindered": {row for row in named if row[-1] in (*HINDRANCES, "remote")},
+        "hindered": {row for row in named if row[-1] in (*HINDRANCES, "barred call", "remote")},
         "adopted": ", ".join(name for name, *_, passed in results if passed),
         "void": [(timeline.clock(v.start), timeline.vote_name(v)) for v in story.votes if v.void],
     }

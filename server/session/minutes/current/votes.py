@@ -1,10 +1,11 @@
 """The passages on votes. Only a text that was voted on gets a table of results."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from dataclasses import asdict
 
 from server.base.texts import say
 from server.session.log.state import MotionStage
+from server.session.log.telephone_hold import was_barred_at
 from server.session.minutes.current.sentences import (
     comrades,
     head,
@@ -83,11 +84,15 @@ def _outcome_sentences(record: SessionRecord, vote: Vote) -> Iterator[str]:
         if outcome == "silent" and vote.motion.slip:
             yield text("outcome.silent_in_secret", count=len(people))
         else:
-            yield _outcome_sentence(record, outcome, people)
+            yield _outcome_sentence(record, vote, outcome)
+    if outside_count := len(left_out(vote.motion, Exclusion.ABSENT)):
+        yield text("outside_base", base=vote.base - outside_count, count=outside_count)
 
 
-def _outcome_sentence(record: SessionRecord, outcome: Outcome, people: Iterable[str]) -> str:
-    who = comrades(map(record.state.name, people))
+def _outcome_sentence(record: SessionRecord, vote: Vote, outcome: Outcome) -> str:
+    who = comrades(map(record.state.name, vote.those(outcome)))
+    if outcome == "on_hold" and was_barred_at(record.state, vote.motion):
+        return text("outcome.barred_call", who=who)
     return text(f"outcome.{outcome}", who=who)
 
 
@@ -95,21 +100,24 @@ def hindrance_sentences(record: SessionRecord, vote: Vote) -> Iterator[str]:
     """Names, for the report, the voters who lacked the fair time or a paper in a decided vote."""
     outcomes: tuple[Outcome, ...] = (*HINDRANCES, "remote")
     sentences = [
-        _outcome_sentence(record, outcome, people)
-        for outcome in outcomes
-        if (people := vote.those(outcome))
+        _outcome_sentence(record, vote, outcome) for outcome in outcomes if vote.those(outcome)
     ]
     if sentences and vote.motion.result:
         yield joined(text("at_vote", name=vote_names(record, [vote.motion.id])), *sentences)
 
 
 def _missing_counts(vote: Vote) -> dict[str, int]:
-    """Counts the voters without a ballot by column. The rare columns are omitted while empty."""
+    """Counts the base's voters without a ballot by column. Rare columns are omitted if empty."""
+    outside_base = left_out(vote.motion, Exclusion.ABSENT)
+
+    def count(*outcomes: Outcome) -> int:
+        return sum(person not in outside_base for person in vote.those(*outcomes))
+
     counts = {
-        "not_voted": len(vote.those("silent")),
-        "hindered": len(vote.those(*HINDRANCES)),
-        "left": len(vote.those("left")),
-        "away": len(vote.those("absent")),
+        "not_voted": count("silent"),
+        "hindered": count(*HINDRANCES),
+        "left": count("left"),
+        "away": count("absent"),
     }
     return {column: n for column, n in counts.items() if n or column in ("not_voted", "away")}
 
@@ -151,7 +159,7 @@ def _approval_share(vote_details: VoteFacts) -> str:
 
 
 def _open_vote_counts(vote: Vote, vote_details: VoteFacts) -> dict[str, int | None]:
-    """Returns by column the counts that, with the approvals, add up to the voters."""
+    """Returns by column the counts that, with the approvals, add up to the base."""
     cast_counts = {"disapprove": vote_details.disapprove, "abstain": vote_details.abstain}
     return {**cast_counts, **_missing_counts(vote)}
 

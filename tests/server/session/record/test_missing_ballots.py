@@ -371,3 +371,17 @@ def test_verdict_names_who_got_no_paper_if_they_could_have_changed_an_election(m
     points = [p.sentence for p in answers(m.closed()).points if p.key == "votes.no_paper"]
     assert len(points) == could_change
     assert all("1 đồng chí (Đảng viên 09) dự họp từ xa" in sentence for sentence in points)
+
+
+def test_counts_of_a_board_vote_add_up_to_those_present_and_a_barred_caller_is_named_as_such():
+    m = hall("ordinary", 9, absent=("p09",), rules=callers.TELEPHONE_RULING)
+    callers.join(m, "p09")
+    m.propose("delegates", "p02", "p04", "p05", seats=2).board().on_paper([8], [6], [2])
+    minutes, report = sealed_texts(m.closed())
+    assert "\n8/8 (100%) · 0 · 0 · 0 · 0\n" in minutes
+    assert "theo 8 đảng viên có mặt khi bắt đầu biểu quyết, không gồm 1 đồng chí" in minutes
+    cause = (
+        "Không được nghe nội dung này qua điện thoại nên không biểu quyết: đồng chí Đảng viên 09."
+    )
+    assert (minutes.count(cause), report.count(cause)) == (2, 2)
+    assert "không đủ thời gian" not in minutes + report
