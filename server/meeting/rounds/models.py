@@ -37,6 +37,7 @@ class GroupVote(Model):
     group: str
     approve: int
     base: int
+    outcome: InterfaceText = ""  # whether the group's own majority approved
 
 
 class RoundVote(Model):

@@ -269,7 +269,10 @@ def _voted_questions(
             key = _question(sitting.state, motion)
             if facts.approve is not None and facts.base is not None:
                 question = questions.setdefault(key, _VotedQuestion(motion, {}))
-                vote = GroupVote(group=sitting.label, approve=facts.approve, base=facts.base)
+                outcome = say(f"round.outcome.{'adopted' if facts.passed else 'rejected'}")
+                vote = GroupVote(
+                    group=sitting.label, approve=facts.approve, base=facts.base, outcome=outcome
+                )
                 question.votes_by_session[session.state.session] = vote
     return list(questions.values())
 

@@ -63,6 +63,18 @@ def test_votes_are_added_only_when_all_is_in_order(second, met, attended, senten
     assert [finding in row.sentence for row in found] == [True] * bool(finding)
 
 
+def test_summary_gives_each_groups_outcome_on_the_draft():
+    m = Meeting(first("B"), "s2")
+    m.append(circulate(m.state, "p01", "i2", replace(TEXT, tasks=())), "p01")
+    m.gather().open().roll_call().to_items().to_vote()
+    decide(m.give("p01", "put-draft", **seen(m)), passes=False).to_close()
+    summary = summarise_round([GroupSession(one.state, True) for one in (held("s1", "A"), m)])
+    assert [(own.group, own.outcome) for vote in summary.votes for own in vote.groups] == [
+        ("A", "Tổ biểu quyết và tán thành."),
+        ("B", "Tổ biểu quyết và không tán thành."),
+    ]
+
+
 def test_votes_of_groups_that_leave_members_out_are_not_added():
     summary = summarise_round([GroupSession(held(n, n, size=9).state, True) for n in "AB"])
     assert "8 trong 9" in summary.warnings[0]

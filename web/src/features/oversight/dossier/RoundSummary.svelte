@@ -66,7 +66,7 @@
       {#each votes as vote, at (at)}
         <Card>
           <b>{vote.text}</b>
-          {#each vote.groups as own, line (line)}<p>{t('vote', own)}</p>{/each}
+          {#each vote.groups as own, line (line)}<p>{t('vote', own)}. {own.outcome}</p>{/each}
           <p class={{ meta: !vote.base }}>{vote.sentence}</p>
         </Card>
       {/each}
