@@ -13,8 +13,12 @@ def concluded(m: Meeting) -> Meeting:
     return m.give("p01", "conclude", text="Xong.")
 
 
-def closed(m: Meeting) -> Meeting:
+def approved(m: Meeting) -> Meeting:
     sheet = score_sheet(concluded(m).state, m.now, {})
     m.give("p01", "claim-score", points={line.key: line.most for line in sheet if not line.whole})
     m.give("p01", "agree-score", total=m.state.work.score.total).give("p01", "read-minutes")
-    return m.give("p01", "agree-minutes", minutes_hash=m.state.minutes_hash).give("p01", "close")
+    return m.give("p01", "agree-minutes", minutes_hash=m.state.minutes_hash)
+
+
+def closed(m: Meeting) -> Meeting:
+    return approved(m).give("p01", "close")

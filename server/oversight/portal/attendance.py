@@ -189,12 +189,12 @@ def _standing(person: Person) -> Standing:
 def _absences(record: SessionRecord, person: Person) -> Iterator[ChartAbsence]:
     """Yields the member's waits, and the rest of the time in which they were away."""
     wait_periods = [wait.period for wait in person.waits]
-    for wait in (wait for wait in person.waits if wait.period.end > record.opened_at):
+    session = Period(record.opened_at, record.ended_at)
+    for wait in (wait for wait in person.waits if wait.period.overlaps(session)):
         missed = _missed_in(record, person.absences, wait.period)
         yield ChartAbsence(**_times(record, wait.period), cause=wait.cause, missed=missed)
     if not person.attended:
         cause = _why_never_counted(person)
-        session = Period(record.opened_at, record.ended_at)
         for period in without([session], wait_periods) if wait_periods else [session]:
             yield ChartAbsence(**_times(record, period), cause=cause, reason=person.member.reason)
         return

@@ -52,7 +52,7 @@ class Wait:
 
     period: Period
     cause: WaitCause
-    lasting: bool  # until the minutes were approved, the session ended, or now
+    lasting: bool  # until the room closed or now; an attendee's, until the minutes were approved
 
 
 @dataclass(frozen=True, slots=True)

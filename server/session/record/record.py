@@ -19,6 +19,7 @@ from server.session.record.opinions import opinions
 from server.session.record.people import (
     Absence,
     Person,
+    Wait,
     all_absences,
     with_distinct_names,
     with_explanation,
@@ -32,7 +33,7 @@ from server.session.record.periods import (
     within,
     without,
 )
-from server.session.record.waits import stated_absences, stated_waits
+from server.session.record.waits import attempts_to_attend, attendees_waits, stated_absences
 from server.session.record.whereabouts import Span, before_opening, is_reconnection, whereabouts
 from voting.electorate import Exclusion
 
@@ -67,7 +68,7 @@ def left_out(motion: Motion, why: Exclusion) -> list[str]:
 class SessionRecord:
     """The record of an opened session of any law, up to its end or its last entry."""
 
-    def __init__(self, state: State) -> None:
+    def __init__(self, state: State, attempts_until: datetime | None = None) -> None:
         assert state.opened_at is not None
         self.state = with_distinct_names(state)
         self.opened_at = state.opened_at
@@ -75,6 +76,7 @@ class SessionRecord:
         self._steps: dict[tuple[type, ...], list[Step]] = {}
         self._whereabouts: dict[str, list[Span]] = {}
         self.running = state.ended_at is None
+        self._attempts_until = attempts_until or state.ended_at or state.time
 
     @classmethod
     def __get_pydantic_core_schema__(cls, *_: object) -> core_schema.CoreSchema:
@@ -399,14 +401,23 @@ class SessionRecord:
         # Before law 5, a member who was never counted was absent like any other.
         if not self.state.convened.under_law(5) or (person.attended and not person.absences):
             return replace(person, stated_absences=person.absences)
+        if not person.attended:
+            return replace(person, waits=self._attempts(person))
         spans = self.whereabouts(person.id)
         # Those who were there at the opening lost nothing by its delay.
-        if not person.attended or person.absences[0].cause == "late":
+        if person.absences[0].cause == "late":
             spans = [*before_opening(self.state, person.id), *spans]
         missed_votes = [vote.period for vote in self.votes.values() if person.id in vote.not_cast]
-        waits = stated_waits(person.member, spans, missed_votes, self.business_ended_at)
+        waits = attendees_waits(person.member, spans, missed_votes, self.business_ended_at)
         absences = stated_absences(person.absences, waits, spans, self.vote_periods)
         return replace(person, waits=waits, stated_absences=tuple(absences))
+
+    def _attempts(self, person: Person) -> tuple[Wait, ...]:
+        """A member may ask to take part while the room is open, even after the work has ended."""
+        stays = self.state.members[person.id].intervals
+        end = stays[0].start if stays else self._attempts_until
+        spans = [*before_opening(self.state, person.id), *whereabouts(self.state, person.id, end)]
+        return attempts_to_attend(person.member, spans, self.business_ended_at, end)
 
     def _absences(self, member: Member) -> Iterator[Absence]:
         def has_missed_vote(vote: Vote, absence_period: Period) -> bool:

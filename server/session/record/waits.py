@@ -11,27 +11,37 @@ from server.session.record.periods import Period, duration, whole_minutes, witho
 from server.session.record.whereabouts import Span
 
 
-def stated_waits(
+def attendees_waits(
     member: Member, spans: Iterable[Span], missed_votes: Sequence[Period], end: datetime
 ) -> tuple[Wait, ...]:
-    """Returns the member's waits before `end`, without the moment that any check-in takes."""
-    if member.attendance is Attendance.EXPECTED:  # the roll call has not come to them
-        return ()
+    """Returns an attendee's waits before `end`, without the moment that any check-in takes."""
     waits = _joined(_waits(spans, end))
     # The record of a running session ends with its last entry, which may have ended the wait.
     is_just_held = any(status.on_hold and status.at == end for status in member.statuses)
     if is_just_held or any(stay.start == end for stay in member.intervals):
         waits = [replace(wait, lasting=False) for wait in waits]
-    if member.attended:
-        # An outage is stated once for all who attended.
-        own_waits = (wait for wait in waits if wait.cause != "server_down")
-        return tuple(
-            wait
-            for wait in own_waits
-            if _is_long([wait]) or any(map(wait.period.overlaps, missed_votes))
-        )
-    attempts = (run for run in _unbroken_runs(waits) if _is_long(run) or _was_deliberate(run))
-    return tuple(wait for run in attempts for wait in _main_parts(run))
+    # An outage is stated once for all who attended.
+    own_waits = (wait for wait in waits if wait.cause != "server_down")
+    return tuple(
+        wait
+        for wait in own_waits
+        if _is_long([wait]) or any(map(wait.period.overlaps, missed_votes))
+    )
+
+
+def attempts_to_attend(
+    member: Member, spans: Iterable[Span], business_ended_at: datetime, end: datetime
+) -> tuple[Wait, ...]:
+    """Returns the waits before `end` of a member who was never counted."""
+    if member.attendance is Attendance.EXPECTED:  # the roll call has not come to them
+        return ()
+
+    def is_attempt(run: Sequence[Wait]) -> bool:
+        outlasted_business = run[0].period.start < business_ended_at <= run[-1].period.end
+        return outlasted_business or _is_long(run) or _was_deliberate(run)
+
+    runs = _unbroken_runs(_joined(_waits(spans, end)))
+    return tuple(wait for run in filter(is_attempt, runs) for wait in _main_parts(run))
 
 
 def stated_absences(

@@ -38,7 +38,7 @@ class _Links:
 
 
 class Attempts:
-    """Follows who asked to take part, until the approval of the minutes.
+    """Follows who asked to take part, for as long as the room is open.
 
     The account begins at the summoned time, or at the opening if that is earlier.
     """
@@ -52,14 +52,12 @@ class Attempts:
         self._recoveries: list[_Recovery] = []
         self._running: dict[str, _Attempt] = {}
         self._finished: set[str] = set()
-        self._at_approval: set[str] | None = None
+        self._at_approval: set[str] = set()
 
     @property
     def members(self) -> set[str]:
         """Those who called, awaited a recovery, or had a page open for long or still have."""
-        if self._at_approval is not None:
-            return self._at_approval
-        return self._finished | self._running.keys() | self._recovering()
+        return self._finished | self._running.keys() | self._recovering() | self._at_approval
 
     def awaiting_recovery(self, at: datetime) -> set[str]:
         return {row.person for row in self._recoveries if row.since <= at < row.until}
@@ -83,7 +81,7 @@ class Attempts:
         if entry.type == "minutes-agreed":
             self._at_approval = self.members
         elif entry.type in ("minutes-read", "item-reopened"):
-            self._at_approval = None
+            self._at_approval = set()
 
     def _begin(self, began_at: datetime) -> None:
         """Goes through the entries before the opening, which has fixed the summoned time."""

@@ -99,18 +99,19 @@ class Attendance:
         """Returns the waits that were long, lasted, cost a ballot, or never led to attending."""
         story, end = self.story, min(self.story.approval, self.story.end)
         waits = (wait for wait in story.waits if wait.person == person)
-        seconds = {at for wait in waits for at in range(wait.start, min(wait.end, story.end + 1))}
+        has_come = story.members[person].came != NEVER
+        last = story.end if has_come else story.acts[-1].at  # the room may stay open for longer
+        seconds = {at for wait in waits for at in range(wait.start, min(wait.end, last + 1))}
         for absence in story.absences:
             if absence.person == person and absence.cause in ("removed", "on_hold"):
                 seconds = {at for at in seconds if not absence.covers(person, at)}
-        has_come = story.members[person].came != NEVER
         runs = self.timeline.runs(seconds.difference(*story.outages) if has_come else seconds)
         missed = [v for v in story.votes if person in story.voters(v.start)]
         missed = [vote for vote in missed if person not in vote.choices]
         return [
             run
             for run in runs
-            if run.start < end
+            if not has_come or run.start < end
             if not has_come
             or run.stop >= end
             or len(run) >= BRIEF

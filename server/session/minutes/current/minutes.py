@@ -90,7 +90,10 @@ def read_out(state: State) -> str:
 
 def substance(state: State) -> list[Block]:
     """Returns the part of the minutes that only the cell can approve."""
-    return [block for block in _to_read(state) if not isinstance(block, Circumstance)]
+    # An absent member's wait after the approval is appended, and needs no second reading.
+    read_at = state.at_reading.time if state.minutes_agreed and state.at_reading else None
+    record = SessionRecord(replace(state, minutes_agreed=False), attempts_until=read_at)
+    return [block for block in _body(record) if not isinstance(block, Circumstance)]
 
 
 def _to_read(state: State) -> list[Block]:

@@ -25,7 +25,7 @@ from tests.support import callers
 from tests.support.evidence import faults
 from tests.support.hall import people
 from tests.support.meeting import Meeting, meeting
-from tests.support.scored import closed, concluded
+from tests.support.scored import approved, closed, concluded
 from tests.support.sealed import sealed_texts
 
 MINUTE = 60
@@ -310,3 +310,36 @@ def test_outage_during_a_callers_wait_is_not_their_lost_connection():
     m = callers.dial(callers.hang_up(callers.join(begun(), "p07"), "p07"), "p07")
     m.wait(5 * MINUTE).server_down(5 * MINUTE).alive(*people(1, 6)).wait(5 * MINUTE)
     assert f"{LAST} mất kết nối" not in "".join(sealed_texts(m))
+
+
+def assert_is_kept_out(m: Meeting, words: str) -> None:
+    minutes, report = sealed_texts(m)
+    assert f"{LAST} {words}" in minutes
+    assert f"{LAST} {words}" in report
+    assert "vắng không lý do 0" in report
+    assert "Vắng không lý do" not in verdict_points(m)
+    assert compute_figures(m.state).unexcused == []
+    assert sitting_of(SessionRecord(m.state), ()).members[-1].participation == "kept_out"
+    chart = attendance_chart(SessionRecord(m.state))
+    (row,) = (row for row in chart.members if row.name == LAST)
+    assert all(part.start_ms < part.end_ms <= chart.length_ms for part in row.absences)
+    assert faults(m.entries) == []
+
+
+def test_caller_who_rings_while_nobody_presides_is_kept_out() -> None:
+    m = callers.dial(begun().drop("p01", "p02").wait(5 * MINUTE), "p07").wait(15 * MINUTE)
+    m.give("p03", "end-leaderless", reason="Chủ trì mất mạng")
+    assert_is_kept_out(m, "có cuộc gọi chờ chủ trì và thư ký xác nhận từ 19 giờ 40 đến 19 giờ 55")
+    assert "Vắng không lý do: không." in sealed_texts(m)[0]
+
+
+def test_wait_after_the_approval_is_added_to_the_minutes() -> None:
+    m = approved(begun()).wait(MINUTE).connect("p07").wait(3 * MINUTE).drop("p07")
+    m.wait(MINUTE).give("p01", "close")
+    assert_is_kept_out(m, "đã kết nối, chờ được điểm danh từ 19 giờ 37")
+    assert_score_is_verified(m)
+
+
+def test_glance_after_the_approval_is_no_wait() -> None:
+    m = approved(begun()).wait(MINUTE).connect("p07").wait(30).drop("p07").wait(MINUTE)
+    assert compute_figures(m.give("p01", "close").state).unexcused == ["member7"]
