@@ -8,6 +8,7 @@ from server.base.times import clock_vi
 from server.session.log import events
 from server.session.log.state import ItemStage
 from server.session.minutes.current.sentences import vote_names
+from server.session.record.outages import outages_before_opening
 from server.session.record.people import Absence, Person, Wait
 from server.session.record.periods import Period, duration, within
 from server.session.record.record import SessionRecord
@@ -83,7 +84,7 @@ def _interruption_grounds(record: SessionRecord) -> Iterator[Ground]:
     end = record.ended_at
     gaps = [Period(gap.start, gap.end or end) for gap in record.state.recorder.gaps]
     for key, periods in (
-        ("record.server_down", record.outages),
+        ("record.server_down", [*outages_before_opening(record), *record.outages]),
         ("record.rejoining", record.rejoining),
         ("record.no_quorum", record.quorum_lost),
         ("record.hall_lost", record.hall_outages),

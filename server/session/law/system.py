@@ -49,7 +49,11 @@ def restart_events(state: State, now: datetime, heard_at: datetime, least: timed
     A session in one room goes on without the server.
     """
     # Law 4 added the `server-restarted` entry.
-    if state.stage not in RUNNING or state.convened.one_room or not state.convened.under_law(4):
+    if state.convened.one_room or not state.convened.under_law(4):
+        return []
+    # From law 5 on, it is also logged while people wait for the opening.
+    is_awaited = state.stage is Stage.WAITING and state.convened.under_law(5)
+    if state.stage not in RUNNING and not is_awaited:
         return []
     acts = (step.at for step in state.history.steps if step.actor in state.members)
     restarts = [back for _, back in state.history.outages]

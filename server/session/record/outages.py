@@ -1,4 +1,4 @@
-"""The server's outages that took no working time: those in a recess, and one that ended it all."""
+"""The server's outages that took no working time: before the opening, in a recess, at the end."""
 
 from datetime import datetime
 
@@ -9,12 +9,19 @@ from server.session.record.periods import Period, duration, within
 from server.session.record.record import SessionRecord
 
 
+def outages_before_opening(record: SessionRecord) -> list[Period]:
+    """Returns the outages that ended between the summoned time and the opening."""
+    outages = (Period(*outage) for outage in record.state.history.outages)
+    return [one for one in outages if record.state.starts_at < one.end <= record.opened_at]
+
+
 def final_outage(record: SessionRecord) -> Period | None:
     """Returns the outage after which no chair came back, so that the session was broken off."""
     state = record.state
     if state.stage is not Stage.ABANDONED or not state.leaderless_since:
         return None
-    outages = (Period(*outage) for outage in reversed(state.history.outages))
+    every_outage = (Period(*outage) for outage in reversed(state.history.outages))
+    outages = (outage for outage in every_outage if outage.end > record.opened_at)
     since = from_text(state.leaderless_since)
     return next((one for one in outages if one.start <= since <= one.end + BRIEF), None)
 

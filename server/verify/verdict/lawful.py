@@ -219,9 +219,10 @@ def _lost_chair_to_outage(history: History, end: VerifiedEntry) -> bool:
     if not (leaderless_since := (end.data or {}).get("leaderless_since")):
         return False
     since = parse_log_time(leaderless_since)
+    opening = history.first("opened")
     return any(
         parse_log_time(entry.data["since"]) <= since <= entry.time + _RECONNECTING
-        for entry in history.log[: end.seq]
+        for entry in history.log[opening.seq if opening else 0 : end.seq]
         if entry.type == "server-restarted" and entry.data
     )
 

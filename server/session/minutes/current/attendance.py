@@ -40,6 +40,7 @@ from server.session.minutes.current.sites import (
 from server.session.minutes.document import Paragraph, paragraph, time_vi
 from server.session.minutes.origins import cite, noted
 from server.session.minutes.phrases import comrade, manner_of, quoted
+from server.session.record.outages import outages_before_opening
 from server.session.record.people import Absence, Person, Wait
 from server.session.record.periods import Period, duration, whole_minutes
 from server.session.record.record import SessionRecord
@@ -320,6 +321,8 @@ def reconnects_clause(person: Person) -> str:
 
 
 def interruption_sentences(record: SessionRecord, so_far: bool = False) -> Iterator[str]:
+    for outage in outages_before_opening(record):
+        yield text("down_before_opening", when=closed_period_text(outage))
     yield from lost_link_sentences(record, so_far)
     hall_key = "site.chairs_lost" if record.state.sites else "hall_lost"
     for key, periods, holds_now in (

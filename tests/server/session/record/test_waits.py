@@ -343,3 +343,25 @@ def test_wait_after_the_approval_is_added_to_the_minutes() -> None:
 def test_glance_after_the_approval_is_no_wait() -> None:
     m = approved(begun()).wait(MINUTE).connect("p07").wait(30).drop("p07").wait(MINUTE)
     assert compute_figures(m.give("p01", "close").state).unexcused == ["member7"]
+
+
+@pytest.mark.parametrize("has_called", [True, False])
+def test_outage_over_the_summoned_time_is_stated_as_the_servers(has_called: bool) -> None:
+    m = callers.dial(summoned(), "p07") if has_called else summoned().connect("p07")
+    m.server_down(20 * MINUTE)
+    if has_called:
+        callers.hang_up(m, "p07")
+    closed(opened_late(m.alive(*people(1, 6))))
+    assert_is_kept_out(m, "chờ máy chủ chạy lại từ 19 giờ 30 đến 19 giờ 45.")
+    for document in sealed_texts(m):
+        assert "Trước khi khai mạc, máy chủ ngừng hoạt động từ 19 giờ 25 đến 19 giờ 45." in document
+        assert "chờ được điểm danh" not in document
+        assert "cuộc gọi chờ" not in document
+    assert "Máy chủ của chi bộ ngừng hoạt động 20 phút." in verdict_points(m)
+    assert_score_is_verified(m)
+
+
+def test_outage_that_ended_before_the_summoned_time_is_not_stated() -> None:
+    m = closed(opened_late(summoned().server_down(MINUTE).alive(*people(1, 6))))
+    assert "ngừng hoạt động" not in "".join(sealed_texts(m)) + verdict_points(m)
+    assert_score_is_verified(m)
