@@ -208,6 +208,13 @@ class Member:
         return tuple(new for old, new in pairs if new.place is not old.place)
 
     @property
+    def moves_from_telephone(self) -> tuple[Arrival, ...]:
+        """The check-ins at which a caller went on remotely, on a device of their own."""
+        pairs = zip(self.arrivals, self.arrivals[1:], strict=False)
+        after_calls = (new for old, new in pairs if old.how == "telephone" != new.how)
+        return tuple(arrival for arrival in after_calls if arrival.place is Place.REMOTE)
+
+    @property
     def vouched(self) -> bool:
         """Whether the member was ever checked in by chair and secretary vouching for them."""
         return any(arrival.how == "vouch" for arrival in self.arrivals)

@@ -18,6 +18,7 @@ from server.session.minutes.current.attendance import (
     roll_mistakes,
     wait_clause,
 )
+from server.session.minutes.current.calls import move_clauses
 from server.session.minutes.current.guests import waiting_room_sentences
 from server.session.minutes.current.sentences import (
     capital,
@@ -108,6 +109,7 @@ def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
         _absence_key(person) if is_counted else "not_counted": not person.attended,
     }
     yield from (say(f"issuing.roll.{key}") for key, applies in facts.items() if applies)
+    yield from move_clauses(member)
     if member.reason and not person.attended:
         yield text("noted_reason", reason=in_quotes(member.reason))
     yield from (absence_clause(record, absence) for absence in person.stated_absences)

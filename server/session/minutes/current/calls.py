@@ -4,8 +4,8 @@ from collections.abc import Iterator
 from itertools import groupby
 
 from server.base.texts import say
-from server.session.log.state import State
-from server.session.minutes.current.sentences import comrades
+from server.session.log.state import Member, State
+from server.session.minutes.current.sentences import capital, comrades, text
 from server.session.minutes.document import time_vi
 
 
@@ -17,3 +17,11 @@ def call_sentences(state: State) -> Iterator[str]:
     for (kind, time), steps in groupby(other_steps, lambda s: (s.kind, time_vi(s.at))):
         who = comrades(dict.fromkeys(state.name(step.person) for step in steps))
         yield say(f"reports.telephone.{kind}", names=who, time=time)
+    for member in state.members.values():
+        for clause in move_clauses(member):
+            yield capital(f"{comrades([member.line.name])} {clause}.")
+
+
+def move_clauses(member: Member) -> Iterator[str]:
+    for move in member.moves_from_telephone:
+        yield text("from_telephone", time=time_vi(move.at))

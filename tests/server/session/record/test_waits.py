@@ -365,3 +365,12 @@ def test_outage_that_ended_before_the_summoned_time_is_not_stated() -> None:
     m = closed(opened_late(summoned().server_down(MINUTE).alive(*people(1, 6))))
     assert "ngừng hoạt động" not in "".join(sealed_texts(m)) + verdict_points(m)
     assert_score_is_verified(m)
+
+
+def test_callers_move_to_a_browser_is_stated() -> None:
+    m = callers.join(begun(), "p07").wait(15 * MINUTE).connect("p07").check_in("p07")
+    minutes, report = sealed_texts(closed(callers.hang_up(m, "p07")))
+    move = "từ cuộc gọi điện thoại sang dự trên máy riêng lúc 19 giờ 50"
+    assert f"Đồng chí {LAST} chuyển {move}." in minutes
+    assert f"Đồng chí {LAST} chuyển {move}." in report
+    assert f"Dự qua cuộc gọi điện thoại. Chuyển {move}" in minutes
