@@ -128,7 +128,9 @@ def test_original_chair_can_take_back_role_when_deputy_disconnects():
 
 def test_absent_chair_can_be_replaced_one_minute_after_start_time():
     m = meeting().alive("p02", "p03")
-    assert m.refused("p02", "take-chair").code == "chair_away_too_short"
+    refusal = m.refused("p02", "take-chair")
+    assert refusal.code == "chair_away_too_short"
+    assert "từ giờ họp nếu chưa vào" in refusal.reason
     m.wait(11 * 60).give("p02", "take-chair")
     m.give("p02", "open")
 
