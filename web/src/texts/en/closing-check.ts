@@ -6,7 +6,7 @@ export const t = {
   'tasks.done': 'Tasks reviewed: {n}.',
   absent: 'Did not attend',
   'absent.unexcused': 'Will be recorded as absent without a reason.',
-  'absent.waited': 'Waited to join, and was not counted.',
+  'absent.waited': 'Could not get in, and was not counted.',
   absences: 'People who left',
   'absences.none': 'No absence during the session needs recording.',
   since: '{name} absent from {since}',

@@ -9,7 +9,7 @@ export const t = texts({
   'tasks.done': 'Đã kiểm điểm {n} việc.',
   absent: 'Người không dự',
   'absent.unexcused': 'Sẽ ghi vắng không lý do.',
-  'absent.waited': 'Đã chờ vào họp, chưa được điểm danh.',
+  'absent.waited': 'Chưa vào họp được, chưa được điểm danh.',
   absences: 'Người rời họp',
   'absences.none': 'Không có lần vắng giữa buổi nào cần ghi.',
   since: '{name} vắng từ {since}',
