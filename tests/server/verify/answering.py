@@ -4,6 +4,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from typing import Any
 
+from server.session.law.context import TrackFact
 from server.session.law.replay import replay_findings
 from server.verify.answers import Answer, Answers, Ground, Outside, Statement
 from server.verify.chain import read_log
@@ -14,6 +15,8 @@ from tests.support.evidence import lines
 from tests.support.hall import people
 from tests.support.meeting import DUE_NOTICE, START, Meeting, convened
 
+MICROPHONE = TrackFact("p01", "microphone", False, True)
+CAMERA = TrackFact("p01", "camera", False, True)
 ALL = people(1, 7)
 YES, NO = "approve", "disapprove"
 FULL_LENGTH = 90 * 60  # seconds that a monthly session must last

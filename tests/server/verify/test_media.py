@@ -8,12 +8,10 @@ import pytest
 from server.session.law.context import TrackFact
 from server.session.record.media import MissingMedia, missing_media
 from server.session.record.record import SessionRecord
-from tests.server.verify.answering import ALL, FULL_LENGTH, YES, answers
+from tests.server.verify.answering import ALL, CAMERA, FULL_LENGTH, MICROPHONE, YES, answers
 from tests.support.meeting import Meeting, convened
 
-MICROPHONE = TrackFact("p01", "microphone", False, True)
 MUTED = TrackFact("p01", "microphone", True, False)
-CAMERA = TrackFact("p01", "camera", False, True)
 
 
 def opened(law=5, **settings) -> Meeting:

@@ -13,8 +13,7 @@ from server.session.record.record import SessionRecord
 from server.session.record.sittings import sitting_of
 from server.store.tables.access import reading_grant
 from tests.server.oversight.portal.grants import standing
-from tests.server.verify.answering import answers
-from tests.server.verify.test_media import CAMERA, MICROPHONE
+from tests.server.verify.answering import CAMERA, MICROPHONE, answers
 from tests.support.countersigning import say, told
 from tests.support.installations import SESSION, Pair, meeting_of, ok, signed_post
 from tests.support.meeting import Meeting
