@@ -3,17 +3,16 @@
 from server.oversight.desk.figures import compute_figures
 from server.oversight.portal.attendance import attendance_chart
 from server.session.record.record import SessionRecord
-from tests.server.session.record.test_waits import (
+from tests.server.session.record.absentees import (
     LAST,
     MINUTE,
     assert_score_is_verified,
     attendance_points,
-    closed,
-    concluded,
     verdict_points,
 )
 from tests.support.hall import people
 from tests.support.meeting import Meeting, meeting
+from tests.support.scored import closed, concluded
 from tests.support.sealed import sealed_texts
 
 

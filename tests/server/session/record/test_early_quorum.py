@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from server.session.record.record import SessionRecord
-from tests.server.session.record.test_points_agree import ended, officers_points, opened
+from tests.server.session.record.points import ended, officers_points, opened
 from tests.server.verify.answering import ALL
 from tests.support.meeting import AGENDA, Meeting, convened
 from tests.support.sealed import sealed_texts

@@ -8,43 +8,28 @@ from typing import NamedTuple
 
 import pytest
 
-from server.oversight.verdict.record_points import RepeatedAbsence, record_grounds
+from server.oversight.verdict.record_points import RepeatedAbsence
 from server.session.law.context import ROOM, TrackFact
-from server.session.record.record import SessionRecord
-from server.verify.answers import Ground, Outside
 from server.verify.catalogue import keys, row_of
-from tests.server.verify.answering import ALL, FULL_LENGTH, YES, answers
+from tests.server.session.record.points import (
+    CAMERA,
+    MICROPHONE,
+    closed,
+    decided,
+    ended,
+    officers_points,
+    opened,
+)
+from tests.server.verify.answering import ALL, FULL_LENGTH
 from tests.support import callers, sites
 from tests.support.meeting import AGENDA, DUE_NOTICE, Meeting, convened
 from tests.support.sealed import sealed_texts
 
-MICROPHONE = TrackFact("p01", "microphone", False, True)
-CAMERA = TrackFact("p01", "camera", False, True)
 SIX = ALL[:6]
-
-
-def opened(people=ALL, notice=DUE_NOTICE, tracks=(MICROPHONE, CAMERA), **settings) -> Meeting:
-    m = Meeting(convened(official=7, probationary=0, items=AGENDA[:2], **settings), notice=notice)
-    return m.gather(*people).wait(600).open().confirm(*tracks)
 
 
 def begun(*arguments, **settings) -> Meeting:
     return opened(*arguments, **settings).roll_call().to_items().item("i1")
-
-
-def decided(m: Meeting, seconds=FULL_LENGTH) -> Meeting:
-    m.wait(seconds).give("p01", "finish-item", item="i1").item("i2")
-    voters = [person for person in m.connected() if person in m.keys]
-    return m.voted(**dict.fromkeys(voters, YES)).give("p01", "finish-item", item="i2")
-
-
-def closed(m: Meeting) -> Meeting:
-    m.give("p01", "conclude", text="Xong.").give("p01", "read-minutes")
-    return m.give("p01", "agree-minutes", minutes_hash=m.state.minutes_hash).give("p01", "close")
-
-
-def ended(m: Meeting) -> Meeting:
-    return closed(decided(m))
 
 
 def opened_early() -> Meeting:
@@ -182,11 +167,6 @@ OFFICER_ONLY = {
     "the report states it with the vote or the quorum that it touched": ("record.roll_corrected",),
     "sealed reports of earlier laws keep their bytes": ("media.earlier_law",),
 }
-
-
-def officers_points(m: Meeting, *repeated: RepeatedAbsence) -> tuple[Ground, ...]:
-    grounds = list(record_grounds(SessionRecord(m.state), *repeated))
-    return answers(m, Outside(grounds=grounds, asked=True)).points
 
 
 def reports_points(m: Meeting) -> str:

@@ -14,22 +14,24 @@ from server.base.times import to_text
 from server.oversight.confirmations.statement import statement_of
 from server.oversight.desk.figures import compute_figures
 from server.oversight.portal.attendance import attendance_chart
-from server.oversight.verdict.record_points import record_grounds
 from server.session.law.devices import recovery_wait_events
 from server.session.log import events
 from server.session.record.record import SessionRecord
 from server.session.record.sittings import sitting_of
 from server.session.view.closing_check import closing_check
-from tests.server.verify.answering import answers
+from tests.server.session.record.absentees import (
+    LAST,
+    MINUTE,
+    assert_score_is_verified,
+    attendance_points,
+    verdict_points,
+)
 from tests.support import callers
 from tests.support.evidence import faults
 from tests.support.hall import people
 from tests.support.meeting import Meeting, meeting
 from tests.support.scored import approved, closed, concluded
 from tests.support.sealed import sealed_texts
-
-MINUTE = 60
-LAST = "Đảng viên 07"
 
 
 def begun() -> Meeting:
@@ -79,19 +81,6 @@ WAITS = [
     (page_that_is_never_checked_in, "đã kết nối, chờ được điểm danh", 55),
     (page_that_an_outage_cuts_off, "chờ máy chủ chạy lại", 55),
 ]
-
-
-def verdict_points(m: Meeting) -> str:
-    return "\n".join(ground.sentence for ground in record_grounds(SessionRecord(m.state)))
-
-
-def attendance_points(m: Meeting) -> int:
-    return next(line.points for line in m.state.work.score.lines if line.key == "present")
-
-
-def assert_score_is_verified(m: Meeting) -> None:
-    assert [g.sentence for g in answers(m).lawful.grounds if g.tone == "bad"] == []
-    assert [g.sentence for g in answers(m).intact.grounds if g.tone == "bad"] == []
 
 
 @pytest.mark.parametrize(("wait", "words", "until"), WAITS)
