@@ -75,6 +75,8 @@ def _blocks(facts: SessionFacts) -> Iterator[Block]:
     )
     vote_count = sum(vote.motion.result is not None for vote in record.votes.values())
     results = text("votes", count=vote_count) if vote_count else text("no_votes")
+    if record.state.convened.sittings:
+        results = joined(text("sittings.this_one"), results)
     points = [paragraph(f"- {point}") for point in _points_to_note(facts)]
     # Each part has the sentences that follow its title, and further blocks.
     parts: dict[str, tuple[str, Iterable[Block]]] = {
