@@ -156,3 +156,9 @@ def test_only_the_return_of_a_member_who_was_read_out_as_away_is_appended():
 
 def test_appended_change_of_the_chair_is_no_entry_of_a_list():
     assert appended_lines(approved("hand-chair p02"))[0].startswith("Chủ trì: ")
+
+
+@pytest.mark.parametrize(("steps", "is_said"), [("drop p04, at 21:10", True), ("at 21:10", False)])
+def test_annex_says_that_a_page_closed_after_the_approval_costs_no_minutes(steps, is_said):
+    annex = sealed_texts(approved(f"{steps}, close"))[0].partition("PHỤ LỤC")[2]
+    assert ("ngắt kết nối sau khi biên bản được thông qua lúc 21 giờ 00" in annex) == is_said
