@@ -3,7 +3,7 @@
 import re
 
 from tests.stories.reading.attendance import attendance_in_minutes, attendance_in_report
-from tests.stories.reading.patterns import CLOCK, DAY, every, last, number, periods
+from tests.stories.reading.patterns import CLOCK, DAY, every, last, names, number, periods
 from tests.stories.reading.votes import votes_in_minutes, votes_in_report
 from tests.stories.truth import Facts
 
@@ -37,7 +37,7 @@ def _totals(text: str) -> tuple[object, ...]:
         attendance,
         int(excused),
         int(unexcused),
-        number(r"Có (\d+) đảng viên chờ", rest),
+        len(names(last(r"không dự lần nào: ([^.]+)\.", rest))),
         minutes,
     )
 
