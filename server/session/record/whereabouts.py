@@ -3,7 +3,7 @@
 A person's account is a list of spans that covers the session from its opening without a gap.
 """
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 from itertools import pairwise
@@ -128,12 +128,7 @@ def _member_spans(state: State, member: Member, session: Period) -> list[Span]:
     logged_absences = all_absences(state, member, session.end)
     absences = [with_explanation(member, absence) for absence in logged_absences]
     outages = _outages(state)
-    reconnections = [
-        Period(outage.start, absence.period.end)
-        for outage in outages
-        for absence in absences
-        if _follows(outage, absence)
-    ]
+    reconnections = list(_reconnections(outages, absences))
     downtimes = [*outages, *reconnections]
     recovery_waits = _recovery_waits(state, member)
     reached_at = (member.unreached.end or session.end) if member.unreached else session.start
@@ -176,6 +171,15 @@ def _member_spans(state: State, member: Member, session: Period) -> list[Span]:
         *(arrival.at for arrival in member.arrivals),
     ]
     return _spans(session, changes, span_of)
+
+
+def _reconnections(outages: Sequence[Period], absences: Sequence[Absence]) -> Iterator[Period]:
+    """Yields the time from each outage until the member was back, and their next short losses."""
+    for outage in outages:
+        periods = [absence.period for absence in absences if _follows(outage, absence)]
+        if periods:
+            yield Period(outage.start, periods[0].end)
+            yield from periods[1:]
 
 
 def is_reconnection(state: State, absence: Absence) -> bool:
