@@ -30,6 +30,7 @@ DOUBTS = {
     "too short": {"session.short"},
     "removal decided": {"votes.put_out"},
     "hindrance decided": {"votes.hindered", "votes.closed_early", "session.callers_kept_out"},
+    "early vote decided": {"votes.before_time"},
     "recovery decided": {"recoveries.recovered_decided"},
     "not in the summons": {"log_rules.other_majority"},
     "silent roll call": {"media.roll_call"},

@@ -27,6 +27,9 @@ def verdict_facts(timeline: Timeline, attendance: Attendance) -> Facts:
         "hindrance decided": any(
             _hangs_on(story, v, _hindered(story, v)) for v in timeline.decided
         ),
+        "early vote decided": any(
+            _hangs_on(story, v, _not_yet_due(story, v)) for v in timeline.decided
+        ),
         "recovery decided": any(_hangs_on_recovery(story, vote) for vote in timeline.decided),
         "not in the summons": _only_reprimanded(timeline),
         "times without a quorum": len(attendance.without_quorum()),
@@ -85,6 +88,14 @@ def _hindered(story: Story, vote: Vote) -> set[str]:
     on_the_line = (person for person in fates if fates[person] in ("on_hold", "waiting"))
     held = set(story.at_place("telephone", on_the_line) if is_secret else ())
     return {person for person in fates if fates[person] in HINDRANCES} - held
+
+
+def _not_yet_due(story: Story, vote: Vote) -> set[str]:
+    """The voters who had neither come nor been excused at a vote before the summoned time."""
+    if story.time(vote.end) >= story.summoned:
+        return set()
+    voters = {person: story.members[person] for person in story.voters(vote.start)}
+    return {person for person, m in voters.items() if min(m.came, m.excused) > vote.end}
 
 
 def _hangs_on(story: Story, vote: Vote, people: set[str]) -> bool:
