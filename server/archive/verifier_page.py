@@ -15,7 +15,8 @@ ROOT = Path(__file__).parents[2]
 FOLDERS = (
     "base documents documents/issuing documents/render documents/render/fonts "
     "documents/reports documents/signatures session session/law session/log session/minutes "
-    "session/minutes/current session/minutes/earlier session/record "
+    "session/minutes/current session/minutes/earlier session/minutes/earlier/wording4 "
+    "session/record "
     "verify verify/catalogue verify/counting verify/files verify/log verify/recording "
     "verify/verdict"
 )
