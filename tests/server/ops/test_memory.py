@@ -1,5 +1,6 @@
 """A process that is not busy returns freed memory to the system."""
 
+import gc
 import multiprocessing
 import os
 import time
@@ -20,15 +21,16 @@ CHECK_SECONDS = 0.2
 def megabytes_returned_when_idle() -> float:
     """Leaves a reference cycle of 50 MB below a block that is still in use, and waits."""
     memory.CHECK_SECONDS = CHECK_SECONDS
+    gc.disable()  # a collection while the cycle is in use would move it to an old generation
+    cycle: list[object] = [b"x" * BLOCK_BYTES for _ in range(BLOCKS)]
+    cycle.append(cycle)
+    block_in_use = b"x" * BLOCK_BYTES
+    megabytes_before = own_megabytes(os.getpid())
+    del cycle
     with memory.releasing_unused_memory():
-        cycle: list[object] = [b"x" * BLOCK_BYTES for _ in range(BLOCKS)]
-        cycle.append(cycle)
-        block_in_use = b"x" * BLOCK_BYTES
-        megabytes_before = own_megabytes(os.getpid())
-        del cycle
         time.sleep(8 * CHECK_SECONDS)
         megabytes_after = own_megabytes(os.getpid())
-        del block_in_use
+    del block_in_use
     return megabytes_before - megabytes_after
 
 
