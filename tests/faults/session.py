@@ -52,6 +52,7 @@ async def run(stack: Stack, folder: Path, seed: int, roles: Sequence[str]) -> Re
     """
     begun, chance = time.monotonic(), Random(seed)
     async with gathered(stack, folder, chance) as meeting:
+        await meeting.wait_for_summoned_time()
         outcomes: list[Outcome] = []
         closed_at = await _through(meeting, drawn(roles, chance), outcomes)
         await meeting.chair.until(

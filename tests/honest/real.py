@@ -189,6 +189,7 @@ def judge(plan: Plan, folder: Path) -> list[str]:
 async def _hold(stack: Stack, folder: Path, plan: Plan) -> list[str]:
     causes, waiting = {}, list(plan.mishaps)
     async with gathered(stack, folder, Random(plan.seed)) as meeting:
+        await meeting.wait_for_summoned_time()
         scene, chair, steady = (
             Scene(meeting, folder, plan.starve),
             meeting.chair,

@@ -6,6 +6,7 @@ import time
 from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager
 from dataclasses import dataclass, field
+from datetime import UTC, datetime
 from pathlib import Path
 from random import Random
 from typing import Any
@@ -100,6 +101,11 @@ class Meeting:
     @property
     def view(self) -> dict[str, Any]:
         return self.chair.view
+
+    async def wait_for_summoned_time(self) -> None:
+        """A vote before that time is rightly in doubt if the absent members could change it."""
+        remaining = datetime.fromisoformat(self.view["starts_at"]) - datetime.now(UTC)
+        await asyncio.sleep(remaining.total_seconds())
 
     @asynccontextmanager
     async def busy(self) -> AsyncIterator[None]:
