@@ -67,7 +67,7 @@ async def run(stack: Stack, folder: Path, seed: int, roles: Sequence[str]) -> Re
         total = check_acknowledged(meeting.everybody, log)
         await check_verified(export)
     verdict, _ = await audited_at_committee(stack, folder, meeting.chair.session_id)
-    names = [person["name"] for person in meeting.view["people"]]
+    names = meeting.attendee_names
     causes = {role: "gián đoạn" for role in roles if role in ("media", "recorder")}
     alarms = false_alarms(verdict, names, causes)
     assert not alarms, alarms

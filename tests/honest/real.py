@@ -210,7 +210,7 @@ async def _hold(stack: Stack, folder: Path, plan: Plan) -> list[str]:
         await run_session(chair, meeting.secretary, list(meeting.members), hooks)
         assert not waiting, waiting
         await chair.until(lambda view: view["delivery"]["state"] == "acknowledged", 2 * BOUND)
-        names = [person["name"] for person in chair.view["people"]]
+        names = meeting.attendee_names
         # The officer's code comes from the cell's start page, so the clocks must agree again.
         await asyncio.sleep(5)
         _set_clock(stack, "committee", int((stack.data / "clock-cell").read_text()))

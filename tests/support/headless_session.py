@@ -102,6 +102,11 @@ class Meeting:
     def view(self) -> dict[str, Any]:
         return self.chair.view
 
+    @property
+    def attendee_names(self) -> list[str]:
+        """Those who never came are left out, because the verdict rightly names them."""
+        return [row["name"] for row in self.view["people"] if row["attendance"] != "absent"]
+
     async def wait_for_summoned_time(self) -> None:
         """A vote before that time is rightly in doubt if the absent members could change it."""
         remaining = datetime.fromisoformat(self.view["starts_at"]) - datetime.now(UTC)
