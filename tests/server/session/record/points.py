@@ -1,14 +1,10 @@
 """Plays a plain session of two items, and reads the officer's list of points."""
 
 from server.oversight.verdict.record_points import RepeatedAbsence, record_grounds
-from server.session.law.context import TrackFact
 from server.session.record.record import SessionRecord
 from server.verify.answers import Ground, Outside
-from tests.server.verify.answering import ALL, FULL_LENGTH, YES, answers
+from tests.server.verify.answering import ALL, CAMERA, FULL_LENGTH, MICROPHONE, YES, answers
 from tests.support.meeting import AGENDA, DUE_NOTICE, Meeting, convened
-
-MICROPHONE = TrackFact("p01", "microphone", False, True)
-CAMERA = TrackFact("p01", "camera", False, True)
 
 
 def opened(people=ALL, notice=DUE_NOTICE, tracks=(MICROPHONE, CAMERA), **settings) -> Meeting:

@@ -12,15 +12,13 @@ from server.oversight.verdict.record_points import RepeatedAbsence
 from server.session.law.context import ROOM, TrackFact
 from server.verify.catalogue import keys, row_of
 from tests.server.session.record.points import (
-    CAMERA,
-    MICROPHONE,
     closed,
     decided,
     ended,
     officers_points,
     opened,
 )
-from tests.server.verify.answering import ALL, FULL_LENGTH
+from tests.server.verify.answering import ALL, CAMERA, FULL_LENGTH, MICROPHONE
 from tests.support import callers, sites
 from tests.support.meeting import AGENDA, DUE_NOTICE, Meeting, convened
 from tests.support.sealed import sealed_texts
