@@ -22,7 +22,7 @@ OTHER_GROUP = 50  # members, in a cell that meets in a round
 def summons_of(story: Story, seal: PrivateKey) -> events.Convened:
     hall = any(member.in_hall for member in story.members.values())
     first = convened(
-        mode="hybrid" if hall else "online",
+        mode="in_room" if story.one_room else "hybrid" if hall else "online",
         items=tuple(
             events.AgendaLine(id=f"i{n}", number=n, kind="discussion", title=title, minutes=20)
             for n, title in enumerate(story.agenda, 1)

@@ -201,7 +201,8 @@ def _perform_for_guest(m: Played, act: Act) -> None:
     match act.name:
         case "invite-guest":
             who = guest, body["called"], "Xã Thử"
-            invitation = events.GuestInvited(*who, body["kind"], "remote", body["items"])
+            place = "in_room" if m.story.one_room else "remote"
+            invitation = events.GuestInvited(*who, body["kind"], place, body["items"])
             m.append(guests.invite(state, invitation), act.actor)
         case "uninvite-guest":
             m.append(guests.uninvite(state, guest), act.actor)

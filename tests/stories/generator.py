@@ -25,7 +25,12 @@ from tests.stories.random_writer import WORKS, RandomWriter
 from tests.stories.story import VIETNAM, Draft, Member, Story
 
 QUICK_SAMPLE = range(len(ENDINGS))
-SAMPLE = range(8 * len(ENDINGS))  # the seeds that CI plays
+RARE_SEEDS = (
+    *(286, 1599, 1851),  # a vote between two outages, and votes before the summoned time
+    402,  # a readmission in one room
+    664,  # a withdrawn draft, and callers whom the chair puts on hold
+)
+SAMPLE = (*range(8 * len(ENDINGS)), *RARE_SEEDS)  # the seeds that CI plays
 DAYS = ((2026, 9, 3), (2026, 10, 31), (2026, 11, 1), (2026, 12, 31), (2028, 2, 29))
 NAMES = [
     " ".join(parts)
@@ -71,6 +76,8 @@ def story_of(seed: int, times: tuple[datetime, datetime] | None = None) -> Story
     """
     random = Random(seed)
     story = _setting(random)
+    if story.ballots != "box" and Random(f"room {seed}").random() < 0.2:
+        _seat_in_one_room(story)
     story.summoned, story.opened = times or (story.summoned, story.opened)
     # A round's group is convened again with the whole agenda, which `test_round.py` covers.
     for _ in range(0 if times or story.in_round else random.choice((0, 0, 0, 0, 0, 1, 1, 2))):
@@ -99,6 +106,12 @@ def _setting(random: Random) -> Story:
     return story
 
 
+def _seat_in_one_room(story: Story) -> None:
+    story.one_room = True
+    for member in story.members.values():
+        member.place, member.site = "hall", ""
+
+
 def _next_sitting(earlier: Story, random: Random) -> Story:
     """The same members meet three days later, with the draft if an amendment to it is open."""
     summoned = earlier.summoned + timedelta(days=3)
@@ -108,7 +121,7 @@ def _next_sitting(earlier: Story, random: Random) -> Story:
         for person, old in earlier.members.items()
     }
     story = Story(summoned, opened, members, earlier.agenda, earlier, timedelta(days=2))
-    story.ballots = earlier.ballots
+    story.ballots, story.one_room = earlier.ballots, earlier.one_room
     if (draft := earlier.draft) and draft.open_amendment:
         story.draft = replace(draft, points=dict(draft.points), version=1)
         story.amendments.append(draft.open_amendment)
@@ -144,7 +157,7 @@ def _write(w: RandomWriter) -> None:
     people = [person for person in story.members if story.members[person].standing != "elsewhere"]
     most = min(4, (len(story.voters(0)) - 1) // 2)
     unreliable = w.random.sample(people[3:], w.random.randint(0, most))
-    callers = unreliable[: w.random.choice((0, 1, 3))]
+    callers = [] if story.one_room else unreliable[: w.random.choice((0, 1, 3))]
     callers = [person for person in callers if story.members[person].standing != "exempt"]
     for person in callers:
         story.members[person].place, story.members[person].site = "telephone", ""

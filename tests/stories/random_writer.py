@@ -31,7 +31,7 @@ class RandomWriter(Writer):
 
     def in_browser(self) -> str:
         """Returns somebody other than the chair who is present and can press a button."""
-        people = self.story.at_place("browser", self.story.present(self.now))
+        people = self.with_page(self.story.present(self.now))
         return self.random.choice([person for person in people if person != self.chair])
 
     def not_come(self) -> list[str]:

@@ -57,6 +57,7 @@ class Vote:
     end: int = NEVER
     void: bool = False
     choices: dict[str, str] = field(default_factory=dict)
+    on_devices: set[str] = field(default_factory=set)  # who cast an open ballot on their own
 
 
 @dataclass
@@ -89,6 +90,7 @@ class Story:
     agenda: list[str]
     earlier: "Story | None" = None  # the sitting that this one continues
     notice: timedelta = timedelta(days=5)
+    one_room: bool = False  # everybody sits in the hall, and nothing is recorded
     ballots: str = ""  # how secret votes are held: on paper, or in a box
     departed: str = ""  # the name of a member who left the cell after the summons was sent
     in_round: bool = False  # the members are one group of a larger cell

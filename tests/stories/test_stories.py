@@ -11,9 +11,6 @@ from tests.stories.driver import play
 from tests.stories.generator import ENDINGS, QUICK_SAMPLE, SAMPLE, story_of
 from tests.stories.truth import true_facts
 
-# A vote between two outages within two minutes, and votes before the summoned time.
-RARE_SEEDS = (286, 1599, 1851)
-
 
 @pytest.mark.parametrize("seed", QUICK_SAMPLE, ids=ENDINGS)
 def test_generated_story_is_stated_truthfully(seed):
@@ -25,7 +22,7 @@ def test_generated_story_is_stated_truthfully(seed):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", [*SAMPLE, *RARE_SEEDS])
+@pytest.mark.parametrize("seed", SAMPLE)
 def test_story_of_the_wider_sample_is_stated_and_judged_truthfully(seed):
     story = story_of(seed)
     m = play(story)

@@ -42,7 +42,7 @@ class Writer:
         self.finish_roll_call()
 
     def begin_roll_call(self, people: list[str]) -> None:
-        self.happen("connect", people=self.story.at_place("browser", people))
+        self.happen("connect", people=self.with_page(people))
         self.command("open")
         self.command("name-secretary", person=SECRETARY)
         self.command("start-roll-call")
@@ -53,6 +53,12 @@ class Writer:
 
     def remote(self, people: list[str]) -> list[str]:
         return [person for person in people if not self.story.members[person].in_hall]
+
+    def with_page(self, people: list[str]) -> list[str]:
+        """In one room the office holders have the session open, and every second member."""
+        if self.story.one_room:
+            return [person for person in people if person <= SECRETARY or int(person[1:]) % 2]
+        return self.story.at_place("browser", people)
 
     def check_in(self, person: str) -> int:
         match self.story.members[person].place:
@@ -92,7 +98,7 @@ class Writer:
     def come_late(self, person: str) -> None:
         if self.is_waiting(person) and self.story.members[person].place == "browser":
             self.recover_account(person)
-        self.happen("connect", people=self.story.at_place("browser", [person]))
+        self.happen("connect", people=self.with_page([person]))
         self.story.members[person].came = self.check_in(person)
         self.story.absences.append(Absence(person, "late", 0, self.now))
 
@@ -102,7 +108,9 @@ class Writer:
 
     def drop(self, *people: str) -> None:
         self.happen("drop", people=people)
-        self.story.absences += [Absence(person, "disconnected", self.now) for person in people]
+        self.story.absences += [
+            Absence(person, "disconnected", self.now) for person in self.remote(list(people))
+        ]
 
     def leave(self, person: str) -> None:
         if self.story.members[person].in_hall:
@@ -143,6 +151,8 @@ class Writer:
         if place == "telephone" or absence.cause in ("left", "permitted"):
             self.check_in(person)
         absence.end = self.now
+        if self.story.one_room:
+            self.happen("connect", people=self.with_page([person]))
 
     def _restore_site(self, site: str) -> None:
         self.cut_sites.remove(site)
@@ -181,6 +191,8 @@ class Writer:
 
     def record(self, sources: list[str], hall: bool) -> None:
         """The recorder reports its sources, and which halls are connected."""
+        if self.story.one_room:
+            return
         halls = [site for site in self.story.sites if site not in self.cut_sites] + ["main"] * hall
         self.story.media.append((self.happen("record", sources=sources, halls=halls), sources))
 
@@ -234,14 +246,19 @@ class Writer:
 
     def cast(self, person: str, choice: str) -> None:
         match self.story.members[person].place:
-            case "hall":
+            case "hall" if not self._has_own_ballot(person):
                 hand = {"motion": self.motion, "person": person, "choice": choice}
                 self.command("enter-hand", self._teller_of(person), **hand)
             case "telephone":
                 self.happen("press", person=person, choice=choice)
             case _:
                 self.command("cast-ballot", person, on=self.motion, choice=choice)
+                self.story.votes[-1].on_devices.add(person)
         self.story.votes[-1].choices[person] = choice
+
+    def _has_own_ballot(self, person: str) -> bool:
+        """In one room, whoever has checked in with the code may vote on their own page."""
+        return self.story.one_room and bool(self.story.ballots and self.with_page([person]))
 
     def _teller_of(self, person: str) -> str:
         """A site's first member enters its hands, and otherwise the minute-taker."""
@@ -296,6 +313,7 @@ class Writer:
         if secretary_stays:
             self.command("end-leaderless", SECRETARY, reason="Không còn ai chủ trì")
         else:
-            self.drop(*self.remote(self.story.present(self.now)))
+            present = self.story.present(self.now)
+            self.drop(*(present if self.story.one_room else self.remote(present)))
             self.wait(7200)
             self.happen("time-out")

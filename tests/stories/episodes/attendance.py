@@ -26,6 +26,11 @@ def come_or_go(w: RandomWriter) -> None:
 
 
 def reconnect(w: RandomWriter) -> None:
+    if w.story.one_room:  # a page that is closed takes nobody out of the room
+        person = w.in_browser()
+        w.drop(person)
+        w.pause()
+        w.happen("connect", people=[person])
     for person in w.one_of(w.remote(w.ordinary())):
         w.drop(person)
         w.pause()
@@ -67,13 +72,16 @@ def suspend(w: RandomWriter) -> None:
 
 def replace_device(w: RandomWriter) -> None:
     """A member who has lost a phone gets the account back, and revokes the phone's key."""
-    for person in w.one_of(w.story.at_place("browser", w.ordinary())):
+    for person in w.one_of(w.with_page(w.ordinary())):
         w.recover_account(person)
         w.command("revoke-device", person)
 
 
 def await_recovery(w: RandomWriter) -> None:
     """A member who is locked out asks for help, which comes in a later episode or never."""
+    if w.story.one_room:  # nobody needs an account to attend, so nobody waits
+        for person in w.one_of(w.not_come()):
+            w.happen("await-recovery", person=person)
     missing = w.story.at_place("browser", w.not_come())
     for person in w.one_of([person for person in missing if not w.is_waiting(person)]):
         w.story.waits.append(Absence(person, "waiting", w.happen("await-recovery", person=person)))
@@ -92,11 +100,15 @@ def hand_over(w: RandomWriter) -> None:
         case "handed":
             w.change_chair()
         case "taken":
-            w.drop(w.chair)
+            former = w.chair
+            w.drop(former)
             w.wait(70)
             w.change_chair(taken=True)
             w.pause()
-            w.come_back(w.story.absences[-1])
+            if w.story.one_room:
+                w.happen("connect", people=[former])
+            else:
+                w.come_back(w.story.absences[-1])
         case _:
             w.wait(700)
             w.command("ask-chair", SECRETARY)

@@ -60,10 +60,13 @@ def chat(w: RandomWriter) -> None:
 def present_paper(w: RandomWriter) -> None:
     if not w.story.papers:
         return
-    w.command("mute-all")
+    has_microphones = not w.story.one_room
+    if has_microphones:
+        w.command("mute-all")
     w.command("show-paper", document="d1")
     w.pause()
-    w.command("mute", person=w.in_browser(), source="microphone")
+    if has_microphones:
+        w.command("mute", person=w.in_browser(), source="microphone")
     w.command("put-paper-away")
 
 

@@ -19,6 +19,10 @@ def receive_guest(w: RandomWriter) -> None:
     if fate == "uninvited":
         w.command("uninvite-guest", guest=key)
         return
+    if w.story.one_room:
+        if fate == "heard":
+            _hear_in_room(w, key, guest)
+        return
     w.happen("guest-asks", guest=key)
     if fate == "heard":
         _hear(w, key, guest)
@@ -43,6 +47,19 @@ def _hear(w: RandomWriter, key: str, guest: Guest) -> None:
         guest.gone = _close_page(w, key)
     else:
         w.happen("guest-done", guest=key)
+
+
+def _hear_in_room(w: RandomWriter, key: str, guest: Guest) -> None:
+    """The guest has no page, so the chair notes both the arrival and the departure."""
+    guest.came = w.command("answer-guest", guest=key, admitted=True)
+    guest.words = f"Xin góp ý lần {key[1:]}."
+    w.command("give-floor", person=key)
+    w.wait(90)
+    w.command("note", SECRETARY, item=w.item, person=key, text=guest.words)
+    if guest.kind == "speaker":
+        guest.gone = w.command("answer-guest", guest=key, admitted=False)
+    else:
+        w.command("end-floor")
 
 
 def _close_page(w: RandomWriter, key: str) -> int:

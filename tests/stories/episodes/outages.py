@@ -8,6 +8,8 @@ def change_media(w: RandomWriter) -> None:
 
 
 def stop_recorder(w: RandomWriter) -> None:
+    if w.story.one_room:
+        return
     w.story.media.append((w.happen("stop-recorder"), []))
     w.pause()
     change_media(w)
@@ -15,7 +17,8 @@ def stop_recorder(w: RandomWriter) -> None:
 
 def cut_hall(w: RandomWriter) -> None:
     """The only hall loses its link. One of several is cut off by `cut_site`."""
-    if w.story.sites or not w.story.at_place("hall", w.ordinary()):  # an empty hall needs no link
+    is_empty = not w.story.at_place("hall", w.ordinary())
+    if w.story.sites or w.story.one_room or is_empty:  # an empty hall needs no link
         return
     w.record(["microphone"], hall=False)
     start = w.now
@@ -34,7 +37,13 @@ def stop_server(w: RandomWriter) -> None:
     """The pages reconnect soon after the restart, except perhaps one. Calls are not cut."""
     story, start = w.story, w.now
     w.wait(w.random.choice((40, 300)))
-    story.outages.append(range(start, w.happen("restart", since=start)))
+    restarted = w.happen("restart", since=start)
+    if story.one_room:  # the session has gone on without the server
+        pages = w.with_page(story.present(w.now))
+        w.drop(*pages)
+        w.happen("connect", people=pages)
+        return
+    story.outages.append(range(start, restarted))
     browsers = story.at_place("browser", story.present(w.now))
     slow = w.one_of(story.at_place("browser", w.ordinary())) if w.chance(0.3) else []
     w.drop(*browsers)

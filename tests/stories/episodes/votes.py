@@ -66,8 +66,8 @@ def _cast(w: RandomWriter, choices: dict[str, str]) -> None:
 
 
 def _strike_hand(w: RandomWriter) -> None:
-    choices = w.story.votes[-1].choices
-    for person in w.one_of(w.story.at_place("hall", choices)):
+    choices, on_devices = w.story.votes[-1].choices, w.story.votes[-1].on_devices
+    for person in w.one_of([p for p in w.story.at_place("hall", choices) if p not in on_devices]):
         hands = [{"person": person, "choice": None}]
         w.command("enter-hands", SECRETARY, motion=w.motion, hands=hands)
         del choices[person]

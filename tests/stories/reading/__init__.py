@@ -7,15 +7,18 @@ from tests.stories.reading.patterns import CLOCK, DAY, every, last, names, numbe
 from tests.stories.reading.votes import votes_in_minutes, votes_in_report
 from tests.stories.truth import Facts
 
+GUEST = rf"(Báo cáo viên|Cán bộ)[^.]* (Khách \d+) [^.]* dự ([\w ]+) từ ({CLOCK})"
+
 
 def _in_both(text: str) -> Facts:
     lengths = (r"Trong ([\w ]+) làm việc", r"có tiếng trong ([\w ]+)", r"có hình trong ([\w ]+)")
     return {
         "approved": not re.search("Biên bản[^.]* chưa được thông qua", text),
+        "in one room": "họp tập trung tại" in text.lower(),
         "approval": last(rf"thông qua lúc ({CLOCK})(?:{DAY})?, khi có mặt (\S+)", text),
         "outages": periods("Máy chủ ngừng hoạt động", text),
         "hall outages": periods("(?:Phòng họp|Điểm cầu của chủ trì) không có kết nối", text),
-        "guests": every(rf"(Báo cáo viên|Cán bộ)[^.]* (Khách \d+) [^.]* tuyến từ ({CLOCK})", text),
+        "guests": every(GUEST, text),
         "postponed": every(r"Mục (\w+) chưa giải quyết", text),
         "void": every(rf"Lần biểu quyết lúc ({CLOCK}) ở mục (.*?) về .* đã hủy", text),
         "unrecorded votes": last(r"là có tiếng [^.]*?lúc biểu quyết mục ([^.]+)", text),

@@ -13,7 +13,8 @@ def _is_recorded(story: Story, source: str, start: int, end: int) -> bool:
 
 
 def _is_heard(story: Story, start: int, end: int) -> bool:
-    return _is_recorded(story, "microphone", start - NEAR, end + NEAR)
+    """A session in one room needs no recording."""
+    return story.one_room or _is_recorded(story, "microphone", start - NEAR, end + NEAR)
 
 
 def announced_at(story: Story, vote: Vote) -> int:
@@ -31,5 +32,5 @@ def media_facts(story: Story) -> dict[str, bool]:
     return {
         "silent roll call": not _is_heard(story, roll_start, story.roll),
         "silent vote": bool(silent_votes(story)),
-        "no picture": not _is_recorded(story, "camera", 0, story.acts[-1].at),
+        "no picture": not (story.one_room or _is_recorded(story, "camera", 0, story.acts[-1].at)),
     }

@@ -9,6 +9,7 @@ GUEST_KINDS = {"speaker": "Báo cáo viên", "officer": "Cán bộ"}
 def proceedings_facts(timeline: Timeline) -> Facts:
     story, clock = timeline.story, timeline.clock
     guests = [guest for guest in story.guests if guest.came != NEVER]
+    place = "tại phòng họp" if story.one_room else "trực tuyến"
     draft, labels = story.draft, {str(n) for n in range(1, len(story.agenda) + 1)}
 
     def named(rows: list[tuple[str, str]]) -> list[tuple[str, str]]:
@@ -17,6 +18,7 @@ def proceedings_facts(timeline: Timeline) -> Facts:
     return {
         "headings": sorted(labels.union(label for _, label in story.items)),
         "items": sorted({label: clock(at) for at, label in story.items[::-1]}.items()),
+        "in one room": story.one_room,
         "printed in error": [],
         "left out of the summary": [],
         "postponed": story.postponed,
@@ -26,7 +28,9 @@ def proceedings_facts(timeline: Timeline) -> Facts:
         "tasks": named(story.tasks),
         "petitions": story.petitions,
         "adopted draft": list(draft.points.values()) if draft and draft.adopted else [],
-        "guests": [(GUEST_KINDS[guest.kind], guest.name, clock(guest.came)) for guest in guests],
+        "guests": [
+            (GUEST_KINDS[guest.kind], guest.name, place, clock(guest.came)) for guest in guests
+        ],
         "guests left": [(guest.name, clock(guest.left)) for guest in guests if guest.left != NEVER],
         "guests gone": [(guest.name, clock(guest.gone)) for guest in guests if guest.gone != NEVER],
         "speeches of guests": [(guest.name, guest.words) for guest in guests],

@@ -63,6 +63,7 @@ class Timeline:
 def time_facts(timeline: Timeline) -> Facts:
     story, approved = timeline.story, timeline.story.approval != NEVER
     sound, picture = timeline.recorded("microphone"), timeline.recorded("camera")
+    recorded = len(timeline.working) // 60, len(sound) // 60, len(picture) // 60
     in_recess = [o for o in story.outages if any(o.start in pause for pause in story.recesses)]
     approval = timeline.clock(story.approval), timeline.presence(story.approval)
     return {
@@ -77,7 +78,7 @@ def time_facts(timeline: Timeline) -> Facts:
         "outages in a recess": timeline.periods([o for o in in_recess if len(o) >= BRIEF]),
         "short notice": story.notice < timedelta(days=1),
         "hall outages": timeline.periods(story.hall_outages),
-        "recorded": (len(timeline.working) // 60, len(sound) // 60, len(picture) // 60),
+        "recorded": (0, 0, 0) if story.one_room else recorded,
         "unrecorded votes": ", ".join(map(timeline.vote_name, silent_votes(story))),
         "approved": approved,
         "approval": approval if approved else "",

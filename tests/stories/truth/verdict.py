@@ -20,7 +20,7 @@ def verdict_facts(timeline: Timeline, attendance: Attendance) -> Facts:
     counted = [m for m in story.members.values() if m.standing not in ("exempt", "visitor")]
     in_hall = sum(m.in_hall and not m.site and m.came != NEVER for m in counted)
     return {
-        "half could come together": 2 * in_hall >= len(counted),
+        "half could come together": not story.one_room and 2 * in_hall >= len(counted),
         "unfinished": int(not closed),
         "voided": sum(vote.void for vote in story.votes),
         "removal decided": any(_hangs_on(story, v, _removed(story, v)) for v in timeline.decided),
@@ -48,6 +48,8 @@ def _lacks_media(story: Story) -> bool:
 def _is_discussion_silent(timeline: Timeline) -> bool:
     """Whether pauses of over 30 seconds fill most of the time under items, outside votes."""
     story = timeline.story
+    if story.one_room:
+        return False
     last_step = max(act.at for act in story.acts if act.actor and act.name not in NO_STEPS)
     ends = [act.at for act in story.acts if act.name == "finish-item"]
     items = zip((at for at, _ in story.items), (*ends, last_step), strict=False)
@@ -112,6 +114,7 @@ def _hangs_on_recovery(story: Story, vote: Vote) -> bool:
     ayes, needed = [*vote.choices.values()].count("approve"), len(story.base(vote)) // 2 + 1
     if vote.method != "open":
         return vote.method == "box" and ayes - len(recovered) < needed <= ayes + len(recovered)
+    recovered &= vote.on_devices  # a raised hand needs no account
     others = ayes - sum(vote.choices[person] == "approve" for person in recovered)
     return others < needed <= others + len(recovered)
 
