@@ -35,7 +35,7 @@ from server.session.log.history import BRIEF
 from server.session.log.stages import ENDED, GATHERING
 from server.session.log.state import State
 from server.session.view.context import ConnectionQuality, ViewContext
-from server.store import notifications, waiting_guests
+from server.store import downtime, notifications, waiting_guests
 from server.store.database import Connection, Database
 from server.store.meeting import presence
 from server.store.meeting import sessions as store
@@ -122,7 +122,8 @@ class SessionHub:
         now = self._clock()
         if unheard:  # after another crash, the expired leases tell the next start of the outage
             self._reap_from = time.monotonic() + BRIEF.total_seconds()
-        for session_id, length in unheard.items():
+        unserved = await self._database.read(_unserved_sessions, self.serving_since, now)
+        for session_id, length in (unserved | unheard).items():
             if length < presence.LEASE:
                 continue
             decide = partial(system.restart_events, heard_at=now - length, least=presence.LEASE)
@@ -490,6 +491,19 @@ def _event_deciders(
 
     checkpoints = store.last_checkpoints(conn, session_ids)
     return [partial(decide, last.received_at if last else None) for last in checkpoints]
+
+
+def _unserved_sessions(
+    conn: Connection, started_at: datetime, now: datetime
+) -> dict[str, timedelta]:
+    """Returns the length of the downtime that this start ended, for each running or due session.
+
+    It needs no lease, so it covers sessions to which no device was connected.
+    """
+    downtimes = [period for period in downtime.all_downtimes(conn) if period.end >= started_at]
+    if not downtimes:
+        return {}
+    return dict.fromkeys(store.due_ids(conn, now), now - downtimes[-1].begin)
 
 
 def _active_sessions(conn: Connection, reap: bool) -> set[str]:

@@ -214,6 +214,6 @@ def _missed_in(record: SessionRecord, absences: Iterable[Absence], period: Perio
 
 
 def _why_never_counted(person: Person) -> NeverCame:
-    if not person.expected or person.not_yet_due:
+    if not person.expected or person.absence_waived:
         return "not_counted"
     return "kept_out" if person.kept_out else _NEVER_CAME.get(person.member.attendance, "uncalled")

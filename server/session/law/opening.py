@@ -30,7 +30,7 @@ from server.session.law.standing import require_fit_cell
 from server.session.log import events
 from server.session.log.attendance import base_now, needed_for_roll, quorum_now
 from server.session.log.sites import has_own_link, is_cut_off, place_on_own_device, site_of
-from server.session.log.stages import Stage
+from server.session.log.stages import GATHERING, Stage
 from server.session.log.state import Attendance, Interval, Member, MotionStage, Place, State
 from voting.electorate import not_expected
 from voting.errors import RuleMissing
@@ -59,6 +59,12 @@ def may_open_at(state: State) -> datetime:
 def day_has_passed(starts_at: datetime, now: datetime) -> bool:
     """Whether a session that opened now would meet on a later day than members were told."""
     return vietnam_day(now) > vietnam_day(starts_at) and now - starts_at > A_LITTLE_LATE
+
+
+def is_opening_overdue(state: State, now: datetime) -> bool:
+    """Whether the summoned time has come, and the session has yet to open on that day."""
+    is_due = now >= state.starts_at and not day_has_passed(state.starts_at, now)
+    return is_due and state.stage in GATHERING
 
 
 def ready_to_open(context: CommandContext) -> None:

@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 from server.base.times import to_text
 from server.session.law import box_entries, report
 from server.session.law.context import Events
-from server.session.law.opening import day_has_passed, waiting_opens_at
+from server.session.law.opening import day_has_passed, is_opening_overdue, waiting_opens_at
 from server.session.law.recording import recorder_timeout_events as silence
 from server.session.law.refusal import Unlawful
 from server.session.log import events as log_events
@@ -44,17 +44,19 @@ FAILED_START = timedelta(seconds=5)  # a crash so soon after an outage continues
 
 
 def restart_events(state: State, now: datetime, heard_at: datetime, least: timedelta) -> Events:
-    """Returns the entry for an outage of at least `least`, given a device's last heartbeat.
+    """Returns the entry for an outage of at least `least`, given the last heartbeat before it.
 
     A session in one room goes on without the server.
     """
     # Law 4 added the `server-restarted` entry.
     if state.convened.one_room or not state.convened.under_law(4):
         return []
-    # From law 5 on, it is also logged while people wait for the opening.
-    is_awaited = state.stage is Stage.WAITING and state.convened.under_law(5)
-    if state.stage not in RUNNING and not is_awaited:
+    # From law 5 on, it is also logged while people wait for the opening, or may try to come.
+    is_awaited = state.stage is Stage.WAITING or is_opening_overdue(state, now)
+    if state.stage not in RUNNING and not (is_awaited and state.convened.under_law(5)):
         return []
+    if state.stage is Stage.CONVENED:
+        heard_at = max(heard_at, waiting_opens_at(state))
     acts = (step.at for step in state.history.steps if step.actor in state.members)
     restarts = [back for _, back in state.history.outages]
     if restarts and heard_at < restarts[-1] + FAILED_START:

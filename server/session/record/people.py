@@ -63,6 +63,7 @@ class Person:
     reconnects: tuple[Period, ...]  # those, if they add up to much
     waits: tuple[Wait, ...] = ()  # from law 5 on
     is_ahead_of_summons: bool = False  # the session's work ended before the summoned time
+    was_server_down: bool = False  # when members were to come
     stated_absences: tuple[Absence, ...] = ()  # the parts of `absences` that were no wait
 
     @property
@@ -102,8 +103,18 @@ class Person:
         return self._marked_absent and not self.kept_out and self.is_ahead_of_summons
 
     @property
+    def excused_by_outage(self) -> bool:
+        """Whether the member was marked absent, but may have come while the server was down."""
+        has_other_cause = self.kept_out or self.not_yet_due
+        return self._marked_absent and self.was_server_down and not has_other_cause
+
+    @property
+    def absence_waived(self) -> bool:
+        return self.not_yet_due or self.excused_by_outage
+
+    @property
     def unexcused(self) -> bool:
-        return self._marked_absent and not (self.kept_out or self.not_yet_due)
+        return self._marked_absent and not (self.kept_out or self.absence_waived)
 
     @property
     def _marked_absent(self) -> bool:

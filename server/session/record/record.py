@@ -34,7 +34,13 @@ from server.session.record.periods import (
     without,
 )
 from server.session.record.waits import attempts_to_attend, attendees_waits, stated_absences
-from server.session.record.whereabouts import Span, before_opening, is_reconnection, whereabouts
+from server.session.record.whereabouts import (
+    Span,
+    before_opening,
+    is_reconnection,
+    was_down_at_start,
+    whereabouts,
+)
 from voting.electorate import Exclusion
 
 LONG = timedelta(minutes=10)  # short reconnects are stated once they add up to this
@@ -326,8 +332,13 @@ class SessionRecord:
     def people(self) -> dict[str, Person]:
         """Everybody on the roster, in its order."""
         people = map(self._person, self.state.members.values())
+        was_server_down = was_down_at_start(self.state)
         return {
-            person.id: replace(self._with_waits(person), is_ahead_of_summons=self.ended_ahead)
+            person.id: replace(
+                self._with_waits(person),
+                is_ahead_of_summons=self.ended_ahead,
+                was_server_down=was_server_down,
+            )
             for person in people
         }
 

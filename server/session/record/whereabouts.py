@@ -74,6 +74,18 @@ def before_opening(state: State, person: str) -> list[Span]:
     return _member_spans(state, replace(state.members[person], intervals=(), arrivals=()), delay)
 
 
+def was_down_at_start(state: State) -> bool:
+    """Whether the server was down when members were to come, so that nobody knows who tried.
+
+    That is from the summoned time until a later opening.
+    """
+    if state.opened_at is None or not state.convened.under_law(5):
+        return False
+    start = max(state.starts_at, state.opened_at)
+    early_outages = (outage for outage in _outages(state) if outage.start <= start)
+    return any(outage.end - max(outage.start, state.starts_at) >= BRIEF for outage in early_outages)
+
+
 def periods_of(spans: Iterable[Span], presence: Presence) -> list[Period]:
     """Returns the periods in one state, whatever their source and cause."""
     periods: list[Period] = []

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Connection, and_, func, insert, select, update
+from sqlalchemy import ColumnElement, Connection, and_, func, insert, select, update
 
 from server.session.log.stages import ENDED, RUNNING, Stage
 from server.store.rows import KEYS, fetch_all, fetch_first, fetch_grouped
@@ -79,9 +79,17 @@ def titles(conn: Connection, stages: Sequence[str]) -> list[str]:
 
 def due(conn: Connection, now: datetime) -> list[str]:
     """Returns the titles of the sessions that are active or due to start, by start time."""
-    is_due = and_(session.c.stage == Stage.CONVENED, session.c.starts_at <= now)
-    query = select(session.c.title).where(session.c.stage.in_(GOING_ON) | is_due)
+    query = select(session.c.title).where(_is_due(now))
     return list(conn.execute(query.order_by(session.c.starts_at)).scalars())
+
+
+def due_ids(conn: Connection, now: datetime) -> list[str]:
+    return list(conn.execute(select(session.c.id).where(_is_due(now))).scalars())
+
+
+def _is_due(now: datetime) -> ColumnElement[bool]:
+    is_summoned = and_(session.c.stage == Stage.CONVENED, session.c.starts_at <= now)
+    return session.c.stage.in_(GOING_ON) | is_summoned
 
 
 def excuses(conn: Connection, session_ids: Sequence[str]) -> dict[str, dict[str, str]]:

@@ -128,7 +128,7 @@ class WorkChecker:
             for key, p in expected.items()
             if not (p.excused or p.removed or p.standing.member in kept_out)
         }
-        if self._is_ahead_of_summons():
+        if self._is_ahead_of_summons() or self.roll.attempts.are_unknown:
             unexcused.clear()
         kept_out_ids = {member_ids[key] for key in kept_out if key in member_ids} | earlier.kept_out
         excused = {key for key, p in expected.items() if p.excused} | earlier.excused

@@ -10,7 +10,9 @@ from server.verify.values import parse_log_time
 from voting.kinds import ONE_ROOM
 
 _WAITS_LAW = 5  # before it, a member who was never counted was absent like any other
-_BRIEF = timedelta(minutes=2)  # a page that was open for less time is no attempt to attend
+# A shorter visit is no attempt to attend, and a shorter outage keeps nobody out. After a restart,
+# lost connections are logged within this time.
+BRIEF = timedelta(minutes=2)
 
 
 @dataclass(slots=True)
@@ -47,6 +49,8 @@ class Attempts:
         self._applies = summons.get("law", 0) >= _WAITS_LAW and summons["mode"] != ONE_ROOM
         self._starts_at: str = summons["starts_at"]
         self._began_at: datetime | None = None  # known from the opening on
+        self._opened_at: datetime | None = None
+        self._outages: list[tuple[datetime, datetime]] = []
         self._before_opening: list[_Links] = []
         self._links: _Links | None = None  # after the last entry, from the opening on
         self._recoveries: list[_Recovery] = []
@@ -58,6 +62,17 @@ class Attempts:
     def members(self) -> set[str]:
         """Those who called, awaited a recovery, or had a page open for long or still have."""
         return self._finished | self._running.keys() | self._recovering() | self._at_approval
+
+    @property
+    def are_unknown(self) -> bool:
+        """Whether the server was down from the summoned time on, or before a later opening."""
+        if self._opened_at is None:
+            return False
+        starts_at = parse_log_time(self._starts_at)
+        return any(
+            since <= max(starts_at, self._opened_at) and until - max(since, starts_at) >= BRIEF
+            for since, until in self._outages
+        )
 
     def awaiting_recovery(self, at: datetime) -> set[str]:
         return {row.person for row in self._recoveries if row.since <= at < row.until}
@@ -71,7 +86,10 @@ class Attempts:
         self._follow_recoveries(entry)
         if entry.type == "rescheduled" and entry.data:
             self._starts_at = entry.data["starts_at"]
+        elif entry.type == "server-restarted" and entry.data:
+            self._add_outage(parse_log_time(entry.data["since"]), entry.time)
         elif entry.type == "opened":
+            self._opened_at = entry.time
             self._begin(min(parse_log_time(self._starts_at), entry.time))
         links = _Links(entry.time, frozenset(connected), frozenset(callers))
         if self._began_at is None:
@@ -82,6 +100,11 @@ class Attempts:
             self._at_approval = self.members
         elif entry.type in ("minutes-read", "item-reopened"):
             self._at_approval = set()
+
+    def _add_outage(self, since: datetime, until: datetime) -> None:
+        if self._outages and since <= self._outages[-1][1]:  # the earlier outage goes on
+            since, _ = self._outages.pop()
+        self._outages.append((since, until))
 
     def _begin(self, began_at: datetime) -> None:
         """Goes through the entries before the opening, which has fixed the summoned time."""
@@ -120,7 +143,7 @@ class Attempts:
         asking_members = links.connected | links.callers
         for person in self._running.keys() - asking_members:
             attempt = self._running.pop(person)
-            if attempt.was_call or links.at - attempt.since >= _BRIEF:
+            if attempt.was_call or links.at - attempt.since >= BRIEF:
                 self._finished.add(person)
         for person in asking_members:
             attempt = self._running.setdefault(person, _Attempt(links.at))

@@ -10,6 +10,7 @@ from server.verify.log.session import VIETNAM
 from server.verify.log.sites import MAIN
 from server.verify.log.sittings import EarlierSittings
 from server.verify.log.vote_history import History, read_history
+from server.verify.log.waits import BRIEF
 from server.verify.log.working_time import WorkingTime, is_step
 from server.verify.values import parse_log_time
 from server.verify.verdict.media import media_grounds
@@ -22,7 +23,6 @@ from voting.rules import RuleSet, rules_of_log
 FAR_TOO_EARLY = timedelta(hours=1)  # before the time in the summons
 A_LITTLE_LATE = timedelta(hours=3)  # an opening this late may fall on the next day
 CLOSING_WORDS = timedelta(minutes=15)  # a later close was forgotten, and does not add time
-_RECONNECTING = timedelta(minutes=2)  # after a restart, in which lost connections are logged
 _HOURS_FROM_MINUTES = 180  # a length of at least this many minutes is stated in hours
 _NO_WORK = ("left", "floor-ended", "chair-asked")
 
@@ -221,7 +221,7 @@ def _lost_chair_to_outage(history: History, end: VerifiedEntry) -> bool:
     since = parse_log_time(leaderless_since)
     opening = history.first("opened")
     return any(
-        parse_log_time(entry.data["since"]) <= since <= entry.time + _RECONNECTING
+        parse_log_time(entry.data["since"]) <= since <= entry.time + BRIEF
         for entry in history.log[opening.seq if opening else 0 : end.seq]
         if entry.type == "server-restarted" and entry.data
     )

@@ -119,7 +119,7 @@ def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
     is_in_room = member.place == "in_room" and not state.convened.one_room
     if is_in_room and state.sites:
         yield text("site.at", site=seat_words(state, person.id))
-    is_counted = person.expected and not person.not_yet_due
+    is_counted = person.expected and not person.absence_waived
     facts = {
         "probationary": not line.official,
         "exempt": line.exempt,

@@ -163,6 +163,8 @@ def _attendance_lists(record: SessionRecord) -> Iterator[str]:
             yield text("kept_out", who=comrades(person.name for person in kept_out_people))
         if not_due_people := [person for person in expected_people if person.not_yet_due]:
             yield text("not_yet_due", who=comrades(person.name for person in not_due_people))
+        if outage_names := [p.name for p in expected_people if p.excused_by_outage]:
+            yield text("excused_by_outage", who=comrades(outage_names))
         if unexpected_people := [person for person in _own_members(record) if not person.expected]:
             yield text("not_expected", who=_with_reasons(unexpected_people))
     yield from uncounted_sentences(record)

@@ -154,6 +154,7 @@ def _session_summary(record: SessionRecord) -> str:
     unreached_count = sum(person.unreached for person in record.expected)
     kept_out_count = sum(person.kept_out for person in record.expected) - unreached_count
     not_due_count = sum(person.not_yet_due for person in record.expected)
+    outage_count = sum(person.excused_by_outage for person in record.expected)
     own_member_count = sum(member.line.temporary != "here" for member in state.members.values())
     uncounted_count = own_member_count - len(record.expected)
     uncounted_sentence = (
@@ -171,6 +172,7 @@ def _session_summary(record: SessionRecord) -> str:
         text("kept_out_count", count=kept_out_count) if kept_out_count else "",
         text("site.never_reached_count", count=unreached_count) if unreached_count else "",
         text("not_yet_due_count", count=not_due_count) if not_due_count else "",
+        text("excused_by_outage_count", count=outage_count) if outage_count else "",
         uncounted_sentence,
         *seating_count_sentences(record),
         *guests,

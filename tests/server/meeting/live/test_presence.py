@@ -10,6 +10,7 @@ from server.app import build_services
 from server.config import Config
 from server.meeting.live.hub import LEASES_EVERY_TICKS, DeviceHeartbeat
 from server.session.log import events
+from server.store import downtime
 from server.store.database import Database
 from server.store.meeting import presence
 from server.store.meeting.presence import Lease
@@ -89,6 +90,22 @@ async def test_starts_log_a_long_outage_once_and_bridge_a_short_one(
     expected = [(heard_at, heard_at + timedelta(seconds=outage))] if outage else []
     assert list(state.history.outages) == expected
     services.database.close()
+
+
+async def test_start_logs_downtime_of_a_session_to_which_nobody_had_connected(config):
+    earlier = build_services(config)
+    starts_at = (await earlier.session.state(SESSION)).starts_at
+    stopped_at = starts_at - timedelta(minutes=5)
+    await earlier.database.write(downtime.note_start, stopped_at)
+    earlier.database.close()
+    back_at = starts_at + timedelta(minutes=20)
+    for now in (back_at, back_at + timedelta(seconds=30)):  # the second start follows no downtime
+        services = build_services(config, clock=lambda now=now: now)
+        await services.database.write(downtime.note_start, now)
+        await services.session.hub.record_outages()
+        state = await services.session.state(SESSION)
+        services.database.close()
+        assert state.history.outages == ((stopped_at, back_at),)
 
 
 async def test_instance_notifies_subscribers_of_other_instances_writes(config: Config) -> None:

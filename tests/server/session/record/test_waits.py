@@ -350,6 +350,52 @@ def test_outage_over_the_summoned_time_is_stated_as_the_servers(has_called: bool
     assert_score_is_verified(m)
 
 
+def unattended(at: timedelta) -> Meeting:
+    """Returns a session to which no device has connected, this long after its summoned time."""
+    m = meeting(official=7, probationary=0, mode="online")
+    m.now = m.state.starts_at + at
+    return m
+
+
+def held_by_six(m: Meeting) -> Meeting:
+    return closed(m.gather(*people(1, 6)).wait(MINUTE).open().roll_call().to_items())
+
+
+@pytest.mark.parametrize(
+    ("since", "minutes", "period"),
+    [
+        (-10, 30, "từ 19 giờ 20 đến 19 giờ 50"),
+        (5, 15, "từ 19 giờ 35 đến 19 giờ 50"),
+        (-180, 200, "từ 17 giờ 30 đến 19 giờ 50"),  # since the waiting room was to open
+    ],
+)
+def test_outage_before_anybody_connected_is_stated_and_blames_nobody(since, minutes, period):
+    m = held_by_six(unattended(timedelta(minutes=since)).server_down(minutes * MINUTE))
+    record, report = sealed_texts(m)
+    cause = "không tính vắng do máy chủ ngừng hoạt động lúc đầu giờ họp"
+    for document in (record, report):
+        assert f"Trước khi khai mạc, máy chủ ngừng hoạt động {period}." in document
+    assert "Vắng không lý do: không." in record
+    assert f"Không dự, {cause}: đồng chí {LAST}." in record
+    assert f"Có 1 đảng viên không dự, {cause}." in report
+    assert "Vắng không lý do" not in verdict_points(m)
+    assert compute_figures(m.state).unexcused == []
+    assert attendance_points(m) == 3  # for 6 of 7
+    assert_score_is_verified(m)
+    assert faults(m.entries) == []
+
+
+def test_outage_of_a_minute_after_the_summoned_time_excuses_nobody() -> None:
+    m = held_by_six(unattended(timedelta(minutes=-10)).server_down(11 * MINUTE))
+    assert compute_figures(m.state).unexcused == ["member7"]
+    assert_score_is_verified(m)
+
+
+@pytest.mark.parametrize("since", [timedelta(hours=-1), timedelta(days=1)])
+def test_outage_outside_the_time_of_an_unattended_session_is_not_logged(since: timedelta) -> None:
+    assert unattended(since).server_down(10 * MINUTE).state.history.outages == ()
+
+
 def test_outage_that_ended_before_the_summoned_time_is_not_stated() -> None:
     m = closed(opened_late(summoned().server_down(MINUTE).alive(*people(1, 6))))
     assert "ngừng hoạt động" not in "".join(sealed_texts(m)) + verdict_points(m)
