@@ -25,6 +25,7 @@ from server.session.law.opening import abbreviate_names
 from server.session.log.stages import BROKEN_OFF, RUNNING, Stage
 from server.session.log.state import Motion, State
 from server.session.minutes.course_facts import cell_counted_at
+from server.session.minutes.phrases import listed_name
 from server.session.minutes.vote_facts import vote_facts
 from server.session.record.record import SessionRecord
 from server.session.record.sittings import SessionMember, WholeSession
@@ -177,7 +178,7 @@ def _group(name: str, session: GroupSession | None) -> RoundGroup:
         progress=session.progress,
         session_id=state.session,
         meets_at=state.opened_at or state.starts_at,
-        chair=state.name(state.chair),
+        chair=listed_name(state, state.chair),
         attendance=_attendance(session.expected) if session.closed else None,
     )
 
