@@ -11,9 +11,12 @@ from server.oversight.verdict.record_points import record_grounds
 from server.session.record.record import SessionRecord
 from server.verify.answers import Outside
 from tests.server.verify.answering import answers
+from tests.stories.driver import Played, play
 from tests.stories.reading import read_draft, read_minutes, read_report
-from tests.stories.story import VIETNAM, Story
+from tests.stories.reading.rounds import read_summary
+from tests.stories.story import VIETNAM, Round, Story
 from tests.stories.truth import Facts, true_facts
+from tests.stories.truth.rounds import round_facts
 from tests.stories.truth.verdict import voiding_mattered
 from tests.support.meeting import Meeting
 from tests.support.sealed import resolution_text, sealed_texts
@@ -76,7 +79,7 @@ def read_figures(session: dict[str, Any]) -> Facts:
     }
 
 
-def differences(story: Story, m: Meeting) -> Differences:
+def differences(story: Story, m: Played) -> Differences:
     with in_wording(m.state.convened.wording):
         minutes, report = sealed_texts(m)
     stored = compute_figures(m.state).model_dump(mode="json")
@@ -88,28 +91,31 @@ def differences(story: Story, m: Meeting) -> Differences:
         "approved": m.state.stage == "closed",
     }
     is_resolved = any(draft.adopted_by for draft in m.state.drafts.values()) and not story.in_round
-    return compare(
+    in_summary = _round_differences(story.round, m) if story.round else {}
+    return in_summary | compare(
         story,
         minutes=read_minutes(minutes),
         report=read_report(report),
         figures=figures,
         resolution=read_draft(resolution_text(m) if is_resolved else minutes),
         documents={"printed in error": [w for w in story.withdrawn if w in minutes + report]},
-        round=_read_round(story, m) if story.in_round else {},
     )
 
 
-def _read_round(story: Story, m: Meeting) -> Facts:
-    summary = summarise_round([GroupSession(m.state, reported=True)])
-    attendance, words = summary.attendance, summary.model_dump_json()
-    said = (*story.speeches, *story.reservations, *story.amendments, *story.edits)
-    stated: Facts = {
-        "left out of the summary": [text for _, text in said if text[:-1] not in words]
+def _round_differences(round_: Round, m: Played) -> Differences:
+    """Plays the other groups that have met, and compares the summary of all."""
+    others = [play(group) for group in round_.groups if group.acts and group is not m.story]
+    states = [state for group in (*others, m) for state in (*group.earlier_states, group.state)]
+    summary = summarise_round([GroupSession(state, reported=True) for state in states])
+    stated, truth = read_summary(summary.model_dump(mode="json")), round_facts(round_)
+    return {
+        f"round: {fact}": {
+            "stated": _only_in(rows, truth[fact]),
+            "true": _only_in(truth[fact], rows),
+        }
+        for fact, rows in stated.items()
+        if Counter(rows) != Counter(truth[fact])
     }
-    if m.state.stage == "closed":
-        stated["whole attendance"] = f"{attendance.attended}/{attendance.expected}"
-        stated["whole excused"] = attendance.excused
-    return stated
 
 
 def verdict_differences(story: Story, m: Meeting) -> Differences:

@@ -8,7 +8,7 @@ from server.session.log import events
 from server.session.log.events_convened import GroupLine, RoundLine
 from server.session.log.state import State
 from tests.server.session.amending import amendment
-from tests.stories.story import Member, Story
+from tests.stories.story import Member, Round, Story
 from tests.support.ballot_box import RULING
 from tests.support.callers import TELEPHONE_RULING
 from tests.support.meeting import Meeting, convened
@@ -16,7 +16,6 @@ from voting.rules import RuleValue
 from voting.signing import PrivateKey
 
 HALL = "Nhà văn hóa"
-OTHER_GROUP = 50  # members, in a cell that meets in a round
 
 
 def summons_of(story: Story, seal: PrivateKey) -> events.Convened:
@@ -33,25 +32,44 @@ def summons_of(story: Story, seal: PrivateKey) -> events.Convened:
         starts_at=story.summoned.astimezone(UTC),
         tasks=tuple(_earlier_task(story, task) for task in story.earlier_tasks),
     )
-    members = {person: member for person, member in story.members.items() if not member.joined}
-    if story.departed:
-        members[f"p{len(story.members) + 1:02}"] = Member(story.departed)
     first = replace(
         first,
         title=f"Sinh hoạt thường kỳ tháng {story.sittings[0].summoned.month}",
         place=HALL if hall else first.place,
-        roster=tuple(map(_roster_line, members, members.values())),
+        roster=tuple(_roster_line(story, *row) for row in _summoned(story).items()),
     )
-    if story.in_round:
-        first = _in_round(first)
+    if story.round:
+        first = _in_round(first, story, story.round)
     return replace(first, eligibility=amendment(Meeting(first).state, {}).eligibility)
 
 
-def _in_round(first: events.Convened) -> events.Convened:
-    own = GroupLine("group1", "Tổ 1", tuple(line.member_id for line in first.roster))
-    other = GroupLine("group2", "Tổ 2", tuple(f"other{n}" for n in range(OTHER_GROUP)))
-    line = RoundLine("round1", own.id, (own, other))
-    return replace(first, kind="group", round=line, cell_members=len(own.members) + OTHER_GROUP)
+def _summoned(story: Story) -> dict[str, Member]:
+    members = {person: member for person, member in story.members.items() if not member.joined}
+    if story.departed:
+        members[f"p{len(story.members) + 1:02}"] = Member(story.departed)
+    return members
+
+
+def _member_id(story: Story, person: str) -> str:
+    return f"member{100 * story.group + int(person[1:])}"
+
+
+def _in_round(first: events.Convened, story: Story, round_: Round) -> events.Convened:
+    groups = tuple(
+        GroupLine(
+            f"group{group.group}",
+            f"Tổ {group.group + 1}",
+            tuple(_member_id(group, person) for person in _summoned(group.sittings[0])),
+        )
+        for group in round_.groups
+    )
+    line = RoundLine("round1", groups[story.group].id, groups)
+    return replace(first, kind="group", round=line, cell_members=_cell_members(round_))
+
+
+def _cell_members(round_: Round) -> int:
+    members = (member for group in round_.groups for member in group.members.values())
+    return sum(member.standing != "visitor" for member in members)
 
 
 def _rulings(story: Story) -> dict[str, RuleValue]:
@@ -60,13 +78,15 @@ def _rulings(story: Story) -> dict[str, RuleValue]:
         rulings |= TELEPHONE_RULING
     if story.ballots:
         rulings |= RULING | {"online.secret_ballot_allowed": story.ballots == "box"}
+    if story.round and story.round.votes_added:
+        rulings["kind.group.votes_added"] = True
     return rulings
 
 
-def _roster_line(person: str, member: Member) -> events.RosterLine:
+def _roster_line(story: Story, person: str, member: Member) -> events.RosterLine:
     line = events.RosterLine(
         id=person,
-        member_id=f"member{int(person[1:])}",
+        member_id=_member_id(story, person),
         name=member.name,
         title={"p01": "Bí thư", "p02": "Phó Bí thư"}.get(person, ""),
         honour="",
@@ -97,9 +117,9 @@ def roster_amendment(story: Story, state: State) -> events.SummonsAmended:
     )
     for person, member in story.members.items():
         if member.joined:
-            changes[person] = asdict(_roster_line(person, member))
+            changes[person] = asdict(_roster_line(story, person, member))
     event = amendment(state, changes)
-    return replace(event, cell_members=event.cell_members + OTHER_GROUP * story.in_round)
+    return replace(event, cell_members=_cell_members(story.round)) if story.round else event
 
 
 def paper(state: State, document: str) -> events.DocumentLine:

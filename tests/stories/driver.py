@@ -31,16 +31,18 @@ class Played(BoxHall):
     def __init__(self, story: Story, seal: PrivateKey, **versions: Any) -> None:
         self.story = story
         self.commands: set[str] = set()
+        self.earlier_states: list[State] = []
         first = convening.summons_of(story, seal)
         if story.earlier:
             earlier = play(story.earlier, seal)
+            self.earlier_states = [*earlier.earlier_states, earlier.state]
             sitting = sitting_of(SessionRecord(earlier.state), ())
             first = replace(first, sittings=(*earlier.state.convened.sittings, sitting))
         super().__init__(replace(first, **versions))
         self.cell_key, self.code_good = seal, True
 
     def _first(self, first: events.Convened) -> State:
-        self.session_id = f"s{len(self.story.sittings)}"
+        self.session_id = f"s{10 * self.story.group + len(self.story.sittings)}"
         self.now = (self.story.summoned - self.story.notice).astimezone(UTC)
         return super()._first(first)
 

@@ -1,6 +1,7 @@
 """Draws an untidy story from a seed."""
 
 from collections.abc import Callable
+from copy import deepcopy
 from dataclasses import replace
 from datetime import datetime, timedelta
 from itertools import product
@@ -20,13 +21,14 @@ from tests.stories.episodes import (
     votes,
     work,
 )
-from tests.stories.episodes.endings import BROKEN_OFF, ENDINGS
+from tests.stories.episodes.endings import APPROVED, BROKEN_OFF, ENDINGS
 from tests.stories.random_writer import WORKS, RandomWriter
-from tests.stories.story import VIETNAM, Draft, Member, Story
+from tests.stories.story import VIETNAM, Draft, Member, Round, Story
 
 QUICK_SAMPLE = range(len(ENDINGS))
 RARE_SEEDS = (
     *(286, 1599, 1851),  # a vote between two outages, and votes before the summoned time
+    343,  # in a round, an amendment that is taken and then restored
     402,  # a readmission in one room
     664,  # a withdrawn draft, and callers whom the chair puts on hold
 )
@@ -39,6 +41,8 @@ NAMES = [
         ("An", "Bình", "Châu", "Giang", "Hải", "Khánh", "Lâm", "Quý"),
     )
 ]
+CELL_IN_ROUND = 58  # members; at least 50 must be its own
+COMMON_QUESTION = "Góp quỹ khuyến học"  # which every group of a round is asked
 # What may happen during an item, with its weight.
 EPISODES: dict[Callable[[RandomWriter], None], int] = {
     attendance.come_or_go: 10,
@@ -79,14 +83,40 @@ def story_of(seed: int, times: tuple[datetime, datetime] | None = None) -> Story
     if story.ballots != "box" and Random(f"room {seed}").random() < 0.2:
         _seat_in_one_room(story)
     story.summoned, story.opened = times or (story.summoned, story.opened)
-    # A round's group is convened again with the whole agenda, which `test_round.py` covers.
-    for _ in range(0 if times or story.in_round else random.choice((0, 0, 0, 0, 0, 1, 1, 2))):
+    if story.round:
+        _write_other_groups(story, story.round, Random(f"round {seed}"))
+    breaks = 0 if times else random.choice((0, 0, 0, 0, 0, 1, 1, 2))
+    return _write_sittings(story, random, breaks, ENDINGS[seed % len(ENDINGS)])
+
+
+def _write_sittings(story: Story, random: Random, breaks: int, ending: str) -> Story:
+    """Returns the last sitting of a session that is first broken off so many times."""
+    for _ in range(breaks):
         story.ending = random.choice(BROKEN_OFF)
         _write(RandomWriter(story, random))
         story = _next_sitting(story, random)
-    story.ending = ENDINGS[seed % len(ENDINGS)]
+    story.ending = ending
     _write(RandomWriter(story, random))
+    if story.round:
+        story.round.groups[story.group] = story
     return story
+
+
+def _write_other_groups(first: Story, round_: Round, random: Random) -> None:
+    """They have the same agenda and draft, and enough members for the cell to meet by groups."""
+    round_.votes_added = random.random() < 0.7
+    size = (CELL_IN_ROUND - len(first.members)) // 2
+    for group in (1, 2):
+        opened = first.summoned + timedelta(seconds=random.randrange(2700))
+        story = Story(first.summoned, opened, _members(random, "", size), first.agenda)
+        story.round, story.group, story.draft = round_, group, deepcopy(first.draft)
+        round_.groups.append(story)
+        if random.random() < 0.1:
+            continue
+        if random.random() < 0.2:
+            _seat_in_one_room(story)
+        ending = random.choice(APPROVED if random.random() < 0.9 else BROKEN_OFF)
+        _write_sittings(story, random, int(random.random() < 0.15), ending)
 
 
 def _setting(random: Random) -> Story:
@@ -97,7 +127,8 @@ def _setting(random: Random) -> Story:
     story = Story(summoned, opened, _members(random, ballots), agenda, ballots=ballots)
     story.notice = random.choice((timedelta(days=5), timedelta(days=5), timedelta(hours=2)))
     story.departed = random.choice(("", "", "", "Giàng A Páo"))
-    story.in_round = not ballots and random.random() < 0.15
+    if not ballots and random.random() < 0.15:
+        story.round = Round([story], votes_added=False)
     story.papers = random.randint(0, 2)
     story.earlier_tasks = {f"s0:t{n}": random.random() < 0.7 for n in range(random.randint(0, 2))}
     if random.random() < 0.4:
@@ -122,15 +153,17 @@ def _next_sitting(earlier: Story, random: Random) -> Story:
     }
     story = Story(summoned, opened, members, earlier.agenda, earlier, timedelta(days=2))
     story.ballots, story.one_room = earlier.ballots, earlier.one_room
+    story.round, story.group = earlier.round, earlier.group
     if (draft := earlier.draft) and draft.open_amendment:
         story.draft = replace(draft, points=dict(draft.points), version=1)
         story.amendments.append(draft.open_amendment)
+        story.changes.append(replace(earlier.changes[-1]))
     return story
 
 
-def _members(random: Random, ballots: str) -> dict[str, Member]:
+def _members(random: Random, ballots: str, count: int = 0) -> dict[str, Member]:
     """A cell that votes on devices is small, because each encrypted ballot takes time."""
-    count = random.randint(5, 7 if ballots == "box" else random.choice((9, 15, 30)))
+    count = count or random.randint(5, 7 if ballots == "box" else random.choice((9, 15, 30)))
     count += 5 * (ballots == "paper")
     others = ["probationary"] * random.randint(0, count // 5)
     others += ["exempt"] * random.randint(0, count // 6)
@@ -184,6 +217,8 @@ def _hold_items(w: RandomWriter) -> None:
     count = len(story.agenda)
     w.begin_item("i1", "1")
     work.review_tasks(w)
+    if story.in_round and w.chance(0.9):
+        votes.vote(w, COMMON_QUESTION)
     _debate(w)
     for n in range(2, count + 1):
         if story.ending in BROKEN_OFF and w.chance(0.2):
@@ -216,7 +251,8 @@ def _debate(w: RandomWriter) -> None:
         discussion.begin_self_criticism(w)
     if w.chance(0.8):
         discussion.speak(w)
-    episodes = w.random.choices(list(EPISODES), list(EPISODES.values()), k=w.random.randint(3, 6))
+    count = w.random.randint(0, 2) if story.group else w.random.randint(3, 6)
+    episodes = w.random.choices(list(EPISODES), list(EPISODES.values()), k=count)
     for episode in episodes:
         w.pause()
         episode(w)

@@ -54,6 +54,8 @@ class Vote:
     start: int
     method: str = "open"  # or paper, box
     decision: str = "ordinary"  # or part (of a draft), resolution, reprimand, board
+    item_id: str = ""  # which, unlike the label of an added item, is the same in every group
+    points: tuple[str, ...] = ()  # of a draft that is put as a whole
     end: int = NEVER
     void: bool = False
     choices: dict[str, str] = field(default_factory=dict)
@@ -69,7 +71,27 @@ class Draft:
     points: dict[str, str]
     version: int = 1
     adopted: bool = False
+    withdrawn: bool = False
     open_amendment: tuple[str, str] | None = None  # its author and words
+
+
+@dataclass
+class Change:
+    """A proposal or a change to one point of a draft."""
+
+    kind: str  # proposed, changed, put or deleted
+    person: str  # who proposed it, asked for it or, without a request, made it
+    place: str
+    words: str
+    replaced: str = ""
+    fate: str = "stands"  # or open, taken, voted, set aside, withdrawn
+    vote: Vote | None = None
+
+
+@dataclass
+class Round:
+    groups: list["Story"]  # the last sitting of each; one without acts has not met
+    votes_added: bool  # a ruling allows it
 
 
 @dataclass
@@ -93,7 +115,8 @@ class Story:
     one_room: bool = False  # everybody sits in the hall, and nothing is recorded
     ballots: str = ""  # how secret votes are held: on paper, or in a box
     departed: str = ""  # the name of a member who left the cell after the summons was sent
-    in_round: bool = False  # the members are one group of a larger cell
+    round: "Round | None" = None  # if the members are one group of a larger cell
+    group: int = 0  # their place among the round's groups
     papers: int = 0
     earlier_tasks: dict[str, bool] = field(default_factory=dict)  # whether each is done
     draft: Draft | None = None
@@ -113,10 +136,11 @@ class Story:
     speeches: list[tuple[str, str]] = field(default_factory=list)
     opinions: list[tuple[int, str]] = field(default_factory=list)  # when who gave one
     amendments: list[tuple[str, str]] = field(default_factory=list)
-    edits: list[tuple[str, str]] = field(default_factory=list)  # of the draft, on request
+    changes: list[Change] = field(default_factory=list)
+    objections: list[tuple[str, str]] = field(default_factory=list)
     reservations: list[tuple[str, str]] = field(default_factory=list)
     tasks: list[tuple[str, str]] = field(default_factory=list)
-    petitions: list[str] = field(default_factory=list)
+    petitions: list[tuple[str, str]] = field(default_factory=list)
     withdrawn: list[str] = field(default_factory=list)  # words that were entered by mistake
     scored: int = NEVER
     guests: list[Guest] = field(default_factory=list)
@@ -128,6 +152,10 @@ class Story:
 
     def time(self, second: int) -> datetime:
         return self.opened + timedelta(seconds=second)
+
+    @property
+    def in_round(self) -> bool:
+        return self.round is not None
 
     @property
     def sittings(self) -> list["Story"]:

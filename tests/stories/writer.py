@@ -241,7 +241,7 @@ class Writer:
         self.vote_opened(motion, text)
 
     def vote_opened(self, motion: str, text: str, **kind: Any) -> None:
-        self.story.votes.append(Vote(motion, self.label, text, self.now, **kind))
+        self.story.votes.append(Vote(motion, self.label, text, self.now, item_id=self.item, **kind))
         self.send_out_speakers()
 
     def cast(self, person: str, choice: str) -> None:

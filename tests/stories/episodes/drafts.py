@@ -5,7 +5,7 @@ from typing import Any
 from tests.stories.episodes.endings import BROKEN_OFF
 from tests.stories.episodes.votes import take_ballots
 from tests.stories.random_writer import RandomWriter
-from tests.stories.story import Draft
+from tests.stories.story import Change, Draft
 from tests.stories.writer import SECRETARY
 
 
@@ -14,7 +14,10 @@ def debate_draft(w: RandomWriter, draft: Draft) -> None:
     if draft.open_amendment:  # of the last sitting
         w.command("set-aside-amendment", amendment="a1")
         draft.open_amendment = None
+        w.story.changes[0].fate = "set aside"
     spared, *points = w.random.sample(list(draft.points), len(draft.points))
+    if w.story.in_round and w.chance(0.5):  # so that several groups vote on the same text
+        points = []
     for point in points:
         w.pause()
         w.random.choice((_amend, _amend, _amend, _edit, _put_point))(w, draft, point)
@@ -23,12 +26,14 @@ def debate_draft(w: RandomWriter, draft: Draft) -> None:
         return
     if w.chance(0.2):
         w.command("withdraw-draft", item=draft.item)
+        draft.withdrawn = True
         return
     text = f"Thông qua {draft.title}, bản số {draft.version}"
     if w.story.in_round:
         text = f"Tổ đảng tán thành dự thảo “{draft.title}”, bản số {draft.version}"
     draft.adopted = _put(w, "put-draft", text, **_seen(draft))
     w.story.votes[-1].decision = "ordinary" if w.story.in_round else "resolution"
+    w.story.votes[-1].points = tuple(draft.points.values())
 
 
 def _seen(draft: Draft) -> dict[str, Any]:
@@ -57,6 +62,8 @@ def _propose(w: RandomWriter, draft: Draft, point: str) -> tuple[str, str]:
     person, words = w.in_browser(), f"{w.proposal().capitalize()}."
     w.command("propose-amendment", person, **_seen(draft), action="change", part=point, text=words)
     w.story.amendments.append((person, words))
+    change = Change("proposed", person, _place(draft, point), words, draft.points[point], "open")
+    w.story.changes.append(change)
     w.opine(person)
     return person, words
 
@@ -65,7 +72,9 @@ def _amend(w: RandomWriter, draft: Draft, point: str) -> None:
     before = draft.points[point]
     person, words = _propose(w, draft, point)
     amendment = f"a{len(w.story.amendments)}"
-    match w.random.choice(("taken", "restored", "put", "set aside", "withdrawn")):
+    change = w.story.changes[-1]
+    change.fate = w.random.choice(("taken", "restored", "voted", "set aside", "withdrawn"))
+    match change.fate:
         case "taken":
             w.command("take-amendment", amendment=amendment)
             _revise(draft, point, words)
@@ -74,10 +83,13 @@ def _amend(w: RandomWriter, draft: Draft, point: str) -> None:
             _revise(draft, point, words)
             w.command("restore-part", **_seen(draft), part=point)
             _revise(draft, point, before)
-        case "put":
+            change.fate = "set aside"  # restoring the point takes back the acceptance
+            w.story.changes.append(Change("changed", w.chair, change.place, before, words))
+        case "voted":
             text = f"Sửa {_place(draft, point)} của dự thảo thành: {words[:-1]}"
             if _put(w, "put-amendment", text, amendment=amendment):
                 _revise(draft, point, words)
+            change.vote = w.story.votes[-1]
         case "set aside":
             w.command("set-aside-amendment", amendment=amendment)
         case _:
@@ -87,15 +99,20 @@ def _amend(w: RandomWriter, draft: Draft, point: str) -> None:
 def _edit(w: RandomWriter, draft: Draft, point: str) -> None:
     """The minute-taker changes a point at a member's request."""
     person, seen = w.random.choice(w.story.present(w.now)), _seen(draft)
-    _revise(draft, point, f"{w.proposal().capitalize()}.")
+    before, words = draft.points[point], f"{w.proposal().capitalize()}."
+    _revise(draft, point, words)
     text = {"title": draft.title, "points": dict(draft.points)}
     w.command("edit-draft", SECRETARY, **seen, **text, asked_by=person)
-    w.story.edits.append((person, draft.points[point]))
+    w.story.changes.append(Change("changed", person, _place(draft, point), words, before))
     w.opine(person)
 
 
 def _put_point(w: RandomWriter, draft: Draft, point: str) -> None:
-    text = f"Giữ {_place(draft, point)} trong dự thảo: {draft.points[point][:-1]}"
-    if not _put(w, "put-point", text, **_seen(draft), part=point):
+    place, words = _place(draft, point), draft.points[point]
+    text = f"Giữ {place} trong dự thảo: {words[:-1]}"
+    is_kept = _put(w, "put-point", text, **_seen(draft), part=point)
+    w.story.changes.append(Change("put", "", place, words, fate="voted", vote=w.story.votes[-1]))
+    if not is_kept:
+        w.story.changes.append(Change("deleted", "", place, words))
         del draft.points[point]
         draft.version += 1

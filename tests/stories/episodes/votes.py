@@ -6,8 +6,8 @@ from tests.stories.random_writer import RandomWriter
 from tests.stories.writer import SECRETARY
 
 
-def vote(w: RandomWriter) -> None:
-    text, void = w.proposal().capitalize(), w.chance(0.2)
+def vote(w: RandomWriter, text: str = "") -> None:
+    text, void = text or w.proposal().capitalize(), w.chance(0.2)
     open_and_take_ballots(w, text)
     w.end_vote(void)
     if void and w.chance(0.7):
@@ -45,8 +45,9 @@ def take_ballots(w: RandomWriter) -> None:
     if w.chance(0.3):
         w.drop(*w.one_of(w.remote(w.ordinary())))
     if w.chance(0.1):
-        person = w.in_browser()
-        w.command("object", person, motion=w.motion, text=w.speech())
+        person, words = w.in_browser(), w.speech()
+        w.command("object", person, motion=w.motion, text=words)
+        story.objections.append((person, words))
         w.opine(person)
         w.command("extend-vote", motion=w.motion)
     w.wait(w.random.choice((20, 60)))

@@ -30,7 +30,7 @@ def petition(w: RandomWriter) -> None:
         w.command("withdraw-petition", SECRETARY)
         w.story.withdrawn.append(words)
     else:
-        w.story.petitions.append(words)
+        w.story.petitions.append((person, words))
         w.opine(person)
 
 

@@ -20,13 +20,12 @@ def proceedings_facts(timeline: Timeline) -> Facts:
         "items": sorted({label: clock(at) for at, label in story.items[::-1]}.items()),
         "in one room": story.one_room,
         "printed in error": [],
-        "left out of the summary": [],
         "postponed": story.postponed,
         "speeches": named(story.speeches),
         "amendments": named(story.amendments),
         "reservations": named(story.reservations),
         "tasks": named(story.tasks),
-        "petitions": story.petitions,
+        "petitions": [words for _, words in story.petitions],
         "adopted draft": list(draft.points.values()) if draft and draft.adopted else [],
         "guests": [
             (GUEST_KINDS[guest.kind], guest.name, place, clock(guest.came)) for guest in guests
