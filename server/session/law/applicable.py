@@ -3,7 +3,6 @@
 from server.session.law.context import CommandContext
 from server.session.law.leaderless import entitled_to_chair
 from server.session.law.secrets import secret_item_of
-from server.session.log.sites import place_on_own_device
 from server.session.log.state import ItemStage, Motion, MotionStage, Place
 
 # From this law version on, anybody's hand may be lowered. Earlier versions allow it only for a
@@ -22,8 +21,7 @@ def may_check_in_remotely(context: CommandContext) -> bool:
     attendance until they check in from it too.
     """
     member = context.state.members[context.actor]
-    place = place_on_own_device(context.state, context.actor)
-    return not _is_checked_in_at(context, place) or member.checked_in_by_telephone
+    return not _is_checked_in_at(context, Place.REMOTE) or member.checked_in_by_telephone
 
 
 def may_check_in_to_room(context: CommandContext) -> bool:

@@ -29,7 +29,7 @@ from server.session.law.sites import require_link
 from server.session.law.standing import require_fit_cell
 from server.session.log import events
 from server.session.log.attendance import base_now, needed_for_roll, quorum_now
-from server.session.log.sites import has_own_link, is_cut_off, place_on_own_device, site_of
+from server.session.log.sites import has_own_link, is_cut_off, may_state_own_seat, site_of
 from server.session.log.stages import GATHERING, Stage
 from server.session.log.state import Attendance, Interval, Member, MotionStage, Place, State
 from voting.electorate import not_expected
@@ -142,7 +142,9 @@ def check_in(context: CommandContext[CheckIn]) -> Events:
     body = context.body
     member = member_of(context.state, context.actor)
     counted = member.present and not member.checked_in_by_telephone
-    place = place_on_own_device(context.state, context.actor)
+    if body.in_room and not may_state_own_seat(context.state, context.actor):
+        raise Unlawful("room_code_needed")
+    place = Place.IN_ROOM if body.in_room else Place.REMOTE
     if counted and not _moves_to(place, member, body.statement):
         return []
     require_factor(context, member)
@@ -347,8 +349,7 @@ def vouch(context: CommandContext[PersonCommand]) -> Events:
         return []
     vouched = events.Vouched(body.person, "chair" if context.actor == state.chair else "secretary")
     if {*member.vouched_by, context.actor} >= {state.chair, state.secretary}:
-        place = place_on_own_device(state, body.person)
-        return [vouched, events.CheckedIn(body.person, place.value, "vouch")]
+        return [vouched, events.CheckedIn(body.person, "remote", "vouch")]
     return [vouched]
 
 

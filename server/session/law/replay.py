@@ -284,8 +284,13 @@ def _about_people(
     if isinstance(first := events[0], log_events.CallVouched):
         return "vouch", {"person": first.person, "call": first.call}
     match events[-1]:
-        case log_events.CheckedIn(_, _, "device", statement, signature):
-            return "check-in", {"statement": statement, "signature": signature}
+        case log_events.CheckedIn(_, place, "device", statement, signature):
+            is_in_room = place == "in_room"
+            return "check-in", {
+                "statement": statement,
+                "signature": signature,
+                "in_room": is_in_room,
+            }
         case log_events.CheckedIn(_, _, "code"):
             return "check-in-by-code", {"code": "000000"}
         case log_events.CheckedIn(person, _, "secretary", all_along=all_along):

@@ -70,6 +70,7 @@ class CheckInStatement(Model):
 class CheckIn(Command):
     statement: CheckInStatement
     signature: str
+    in_room: bool = False  # the word of the chair, the session secretary or a site's teller
 
 
 class CheckInByCode(Command):

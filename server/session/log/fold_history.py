@@ -166,10 +166,7 @@ def _hall_is_cut_off(state: State, history: History) -> bool:
     """
     if state.sites:
         site = site_of_chair(state)
-        if site is None:
-            return False
-        chair_is_there = site in state.sites and state.members[state.chair].connected
-        return bool(seated_at(state, site)) and not (chair_is_there or has_link(state, site))
+        return site is not None and bool(seated_at(state, site)) and not has_link(state, site)
     members_in_room = [m for m in state.members.values() if m.present and m.place is Place.IN_ROOM]
     if (
         not members_in_room

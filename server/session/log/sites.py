@@ -55,10 +55,9 @@ def has_link(state: State, site: str) -> bool:
 
 
 def site_of_chair(state: State) -> str | None:
-    """Returns where the chair sits; None if they attend online and no site lists them."""
-    site = site_of(state, state.chair)
-    is_online = state.members[state.chair].place is Place.REMOTE
-    return None if site == MAIN_SITE and is_online else site
+    """Returns where the chair sits; None unless their last check-in was in a room."""
+    is_in_room = state.members[state.chair].place is Place.IN_ROOM
+    return site_of(state, state.chair) if is_in_room else None
 
 
 def is_cut_off(state: State, site: str) -> bool:
@@ -66,10 +65,12 @@ def is_cut_off(state: State, site: str) -> bool:
     return site != site_of_chair(state) and not has_link(state, site)
 
 
-def place_on_own_device(state: State, person: str) -> Place:
-    """Returns where a check-in on the member's own device puts them. A teller needs it on site."""
-    is_teller = any(site.teller == person for site in state.sites.values())
-    return Place.IN_ROOM if is_teller else Place.REMOTE
+def may_state_own_seat(state: State, person: str) -> bool:
+    """Whether the person may check in to a room without its code, because they enter its hands."""
+    if state.convened.mode != "hybrid" or not state.convened.under_law(5):
+        return False
+    tellers = (site.teller for site in state.sites.values())
+    return person in (state.chair, state.secretary, *tellers)
 
 
 def site_of_teller(state: State, person: str) -> str | None:

@@ -46,7 +46,8 @@ from server.session.log.decided import (
     standing_matters,
 )
 from server.session.log.drafts import Draft, DraftAmendment
-from server.session.log.stages import CALLED, ENDED, Stage
+from server.session.log.sites import may_state_own_seat
+from server.session.log.stages import CALLED, COUNTED, ENDED, Stage
 from server.session.log.state import Item, ItemStage, Motion, MotionStage, State
 from server.session.minutes.minutes import must_read_again
 from server.session.minutes.phrases import place_at
@@ -75,8 +76,18 @@ def next_step(context: CommandContext) -> NextStep:
         successor = (
             [make_act("name_secretary", "name-secretary")] if _needs_new_secretary(state) else []
         )
-        return step.model_copy(update={"others": [*step.others, *successor, *_ways_out(state)]})
+        other_acts = [*step.others, *successor, *_ways_out(state), *_own_seat(context)]
+        return step.model_copy(update={"others": other_acts})
     return _member_step(context)
+
+
+def _own_seat(context: CommandContext) -> list[Act]:
+    """Offers a check-in in the room beside the one online, so that the person says which holds."""
+    state = context.state
+    is_due = state.stage in COUNTED and not state.members[context.actor].checked_in
+    if is_due and may_state_own_seat(state, context.actor):
+        return [make_act("check_in_to_room", "check-in", {"in_room": True})]
+    return []
 
 
 def _ways_out(state: State) -> list[Act]:
@@ -306,6 +317,7 @@ def _member_step(context: CommandContext) -> NextStep:
     other_acts = [*take_chair_acts, *ending_acts]
     may_check_in = state.roll_seq > 0 and (not member.checked_in or member.checked_in_by_telephone)
     if may_check_in and not member.is_excluded:
+        other_acts += _own_seat(context)
         return NextStep(act=make_act("check_in", "check-in"), blocked=None, others=other_acts)
     motion = state.pending
     if motion is not None and motion.base and context.actor in motion.base:

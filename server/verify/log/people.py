@@ -150,8 +150,8 @@ class AttendanceChecker:
         callers = self.telephones.counted
         connected = [key for key, person in seated.items() if person.connected or key in callers]
         chair = self.people.get(self.sites.chair)
-        chair_is_online = chair is not None and chair.attended and not chair.in_room
-        reachable_sites = self.sites.reachable(connected, chair_is_online)
+        chair_is_in_room = chair is not None and chair.in_room
+        reachable_sites = self.sites.reachable(connected, chair_is_in_room)
         for person_id, person in seated.items():
             is_reachable = self.sites.of(person_id) in reachable_sites
             if person.dropped or not is_reachable:

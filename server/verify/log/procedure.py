@@ -269,12 +269,10 @@ class ProcedureChecker:
                 ]
             case "checked-in":
                 place = _PLACES.get(data["how"])
-                if (
-                    data["how"] in ("device", "vouch")
-                    and person in self.roll.sites.tellers.values()
-                ):
-                    place = "in_room"
                 offices = {self.chair, self.secretary}
+                enters_hands = person in {*offices, *self.roll.sites.tellers.values()}
+                if data["how"] == "device" and self.has_sites and enters_hands:
+                    place = data["place"]
                 is_vouched = offices <= self.vouchers.get(person, set()) or not self.vouching_known
                 checks = [
                     (data["place"] != place, phrase("course.wrong_place")),

@@ -52,13 +52,10 @@ class Sites:
     def of_device(self, device: str) -> str:
         return self._site_of_device.get(device, MAIN)
 
-    def reachable(self, connected_people: Collection[str], chair_is_online: bool) -> set[str]:
+    def reachable(self, connected_people: Collection[str], chair_is_in_room: bool) -> set[str]:
         """Returns the chair's site and those with a link, given who in a room is connected."""
-        linked_sites = self.linked(connected_people)
-        chair_site = self.of(self.chair)
-        if chair_site == MAIN and chair_is_online:
-            return linked_sites
-        return {chair_site, *linked_sites}
+        chair_sites = {self.of(self.chair)} if chair_is_in_room else set()
+        return chair_sites | self.linked(connected_people)
 
     def linked(self, connected_people: Collection[str]) -> set[str]:
         if self._connected_devices is None:

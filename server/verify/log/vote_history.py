@@ -338,8 +338,6 @@ def _linked_at_sites(roll: AttendanceChecker) -> list[str]:
     seated = {person for person in roll.present if roll.people[person].in_room}
     callers = roll.telephones.counted
     connected = [person for person in seated if roll.people[person].connected or person in callers]
-    if sites.of(sites.chair) in sites.names and roll.people[sites.chair].connected:
-        connected.append(sites.chair)  # a chair who is listed at a site is taken to be there
     linked_sites = sites.linked(connected)
     return [p for p in roll.present if p not in seated or sites.of(p) in linked_sites]
 

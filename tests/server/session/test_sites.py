@@ -60,19 +60,49 @@ def test_member_of_a_site_who_attends_online_is_no_link_for_it():
     assert_present(cut_school(m), [*MAIN, "p08", *STATION])
 
 
-def test_teller_who_checks_in_on_their_phone_sits_at_their_site_and_is_its_link():
-    m = cut_school(with_sites_named()).connect("p06").check_in("p06")
+def check_in_to_room(m: Meeting, person: str) -> Meeting:
+    """Gives the act that the person's screen offers."""
+    [act] = [act for act in m.view(person).next.others if act.code == "check_in_to_room"]
+    return m.give(person, act.command, **m.check_in_of(person), **act.body)
+
+
+def test_teller_who_says_on_their_phone_that_they_are_at_their_site_is_its_link():
+    m = check_in_to_room(cut_school(with_sites_named()).connect("p06"), "p06")
     m.give("p03", "mark-all-in-room", people=EVERYBODY).give("p01", "finish-roll-call")
     assert_present(m.to_items().to_vote().open_vote(), EVERYBODY)
     assert "enter-hands" in m.view("p06").may
-    assert "check-in" not in m.view("p06").may
     raise_hands(m, "p06", SCHOOL)
     assert (faults(m.entries), breaches(m)) == ([], [])
 
 
-def test_teller_who_was_entered_at_their_site_stays_there_after_checking_in():
+def test_teller_who_checks_in_from_home_is_neither_at_their_site_nor_its_link():
     m = cut_school(at_three_sites().connect("p06").check_in("p06"))
-    assert_present(m, EVERYBODY)
+    assert_present(m, [*MAIN, "p06", *STATION])
+    assert "enter-hands" not in m.view("p06").may
+
+
+def test_chair_who_is_listed_at_a_site_and_attends_online_is_not_its_link():
+    m = at_three_sites().connect("p07").check_in("p07").give("p01", "hand-chair", person="p07")
+    assert_present(cut_school(m), [*MAIN, "p07", *STATION])
+
+
+@pytest.mark.parametrize("person", ["p01", "p03"])
+@pytest.mark.parametrize("has_sites", [True, False])
+def test_chair_and_secretary_check_in_to_the_room_with_one_press(person: str, has_sites: bool):
+    m = with_sites_named()
+    if not has_sites:
+        m = Meeting(convened()).gather("p01", "p03").open().give("p01", "start-roll-call")
+    assert check_in_to_room(m, person).state.members[person].place == "in_room"
+    assert (faults(m.entries), breaches(m)) == ([], [])
+
+
+def test_other_members_need_the_room_code():
+    m = with_sites_named().connect("p07")
+    assert m.view("p07").next.others == []
+    refusal = m.refused("p07", "check-in", **m.check_in_of("p07"), in_room=True)
+    assert refusal.code == "room_code_needed"
+    m.append([events.CheckedIn("p07", "in_room", "device", **m.check_in_of("p07"))], "p07")
+    assert faults(m.entries)
 
 
 def test_members_at_the_site_of_the_chair_stay_present():

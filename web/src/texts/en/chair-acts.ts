@@ -29,6 +29,12 @@ export const acts = {
     head: 'Roll call',
     line: 'Press once to check in.',
   },
+  check_in_online: {
+    button: 'I am present online',
+    head: 'Roll call',
+    line: 'Where do you attend?',
+  },
+  check_in_to_room: { button: 'I am in the room', head: 'Roll call', line: 'Where do you attend?' },
   own_check_in: {
     button: 'I am present',
     head: 'Roll call',

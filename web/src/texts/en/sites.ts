@@ -7,7 +7,7 @@ export const sites = {
   people: 'Members who sit here',
   'people.missing': 'Choose at least one member.',
   teller: 'Who enters raised hands',
-  'teller.hint': 'They use their own device, and count as sitting at the site.',
+  'teller.hint': 'They use their own device, once they have checked in at the site.',
   'teller.none': 'The chair or the session secretary',
   'teller.is': '{name} enters hands',
   device: 'Hall device',

@@ -26,6 +26,12 @@ export const acts: Record<string, { button: string; head: string; line: string }
     line: 'Được đổi ý kiến cho đến khi chủ trì kết thúc biểu quyết.',
   },
   check_in: { button: 'Có mặt', head: 'Điểm danh', line: 'Bấm một lần để ghi có mặt.' },
+  check_in_online: {
+    button: 'Tôi có mặt trực tuyến',
+    head: 'Điểm danh',
+    line: 'Đồng chí dự ở đâu?',
+  },
+  check_in_to_room: { button: 'Tôi ở phòng họp', head: 'Điểm danh', line: 'Đồng chí dự ở đâu?' },
   own_check_in: { button: 'Tôi có mặt', head: 'Điểm danh', line: 'Đồng chí chưa điểm danh.' },
   finish_roll_call: {
     button: 'Xong điểm danh',

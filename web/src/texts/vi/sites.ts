@@ -10,7 +10,7 @@ export const sites = {
   people: 'Đảng viên ngồi tại đây',
   'people.missing': 'Mời đồng chí chọn ít nhất một đảng viên.',
   teller: 'Người ghi biểu quyết giơ tay',
-  'teller.hint': 'Ghi trên máy của mình, và được tính dự tại điểm cầu.',
+  'teller.hint': 'Ghi trên máy của mình, sau khi điểm danh tại điểm cầu.',
   'teller.none': 'Chủ trì hoặc thư ký',
   'teller.is': '{name} ghi giơ tay',
   device: 'Máy chung',

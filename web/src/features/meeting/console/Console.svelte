@@ -53,7 +53,7 @@
 
   // Two acts are signed on this device, and two open their own forms, so they are not merely sent.
   const controller = new ConsoleController(live, (act) => {
-    if (act.command === 'check-in') present();
+    if (act.command === 'check-in') present(!!act.body.in_room);
     else if (act.command === 'cast-ballot' || act.command === 'show-slip') casting = true;
     else if (act.command === 'edit-draft') beginEditing(live, String(act.body.item));
     else if (act.command === 'review-task') review(act.body.task);
@@ -115,17 +115,17 @@
     controller.form = { Form: ReviewDialog, given: { task } };
   }
 
-  function present() {
+  function present(inRoom: boolean) {
     if (controller.view.mode === 'in_room')
       return controller.do('mark-in-room', { person: controller.view.me });
     const sign = () =>
-      checkIn(live, self.installation?.id ?? '').catch((error: unknown) => {
+      checkIn(live, self.installation?.id ?? '', inRoom).catch((error: unknown) => {
         if (needsStepUp(error)) throw error;
         controller.refused =
           error instanceof LogNotLoaded ? t('console.not_yet') : errorMessage(error);
       });
     if (self.fresh(live.now())) void controller.action.run(sign, 'check-in');
-    else controller.action.awaitingStepUp = present;
+    else controller.action.awaitingStepUp = () => present(inRoom);
   }
 </script>
 

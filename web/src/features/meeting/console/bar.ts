@@ -24,6 +24,11 @@ export function barOf(view: SessionView, dues: Act | null = null, compact = fals
   const listens = !!view.next.first && isOnTile(view.next.first);
   const due = listens ? admission(view) : dueFirst(view, dues);
   const main = due ?? (listens ? null : act);
+  const toRoom = others.find(({ code }) => code === 'check_in_to_room');
+  if (toRoom && main?.command === 'check-in') {
+    const online = { ...main, code: 'check_in_online' };
+    return { main: online, blocked: null, places: [undefined, toRoom, online] };
+  }
   const beside = others.filter(
     (one) => one !== main && !isOnTile(one) && standsBeside(one, main, view),
   );
@@ -77,6 +82,7 @@ export const isUnderWay = (blocked: Bar['blocked']) =>
 /** What does not stand in the bar is among the other acts. */
 function standsBeside(act: Act, main: Act | null, view: SessionView): boolean {
   switch (act.command) {
+    case 'check-in':
     case 'give-floor':
     case 'recess':
     case 'reopen-item':

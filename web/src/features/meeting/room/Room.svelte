@@ -143,10 +143,16 @@
     }
   }
 
-  function present() {
-    const run = () => void action.run(() => checkIn(live, self.installation?.id ?? ''));
+  function present(inRoom = false) {
+    const run = () => void action.run(() => checkIn(live, self.installation?.id ?? '', inRoom));
     if (self.fresh(live.now())) run();
     else action.awaitingStepUp = run;
+  }
+
+  /** Whoever enters a room's hands needs no room code. */
+  function presentInRoom() {
+    if (live.view?.next.others.some((act) => act.body.in_room)) present(true);
+    else sheet = 'code';
   }
 
   const give = (name: string) => void action.run(() => live.give(name));
@@ -253,8 +259,8 @@
         above,
         onfactor,
         ongive: give,
-        oncheckin: present,
-        oncode: () => (sheet = 'code'),
+        oncheckin: () => present(),
+        oncode: presentInRoom,
         onvote: openVote,
       }}
     />
@@ -265,8 +271,8 @@
       busy={action.busy}
       {media}
       {here}
-      oncheckin={present}
-      oncode={() => (sheet = 'code')}
+      oncheckin={() => present()}
+      oncode={presentInRoom}
       onvote={openVote}
       onresult={() => (sheet = 'result')}
       ongive={give}

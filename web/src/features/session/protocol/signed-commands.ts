@@ -26,7 +26,11 @@ async function counted(key: DeviceKey, counter: number): Promise<void> {
   await saveKey({ ...key, counter });
 }
 
-export async function checkIn(live: LiveSession, installation: string): Promise<Ack> {
+export async function checkIn(
+  live: LiveSession,
+  installation: string,
+  inRoom = false,
+): Promise<Ack> {
   requireIntactLog(live);
   const { view, seen } = live;
   if (!view || !seen) throw new LogNotLoaded();
@@ -34,7 +38,7 @@ export async function checkIn(live: LiveSession, installation: string): Promise<
   const statement = checkInStatement(installation, view, key, seen);
   await counted(key, statement.counter);
   const { signature } = await signStatement(key, statement);
-  return live.give('check-in', { statement, signature });
+  return live.give('check-in', { statement, signature, in_room: inRoom });
 }
 
 /** The next statement in this member's chain of ballots, open and secret alike. */
