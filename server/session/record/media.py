@@ -10,8 +10,8 @@ from typing import Literal
 from server.session.log import events
 from server.session.log.stages import RUNNING, Stage
 from server.session.log.state import State
-from server.session.record.periods import Period, duration, merged, while_true, within, without
-from server.session.record.record import SessionRecord
+from server.session.record.periods import Period, duration, merged, within, without
+from server.session.record.record import SessionRecord, confirmed_periods
 
 _NO_WORK = (
     *(events.Left, events.FloorEnded, events.ChairAsked, events.VoteVoided),
@@ -34,7 +34,7 @@ def missing_media(record: SessionRecord) -> MissingMedia:
     if not (state.rules.flag("recording.required") and roll_ends):
         return MissingMedia()
     end = state.ended_at or state.time
-    sound = _confirmed(state, "sound", end)
+    sound = confirmed_periods(state, "sound", end)
     near = timedelta(seconds=state.rules.number("recording.near_seconds"))
 
     def is_heard(period: Period) -> bool:
@@ -47,7 +47,7 @@ def missing_media(record: SessionRecord) -> MissingMedia:
         roll_call=not is_heard(Period(roll_start, roll_ends[0].at)),
         votes=tuple(motion for motion in decided_motions if not is_heard(votes[motion])),
         discussion=_is_too_silent(state, _discussion(record, list(votes.values())), sound),
-        picture=not _confirmed(state, "picture", end),
+        picture=not confirmed_periods(state, "picture", end),
     )
 
 
@@ -68,14 +68,7 @@ def _has_sound_since(state: State, start: datetime) -> bool:
     if "sound" in (state.history.media_now or ()):
         return True
     earliest = start - timedelta(seconds=state.rules.number("recording.near_seconds"))
-    return any(period.end > earliest for period in _confirmed(state, "sound", state.time))
-
-
-def _confirmed(state: State, medium: events.Medium, end: datetime) -> list[Period]:
-    """Returns when the recorder ran, and its last checkpoint named this medium."""
-    changes = ((at, medium in media) for at, media in state.history.media)
-    gaps = [Period(gap.start, gap.end or end) for gap in state.recorder.gaps]
-    return without(while_true(changes, end), gaps)
+    return any(period.end > earliest for period in confirmed_periods(state, "sound", state.time))
 
 
 def _vote_periods(record: SessionRecord, end: datetime) -> dict[str, Period]:

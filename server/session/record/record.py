@@ -488,7 +488,11 @@ class SessionRecord:
 
     def recorded(self, medium: events.Medium) -> list[Period]:
         """The working time for which the recorder confirmed this medium; none before law 4."""
-        end = self.ended_at
-        changes = ((at, medium in media) for at, media in self.state.history.media)
-        gaps = [Period(gap.start, gap.end or end) for gap in self.state.recorder.gaps]
-        return without(within(while_true(changes, end), self.working), gaps)
+        return within(confirmed_periods(self.state, medium, self.ended_at), self.working)
+
+
+def confirmed_periods(state: State, medium: events.Medium, end: datetime) -> list[Period]:
+    """Returns when the recorder ran, and its last checkpoint named this medium."""
+    changes = ((at, medium in media) for at, media in state.history.media)
+    gaps = [Period(gap.start, gap.end or end) for gap in state.recorder.gaps]
+    return without(while_true(changes, end), gaps)
