@@ -7,8 +7,7 @@ from datetime import datetime
 
 from server.session.log import events
 from server.session.log.site_state import MAIN_SITE, SiteOutage
-from server.session.log.sites import site_of
-from server.session.log.state import Member, Place, State
+from server.session.log.state import Attendance, Interval, Member, Place, State
 from server.session.record.periods import Period
 from server.session.record.record import SessionRecord
 
@@ -39,30 +38,58 @@ def seating(record: SessionRecord) -> dict[str, list[str]]:
         return {}
     people_by_site: dict[str, list[str]] = {site: [] for site in (MAIN_SITE, *state.sites)}
     for person in record.people.values():
-        if person.attended and _came_to_room_by(person.member, record.ended_at):
-            people_by_site[site_of(state, person.id)].append(person.id)
+        if person.attended and (site := last_seat(state, person.id, record.ended_at)):
+            people_by_site[site].append(person.id)
     return {site: people for site, people in people_by_site.items() if people}
 
 
 def sites_in_use(state: State, at: datetime) -> list[str]:
-    """Returns the sites at which, by that time, somebody had sat or had been out of reach."""
-    site_by_person = _seats_at(state, at)
-    used_sites = {
-        site_by_person[person]
+    """Returns the sites at which, by that time, somebody had sat or a list was out of reach."""
+    seats = {last_seat(state, person, at) for person in state.members}
+    unreached_sites = {
+        listed_site(state, person, member.unreached.start)
         for person, member in state.members.items()
-        if _came_to_room_by(member, at) or member.unreached
+        if member.unreached
     }
+    used_sites = seats | (unreached_sites - {MAIN_SITE})
     return [site for site in (MAIN_SITE, *state.sites) if site in used_sites]
 
 
-def _seats_at(state: State, at: datetime) -> dict[str, str]:
-    """Returns each member's site as it was listed at that time."""
-    site_by_person = dict.fromkeys(state.members, MAIN_SITE)
+def last_seat(state: State, person: str, at: datetime) -> str | None:
+    """Returns the site at which a member had last sat by that time, if any."""
+    member = state.members[person]
+    if not _came_to_room_by(member, at):
+        return None
+    return listed_site(state, person, _left_room_at(member, at) or at)
+
+
+def _left_room_at(member: Member, at: datetime) -> datetime | None:
+    """Returns since when a member who had come to a room was online or gone; None if still there."""
+    arrivals = [arrival for arrival in member.arrivals if arrival.at <= at]
+    came_at = max(arrival.at for arrival in arrivals if arrival.place is Place.IN_ROOM)
+    moves = [arrival.at for arrival in arrivals if arrival.at > came_at]
+    departures = [
+        status.at
+        for status in member.statuses
+        if came_at < status.at <= at and status.attendance is Attendance.LEFT
+    ]
+    return min([*moves, *departures], default=None)
+
+
+def listed_site(state: State, person: str, at: datetime) -> str:
+    """Returns the site that listed a member at that time."""
+    changes = (change for change in _list_changes(state, person) if change.at <= at)
+    return [MAIN_SITE, *(change.new_site for change in changes)][-1]
+
+
+def _list_changes(state: State, person: str) -> Iterator[Reseating]:
+    site = MAIN_SITE
     for step in state.history.steps:
-        if isinstance(step.event, events.SiteNamed) and step.at <= at:
-            for person, old_site in site_by_person.items():
-                site_by_person[person] = _site_after(step.event, person, old_site)
-    return site_by_person
+        if isinstance(step.event, events.SiteNamed):
+            new_site = _site_after(step.event, person, site)
+            if new_site != site:
+                yield Reseating((person,), site, new_site, step.at)
+            site = new_site
 
 
 def _came_to_room_by(member: Member, at: datetime) -> bool:
@@ -72,18 +99,14 @@ def _came_to_room_by(member: Member, at: datetime) -> bool:
 def reseatings(record: SessionRecord) -> Iterator[Reseating]:
     """Yields the changes of site after the roll call."""
     state = record.state
-    site_by_person = dict.fromkeys(state.members, MAIN_SITE)
-    for step in record.steps(events.SiteNamed):
-        assert isinstance(step.event, events.SiteNamed)
-        is_after_roll = state.roll_at is not None and step.at > state.roll_at
-        people_by_move = defaultdict(list)
-        for person, old_site in site_by_person.items():
-            new_site = site_by_person[person] = _site_after(step.event, person, old_site)
-            was_seated = is_after_roll and _came_to_room_by(state.members[person], step.at)
-            if was_seated and new_site != old_site:
-                people_by_move[old_site, new_site].append(person)
-        for (old_site, new_site), people in people_by_move.items():
-            yield Reseating(tuple(people), old_site, new_site, step.at)
+    people_by_move = defaultdict(list)
+    for person, member in state.members.items():
+        for change in _list_changes(state, person):
+            is_after_roll = state.roll_at is not None and change.at > state.roll_at
+            if is_after_roll and _came_to_room_by(member, change.at):
+                people_by_move[change.at, change.old_site, change.new_site].append(person)
+    for (at, old_site, new_site), people in sorted(people_by_move.items()):
+        yield Reseating(tuple(people), old_site, new_site, at)
 
 
 def _site_after(named: events.SiteNamed, person: str, old_site: str) -> str:
@@ -106,15 +129,15 @@ def _lost_link(state: State, outage: SiteOutage, end: datetime) -> LostLink:
     unreached_people = tuple(
         person
         for person, member in state.members.items()
-        if site_of(state, person) == outage.site and _was_unreached_in(member, period)
+        if member.unreached
+        and _was_unreached_in(member.unreached, period)
+        and listed_site(state, person, max(member.unreached.start, period.start)) == outage.site
     )
     return LostLink(outage.site, outage.people, unreached_people, period, is_lasting)
 
 
-def _was_unreached_in(member: Member, period: Period) -> bool:
-    if member.unreached is None or member.unreached.start > period.end:
-        return False
-    return member.unreached.end is None or member.unreached.end > period.start
+def _was_unreached_in(unreached: Interval, period: Period) -> bool:
+    return unreached.start <= period.end and (unreached.end is None or unreached.end > period.start)
 
 
 def _is_worth_mentioning(record: SessionRecord, link: LostLink) -> bool:

@@ -118,7 +118,7 @@ def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
         yield text("by_secretary")
     is_in_room = member.place == "in_room" and not state.convened.one_room
     if is_in_room and state.sites:
-        yield text("site.at", site=seat_words(state, person.id))
+        yield text("site.at", site=seat_words(state, person.id, state.time))
     is_counted = person.expected and not person.absence_waived
     facts = {
         "probationary": not line.official,

@@ -36,6 +36,7 @@ from server.session.minutes.current.sites import (
     manner_at_sites,
     seat_words,
     seating_sentences,
+    site_words,
 )
 from server.session.minutes.document import Paragraph, paragraph, time_vi
 from server.session.minutes.origins import cite, noted
@@ -44,6 +45,7 @@ from server.session.record.outages import outages_before_opening
 from server.session.record.people import Absence, Person, Wait
 from server.session.record.periods import Period, duration, whole_minutes
 from server.session.record.record import SessionRecord
+from server.session.record.sites import listed_site
 from server.session.record.sittings import WholeSession
 
 # A removal that was undone sooner, and touched no vote or quorum, appears only in the annex.
@@ -355,7 +357,7 @@ def _place_sentences(record: SessionRecord) -> Iterator[str]:
         for move in member.moves:
             time = time_vi(move.at)
             if record.state.sites:
-                site = seat_words(record.state, member.line.id)
+                site = seat_words(record.state, member.line.id, move.at)
                 yield text(f"site.to_{move.place}", name=member.line.name, time=time, site=site)
             else:
                 yield say(f"reports.minutes.to_{move.place}", name=member.line.name, time=time)
@@ -401,7 +403,12 @@ def roll_mistakes(record: SessionRecord) -> Iterator[tuple[str, bool]]:
     for person, mistaken_presence in record.state.struck:
         period = Period(mistaken_presence.start, mistaken_presence.end or record.ended_at)
         times = {"since": time_vi(period.start), "until": time_vi(period.end)}
-        struck_sentence = say("reports.minutes.struck", name=record.state.name(person), **times)
+        name = record.state.name(person)
+        if record.state.sites:
+            site = site_words(record.state, listed_site(record.state, person, period.start))
+            struck_sentence = text("site.struck", name=name, site=site, **times)
+        else:
+            struck_sentence = say("reports.minutes.struck", name=name, **times)
         votes = during_votes(record, period)
         yield (
             joined(struck_sentence, votes),

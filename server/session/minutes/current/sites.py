@@ -4,7 +4,6 @@ from collections.abc import Iterator
 from datetime import datetime
 
 from server.session.log.site_state import MAIN_SITE
-from server.session.log.sites import site_of
 from server.session.log.state import State
 from server.session.minutes.current.sentences import (
     capital,
@@ -16,7 +15,14 @@ from server.session.minutes.current.sentences import (
 )
 from server.session.minutes.document import time_vi
 from server.session.record.record import SessionRecord
-from server.session.record.sites import lost_links, reseatings, seating, sites_in_use
+from server.session.record.sites import (
+    last_seat,
+    listed_site,
+    lost_links,
+    reseatings,
+    seating,
+    sites_in_use,
+)
 
 
 def manner_at_sites(state: State, at: datetime) -> str | None:
@@ -28,28 +34,28 @@ def manner_at_sites(state: State, at: datetime) -> str | None:
     return text("site.held", count=len(names), names="; ".join(names))
 
 
-def seat_words(state: State, person: str) -> str:
-    """Names the site at which a member sits when they are in a room."""
-    return _site_words(state, site_of(state, person))
+def seat_words(state: State, person: str, at: datetime) -> str:
+    """Names the site at which a member sat at that time, or had last sat."""
+    return site_words(state, last_seat(state, person, at) or listed_site(state, person, at))
 
 
 def seating_count_sentences(record: SessionRecord) -> Iterator[str]:
     for site, people in seating(record).items():
-        yield text("site.seated_count", site=_site_words(record.state, site), count=len(people))
+        yield text("site.seated_count", site=site_words(record.state, site), count=len(people))
 
 
 def seating_sentences(record: SessionRecord) -> Iterator[str]:
     state = record.state
     for site, people in seating(record).items():
         names = ", ".join(map(state.name, people))
-        yield text("site.seated", site=_site_words(state, site), count=len(people), names=names)
+        yield text("site.seated", site=site_words(state, site), count=len(people), names=names)
     for move in reseatings(record):
         yield text(
             "site.reseated",
             time=time_vi(move.at),
             who=comrades(map(state.name, move.people)),
-            old_site=_site_words(state, move.old_site),
-            new_site=_site_words(state, move.new_site),
+            old_site=site_words(state, move.old_site),
+            new_site=site_words(state, move.new_site),
         )
 
 
@@ -57,7 +63,7 @@ def lost_link_sentences(record: SessionRecord, so_far: bool) -> Iterator[str]:
     for link in lost_links(record):
         sentence = text(
             "site.lost" if link.people else "site.unlinked",
-            site=_site_words(record.state, link.site),
+            site=site_words(record.state, link.site),
             when=period_text(record, link.period, holds_now=link.lasting, so_far=so_far),
             count=len(link.people),
         )
@@ -66,7 +72,7 @@ def lost_link_sentences(record: SessionRecord, so_far: bool) -> Iterator[str]:
         yield joined(capital(sentence), unreached_sentence, during_votes(record, link.period))
 
 
-def _site_words(state: State, site: str) -> str:
+def site_words(state: State, site: str) -> str:
     if site == MAIN_SITE:
         return text("site.main")
     return text("site.named", name=state.sites[site].name)

@@ -19,6 +19,7 @@ from tests.support.sites import (
     cut_school,
     raise_hands,
     with_devices,
+    with_sites_named,
 )
 
 AT_SCHOOL = "Đảng viên 06, Đảng viên 07, Đảng viên 08, Đảng viên 09"
@@ -141,3 +142,33 @@ def test_members_of_a_site_that_gets_its_link_after_the_roll_call_are_not_late()
 def test_only_those_in_the_main_room_contradict_the_claim_that_they_cannot_meet():
     grounds = answers(voted_without_school()).lawful.grounds
     assert [ground.params["came"] for ground in grounds if "came" in ground.params] == [len(MAIN)]
+
+
+def after_roll_call(*people: str) -> Meeting:
+    m = with_sites_named().give("p03", "mark-all-in-room", people=list(people))
+    return m.give("p01", "finish-roll-call").to_items()
+
+
+def closed_after_a_vote(m: Meeting) -> Meeting:
+    raise_hands(m.to_vote().open_vote(), "p03", MAIN).wait(180)
+    m.give("p01", "close-vote", motion="m1", despite_disconnected=True)
+    return m.give("p01", "announce", motion="m1").to_close()
+
+
+def list_at_station(m: Meeting, person: str) -> Meeting:
+    station = {"name": "Trạm kiểm lâm", "people": [*STATION, person], "devices": ["station-device"]}
+    return m.wait(60).give("p03", "name-site", site="s2", **station)
+
+
+def test_struck_check_in_names_the_site_at_which_it_was_entered():
+    m = after_roll_call(*MAIN, *SCHOOL, *STATION).wait(60)
+    m.give("p03", "strike-check-in", person="p07")
+    minutes, _ = sealed_texts(closed_after_a_vote(list_at_station(m, "p07")))
+    assert "Đảng viên 07 đã được ghi nhầm là có mặt tại điểm cầu “Điểm trường bản” từ" in minutes
+
+
+def test_later_list_does_not_seat_a_member_who_had_gone_online():
+    m = after_roll_call(*MAIN, *SCHOOL, *STATION).wait(60).connect("p07").check_in("p07")
+    minutes, _ = sealed_texts(closed_after_a_vote(list_at_station(m, "p07")))
+    assert f"Dự tại điểm cầu “Điểm trường bản” có 4 đồng chí: {AT_SCHOOL}." in minutes
+    assert "Đảng viên 07 dự tại điểm cầu “Điểm trường bản”, từ" in minutes
