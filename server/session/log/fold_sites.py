@@ -35,6 +35,8 @@ def update_sites(state: State, logged: LoggedEvent) -> State:
     if not state.sites or state.stage in ENDED:
         return state
     event = logged.event
+    if isinstance(event, events.CallVouched):  # no link: the next entry puts the caller online
+        return state
     if isinstance(event, events.Checkpointed) and event.room_devices is not None:
         state = replace(state, room_devices=event.room_devices)
     state = _update_unreached(state, logged)
@@ -93,13 +95,16 @@ def _restore(member: Member, now: datetime) -> Member:
 
 
 def _with_outage(state: State, site: str, people: tuple[str, ...] | None, now: datetime) -> State:
-    """Notes who is checked in at a site without a link; else None. A change begins a new outage."""
+    """Notes who is checked in at a site without a link; `people` is None if it has one."""
     current = state.outage_of(site)
-    if (current.people if current else None) == people:
-        return state
-    outages = [
-        replace(outage, end=now) if outage is current else outage for outage in state.site_outages
-    ]
-    if people is not None:
-        outages.append(SiteOutage(site, people, now, None))
+    if current is None:
+        if people is None:
+            return state
+        new_outage = SiteOutage(site, people, now, None)
+        return replace(state, site_outages=(*state.site_outages, new_outage))
+    if people is None:
+        updated = replace(current, end=now)
+    else:
+        updated = replace(current, people=tuple(dict.fromkeys((*current.people, *people))))
+    outages = (updated if outage is current else outage for outage in state.site_outages)
     return replace(state, site_outages=tuple(outages))

@@ -8,7 +8,7 @@ MAIN_SITE = "main"  # the meeting room: every member and room device that no nam
 
 @dataclass(frozen=True, slots=True)
 class SiteOutage:
-    """A period in which a site had no link, and the members who were checked in there."""
+    """A period in which a site had no link, and the members who were checked in there in it."""
 
     site: str
     people: tuple[str, ...]

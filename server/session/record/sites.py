@@ -64,7 +64,7 @@ def last_seat(state: State, person: str, at: datetime) -> str | None:
 
 
 def _left_room_at(member: Member, at: datetime) -> datetime | None:
-    """Returns since when a member who had come to a room was online or gone; None if still there."""
+    """Returns since when a member who had sat in a room was online or gone, if they were."""
     arrivals = [arrival for arrival in member.arrivals if arrival.at <= at]
     came_at = max(arrival.at for arrival in arrivals if arrival.place is Place.IN_ROOM)
     moves = [arrival.at for arrival in arrivals if arrival.at > came_at]
@@ -145,5 +145,5 @@ def _is_worth_mentioning(record: SessionRecord, link: LostLink) -> bool:
         return bool(link.unreached)
     period = link.period
     absences = (absence for person in link.people for absence in record.people[person].absences)
-    is_stated = any(a.period.start <= period.start <= a.period.end for a in absences)
+    is_stated = any(absence.period.overlaps(period) for absence in absences)
     return is_stated or bool(record.votes_during(period))

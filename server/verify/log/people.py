@@ -140,7 +140,7 @@ class AttendanceChecker:
     def _read_sites(self, entry: VerifiedEntry) -> None:
         """Makes those who are checked in to a room present exactly if their site is reachable."""
         self.sites.read(entry)
-        if not self.sites.names:
+        if not self.sites.names or entry.type == "call-vouched":  # a check-in online follows
             return
         seated = {
             person_id: person

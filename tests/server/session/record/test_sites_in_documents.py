@@ -6,7 +6,8 @@ from server.oversight.verdict.record_points import record_grounds
 from server.session.record.record import SessionRecord
 from server.verify.log.vote_history import read_history
 from tests.server.verify.answering import answers
-from tests.support.evidence import verified
+from tests.support import callers
+from tests.support.evidence import faults, verified
 from tests.support.meeting import Meeting
 from tests.support.sealed import sealed_texts
 from tests.support.sites import (
@@ -172,3 +173,15 @@ def test_later_list_does_not_seat_a_member_who_had_gone_online():
     minutes, _ = sealed_texts(closed_after_a_vote(list_at_station(m, "p07")))
     assert f"Dự tại điểm cầu “Điểm trường bản” có 4 đồng chí: {AT_SCHOOL}." in minutes
     assert "Đảng viên 07 dự tại điểm cầu “Điểm trường bản”, từ" in minutes
+
+
+def test_unbroken_cut_is_one_period_although_members_move():
+    m = cut_school(after_roll_call(*MAIN, *SCHOOL, *STATION)).wait(8 * 60)
+    list_at_station(callers.join(m, "p07").wait(9 * 60), "p08").wait(12 * 60)
+    closed_after_a_vote(with_devices(m, *DEVICES))
+    [point] = [point for point in points(m) if "Điểm cầu" in point]
+    assert point.startswith("Điểm cầu “Điểm trường bản” không có kết nối 30 phút")
+    assert numbers_named(point) == ["06", "07", "08", "09"]
+    absences = SessionRecord(m.state).people["p09"].absences
+    assert [(a.period.end - a.period.start).seconds // 60 for a in absences] == [30]
+    assert faults(m.entries) == []
