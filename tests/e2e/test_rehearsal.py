@@ -47,7 +47,7 @@ async def test_rehearsal_is_labelled_on_every_screen_and_reports_device_checks(s
         await chair.press_step()
         await chair.press_step(SEN)
         await sen.press("Có mặt")
-        await chair.press("Tôi có mặt")
+        await chair.press(re.compile("^Tôi có mặt"))
         ballot = sen.page.get_by_role("dialog")
         while "biểu quyết" not in (await chair.press_step()).lower():
             pass

@@ -177,7 +177,7 @@ async def roll_call(meeting: Meeting) -> None:
     await secretary.look("75-absence")
     await secretary.page.get_by_role("dialog").get_by_role("button").last.click()
     await meeting.until_person(PAO, attendance="absent_reason", reason="Trực biên giới")
-    await chair.press("Tôi có mặt")
+    await chair.press(re.compile("^Tôi có mặt"))
     await secretary.step().click()
     await vouched_for(meeting)
     rest = [member for name, member in meeting.quiet.items() if name != HOAN]

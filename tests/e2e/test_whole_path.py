@@ -177,7 +177,7 @@ async def roll_call(meeting: Meeting) -> None:
     await meeting.chair.picture("05-roll-call-desktop")
     for screen in (meeting.sen, meeting.thinh):
         await screen.press("Có mặt")
-    await meeting.chair.press("Tôi có mặt")
+    await meeting.chair.press(re.compile("^Tôi có mặt"))
     await everyone(meeting.headless, "check_in")
     await meeting.until(lambda view: view["quorum"]["present"] == 12)
     await meeting.chair.press_step()  # finish the roll call
