@@ -246,7 +246,7 @@ def mark_in_room(context: CommandContext[MarkInRoom]) -> Events:
         if member.place is Place.IN_ROOM:
             return []
         raise Unlawful("present_remotely", name=member.line.name)
-    # The main room has no list, so only a check-in keeps its members from being marked absent.
+    # The chair may be about to check in to the main room, which then needs no link.
     if not has_own_link(member) and site_of(context.state, body.person) in context.state.sites:
         require_link(context.state, body.person)
     # Nobody was present while their site had no link, even if they sat there.
@@ -387,9 +387,9 @@ def finish_roll_call(context: CommandContext) -> Events:
 
 
 def _unless_unreached(state: State, absence: events.MarkedAbsent) -> events.MarkedAbsent:
-    """Adds the member's named site, if they gave no excuse and it has no link."""
+    """Adds the site at which the member may sit, if they gave no excuse and it has no link."""
     site = site_of(state, absence.person)
-    if absence.with_reason or site not in state.sites or not is_cut_off(state, site):
+    if absence.with_reason or not is_cut_off(state, site):
         return absence
     return replace(absence, site=site)
 

@@ -97,7 +97,7 @@ def apply(state: State, logged: LoggedEvent) -> State:
     new_state = _dispatch_event(state, logged)
     new_state = put_away_if_over(state, new_state, logged.time)
     new_state = update_calls(new_state, logged)
-    new_state = update_sites(new_state, logged)
+    new_state = update_sites(state, new_state, logged)
     new_state = fold_guests.update_guests(new_state, logged.time)
     commands = new_state.commands
     if logged.command is not None:

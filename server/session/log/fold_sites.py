@@ -30,7 +30,7 @@ def _without(site: events.SiteNamed, other: events.SiteNamed) -> events.SiteName
     )
 
 
-def update_sites(state: State, logged: LoggedEvent) -> State:
+def update_sites(before: State, state: State, logged: LoggedEvent) -> State:
     """Drops the members of each site that is cut off after this entry, and restores the others."""
     if not state.sites or state.stage in ENDED:
         return state
@@ -39,18 +39,18 @@ def update_sites(state: State, logged: LoggedEvent) -> State:
         return state
     if isinstance(event, events.Checkpointed) and event.room_devices is not None:
         state = replace(state, room_devices=event.room_devices)
-    state = _update_unreached(state, logged)
+    state = _update_unreached(before, state, logged)
     for site in (MAIN_SITE, *state.sites):
         state = _update_site(state, site, logged.time)
     return state
 
 
-def _update_unreached(state: State, logged: LoggedEvent) -> State:
+def _update_unreached(before: State, state: State, logged: LoggedEvent) -> State:
     event = logged.event
     changed_members = {
         person: replace(member, unreached=replace(member.unreached, end=logged.time))
         for person, member in state.members.items()
-        if member.unreached and member.is_unreached and _is_reached(state, person, event)
+        if member.unreached and member.is_unreached and _is_reached(before, state, person, event)
     }
     if isinstance(event, events.MarkedAbsent) and event.site is not None:
         member = state.members[event.person]
@@ -60,15 +60,19 @@ def _update_unreached(state: State, logged: LoggedEvent) -> State:
     return replace(state, members={**state.members, **changed_members})
 
 
-def _is_reached(state: State, person: str, event: events.Event) -> bool:
+def _is_reached(before: State, state: State, person: str, event: events.Event) -> bool:
     """Whether the entry settles the member's attendance, or calls the roll at their site."""
     member = state.members[person]
     site = site_of(state, person)
-    if member.attendance is not Attendance.ABSENT or member.barred or site == MAIN_SITE:
+    if member.attendance is not Attendance.ABSENT or member.barred:
         return True
+    if isinstance(event, events.MarkedAbsent):
+        return event.person == person
+    if is_cut_off(state, site):
+        return False
     if isinstance(event, events.CheckedIn):
         return event.how == "secretary" and site_of(state, event.person) == site
-    return isinstance(event, events.MarkedAbsent) and event.person == person
+    return site != site_of(before, person)
 
 
 def _update_site(state: State, site: str, now: datetime) -> State:

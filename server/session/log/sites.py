@@ -28,12 +28,11 @@ def seated_at(state: State, site: str) -> list[str]:
 
 
 def awaited_at(state: State, site: str) -> list[str]:
-    """Returns the members of a named site to whom the roll call has not come yet."""
-    listed_people = state.sites[site].people if site != MAIN_SITE else ()
+    """Returns the members who may sit at this site, and to whom the roll call has not come yet."""
     return [
         person
         for person, member in state.members.items()
-        if person in listed_people
+        if site_of(state, person) == site
         and (member.attendance is Attendance.EXPECTED or member.is_unreached)
     ]
 

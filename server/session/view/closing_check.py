@@ -45,6 +45,7 @@ class NeverCounted(Model):
     person: str
     name: str
     waited: bool
+    unreached: bool  # the room in which they may have sat had no link at the roll call
 
 
 class RecordedSeconds(Model):
@@ -69,7 +70,12 @@ def closing_check(state: State) -> ClosingCheck | None:
     return ClosingCheck(
         absences=[shown for person in people for shown in _absences(record, person)],
         never_counted=[
-            NeverCounted(person=person.id, name=person.name, waited=person.kept_out)
+            NeverCounted(
+                person=person.id,
+                name=person.name,
+                waited=person.kept_out,
+                unreached=person.unreached,
+            )
             for person in record.expected
             if person.unexcused or person.kept_out
         ],

@@ -10,7 +10,7 @@ from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding, Findings, finding
 from server.verify.log.amendments import names_of
-from server.verify.log.sites import MAIN, Sites
+from server.verify.log.sites import Sites
 from server.verify.log.telephone import CallChecker
 from server.verify.log.waits import Attempts
 from server.verify.malformed import Known, Malformed
@@ -139,6 +139,7 @@ class AttendanceChecker:
 
     def _read_sites(self, entry: VerifiedEntry) -> None:
         """Makes those who are checked in to a room present exactly if their site is reachable."""
+        earlier_sites = {person_id: self.sites.of(person_id) for person_id in self.unreached}
         self.sites.read(entry)
         if not self.sites.names or entry.type == "call-vouched":  # a check-in online follows
             return
@@ -158,19 +159,23 @@ class AttendanceChecker:
                 person.site_lost = entry.seq
             person.here = is_reachable
             person.dropped = not is_reachable
-        self._read_unreached(entry, reachable_sites)
+        self._read_unreached(entry, earlier_sites, reachable_sites)
 
-    def _read_unreached(self, entry: VerifiedEntry, reachable_sites: set[str]) -> None:
+    def _read_unreached(
+        self, entry: VerifiedEntry, earlier_sites: Mapping[str, str], reachable_sites: set[str]
+    ) -> None:
         data = entry.data or {}
         is_roll_called = entry.type == "checked-in" and data["how"] == "secretary"
         called_site = self.sites.of(data["person"]) if is_roll_called else None
-        for person_id in self.unreached:
+        for person_id, earlier_site in earlier_sites.items():
             person = self.people[person_id]
-            if person.attended or person.gone or self.sites.of(person_id) in (MAIN, called_site):
+            site = self.sites.of(person_id)
+            is_called = site in reachable_sites and (site == called_site or site != earlier_site)
+            if person.attended or person.gone or is_called:
                 person.unreached = False
         if entry.type == "marked-absent" and data["person"] in self.people:
             site = self.sites.of(data["person"])
-            is_cut_off = site != MAIN and site not in reachable_sites
+            is_cut_off = site not in reachable_sites
             self.people[data["person"]].unreached = is_cut_off and data.get("site") == site
 
     def _read_attempts(self, entry: VerifiedEntry) -> None:

@@ -68,7 +68,8 @@ def lost_link_sentences(record: SessionRecord, so_far: bool) -> Iterator[str]:
             count=len(link.people),
         )
         names = [record.state.name(person) for person in link.unreached]
-        unreached_sentence = text("site.unreached", who=comrades(names)) if names else ""
+        unreached_key = "site.unreached_main" if link.site == MAIN_SITE else "site.unreached"
+        unreached_sentence = text(unreached_key, who=comrades(names)) if names else ""
         yield joined(capital(sentence), unreached_sentence, during_votes(record, link.period))
 
 

@@ -1,9 +1,12 @@
 """Tests what the minutes and the verdict say of a session at several sites."""
 
 import re
+from dataclasses import replace
 
 from server.oversight.verdict.record_points import record_grounds
+from server.session.log.stages import Stage
 from server.session.record.record import SessionRecord
+from server.session.view.closing_check import closing_check
 from server.verify.log.vote_history import read_history
 from tests.server.verify.answering import answers
 from tests.support import callers
@@ -146,7 +149,8 @@ def test_only_those_in_the_main_room_contradict_the_claim_that_they_cannot_meet(
 
 
 def after_roll_call(*people: str) -> Meeting:
-    m = with_sites_named().give("p03", "mark-all-in-room", people=list(people))
+    m = with_sites_named(callers.TELEPHONE_RULING)
+    m.give("p03", "mark-all-in-room", people=list(people))
     return m.give("p01", "finish-roll-call").to_items()
 
 
@@ -185,3 +189,41 @@ def test_unbroken_cut_is_one_period_although_members_move():
     absences = SessionRecord(m.state).people["p09"].absences
     assert [(a.period.end - a.period.start).seconds // 60 for a in absences] == [30]
     assert faults(m.entries) == []
+
+
+def called_without_main_room() -> Meeting:
+    """The chair and the session secretary attend online. Members 02, 04 and 05 are on no list."""
+    m = with_devices(with_sites_named().check_in("p01").check_in("p03"), *DEVICES[1:])
+    m.wait(60).give("p03", "mark-all-in-room", people=[*SCHOOL, *STATION, "p13"])
+    return m.give("p01", "finish-roll-call").to_items()
+
+
+def unreached_in_review(m: Meeting) -> list[str]:
+    review = closing_check(replace(m.state, stage=Stage.CONCLUDING))
+    return [line.person for line in review.never_counted if line.unreached]
+
+
+def test_nobody_is_blamed_who_may_have_sat_in_a_main_room_without_a_link():
+    m = called_without_main_room()
+    raise_hands(m.to_vote().open_vote(), "p03", SCHOOL + STATION).wait(180)
+    m.give("p01", "close-vote", motion="m1", despite_disconnected=True)
+    m.give("p01", "announce", motion="m1")
+    assert unreached_in_review(m) == ["p02", "p04", "p05"]
+    minutes, _ = sealed_texts(m.to_close())
+    assert "Vắng không lý do: không." in minutes
+    outage = line_with("Phòng họp chính không có kết nối từ 19 giờ 20", minutes)
+    assert numbers_named(outage) == ["02", "04", "05"]
+    assert "không rõ có đến phòng họp hay không" in outage
+    [point] = [point for point in points(m) if "Đảng viên 04" in point]
+    assert point.startswith("Phòng họp chính không có kết nối")
+    assert read_history(verified(m.entries)).roll.unreached == {"p02", "p04", "p05"}
+    assert faults(m.entries) == []
+
+
+def test_roll_is_called_in_the_main_room_only_over_a_link():
+    m = called_without_main_room().wait(20 * 60).give("p03", "mark-in-room", person="p02")
+    assert m.view("p01").sites[0].unreached == ["p04", "p05"]
+    assert read_history(verified(m.entries)).roll.unreached == {"p04", "p05"}
+    with_devices(m, *DEVICES).give("p03", "mark-in-room", person="p04")
+    assert SessionRecord(m.state).people["p05"].unexcused
+    assert read_history(verified(m.entries)).roll.unreached == set()

@@ -6,6 +6,7 @@ export const t = {
   'tasks.done': 'Tasks reviewed: {n}.',
   absent: 'Did not attend',
   'absent.unexcused': 'Will be recorded as absent without a reason.',
+  'absent.unreached': 'Could not be checked in: the room had no link.',
   'absent.waited': 'Could not get in, and was not counted.',
   absences: 'People who left',
   'absences.none': 'No absence during the session needs recording.',

@@ -9,6 +9,7 @@ export const t = texts({
   'tasks.done': 'Đã kiểm điểm {n} việc.',
   absent: 'Người không dự',
   'absent.unexcused': 'Sẽ ghi vắng không lý do.',
+  'absent.unreached': 'Không điểm danh được: nơi họp không có kết nối.',
   'absent.waited': 'Chưa vào họp được, chưa được điểm danh.',
   absences: 'Người rời họp',
   'absences.none': 'Không có lần vắng giữa buổi nào cần ghi.',

@@ -129,9 +129,10 @@
     <!-- Last, because these lists can be long. -->
     {#if check.never_counted.length}
       <CheckRow title={t('absent')} open>
-        {#each check.never_counted as { person, name, waited } (person)}
+        {#each check.never_counted as { person, name, waited, unreached } (person)}
+          {@const hindrance = unreached ? 'absent.unreached' : 'absent.waited'}
           <div>
-            <p><b>{name}</b><br />{t(waited ? 'absent.waited' : 'absent.unexcused')}</p>
+            <p><b>{name}</b><br />{t(waited ? hindrance : 'absent.unexcused')}</p>
             {#if !waited && controller.may('mark-absent')}
               <Button
                 small
