@@ -1,7 +1,7 @@
 """Reports logged rules that a Party body set itself or that differ from the defaults."""
 
 from collections import Counter
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 from typing import Any
 
@@ -56,7 +56,7 @@ def note_decision_mismatches(
     agenda = payloads[0].get("items", ()) if payloads else ()
     for item in agenda:
         item_motions = [motion for motion in motions if motion["item"] == item["id"]]
-        kinds = [motion["decision"] for motion in item_motions]
+        kinds = _kinds_voted_on(payloads[0], item_motions)
         planned_kind = item.get("decision") or ""
         if not planned_kind or not kinds or planned_kind in kinds:
             continue
@@ -78,6 +78,16 @@ def note_decision_mismatches(
             findings.add("log_rules.draft_undecided", last_seq, item=item["number"])
         else:
             findings.add("log_rules.preliminary_majority", last_seq, item=item["number"])
+
+
+def _kinds_voted_on(terms: Mapping[str, Any], motions: Sequence[Mapping[str, Any]]) -> list[str]:
+    """Leaves out the votes on how another motion is voted, if that one was decided."""
+    purposes = [(motion.get("matter") or {}).get("purpose") for motion in motions]
+    is_decided = not all(map(_is_preliminary, motions))
+    # Before law 5 they counted as an ordinary decision, and those sessions keep their verdict.
+    ignored = PROCEDURE if is_decided and terms.get("law", 0) >= 5 else ()
+    pairs = zip(motions, purposes, strict=True)
+    return [motion["decision"] for motion, purpose in pairs if purpose not in ignored]
 
 
 def _is_unplanned_draft(terms: Mapping[str, Any], planned: str, motion: Mapping[str, Any]) -> bool:
