@@ -56,6 +56,7 @@ class HeldVote:
     threshold: Threshold
     secret: bool
     last: VerifiedEntry  # its announcement or voiding, if it has one
+    law: int
     state: Literal["open", "closed", "announced", "voided"] = "open"
     casts: dict[str, list[Cast]] = field(default_factory=dict)
     sheet: Data = field(default_factory=dict)  # of a secret vote, once it is counted
@@ -158,12 +159,31 @@ class HeldVote:
 
     def _seats_are_safe(self, votes_needed: int, more: int) -> bool:
         """Whether `more` extra ballots could not change who is elected; False if no election."""
-        seats = int((self.opening.data or {})["slip"].get("seats", 0))
-        winning_counts = self.for_names[:seats]
-        losing_counts = self.for_names[seats:]
-        if not winning_counts or winning_counts[-1] < votes_needed:
+        elected_counts = self._elected_counts
+        if not (self.seats and self.for_names):
             return False
-        return not losing_counts or losing_counts[0] + more < winning_counts[-1]
+        # Before law 5 an empty seat always counted, and those sessions keep their verdict.
+        if len(elected_counts) < min(self.seats, len(self.for_names)) and self.law < 5:
+            return False
+        keep_majority = all(count >= votes_needed for count in elected_counts)
+        return keep_majority and not self.could_elect_another(more)
+
+    def could_elect_another(self, more: int) -> bool:
+        """Whether `more` extra ballots could bring in a candidate who was not elected."""
+        elected_counts = self._elected_counts
+        is_full = len(elected_counts) == self.seats
+        count_to_reach = elected_counts[-1] if is_full else self.result["needed"]
+        other_counts = self.for_names[len(elected_counts) :]
+        return any(count + more >= count_to_reach for count in other_counts)
+
+    @property
+    def seats(self) -> int:
+        return int((self.opening.data or {})["slip"].get("seats", 0))
+
+    @property
+    def _elected_counts(self) -> list[int]:
+        """The votes of the leading candidates with a majority, one for each seat at most."""
+        return [count for count in self.for_names[: self.seats] if count >= self.result["needed"]]
 
     def count(self, instead: Mapping[str, Cast] | None = None) -> Tally:
         """Tallies the vote, optionally substituting the ballots in `instead`, keyed by member."""
@@ -314,6 +334,7 @@ def _open_vote(history: History, opening: VerifiedEntry, proposal: Data) -> Held
         threshold=Threshold(data["threshold"]),
         secret=bool(data.get("slip")),
         last=opening,
+        law=history.terms.get("law", 0),
         here_at_opening=frozenset(history.roll.present),
         callers=history.roll.callers,
         callers_kept_out=_callers_kept_out(history),

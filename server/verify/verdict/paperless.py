@@ -21,11 +21,8 @@ def paperless_grounds(history: History, vote: HeldVote) -> Iterator[Ground]:
 def _could_change(vote: HeldVote, people: list[str]) -> bool:
     if not vote.for_names:
         return vote.could_change(people)
+    if vote.seats:
+        return vote.could_elect_another(len(people))
+    # Each line of the slip is decided by itself.
     votes_needed = vote.threshold.needed(vote.result["base"])
-    seats = int((vote.opening.data or {})["slip"].get("seats", 0))
-    if not seats:  # each line of the slip is decided by itself
-        return any(max(row) < votes_needed for row in vote.sheet["marks"])
-    elected_counts = [count for count in vote.for_names[:seats] if count >= votes_needed]
-    other_counts = vote.for_names[len(elected_counts) :]
-    count_to_reach = elected_counts[-1] if len(elected_counts) == seats else votes_needed
-    return any(count + len(people) >= count_to_reach for count in other_counts)
+    return any(max(row) < votes_needed for row in vote.sheet["marks"])
