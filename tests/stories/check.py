@@ -14,6 +14,7 @@ from tests.server.verify.answering import answers
 from tests.stories.driver import Played, play
 from tests.stories.reading import read_draft, read_minutes, read_report
 from tests.stories.reading.rounds import read_summary
+from tests.stories.reading.votes import BY_PASSAGE
 from tests.stories.story import VIETNAM, Round, Story
 from tests.stories.truth import Facts, true_facts
 from tests.stories.truth.rounds import round_facts
@@ -25,7 +26,7 @@ Differences = dict[str, dict[str, Any]]
 # The minutes list these under their items, so a return to an item changes their order.
 BY_ITEM = {
     *("speeches", "speeches of guests", "reservations", "tasks", "petitions"),
-    *("results", "times of votes", "present at openings", "counts", "outcomes", "void"),
+    *(*BY_PASSAGE, "void", "elections"),
 }
 # The doubts that a story can deserve, by the fact that counts them.
 DOUBTS = {

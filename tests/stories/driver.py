@@ -111,7 +111,7 @@ def _request(m: Played, act: Act) -> dict[str, Any]:
             seen = {key: body[key] for key in ("item", "version", "asked_by")}
             return seen | {"text": asdict(_draft_text(body))}
         case "photograph-sheet":
-            return body | {"jpeg": photo()}
+            return body | {"jpeg": photo(state.seq)}
         case "confirm-count":
             return confirmation(m, act.actor)
         case "claim-score":

@@ -11,6 +11,7 @@ from tests.stories.episodes import (
     attendance,
     discussion,
     drafts,
+    elections,
     endings,
     guests,
     outages,
@@ -28,6 +29,7 @@ from tests.stories.story import VIETNAM, Draft, Member, Round, Story
 QUICK_SAMPLE = range(len(ENDINGS))
 RARE_SEEDS = (
     *(286, 1599, 1851),  # a vote between two outages, and votes before the summoned time
+    253,  # an election leaves a seat empty that a removed member could not have filled
     343,  # in a round, an amendment that is taken and then restored
     402,  # a readmission in one room
     664,  # a withdrawn draft, and callers whom the chair puts on hold
@@ -258,5 +260,7 @@ def _debate(w: RandomWriter) -> None:
         episode(w)
     if story.draft and story.draft.item == w.item:
         drafts.debate_draft(w, story.draft)
+    elif story.ballots == "paper" and w.chance(0.5):
+        elections.elect(w)
     elif story.ballots and w.chance(0.7):
         secret_ballots.vote_secretly(w)

@@ -53,12 +53,17 @@ class Vote:
     text: str
     start: int
     method: str = "open"  # or paper, box
-    decision: str = "ordinary"  # or part (of a draft), resolution, reprimand, board
+    decision: str = (
+        "ordinary"  # or part (of a draft), resolution, reprimand, board, procedure, election
+    )
     item_id: str = ""  # which, unlike the label of an added item, is the same in every group
     points: tuple[str, ...] = ()  # of a draft that is put as a whole
     end: int = NEVER
     void: bool = False
     choices: dict[str, str] = field(default_factory=dict)
+    seats: int = 0  # of an election
+    invalid: int = 0  # papers
+    marks: dict[str, int] = field(default_factory=dict)  # the votes of each candidate
     on_devices: set[str] = field(default_factory=set)  # who cast an open ballot on their own
 
 
@@ -195,9 +200,38 @@ class Story:
     def has_quorum(self, at: int) -> bool:
         return 2 * len(self.voters_present(at)) > len(self.voters(at))
 
+    def electorate(self, vote: Vote) -> list[str]:
+        """An election leaves out whoever is excused and has not come so far."""
+        voters = {person: self.members[person] for person in self.voters(vote.start)}
+        return [
+            p for p, m in voters.items() if not (vote.seats and m.excused < vote.start < m.came)
+        ]
+
     def base(self, vote: Vote) -> list[str]:
         """Returns those over whom a majority is computed: for a board, only those present."""
-        return (self.voters_present if vote.decision == "board" else self.voters)(vote.start)
+        is_board = vote.decision == "board"
+        return self.voters_present(vote.start) if is_board else self.electorate(vote)
+
+    def elected(self, vote: Vote) -> list[str]:
+        """Seats go down the ranking to those with a majority, unless a tie does not fit in."""
+        elected: list[str] = []
+        for count in sorted(set(vote.marks.values()), reverse=True):
+            level = [person for person in vote.marks if vote.marks[person] == count]
+            if 2 * count <= len(self.base(vote)) or len(elected + level) > vote.seats:
+                break
+            elected += level
+        return elected
+
+    def tied(self, vote: Vote) -> list[str]:
+        """Returns those who have a majority, and equal claims to the seats that remain."""
+        elected = self.elected(vote)
+        others = {person: count for person, count in vote.marks.items() if person not in elected}
+        most = max(others.values(), default=0)
+        if len(elected) == vote.seats or 2 * most <= len(self.base(vote)):
+            return []
+        return [person for person in others if others[person] == most]
 
     def passes(self, vote: Vote) -> bool:
+        if vote.seats:
+            return bool(self.elected(vote))
         return 2 * [*vote.choices.values()].count("approve") > len(self.base(vote))

@@ -37,7 +37,8 @@ def test_chart_shows_the_story(seed: int):
     assert seconds(chart.picture) == truth.recorded("camera")
 
     assert [vote.start_ms // 1000 for vote in chart.votes] == [vote.start for vote in story.votes]
-    assert [(v.name, v.figures, v.outcome) for v in chart.votes if v.outcome != "void"] == [
+    questions = [v for v, vote in zip(chart.votes, story.votes, strict=True) if not vote.seats]
+    assert [(v.name, v.figures, v.outcome) for v in questions if v.outcome != "void"] == [
         (name, f"{count}, cần {needed}", "passed" if passed else "rejected")
         for name, _, count, needed, passed in facts["results"]
     ]

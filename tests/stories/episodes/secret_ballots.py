@@ -9,18 +9,11 @@ COLUMNS = ("approve", "disapprove", "abstain")
 
 def vote_secretly(w: RandomWriter) -> None:
     story = w.story
-    while away := w.away():
-        w.come_back(away[0])
-    place = "hall" if story.ballots == "paper" else "browser"
-    voters = story.at_place(place, story.voters_present(w.now))
-    if w.secret_items or len(voters) < 3 or 2 * len(voters) <= len(story.voters(w.now)):
+    if not (voters := gather_voters(w)):
         return
     accused, *board = w.random.sample(voters, 3)
     motion = w.propose("propose-matter", item=w.item, purpose="reprimand", names=[accused])
-    w.secret_items.add(w.item)
-    w.hold_telephones(True)
-    w.send_out_speakers()
-    _elect_board(w, board)
+    elect_board(w, board)
     text = f"Kỷ luật khiển trách đồng chí {story.name(accused)}"
     if story.ballots == "paper":
         _on_paper(w, motion, text, voters, board)
@@ -29,7 +22,22 @@ def vote_secretly(w: RandomWriter) -> None:
     w.command("announce", motion=motion)
 
 
-def _elect_board(w: RandomWriter, board: list[str]) -> None:
+def gather_voters(w: RandomWriter) -> list[str]:
+    """Returns those who can get a slip, or nobody if no secret vote is to be held now."""
+    story = w.story
+    while away := w.away():
+        w.come_back(away[0])
+    place = "hall" if story.ballots == "paper" else "browser"
+    voters = story.at_place(place, story.voters_present(w.now))
+    is_enough = len(voters) >= 3 and 2 * len(voters) > len(story.voters(w.now))
+    return voters if is_enough and not w.secret_items else []
+
+
+def elect_board(w: RandomWriter, board: list[str]) -> None:
+    """The last command has proposed a secret vote, which callers and speakers may not hear."""
+    w.secret_items.add(w.item)
+    w.hold_telephones(True)
+    w.send_out_speakers()
     motion = w.propose("propose-matter", item=w.item, purpose="board", names=board)
     w.command("open-vote", motion=motion, seconds=3600)
     text = f"Bầu ban kiểm phiếu gồm các đồng chí {', '.join(map(w.story.name, board))}"
@@ -49,8 +57,12 @@ def _on_paper(w: RandomWriter, motion: str, text: str, voters: list[str], board:
     counts = Counter(choices.values())
     papers = dict.fromkeys(("issued", "returned", "valid"), len(voters))
     sheet = {**papers, "invalid": 0, "marks": [[counts[column] for column in COLUMNS]]}
-    w.command("enter-count", board[0], motion=motion, sheet=sheet)
-    w.command("photograph-sheet", board[0], motion=motion)
+    count_papers(w, sheet, board)
+
+
+def count_papers(w: RandomWriter, sheet: dict[str, object], board: list[str]) -> None:
+    w.command("enter-count", board[0], motion=w.motion, sheet=sheet)
+    w.command("photograph-sheet", board[0], motion=w.motion)
     for person in board:
         w.command("confirm-count", person)
 

@@ -3,6 +3,7 @@
 import re
 
 from tests.stories.reading.attendance import attendance_in_minutes, attendance_in_report
+from tests.stories.reading.elections import elections_in
 from tests.stories.reading.patterns import CLOCK, DAY, every, last, names, number, periods
 from tests.stories.reading.votes import votes_in_minutes, votes_in_report
 from tests.stories.truth import Facts
@@ -19,6 +20,7 @@ def _in_both(text: str) -> Facts:
         "outages": periods("Máy chủ ngừng hoạt động", text),
         "hall outages": periods("(?:Phòng họp|Điểm cầu của chủ trì) không có kết nối", text),
         "guests": every(GUEST, text),
+        "elections": elections_in(text),
         "postponed": every(r"Mục (\w+) chưa giải quyết", text),
         "void": every(rf"Lần biểu quyết lúc ({CLOCK}) ở mục (.*?) về .* đã hủy", text),
         "unrecorded votes": last(r"là có tiếng [^.]*?lúc biểu quyết mục ([^.]+)", text),

@@ -28,10 +28,14 @@ SENTENCES = {
     "không nhận phiếu: ([^.]+)": "remote",
     "Vắng lúc biểu quyết: ([^.]+)": "absent",
 }
+BY_PASSAGE = (
+    *("results", "times of votes", "present at openings", "counts", "outcomes"),
+    "questions of elections",
+)
 # The question, a secret vote's count of slips, the table, and the lines up to the next subject.
 PASSAGE = (
     rf"^Lúc ({CLOCK})(?:{DAY})?, với (\S+) .* ở mục (.*?): (.*)\n(Ban kiểm phiếu.*\n)?"
-    r"(Tán thành · .*)\n(.*)\n((?:(?!Lúc |Lần |Đồng chí |\w+\. ).*\n)*)"
+    r"((?:Tán thành|Họ và tên) · .*)\n(.*)\n((?:(?!Lúc |Lần |Đồng chí |\w+\. ).*\n)*)"
 )
 
 
@@ -50,11 +54,14 @@ def _outcomes(vote: str, words: str) -> list[tuple[str, str, str]]:
 
 
 def votes_in_minutes(text: str) -> Facts:
-    facts: Facts = {
-        fact: []
-        for fact in ("results", "times of votes", "present at openings", "counts", "outcomes")
-    }
+    facts: Facts = {fact: [] for fact in BY_PASSAGE}
     for time, present, name, question, slips, head, row, rest in every(PASSAGE, text):
+        facts["times of votes"].append(time)
+        facts["present at openings"].append(present)
+        facts["outcomes"] += _outcomes(name, rest)
+        if head.startswith("Họ và tên"):  # `elections.py` reads the count
+            facts["questions of elections"].append((name, _question(question)))
+            continue
         cells = dict(zip(head.split(" · "), row.split(" · "), strict=True))
         if slips:
             share, needed = last(r"Kết quả: (\d+/\d+), cần (\d+)", rest)
@@ -64,19 +71,18 @@ def votes_in_minutes(text: str) -> Facts:
             passed = "Nội dung được thông qua" in rest
         counts = {COLUMNS[column]: number(r"^\d+", cell) for column, cell in cells.items()}
         facts["results"].append((name, _question(question), share, int(needed), passed))
-        facts["times of votes"].append(time)
-        facts["present at openings"].append(present)
         facts["counts"].append((name, *sorted((key, n) for key, n in counts.items() if n)))
-        facts["outcomes"] += _outcomes(name, rest)
     return facts | {"adopted": last(r"nội dung, nêu tại mục ([^.]+)", text)}
 
 
 def votes_in_report(text: str) -> Facts:
     rows = every(r"^(.*) · (.*) · (\d+/\d+) · (\S+) \S+ · (\d+) · (.*)", text)
+    elections = every(r"^(.*) · (.*) · \d+/\d+ · \d+ · Xem bên dưới", text)
     points = every(r"^- Biểu quyết mục ([^.]+)\. (.*)", text)
     return {
         "hindered": {row for name, words in points for row in _outcomes(name, words)},
-        "present at openings": [row[2] for row in rows],
+        "present at openings": every(r"^\d.* · (\d+/\d+) · (?:\S+ \S+ · )?\d+ · \D*$", text),
+        "questions of elections": [(name, _question(words)) for name, words in elections],
         "results": [
             (name, _question(question), share, int(needed), outcome == "Thông qua")
             for name, question, _, share, needed, outcome in rows

@@ -50,7 +50,7 @@ class Attendance:
     def _cost_ballot(self, absence: Absence, vote: Vote) -> bool:
         story, person = self.story, absence.person
         overlap = min(absence.end, vote.end) - max(absence.start, vote.start)
-        if overlap <= 0 or person not in story.voters(vote.start):
+        if overlap <= 0 or person not in story.electorate(vote):
             return False
         if self.is_reconnection(absence):  # the outage has cost it
             return False
@@ -106,7 +106,7 @@ class Attendance:
             if absence.person == person and absence.cause in ("removed", "on_hold"):
                 seconds = {at for at in seconds if not absence.covers(person, at)}
         runs = self.timeline.runs(seconds.difference(*story.outages) if has_come else seconds)
-        missed = [v for v in story.votes if person in story.voters(v.start)]
+        missed = [v for v in story.votes if person in story.electorate(v)]
         missed = [vote for vote in missed if person not in vote.choices]
         return [
             run

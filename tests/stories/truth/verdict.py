@@ -31,7 +31,7 @@ def verdict_facts(timeline: Timeline, attendance: Attendance) -> Facts:
             _hangs_on(story, v, _not_yet_due(story, v)) for v in timeline.decided
         ),
         "recovery decided": any(_hangs_on_recovery(story, vote) for vote in timeline.decided),
-        "not in the summons": _only_reprimanded(timeline),
+        "not in the summons": _only_on_people(timeline),
         "times without a quorum": len(attendance.without_quorum()),
         "fewest above the quorum": _fewest_above_quorum(timeline, attendance),
         **media_facts(story),
@@ -71,11 +71,11 @@ def _fewest_above_quorum(timeline: Timeline, attendance: Attendance) -> int:
     return min(spare) - 1
 
 
-def _only_reprimanded(timeline: Timeline) -> bool:
-    """Whether an item that was convened for an ordinary decision took none, but a sanction."""
+def _only_on_people(timeline: Timeline) -> bool:
+    """Whether an item that was convened for an ordinary decision took only one on people."""
     convened = [vote for vote in timeline.decided if vote.item.isdigit()]
-    sanctions = {vote.item for vote in convened if vote.decision == "reprimand"}
-    return bool(sanctions - {v.item for v in convened if v.decision in ("ordinary", "part")})
+    on_people = {vote.item for vote in convened if vote.decision in ("reprimand", "election")}
+    return bool(on_people - {v.item for v in convened if v.decision in ("ordinary", "part")})
 
 
 def _removed(story: Story, vote: Vote) -> set[str]:
@@ -96,7 +96,7 @@ def _not_yet_due(story: Story, vote: Vote) -> set[str]:
     """The voters who had neither come nor been excused at a vote before the summoned time."""
     if story.time(vote.end) >= story.summoned:
         return set()
-    voters = {person: story.members[person] for person in story.voters(vote.start)}
+    voters = {person: story.members[person] for person in story.electorate(vote)}
     return {person for person, m in voters.items() if min(m.came, m.excused) > vote.end}
 
 
@@ -104,8 +104,16 @@ def _hangs_on(story: Story, vote: Vote, people: set[str]) -> bool:
     """Whether the result could differ if these members had counted and voted."""
     standings = ("official", "exempt")
     missing = {p for p in people if story.members[p].standing in standings} - {*vote.choices}
+    if vote.seats:
+        return any(_could_gain(story, vote, name, len(missing)) for name in vote.marks)
     base, ayes = len(missing.union(story.base(vote))), [*vote.choices.values()].count("approve")
     return 2 * ayes <= base if story.passes(vote) else 2 * (ayes + len(missing)) > base
+
+
+def _could_gain(story: Story, vote: Vote, candidate: str, ballots: int) -> bool:
+    """Whether so many more votes for this candidate would change who is elected."""
+    marks = vote.marks | {candidate: vote.marks[candidate] + ballots}
+    return {*story.elected(replace(vote, marks=marks))} != {*story.elected(vote)}
 
 
 def _hangs_on_recovery(story: Story, vote: Vote) -> bool:

@@ -64,7 +64,7 @@ def is_secret_matter(story: Story, vote: Vote) -> bool:
 
 
 def outcomes(story: Story, vote: Vote) -> dict[str, str]:
-    return {person: outcome(story, vote, person) for person in story.voters(vote.start)}
+    return {person: outcome(story, vote, person) for person in story.electorate(vote)}
 
 
 def result(timeline: Timeline, vote: Vote) -> tuple[str, str, str, int, bool]:
@@ -93,17 +93,33 @@ def _named(timeline: Timeline, vote: Vote) -> set[tuple[str, str, str]]:
     }
 
 
+def _election(timeline: Timeline, vote: Vote) -> tuple[object, ...]:
+    """The committee above must approve the result, if anybody was elected."""
+    story = timeline.story
+    elected, base, papers = story.elected(vote), len(story.base(vote)), len(vote.choices)
+    verdicts = dict.fromkeys(elected, "elected") | dict.fromkeys(story.tied(vote), "tied")
+    rows = sorted((story.name(p), count, verdicts.get(p, "")) for p, count in vote.marks.items())
+    figures = papers, papers - vote.invalid, len(elected), vote.seats, base // 2 + 1, base
+    return timeline.vote_name(vote), *figures, bool(elected), *rows
+
+
 def vote_facts(timeline: Timeline) -> Facts:
     story, decided = timeline.story, timeline.decided
-    results = [result(timeline, vote) for vote in decided]
+    questions = [vote for vote in decided if not vote.seats]
+    elections = [vote for vote in decided if vote.seats]
     named = set().union(*(_named(timeline, vote) for vote in decided))
     return {
-        "results": results,
+        "results": [result(timeline, vote) for vote in questions],
+        "elections": [_election(timeline, vote) for vote in elections],
+        "questions of elections": [(timeline.vote_name(vote), vote.text) for vote in elections],
         "times of votes": [timeline.clock(vote.start) for vote in decided],
-        "present at openings": [timeline.presence(vote.start) for vote in decided],
-        "counts": [_counts(timeline, vote) for vote in decided],
+        "present at openings": [
+            f"{len(story.voters_present(vote.start))}/{len(story.electorate(vote))}"
+            for vote in decided
+        ],
+        "counts": [_counts(timeline, vote) for vote in questions],
         "outcomes": sorted(named),
         "hindered": {row for row in named if row[-1] in (*HINDRANCES, "barred call", "remote")},
-        "adopted": ", ".join(name for name, *_, passed in results if passed),
+        "adopted": ", ".join(map(timeline.vote_name, filter(story.passes, decided))),
         "void": [(timeline.clock(v.start), timeline.vote_name(v)) for v in story.votes if v.void],
     }
