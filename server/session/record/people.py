@@ -65,6 +65,8 @@ class Person:
     is_ahead_of_summons: bool = False  # the session's work ended before the summoned time
     was_server_down: bool = False  # when members were to come
     stated_absences: tuple[Absence, ...] = ()  # the parts of `absences` that were no wait
+    # Connections lost after the approval of the minutes. They cost minutes, and nothing else.
+    closing_losses: tuple[Absence, ...] = ()
 
     @property
     def id(self) -> str:

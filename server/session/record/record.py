@@ -403,10 +403,18 @@ class SessionRecord:
             a.period for a in every_absence if a not in absences and self.before_approval(a)
         )
         reconnects = short_periods if duration(within(short_periods, self.working)) >= LONG else ()
-        present_periods = without(without(self.working, [a.period for a in absences]), reconnects)
-        return Person(
-            member, whole_minutes(present_periods) * member.attended, absences, reconnects
+        closing_losses = tuple(
+            a for a in every_absence if a not in absences and self._is_closing_loss(a)
         )
+        away_periods = merged([*(a.period for a in (*absences, *closing_losses)), *reconnects])
+        minutes = whole_minutes(without(self.working, away_periods)) * member.attended
+        return Person(member, minutes, absences, reconnects, closing_losses=closing_losses)
+
+    def _is_closing_loss(self, absence: Absence) -> bool:
+        # The documents of earlier laws were sealed without these.
+        if self.before_approval(absence) or not self.state.convened.under_law(5):
+            return False
+        return duration(within([absence.period], self.working)) >= BRIEF
 
     def _with_waits(self, person: Person) -> Person:
         # Before law 5, a member who was never counted was absent like any other.

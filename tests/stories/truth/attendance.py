@@ -78,8 +78,12 @@ class Attendance:
     def minutes_of(self, person: str) -> int:
         if self.story.members[person].came == NEVER:
             return 0
-        away = (range(a.start, a.end) for a in self.absences if a.person == person)
-        lost = (self.timeline.seconds(span.start, span.stop) for span in away)
+        lost = [self.timeline.seconds(a.start, a.end) for a in self.absences if a.person == person]
+        after_approval = (a for a in self.story.absences if a.start > self.story.approval)
+        later = (
+            self.timeline.seconds(a.start, a.end) for a in after_approval if a.person == person
+        )
+        lost += [seconds for seconds in later if len(seconds) >= BRIEF]
         return len(self.timeline.working.difference(*lost, self._many_short_losses(person))) // 60
 
     def attended_in_part(self, person: str) -> bool:

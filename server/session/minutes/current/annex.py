@@ -6,7 +6,6 @@ from dataclasses import replace
 from server.base.texts import say
 from server.session.log import events
 from server.session.log.decided import adopted_texts
-from server.session.log.history import BRIEF
 from server.session.log.resolution import ResolutionText, labels
 from server.session.log.state import Attendance
 from server.session.minutes import drafts
@@ -50,9 +49,8 @@ from server.session.minutes.table_layout import document_table
 from server.session.record.media import missing_media
 from server.session.record.outages import recess_outages
 from server.session.record.people import Person
-from server.session.record.periods import Period, duration, within
+from server.session.record.periods import Period, duration
 from server.session.record.record import SessionRecord
-from server.session.record.whereabouts import periods_of
 from voting.decision import DecisionKind
 
 _NOT_ATTENDED = {
@@ -87,25 +85,8 @@ def attendance_list(facts: SessionFacts) -> Iterator[Block]:
         for n, person in enumerate(record.people.values(), 1)
     )
     length_sentence = text("annex.minutes", minutes=record.minutes)
-    yield paragraph(
-        joined(length_sentence, *delay_sentences(record), _closing_time_sentence(record))
-    )
+    yield paragraph(joined(length_sentence, *delay_sentences(record)))
     yield Table((2, 9, 5, 17), head("n", "name", "minutes", "remarks"), rows)
-
-
-def _closing_time_sentence(record: SessionRecord) -> str:
-    """Says that the minutes include time after the approval in which somebody had disconnected."""
-    if record.approval is None:
-        return ""
-    closing_time = within(record.working, [Period(record.approval.at, record.ended_at)])
-    if duration(closing_time) < BRIEF:
-        return ""
-    for person in record.attendees:
-        unreachable_periods = periods_of(record.whereabouts(person.id), "unreachable")
-        later_periods = (one for one in unreachable_periods if one.start >= record.approval.at)
-        if duration(within(later_periods, closing_time)) >= BRIEF:
-            return text("annex.closing_time", time=time_vi(record.approval.at))
-    return ""
 
 
 def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
@@ -136,6 +117,8 @@ def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
     yield from (wait_clause(record, person, wait) for wait in person.waits)
     if person.reconnects:
         yield reconnects_clause(person)
+    for loss in person.closing_losses:
+        yield text("annex.closing_loss", loss=absence_clause(record, loss))
 
 
 def _absence_key(person: Person) -> str:

@@ -8,6 +8,7 @@ import pytest
 
 from server.session.law.commands import LAWS
 from server.session.law.scoring import score_sheet
+from server.session.record.record import SessionRecord
 from tests.server.session.law.scripted import Scripted, summons, timed_out
 from tests.support.sealed import sealed_texts
 from tests.support.working import BROUGHT
@@ -158,7 +159,11 @@ def test_appended_change_of_the_chair_is_no_entry_of_a_list():
     assert appended_lines(approved("hand-chair p02"))[0].startswith("Chủ trì: ")
 
 
-@pytest.mark.parametrize(("steps", "is_said"), [("drop p04, at 21:10", True), ("at 21:10", False)])
-def test_annex_says_that_a_page_closed_after_the_approval_costs_no_minutes(steps, is_said):
-    annex = sealed_texts(approved(f"{steps}, close"))[0].partition("PHỤ LỤC")[2]
-    assert ("ngắt kết nối sau khi biên bản được thông qua lúc 21 giờ 00" in annex) == is_said
+@pytest.mark.parametrize(("close_at", "lost_minutes"), [("21:02", 0), ("21:12", 11)])
+def test_page_closed_after_the_approval_costs_its_minutes(close_at, lost_minutes):
+    m = approved(f"drop p04, at {close_at}, close")
+    people = SessionRecord(m.state).people
+    assert people["p01"].minutes - people["p04"].minutes == lost_minutes
+    body, _, annex = sealed_texts(m)[0].partition("PHỤ LỤC")
+    assert ("thông qua biên bản, mất kết nối từ 21 giờ 01" in annex) == bool(lost_minutes)
+    assert APPENDIX not in body
