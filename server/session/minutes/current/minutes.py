@@ -96,6 +96,15 @@ def substance(state: State) -> list[Block]:
     return [block for block in _body(record) if not isinstance(block, Circumstance)]
 
 
+def is_changed_after_approval(record: SessionRecord) -> bool:
+    """Whether the minutes have an addition or a withdrawal that only the cell could approve."""
+    read = record.state.at_reading
+    if record.approval is None or read is None:
+        return False
+    is_appended = bool(_appended(_to_read(read), list(_body(record))))
+    return is_appended and substance(read) != substance(record.logged)
+
+
 def _to_read(state: State) -> list[Block]:
     return list(_body(SessionRecord(replace(state, minutes_agreed=False))))
 

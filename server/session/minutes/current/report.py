@@ -11,6 +11,7 @@ from server.session.minutes.corrections import correction_sentence
 from server.session.minutes.current import annex, attendance, sittings, slips, summons, votes, work
 from server.session.minutes.current.calls import call_sentences
 from server.session.minutes.current.guests import departure_sentences, guest_sentences
+from server.session.minutes.current.minutes import is_changed_after_approval
 from server.session.minutes.current.proceedings import conclusion_sentence, unfinished_sentence
 from server.session.minutes.current.sentences import (
     capital,
@@ -84,7 +85,7 @@ def _blocks(facts: SessionFacts) -> Iterator[Block]:
         "agenda": (titles and f"{titles}.", ()),
         "results": (
             joined(
-                work.score_sentence(score) if score else "",
+                work.marked_score_sentence(state, score) if score else "",
                 *sittings.score_sentences(state),
                 results,
             ),
@@ -92,7 +93,7 @@ def _blocks(facts: SessionFacts) -> Iterator[Block]:
         ),
         "points": ("" if points else text("nothing"), points),
         "recording": (annex.recorded_sentence(facts), ()),
-        "petitions": ("", map(paragraph, map(work.petition_sentence, facts.course.petitions))),
+        "petitions": ("", map(paragraph, work.petition_sentences(facts))),
         "opinions": ("", map(paragraph, _opinions(record))),
         "tasks": ("", _tasks(facts)),
         "score": ("", work.score_blocks(facts)),
@@ -188,6 +189,8 @@ def _points_to_note(facts: SessionFacts) -> Iterator[str]:
         yield joined(*summons.ending_sentences(record))
     if record.approval is None or not record.count_at(record.approval).quorate:
         yield summons.approval_sentence(record)
+    if record.approval and is_changed_after_approval(record):
+        yield text("changed_after_approval", time=time_in(record, record.approval.at))
     yield from _procedure_points(record)
     yield from attendance.interruption_sentences(record)
     for vote, vote_details in votes.held_votes(record):
@@ -254,7 +257,8 @@ def _first_start(absences: list[Absence]) -> float:
 
 def _opinions(record: SessionRecord) -> Iterator[str]:
     state = record.state
-    opinions = [(n.item, work.note_sentence(state, n)) for n in state.notes if n.kind == "reserved"]
+    reserved_notes = (note for note in state.notes if note.kind == "reserved")
+    opinions = [(note.item, work.marked_note_sentence(state, note)) for note in reserved_notes]
     for vote, vote_details in votes.held_votes(record):
         opinions += ((vote.motion.item, words) for words in votes.objections_to(vote_details))
     for item, words in opinions:
@@ -268,7 +272,7 @@ def _tasks(facts: SessionFacts) -> Iterator[Block]:
             joined(text("at_item", label=item.label), conclusion_sentence(item.conclusion))
         )
     for note in (note for note in state.notes if note.kind == "conclusion"):
-        yield paragraph(work.note_sentence(state, note))
+        yield paragraph(work.marked_note_sentence(state, note))
     if state.conclusion:
         yield paragraph(joined(text("overall"), conclusion_sentence(state.conclusion)))
     adopted_count = sum(len(draft.tasks) for draft in facts.drafts)

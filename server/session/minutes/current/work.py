@@ -4,8 +4,9 @@ from collections.abc import Iterator
 
 from server.base.texts import say
 from server.session.log.state import Note, State
-from server.session.minutes.course_facts import PetitionFacts, ReviewFacts, ScoreFacts
+from server.session.minutes.course_facts import PetitionFacts, ReviewFacts, ScoreFacts, TaskFacts
 from server.session.minutes.current.sentences import capital, day_text, head, joined, text
+from server.session.minutes.current.unapproved import marked
 from server.session.minutes.document import Block, Table, paragraph, sentence
 from server.session.minutes.facts import SessionFacts, note_text
 from server.session.minutes.origins import Origin
@@ -24,9 +25,22 @@ def note_sentence(state: State, note: Note, *stated: Origin) -> str:
     return text(key, name=name, text=words)
 
 
+def marked_note_sentence(state: State, note: Note) -> str:
+    return marked(note_sentence(state, note), state, lambda then: note in then.notes)
+
+
 def petition_sentence(petition: PetitionFacts) -> str:
     key = "petition_of" if petition.name else "petition"
     return text(key, name=petition.name, text=sentence(petition.text))
+
+
+def petition_sentences(facts: SessionFacts) -> Iterator[str]:
+    return (_marked_petition(facts.record.state, petition) for petition in facts.course.petitions)
+
+
+def _marked_petition(state: State, petition: PetitionFacts) -> str:
+    words = petition_sentence(petition)
+    return marked(words, state, lambda then: then.work.petitions.get(petition.id))
 
 
 def review_outcome(task: ReviewFacts) -> str:
@@ -36,24 +50,37 @@ def review_outcome(task: ReviewFacts) -> str:
 
 
 def review_table(facts: SessionFacts) -> Iterator[Block]:
+    def outcome(task: ReviewFacts) -> str:
+        words = review_outcome(task)
+        return marked(words, facts.record.state, lambda then: then.work.reviews.get(task.id))
+
     tasks = facts.course.reviewed
-    if rows := tuple((t.text, t.name, day_text(t.due), review_outcome(t)) for t in tasks):
+    if rows := tuple((t.text, t.name, day_text(t.due), outcome(t)) for t in tasks):
         yield Table((6, 4, 3, 6), head("earlier_task", "who", "due", "outcome"), rows)
 
 
 def task_blocks(facts: SessionFacts, with_adopted: bool = True) -> Iterator[Block]:
+    state = facts.record.state
+
+    def words(task: TaskFacts) -> str:
+        return marked(task.text.brief().cited(), state, lambda then: then.work.tasks.get(task.id))
+
     for column, adopted in (("adopted_task", True), ("unvoted_task", False)):
         tasks = (task for task in facts.course.tasks if task.text.voted == adopted)
-        rows = tuple((task.text.brief().cited(), task.name, day_text(task.due)) for task in tasks)
+        rows = tuple((words(task), task.name, day_text(task.due)) for task in tasks)
         if rows and (with_adopted or not adopted):
             yield Table((11, 5, 3), head(column, "who", "due"), rows)
-    state = facts.record.state
-    yield from (paragraph(note_sentence(state, n)) for n in state.notes if n.kind == "task")
+    yield from (paragraph(marked_note_sentence(state, n)) for n in state.notes if n.kind == "task")
 
 
 def score_sentence(score: ScoreFacts) -> str:
     grade = say(f"course.minutes.grade.{score.grade}")
     return text("score" if score.agreed else "score_proposed", total=score.total, grade=grade)
+
+
+def marked_score_sentence(state: State, score: ScoreFacts) -> str:
+    words = score_sentence(score)
+    return marked(words, state, lambda then: (then.work.score, then.work.score_agreed))
 
 
 def score_blocks(facts: SessionFacts) -> Iterator[Block]:
@@ -67,7 +94,8 @@ def score_blocks(facts: SessionFacts) -> Iterator[Block]:
         grounds = "; ".join(measured if len(measured) == len(lines) else [*measured, judged])
         points = f"{sum(line.points for line in lines)}/{sum(line.most for line in lines)}"
         rows.append((capital(say(f"course.minutes.group.{group}")), capital(grounds), points))
-    rows.append((text("total"), score_sentence(score), f"{score.total}/100"))
+    total_sentence = marked_score_sentence(facts.record.state, score)
+    rows.append((text("total"), total_sentence, f"{score.total}/100"))
     yield Table((6, 11, 2), head("criterion", "ground", "points"), tuple(rows))
 
 

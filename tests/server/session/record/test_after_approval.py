@@ -6,6 +6,7 @@ from functools import cache
 
 import pytest
 
+from server.oversight.verdict.record_points import record_grounds
 from server.session.law.commands import LAWS
 from server.session.law.scoring import score_sheet
 from server.session.record.record import SessionRecord
@@ -167,3 +168,34 @@ def test_page_closed_after_the_approval_costs_its_minutes(close_at, lost_minutes
     body, _, annex = sealed_texts(m)[0].partition("PHỤ LỤC")
     assert ("thông qua biên bản, mất kết nối từ 21 giờ 01" in annex) == bool(lost_minutes)
     assert APPENDIX not in body
+
+
+POINT = "mà hội nghị chưa thông qua lại"
+MARK = "(không có trong biên bản đã thông qua)"
+# The additions that the report prints, and words of the line that it marks.
+IN_REPORT = {
+    "p04 reserve-opinion": "bảo lưu",
+    "give-task p04 due=2026-12-20 text='Sửa cầu'": "Sửa cầu",
+    "review-task task=s0:t1 outcome=done": "Đã hoàn thành",
+    "petition text='Sửa cầu'": "Sửa cầu",
+    "claim_score | agree_score": "tự chấm",
+}
+
+
+@pytest.mark.parametrize("script", [*READ_AGAIN, *WITHDRAWN, *APPENDED, *UNCHANGED])
+def test_report_and_verdict_have_a_point_on_what_needed_another_approval(script):
+    m = timed_out(approved(script))
+    is_expected = script in (*READ_AGAIN, *WITHDRAWN) or "petition" in script
+    points = [ground.key for ground in record_grounds(SessionRecord(m.state))]
+    assert (POINT in sealed_texts(m)[1]) == is_expected
+    assert ("record.changed_after_approval" in points) == is_expected
+
+
+@pytest.mark.parametrize(("script", "words"), IN_REPORT.items())
+def test_report_marks_an_addition_unless_the_minutes_were_approved_again(script, words):
+    report = sealed_texts(timed_out(approved(script)))[1]
+    marked_lines = [line for line in report.splitlines() if MARK in line]
+    assert marked_lines
+    assert all(words in line for line in marked_lines)
+    report = sealed_texts(approved(script).play("read-minutes, agree-minutes, close"))[1]
+    assert (MARK in report, POINT in report) == (False, False)

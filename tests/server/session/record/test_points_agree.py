@@ -73,6 +73,12 @@ def by_telephone() -> Meeting:
     return ended(callers.join(m.wait(300), "p07"))
 
 
+def changed_after_approval() -> Meeting:
+    m = decided(begun()).give("p01", "conclude", text="Xong.").give("p01", "read-minutes")
+    m.give("p01", "agree-minutes", minutes_hash=m.state.minutes_hash)
+    return m.drop(*ALL[3:]).give("p01", "petition", text="Sửa cầu").give("p01", "close")
+
+
 class Kind(NamedTuple):
     officer_keys: tuple[str, ...]
     report_words: str  # a regular expression
@@ -87,6 +93,9 @@ KINDS = {
     ),
     "too short": Kind(
         ("session.short",), "ngắn hơn mức 90 phút", lambda: closed(decided(begun(), seconds=600))
+    ),
+    "changed after the approval": Kind(
+        ("record.changed_after_approval",), "chưa thông qua lại", changed_after_approval
     ),
     "opened early": Kind(("record.early_without",), "khai mạc sớm", opened_early),
     "broken off": Kind(
