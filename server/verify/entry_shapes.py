@@ -120,15 +120,21 @@ _OPEN_AMENDMENT: Shape = {
     "inside": nullable(bool),
     "cell": nullable(tuple_of(NUMBER, NUMBER)),
 }
+_SITTING_ITEM: Shape = {
+    "title": str,
+    "finished": bool,
+    "rejected": NUMBER,
+    "changes": [{"old": str, "new": str}],
+}
 _SITTING: Shape = {
     "session": str,
     "head": str,
-    **dict.fromkeys(("starts_at", "opened_at", "ended_at"), TIME),
+    **dict.fromkeys(("summoned_at", "announced_at", "starts_at", "opened_at", "ended_at"), TIME),
     **dict.fromkeys(("minutes_number", "resolution_number", "score"), nullable(NUMBER)),
     **dict.fromkeys(("minutes", "passed", "reserved", "petitions"), NUMBER),
     **dict.fromkeys(("quorate", "discussed", "lacks_media"), bool),
     "members": [_SITTING_MEMBER],
-    "items": [{"title": str, "finished": bool}],
+    "items": [_SITTING_ITEM],
     "papers": [{"sha256": str, "lead_seconds": NUMBER}],
     "tasks": [_TASK_LINE],
     "reviews": [{"task": _TASK_LINE, "outcome": one_of("done", "ongoing", "dropped")}],

@@ -27,6 +27,7 @@ from server.session.log.state import Motion, State
 from server.session.minutes.course_facts import cell_counted_at
 from server.session.minutes.phrases import listed_name
 from server.session.minutes.vote_facts import vote_facts
+from server.session.record.draft_changes import lost_changes
 from server.session.record.record import SessionRecord
 from server.session.record.sittings import SessionMember, WholeSession
 from server.store.accounts.member_history import MemberHistory
@@ -125,6 +126,7 @@ def summarise_round(
     latest_state = max((session.state for session in sessions), key=cell_counted_at)
     if len(group_sessions) == len(round_line.groups):
         warnings += _missed_members(list(group_sessions.values()), latest_state, roster)
+    warnings += _lost_change_warnings(closed_sessions)
     return RoundSummary(
         month=sessions[0].state.month,
         met=is_month_met,
@@ -207,6 +209,12 @@ def _roster_warnings(closed_sessions: Sequence[GroupSession], complete: bool) ->
         listed_count = len({line.member_id for line in lines if line.temporary != "here"})
         if listed_count < member_count:
             yield say("round.left_out", listed=listed_count, members=member_count)
+
+
+def _lost_change_warnings(closed_sessions: Sequence[GroupSession]) -> Iterator[str]:
+    for session in closed_sessions:
+        if lost_count := len(list(lost_changes(session.state))):
+            yield say("round.changes_lost", group=session.name, count=lost_count)
 
 
 def _missed_members(

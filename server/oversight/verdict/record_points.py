@@ -9,6 +9,7 @@ from server.session.log import events
 from server.session.log.state import ItemStage
 from server.session.minutes.current.minutes import is_changed_after_approval
 from server.session.minutes.current.sentences import vote_names
+from server.session.record.draft_changes import lost_changes
 from server.session.record.outages import outages_before_opening
 from server.session.record.people import Absence, Person, Wait
 from server.session.record.periods import Period, duration, within
@@ -51,6 +52,8 @@ def record_grounds(record: SessionRecord, repeated: RepeatedAbsence = NOBODY) ->
     yield from _interruption_grounds(record)
     yield from _roll_correction_grounds(record)
     yield from _postponement_grounds(record)
+    if lost_count := len(list(lost_changes(record.state))):
+        yield ground("sittings.changes_lost", count=lost_count)
     # The documents of earlier laws have other rules for what is appended.
     if record.state.convened.under_law(5) and is_changed_after_approval(record):
         yield ground("record.changed_after_approval", record.business_ended_at)

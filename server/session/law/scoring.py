@@ -16,7 +16,12 @@ from server.session.log.stages import Stage
 from server.session.log.state import ItemStage, State
 from server.session.record.periods import duration, without
 from server.session.record.record import SessionRecord
-from server.session.record.sittings import WholeSession, earlier_working_time, paper_leads
+from server.session.record.sittings import (
+    WholeSession,
+    earlier_working_time,
+    first_summons_lead,
+    paper_leads,
+)
 from voting.electorate import not_expected
 from voting.kinds import MONTHLY, least_minutes
 from voting.score import Measure, ScoreLine, grade, score_lines
@@ -67,8 +72,8 @@ def _timely_papers(state: State) -> Measure:
     least_lead = timedelta(days=state.rules.number("materials.lead_days"))
     leads = paper_leads(state)
     # From law 5 on, a late first summons without attachments is itself the one late paper.
-    if not (leads or state.convened.sittings) and state.convened.under_law(5):
-        return Measure(0, int(state.starts_at - state.convened_at < least_lead))
+    if not leads and state.convened.under_law(5):
+        return Measure(0, int(first_summons_lead(state) < least_lead))
     return Measure(sum(lead >= least_lead for lead in leads), len(leads))
 
 

@@ -25,11 +25,21 @@ class SittingMember:
 
 
 @dataclass(frozen=True, slots=True)
+class DraftChange:
+    """The words of a draft's title, part or task before and after a sitting changed them."""
+
+    old: str  # empty if it was added
+    new: str  # empty if it was deleted
+
+
+@dataclass(frozen=True, slots=True)
 class SittingItem:
     """An agenda item that a sitting took up."""
 
     title: str
     finished: bool
+    rejected: int  # motions
+    changes: tuple[DraftChange, ...]  # to its draft, as that stood at the end
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,6 +77,8 @@ class Sitting:
 
     session: str
     head: str  # the hash of the entry that ended it
+    summoned_at: str
+    announced_at: str  # when it was last moved, or else summoned
     starts_at: str
     opened_at: str
     ended_at: str

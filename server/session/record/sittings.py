@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import datetime, timedelta
 from functools import cached_property
 
 from server.base.times import from_text, to_text, vietnam_day
@@ -10,6 +10,7 @@ from server.session.log import events
 from server.session.log.drafts import Draft
 from server.session.log.events import Participation, Sitting, SittingMember
 from server.session.log.state import ItemStage, State
+from server.session.record.draft_changes import changes_to
 from server.session.record.media import MissingMedia, missing_media
 from server.session.record.opinions import opinions
 from server.session.record.people import Person
@@ -108,6 +109,17 @@ def earlier_score(state: State) -> int | None:
     return scores[-1] if scores and not state.work.score_agreed else None
 
 
+def announced_at(state: State) -> datetime:
+    return state.moves[-1].at if state.moves else state.convened_at
+
+
+def first_summons_lead(state: State) -> timedelta:
+    """Returns how long before its hour the session's first sitting was summoned."""
+    if earlier := state.convened.sittings:
+        return from_text(earlier[0].starts_at) - from_text(earlier[0].summoned_at)
+    return state.starts_at - state.convened_at
+
+
 def paper_leads(state: State) -> list[timedelta]:
     """Returns how long before its hour each paper was sent, for the first sitting that had it."""
     earlier_leads: dict[str, timedelta] = {}
@@ -130,14 +142,12 @@ def sitting_of(record: SessionRecord, numbers: Sequence[tuple[str, int]]) -> Sit
     """Describes a sitting for the next one. `record` must end with the entry that ended it."""
     state = record.state
     results = (vote.motion.result for vote in record.votes.values())
-    items = tuple(
-        events.SittingItem(item.line.title, item.stage is ItemStage.DONE)
-        for item in state.items.values()
-        if item.started_at
-    )
+    items = tuple(_item(state, key) for key, item in state.items.items() if item.started_at)
     return Sitting(
         session=state.session,
         head=state.head,
+        summoned_at=to_text(state.convened_at),
+        announced_at=to_text(announced_at(state)),
         starts_at=to_text(state.starts_at),
         opened_at=to_text(record.opened_at),
         ended_at=to_text(record.ended_at),
@@ -168,6 +178,17 @@ def sitting_of(record: SessionRecord, numbers: Sequence[tuple[str, int]]) -> Sit
             if not draft.withdrawn and draft.adopted_by is None
             for amendment in _open_amendments(record, draft)
         ),
+    )
+
+
+def _item(state: State, key: str) -> events.SittingItem:
+    item = state.items[key]
+    results = (motion.result for motion in state.motions_on(key))
+    return events.SittingItem(
+        title=item.line.title,
+        finished=item.stage is ItemStage.DONE,
+        rejected=sum(result is not None and not result.passed for result in results),
+        changes=tuple(changes_to(state.drafts.get(key))),
     )
 
 

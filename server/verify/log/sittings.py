@@ -27,6 +27,10 @@ class EarlierSittings:
         self.kept_out = _with_participation(members, "kept_out")
         self.speakers = {member["member_id"] for member in members if member["spoke"]}
 
+    def first_lead(self, since: str) -> timedelta:
+        """How long before its hour the first sitting was summoned or announced."""
+        return parse_log_time(self.rows[0]["starts_at"]) - parse_log_time(self.rows[0][since])
+
     @property
     def paper_leads(self) -> dict[str, timedelta]:
         """How long before its first sitting each paper was sent, by its hash."""

@@ -149,8 +149,10 @@ class WorkChecker:
                 sent_at = max(uploaded_at, self.summoned_at or uploaded_at)
                 leads.append(self.vacancy.starts_at - sent_at)
         least_lead = timedelta(days=self.vacancy.rules.number("materials.lead_days"))
-        if not (leads or self.earlier.rows) and self.summoned_at and self.law >= _SUMMONS_LAW:
+        if not leads and self.summoned_at and self.law >= _SUMMONS_LAW:
             notice = self.vacancy.starts_at - self.summoned_at
+            if self.earlier.rows:
+                notice = self.earlier.first_lead("summoned_at")
             return Measure(0, int(notice < least_lead))
         return Measure(sum(lead >= least_lead for lead in leads), len(leads))
 

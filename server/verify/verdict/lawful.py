@@ -128,6 +128,9 @@ def _notice_grounds(history: History, rules: RuleSet) -> Iterator[Ground]:
         yield ground("session.notice", summons.seq, **words)
     else:
         yield ground("session.short_notice", summons.seq, **words, days=lead_days)
+    earlier = EarlierSittings(history.log[0].data or {})
+    if earlier.rows and earlier.first_lead("announced_at") < timedelta(days=lead_days):
+        yield ground("sittings.short_notice", days=lead_days)
     if late_count := _late_document_count(history):
         yield ground("session.documents_late", count=late_count)
     yield from _start_grounds(history, starts_at)

@@ -61,8 +61,7 @@ class Session:
         has_unexcused = bool(self.unexcused | (excused_later - waited - self.came - self.kept_out))
         minutes, speakers = self.minutes(story.scored), len(self.speakers(story.scored))
         expected, done = came + len(self.absent), sum(tasks.values())
-        # Without papers the summons counts as one, but a sitting does not hand its notice on.
-        papers = first.papers or int(first is story)
+        papers = first.papers or 1  # without papers, the first summons counts as one
         lost_points = (
             _lost_points("length", minutes, 90)
             + _lost_points("present", 0 if has_unexcused else came, expected)

@@ -76,7 +76,7 @@ def time_facts(timeline: Timeline) -> Facts:
         "recess minutes": sum(map(len, story.recesses)) // 60,
         "outages": timeline.periods([o for o in story.outages if o not in in_recess]),
         "outages in a recess": timeline.periods([o for o in in_recess if len(o) >= BRIEF]),
-        "short notice": story.notice < timedelta(days=1),
+        "short notice": story.sittings[0].notice < timedelta(days=1),
         "hall outages": timeline.periods(story.hall_outages),
         "recorded": (0, 0, 0) if story.one_room else recorded,
         "unrecorded votes": ", ".join(map(timeline.vote_name, silent_votes(story))),

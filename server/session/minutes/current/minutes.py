@@ -159,6 +159,7 @@ def _conclusions(record: SessionRecord, course: CourseFacts) -> Iterator[str]:
     decided = text(key, count=len(passed), votes=vote_names(record, passed))
     yield joined(decided, text("reserved", count=reserved) if reserved else "")
     yield from sittings.earlier_decision_sentences(record.state)
+    yield from sittings.lost_change_sentences(record.state)
     if record.state.conclusion:
         yield conclusion_sentence(record.state.conclusion)
     for task in (task for task in course.reviewed if not task.outcome):

@@ -40,7 +40,7 @@ from server.session.record.outages import stopped_at
 from server.session.record.people import Absence
 from server.session.record.periods import duration, whole_minutes
 from server.session.record.record import SessionRecord
-from server.session.record.sittings import WholeSession
+from server.session.record.sittings import WholeSession, announced_at
 from voting.kinds import least_minutes
 
 
@@ -196,6 +196,7 @@ def _points_to_note(facts: SessionFacts) -> Iterator[str]:
     for vote, vote_details in votes.held_votes(record):
         yield from votes.hindrance_sentences(record, vote)
         yield from votes.remarks_on(record, vote, vote_details)
+    yield from sittings.lost_change_sentences(state)
     yield from annex.recording_faults(facts)
     if missing_media(record).picture:
         yield text("no_picture")
@@ -224,13 +225,13 @@ def _procedure_points(record: SessionRecord) -> Iterator[str]:
     minutes = WholeSession(record).minutes
     if state.stage is Stage.CLOSED and minutes < least:
         yield text("too_short", minutes=minutes, least=least)
-    if state.convened.sittings:  # a session may go on the next day
+    if state.convened.sittings:
+        yield from sittings.short_notice_sentences(state)
         return
-    announced_at = state.moves[-1].at if state.moves else state.convened_at
     lead_days = state.rules.number("materials.lead_days")
-    if state.starts_at - announced_at < timedelta(days=lead_days):
+    if state.starts_at - announced_at(state) < timedelta(days=lead_days):
         key = "short_notice.moved" if state.moves else "short_notice.summoned"
-        yield text(key, time=time_and_day(announced_at), days=lead_days)
+        yield text(key, time=time_and_day(announced_at(state)), days=lead_days)
 
 
 def _absence_points(record: SessionRecord) -> Iterator[str]:

@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterator
+from datetime import timedelta
 
 from server.base.times import from_text
 from server.session.log import events
@@ -18,6 +19,7 @@ from server.session.minutes.current.sentences import (
 )
 from server.session.minutes.document import Block, Table
 from server.session.minutes.numbers import cited_number
+from server.session.record.draft_changes import lost_changes
 from server.session.record.record import SessionRecord
 from server.session.record.sittings import WholeSession, earlier_score
 
@@ -64,6 +66,8 @@ def _work_sentences(n: int, sitting: Sitting) -> Iterator[str]:
     for item in sitting.items:
         key = "finished" if item.finished else "unfinished"
         yield text(f"sittings.{key}", title=in_quotes(item.title))
+        if item.rejected:
+            yield text("sittings.rejected", count=item.rejected)
     counts = {
         "passed": sitting.passed,
         "reserved": sitting.reserved,
@@ -135,6 +139,20 @@ def earlier_decision_sentences(state: State) -> Iterator[str]:
     for n, sitting in enumerate(state.convened.sittings, 1):
         if sitting.passed:
             yield text("sittings.passed_earlier", n=n, count=sitting.passed)
+        if rejected_count := sum(item.rejected for item in sitting.items):
+            yield text("sittings.rejected_earlier", n=n, count=rejected_count)
+
+
+def lost_change_sentences(state: State) -> Iterator[str]:
+    for lost in lost_changes(state):
+        change = lost.change
+        action = "add" if not change.old else "change" if change.new else "delete"
+        yield text(
+            "sittings.lost.adopted" if lost.draft.adopted_by else "sittings.lost.draft",
+            label=state.items[lost.draft.item].label,
+            n=lost.sitting,
+            change=text(f"sittings.lost.{action}", text=in_quotes(change.new or change.old)),
+        )
 
 
 def score_sentences(state: State) -> Iterator[str]:
@@ -143,6 +161,15 @@ def score_sentences(state: State) -> Iterator[str]:
         yield text("sittings.score_stands", total=total)
     elif any(sitting.score is not None for sitting in state.convened.sittings):
         yield text("sittings.score_replaced")
+
+
+def short_notice_sentences(state: State) -> Iterator[str]:
+    """States the first sitting's short notice. A later one may follow on the next day."""
+    lead_days = state.rules.number("materials.lead_days")
+    for first in state.convened.sittings[:1]:
+        announced_at = from_text(first.announced_at)
+        if from_text(first.starts_at) - announced_at < timedelta(days=lead_days):
+            yield text("sittings.short_notice", time=time_and_day(announced_at), days=lead_days)
 
 
 def point_sentences(state: State) -> Iterator[str]:

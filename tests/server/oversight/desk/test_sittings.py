@@ -542,5 +542,8 @@ async def test_reconvened_group_keeps_what_it_said_changed_and_voted(desk: Desk)
     votes = [(group.group, group.approve) for vote in summary.votes for group in vote.groups]
     assert votes == [(stopped, 10), ("Tổ 1", 10)]
     assert (summary.attendance.attended, summary.attendance.expected) == (17, 17)
-    minutes, _ = await s.documents()
+    minutes, report = await s.documents()
     assert "Đây là lần họp thứ 2" in minutes
+    lost = "không giữ thay đổi mà lần họp 1 đã đưa vào dự thảo: sửa thành “Góp một ngày công"
+    assert (lost in minutes, lost in report) == (True, True)
+    assert any("Tổ 1: văn bản của lần họp cuối không giữ 1 " in row for row in summary.warnings)

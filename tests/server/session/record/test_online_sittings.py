@@ -161,3 +161,22 @@ def test_earlier_score_stands_until_another_is_agreed() -> None:
         assert f"Đã thống nhất điểm tự chấm là {total}/100." in document
         assert "Điểm này thay cho điểm đã thống nhất ở lần họp trước." in document
     assert compute_figures(rescored.state).figures.score_claimed > total
+
+
+def test_later_sitting_states_a_rejected_motion() -> None:
+    earlier = begun().to_vote().voted(**dict.fromkeys(people(1, 6), "disapprove"))
+    for document in sealed_texts(closed(begun(broken_off(earlier)))):
+        assert "Ở mục đó, có 1 nội dung đã biểu quyết nhưng không được thông qua." in document
+    assert "không được thông qua" not in sealed_texts(closed(begun(broken_off(begun()))))[1]
+
+
+@pytest.mark.parametrize(("hours", "is_short"), [(2, True), (48, False)])
+def test_first_sittings_notice_counts_for_the_session(hours: int, is_short: bool) -> None:
+    first = convened(official=7, probationary=0, mode="online", rules=callers.TELEPHONE_RULING)
+    earlier = Meeting(first, notice=timedelta(hours=hours)).gather(*people(1, 6))
+    m = closed(begun(broken_off(earlier.wait(10 * MINUTE).open().roll_call().to_items())))
+    (line,) = (line for line in m.state.work.score.lines if line.key == "papers")
+    points = [ground.key for ground in answers(m).lawful.grounds]
+    assert ("Lần họp 1 được báo lúc" in sealed_texts(m)[1]) == is_short
+    assert ("sittings.short_notice" in points, line.whole) == (is_short, int(is_short))
+    assert_score_is_verified(m)
