@@ -1,5 +1,6 @@
 """Reads who attended, who was away and who waited."""
 
+import re
 from collections.abc import Iterator
 
 from tests.stories.reading.patterns import CLOCK, every, last, names, number, period, periods
@@ -46,7 +47,9 @@ def _in_both(text: str) -> Facts:
 
 
 def attendance_in_minutes(text: str) -> Facts:
-    rows = every(r"^\d+ · (.+?) · (\d+)(.*)", text.partition("PHỤ LỤC")[2])
+    # A loss after the approval is checked by the minutes that it costs.
+    annex = re.sub(r"Sau khi thông qua biên bản, [^.\n]*", "", text.partition("PHỤ LỤC")[2])
+    rows = every(r"^\d+ · (.+?) · (\d+)(.*)", annex)
     lead, kept_out = last(r"^(- |Đoạn[^:]*: )Chờ vào họp[^:]*: (.*)\.", text) or ("", "")
     is_withdrawn = "sửa hoặc bỏ" in lead  # after the reading
     seats = every(r"Dự tại điểm cầu “(.*?)” có \d+ đồng chí: ([^.]+)", text)
