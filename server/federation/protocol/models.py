@@ -459,6 +459,7 @@ class Dossier(Model):
     access: ReadingRecord | None = None
     read_only: bool = False  # the cell is in another body than the officer's
     in_round: bool | None = None  # a group's session in a round of party groups
+    round_withheld: bool | None = None  # the reader may not open the other groups' reports
     sittings: list[SittingLink] | None = None  # all of its session, if there are several
 
 

@@ -22,6 +22,7 @@ from server.federation.protocol.models import (
 from server.http.call import Call
 from server.http.files import ZipResponse, file_response, report_file_name, session_file_stem
 from server.oversight.confirmations.officer_api import require_disputes_seen
+from server.oversight.desk.queries import group_reports_near
 from server.oversight.desk.sittings import sitting_links
 from server.oversight.exports.committee import export
 from server.oversight.exports.downloads import record_download
@@ -50,7 +51,8 @@ async def board_socket(call: Call, socket: WebSocket) -> None:
 
 
 async def show_dossier(call: Call) -> Dossier:
-    dossier = await dossiers.load_dossier(call.services, await dossiers.access_dossier(call))
+    row = await dossiers.access_dossier(call)
+    dossier = await dossiers.load_dossier(call.services, row)
     access = await call.services.database.read(
         session_access, call.account_id, dossier.session_id, call.actor.today
     )
@@ -58,7 +60,20 @@ async def show_dossier(call: Call) -> Dossier:
         sitting_links, call.account_id, dossier.session_id, call.actor.today
     )
     is_read_only = not (access and access.in_own_body)
-    return dossier.model_copy(update={"read_only": is_read_only, "sittings": sittings or None})
+    additions = {"read_only": is_read_only, "sittings": sittings or None}
+    if dossier.in_round and not (access and access.whole_cell):
+        additions["round_withheld"] = await call.services.database.read(
+            _is_round_withheld, call, row
+        )
+    return dossier.model_copy(update=additions)
+
+
+def _is_round_withheld(conn: Connection, call: Call, report: store.ReceivedReport) -> bool:
+    accesses = (
+        session_access(conn, call.account_id, other.session_id, call.actor.today)
+        for other in group_reports_near(conn, report.peer_id, report.session_id)
+    )
+    return not all(access and access.readable for access in accesses)
 
 
 async def read_document(call: Call) -> Response:

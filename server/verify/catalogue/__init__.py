@@ -42,7 +42,7 @@ class Row:
     affects: Affects = ""  # what it could change, if that does not follow from question and weight
     replaces: str = ""  # the key of a finding that states the same with less knowledge
     when_overdue: str = ""  # the key of what a pending finding becomes after the longest wait
-    needs_whole_cell: bool = False  # a point that is hidden from a reader of single sessions
+    needs_whole_cell: bool = False  # it tells of other sessions, so not every reader sees it
     code: str = ""  # the `code` of the API, where several rows share one
     level: Level | None = None  # where the exit code does not follow from the weight
 

@@ -251,7 +251,7 @@ def _lawful_answer(
     if worst(row.tone for row in grounds) != "good":
         return _not_plainly_lawful(grounds)
     if finishing := next((row for row in grounds if row.code == "finished_later"), None):
-        continued = phrase("answers.finished_later", **finishing.params)
+        continued = phrase("answers.finished_later")
         return Answer("good", continued, finishing.sentence, grounds)
     permit = _permit_state(history, grounds)
     headline = "answers.yes_permit_unchecked" if permit == "permit_cited" else "answers.yes"

@@ -15,7 +15,11 @@ from server.oversight.monthly_summaries.loading import load_months
 from server.session.law.scoring import score_sheet
 from server.store.bodies.tree import tree_on
 from server.store.database import Connection
+from server.store.tables.access import cell_officer, reading_grant
 from server.store.tables.accounts import sign_in
+from server.store.tables.oversight import followed
+from server.store.tables.people import role
+from tests.server.oversight.portal import grants
 from tests.support.desk import Desk
 from tests.support.installations import Pair, ok, report_delivered
 from tests.support.rounds import EVENING, WATER, grouped_cell
@@ -214,6 +218,54 @@ async def test_overstated_sitting_is_doubted_also_in_the_next_ones_verdict(
     assert (inheriting["tone"], keys(inheriting)[0]) == ("doubt", "sittings.doubt_lawful")
 
 
+async def test_reader_of_one_sitting_is_told_nothing_of_the_others(
+    pair: Pair, s: Sittings, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    await s.draft()
+    await first_evening(s)
+    with monkeypatch.context() as patch:
+        patch.setattr(preparation, "earlier_sittings", overstated)
+        await s.copy()
+        await s.begin()
+    await s.adjourn()
+    await s.copy()
+    await last_evening(s)
+    await answers(pair, s)
+    committee = pair[1]
+    follower = (await committee.services.database.read(grants.ids))["officer"]
+
+    async def read_alone(session_id: str) -> tuple[str, Any]:
+        def grant(conn: Connection) -> None:
+            row = conn.execute(followed.select()).first()
+            assert row is not None
+            cell = {"peer_id": row.peer_id, "cell_id": row.cell_id}
+            accounts = conn.execute(role.select().filter_by(role="officer")).all()
+            conn.execute(cell_officer.delete())
+            conn.execute(reading_grant.delete())
+            conn.execute(sign_in.update().values(last_seen_at=now, expires_at=now + timedelta(1)))
+            conn.execute(cell_officer.insert().values(**cell, account_id=follower, assigned_at=now))
+            for account in accounts:
+                times = {"asked_at": now, "decided_at": now, "until": now.date() + timedelta(2)}
+                ids = {"id": account.account_id, "account_id": account.account_id}
+                conn.execute(
+                    reading_grant.insert().values(**cell, **ids, **times, session_id=session_id)
+                )
+
+        now = s.cell.desk.now
+        async with await committee.officer() as officer:
+            await committee.services.database.write(grant)
+            assert not ok(await officer.get(f"/api/officer/sessions/{session_id}")).get("sittings")
+            response = await officer.get(f"/api/officer/sessions/{session_id}/verdict")
+            return response.text, ok(response)["answers"]["lawful"]
+
+    text, lawful = await read_alone(s.ids[-1])
+    assert (lawful["tone"], keys(lawful)[0]) == ("doubt", "committee_sessions.withheld")
+    assert "Mở báo cáo của lần họp" not in text
+    assert "sittings.doubt" not in text
+    text, _ = await read_alone(s.ids[0])
+    assert "bế mạc ngày" not in text
+
+
 async def test_sitting_without_a_report_is_called_unchecked(
     pair: Pair, s: Sittings, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -390,7 +442,7 @@ async def test_first_sitting_is_unfinished_until_the_closing_one_has_come(
     await s.begin()
     await s.finish()
     lawful, tile = await first_dossier()
-    assert (lawful["tone"], lawful["headline"]) == ("good", "Đã họp tiếp, xong ngày 07/11/2026")
+    assert (lawful["tone"], lawful["headline"]) == ("good", "Đã họp tiếp và bế mạc")
     assert "figures.short" not in keys(lawful)
     assert not tile["broken_off"]
     assert tile["verdict"]["answers"][0]["headline"] == lawful["headline"]

@@ -139,7 +139,9 @@
     { value: 'bieu-quyet', label: t('dossier.votes', { n: voteCount }) },
     { value: 'van-ban', label: t('dossier.documents') },
     { value: 'nhan-xet', label: t('dossier.findings') },
-    ...(dossier?.in_round ? [{ value: 'cac-to', label: round('groups') } as const] : []),
+    ...(dossier?.in_round && !dossier.round_withheld
+      ? [{ value: 'cac-to', label: round('groups') } as const]
+      : []),
     { value: 'viec-khac', label: t('dossier.other') },
   ] as const);
 
