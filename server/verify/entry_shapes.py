@@ -19,6 +19,7 @@ from server.verify.values import (
     RULES,
     TIME,
     TIME_OR_EMPTY,
+    Format,
 )
 from voting.ballot import Choice
 from voting.decision import DecisionKind
@@ -107,6 +108,7 @@ _TASK_LINE: Shape = {
     "given_on": DATE,
 }
 _ANSWER_LINE: Shape = {"id": str, "text": str, "answer": str}
+_MINUTES = Format(int, lambda minutes: 0 <= minutes <= 10**9)
 _SITTING_MEMBER: Shape = {
     "member_id": str,
     "name": str,
@@ -131,7 +133,9 @@ _SITTING: Shape = {
     "head": str,
     **dict.fromkeys(("summoned_at", "announced_at", "starts_at", "opened_at", "ended_at"), TIME),
     **dict.fromkeys(("minutes_number", "resolution_number", "score"), nullable(NUMBER)),
-    **dict.fromkeys(("minutes", "passed", "reserved", "petitions"), NUMBER),
+    **dict.fromkeys(
+        ("minutes", "minutes_without_quorum", "passed", "reserved", "petitions"), NUMBER
+    ),
     **dict.fromkeys(("quorate", "discussed", "lacks_media"), bool),
     "members": [_SITTING_MEMBER],
     "items": [_SITTING_ITEM],
@@ -295,6 +299,7 @@ ENTRY_SHAPES: Mapping[str, Shape] = {
         "absent": NUMBER,
         "minutes_hash": str,
         "leaderless_since?": nullable(TIME),
+        "minutes_without_quorum?": _MINUTES,
     },
     "comment-answered": {"item": str, "comment": str, "answer": one_of("answered", "declined")},
     "comments-received": {"item": str, "comments": [str]},
@@ -547,6 +552,7 @@ ENTRY_SHAPES: Mapping[str, Shape] = {
         "lines": [_SCORE_LINE],
         "total": NUMBER,
         "grade": one_of("good", "fair", "average", "poor"),
+        "minutes_without_quorum?": _MINUTES,
     },
     "secretary-named": {"person": str},
     "server-restarted": {"since": TIME},

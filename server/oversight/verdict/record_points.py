@@ -18,7 +18,7 @@ from server.session.record.sites import lost_links
 from server.session.record.sittings import WholeSession
 from server.verify.answers import Fact, Ground, ground
 from server.verify.catalogue import phrase
-from server.verify.verdict.lawful import rough_length
+from server.verify.verdict.lawful import rough_length, uncounted_text
 from voting.kinds import least_minutes
 from voting.translatable import join
 
@@ -235,14 +235,17 @@ def record_facts(record: SessionRecord) -> list[Fact]:
         n=session.minutes,
         least=minimum_minutes,
     )
-    if not (minimum_minutes or session.minutes):
+    if not (minimum_minutes or session.working_minutes):
         length = rough_length(duration(record.working))
     if session.earlier:
         length = phrase("sittings.length", length=length, count=len(session.earlier) + 1)
     return [
         Fact(phrase("facts.summons"), _summons(record)),
         Fact(phrase("facts.present"), _lowest_count(record)),
-        Fact(phrase("facts.length"), length),
+        Fact(
+            phrase("facts.length"),
+            join([length, uncounted_text(session.minutes_without_quorum)], ""),
+        ),
         Fact(phrase("facts.sound"), _sound(record)),
     ]
 

@@ -1,5 +1,6 @@
 """Session commands for recess, conclusion, minutes and ending the session."""
 
+from dataclasses import replace
 from datetime import datetime, timedelta
 
 from server.base.times import to_text
@@ -13,6 +14,7 @@ from server.session.log.attendance import count_attendance
 from server.session.log.stages import ENDED
 from server.session.log.state import ItemStage, State
 from server.session.minutes.minutes import minutes_to_read_out, must_read_again, text_hash
+from server.session.record.record import SessionRecord
 
 
 def ready_for_recess(context: CommandContext) -> None:
@@ -85,7 +87,7 @@ def ready_to_close(context: CommandContext) -> None:
 
 
 def close(context: CommandContext) -> Events:
-    return closing_events(context.state)
+    return closing_events(context.state, context.now)
 
 
 def idle_close_at(state: State, reachable_since: datetime | None) -> datetime | None:
@@ -102,7 +104,8 @@ def idle_close_at(state: State, reachable_since: datetime | None) -> datetime | 
     return idle_since + timedelta(minutes=state.rules.number("closing.idle_minutes"))
 
 
-def closing_events(state: State, leaderless_since: str | None = None) -> Events:
+def closing_events(state: State, now: datetime, leaderless_since: str | None = None) -> Events:
+    record = SessionRecord(replace(state, ended_at=now, leaderless_since=leaderless_since))
     sums = count_attendance(state)
     closed = events.Closed(
         members=sums.members,
@@ -112,6 +115,7 @@ def closing_events(state: State, leaderless_since: str | None = None) -> Events:
         absent=sums.other_absentees,
         minutes_hash=state.minutes_hash,
         leaderless_since=leaderless_since,
+        minutes_without_quorum=record.minutes_without_quorum or None,
     )
     return [*end_turn(state), closed]
 

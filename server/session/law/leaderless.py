@@ -114,7 +114,7 @@ def end_leaderless(context: CommandContext[Reason]) -> Events:
     """Lets the session secretary end a session that has nobody to chair it."""
     since = leaderless_since(context.state)
     assert since is not None  # require_leaderless_long_enough has checked this
-    return _end(context.state, context.body.reason.strip(), since)
+    return _end(context.state, context.body.reason.strip(), since, context.now)
 
 
 def leaderless_timeout_events(state: State, reachable_since: datetime, now: datetime) -> Events:
@@ -124,7 +124,7 @@ def leaderless_timeout_events(state: State, reachable_since: datetime, now: date
     deadlines = leaderless_deadlines(state, reachable_since)
     if deadlines is None or now < deadlines.ends_at:
         return []
-    return _end(state, say("session.leaderless.reason"), deadlines.since)
+    return _end(state, say("session.leaderless.reason"), deadlines.since, now)
 
 
 def closes_without_chair(state: State) -> bool:
@@ -133,9 +133,9 @@ def closes_without_chair(state: State) -> bool:
     return state.minutes_agreed and state.convened.under_law(4)
 
 
-def _end(state: State, reason: str, since: datetime) -> Events:
+def _end(state: State, reason: str, since: datetime, now: datetime) -> Events:
     if closes_without_chair(state):
-        return closing_events(state, to_text(since))
+        return closing_events(state, now, to_text(since))
     return [
         *void_pending_vote(state, reason),
         *end_turn(state),

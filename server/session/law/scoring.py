@@ -1,6 +1,7 @@
 """Commands for a session's quality score: points measured from the log or self-assessed."""
 
 from collections.abc import Mapping
+from dataclasses import replace
 from datetime import datetime, timedelta
 
 from pydantic import Field
@@ -56,8 +57,16 @@ def duration_counted_from(state: State, now: datetime) -> datetime:
     return opened_at + sum(pauses, timedelta()) - earlier_working_time(state)
 
 
+def minutes_without_quorum(state: State, now: datetime) -> int:
+    """Returns this sitting's minutes up to now that its length leaves out for lack of a quorum."""
+    if state.opened_at is None:
+        return 0
+    return SessionRecord(replace(state, time=now)).minutes_without_quorum
+
+
 def score_sheet(state: State, now: datetime, claimed: Mapping[str, int]) -> tuple[ScoreLine, ...]:
     minutes = (now - duration_counted_from(state, now)) // timedelta(minutes=1)
+    minutes -= minutes_without_quorum(state, now)
     tasks = measured_tasks(state)
     measures = {
         "length": Measure(max(0, minutes), least_minutes(state.convened.kind, state.rules)),
@@ -162,7 +171,8 @@ def claim_score(context: CommandContext[ClaimScore]) -> Events:
         if not 0 <= body.points.get(line.key, -1) <= line.most:
             raise Unlawful("points_unfit", label=line.label, most=line.most)
     total = sum(line.points for line in lines)
-    claim = ScoreClaimed(lines, total, grade(total, context.state.rules))
+    uncounted_minutes = minutes_without_quorum(context.state, context.now)
+    claim = ScoreClaimed(lines, total, grade(total, context.state.rules), uncounted_minutes or None)
     if claim == context.state.work.score:
         return []
     require_revision(body.revision, score_revision(context.state))

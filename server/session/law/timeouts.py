@@ -15,4 +15,4 @@ def timeout_events(state: State, reachable_since: datetime, now: datetime) -> Ev
     if close_at is None or now < close_at:
         return leaderless_timeout_events(state, reachable_since, now)
     since = leaderless_since(state)
-    return closing_events(state, to_text(since) if since else None)
+    return closing_events(state, now, to_text(since) if since else None)

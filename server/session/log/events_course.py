@@ -127,6 +127,7 @@ class Closed:
     absent: int
     minutes_hash: str
     leaderless_since: Annotated[str | None, OMITTED_IF_NONE] = None  # if the chair had gone
+    minutes_without_quorum: Annotated[int | None, OMITTED_IF_NONE] = None  # of this sitting, if any
 
 
 @dataclass(frozen=True, slots=True)

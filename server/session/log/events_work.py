@@ -1,8 +1,9 @@
 """Log events for tasks, petitions, the score, item steps and corrections of notes."""
 
 from dataclasses import dataclass
-from typing import ClassVar, Literal
+from typing import Annotated, ClassVar, Literal
 
+from server.session.log.resolution import OMITTED_IF_NONE
 from voting.score import Grade, ScoreLine
 
 TaskOutcome = Literal["done", "ongoing", "dropped"]
@@ -93,6 +94,7 @@ class ScoreClaimed:
     lines: tuple[ScoreLine, ...]
     total: int
     grade: Grade
+    minutes_without_quorum: Annotated[int | None, OMITTED_IF_NONE] = None  # of this sitting, if any
 
     @property
     def points(self) -> dict[str, int]:

@@ -234,12 +234,30 @@ class SessionRecord:
     def without_quorum(self) -> list[Period]:
         """Working time without the quorum, from the opening to the approval of the minutes."""
         counts = self.state.history.counts
-        changes = ((count.at, not self.corrected(count, count.at).quorate) for count in counts)
-        periods = while_true(changes, self.business_ended_at)
+        periods = self._too_few_until(self.business_ended_at)
         # The documents of earlier laws were sealed with the time after the roll call alone.
         if counts and self.state.convened.under_law(5):
             periods = merged([*self._too_few_before(counts[0]), *periods])
         return within(periods, self.working)
+
+    @cached_property
+    def minutes_without_quorum(self) -> int:
+        """The working minutes that do not count towards the session's length, from law 5 on.
+
+        The time for reconnecting after the server's own outage does count.
+        """
+        if not self.state.convened.under_law(5):
+            return 0
+        closing_time = within(self.working, [Period(self.business_ended_at, self.ended_at)])
+        closing_periods = within(self._too_few_until(self.ended_at), closing_time)
+        periods = [*self.without_quorum, *(p for p in closing_periods if duration([p]) >= BRIEF)]
+        restarts = merged(Period(end, end + BRIEF) for _, end in self.state.history.outages)
+        return whole_minutes(without(periods, restarts))
+
+    def _too_few_until(self, end: datetime) -> list[Period]:
+        counts = self.state.history.counts
+        changes = ((count.at, not self.corrected(count, count.at).quorate) for count in counts)
+        return while_true(changes, end)
 
     def _too_few_before(self, roll: Headcount) -> list[Period]:
         voters = [

@@ -68,8 +68,18 @@ class WholeSession:
         self.earlier = record.state.convened.sittings
 
     @property
-    def minutes(self) -> int:
+    def working_minutes(self) -> int:
         return sum(sitting.minutes for sitting in self.earlier) + self.record.minutes
+
+    @property
+    def minutes_without_quorum(self) -> int:
+        earlier_minutes = sum(sitting.minutes_without_quorum for sitting in self.earlier)
+        return earlier_minutes + self.record.minutes_without_quorum
+
+    @property
+    def minutes(self) -> int:
+        """The session's length, which the rules' least length is compared with."""
+        return self.working_minutes - self.minutes_without_quorum
 
     @cached_property
     def expected(self) -> list[SessionMember]:
@@ -100,7 +110,8 @@ class WholeSession:
 
 
 def earlier_working_time(state: State) -> timedelta:
-    return timedelta(minutes=sum(sitting.minutes for sitting in state.convened.sittings))
+    lengths = (row.minutes - row.minutes_without_quorum for row in state.convened.sittings)
+    return timedelta(minutes=sum(lengths))
 
 
 def earlier_score(state: State) -> int | None:
@@ -154,6 +165,7 @@ def sitting_of(record: SessionRecord, numbers: Sequence[tuple[str, int]]) -> Sit
         minutes_number=dict(numbers).get("minutes"),
         resolution_number=dict(numbers).get("resolution"),
         minutes=record.minutes if items else 0,
+        minutes_without_quorum=record.minutes_without_quorum if items else 0,
         quorate=any(count.quorate for count in state.history.counts),
         discussed=any(opinion.person not in state.guests for opinion in opinions(state)),
         lacks_media=state.convened.under_law(5) and missing_media(record) != MissingMedia(),

@@ -1,7 +1,7 @@
 """Builds the view of tasks, petitions and the score."""
 
 from dataclasses import replace
-from datetime import datetime
+from datetime import datetime, timedelta
 from itertools import takewhile
 from typing import Literal
 
@@ -9,7 +9,12 @@ from pydantic import Field
 
 from server.base.interface_text import Interface
 from server.base.model import Model
-from server.session.law.scoring import duration_counted_from, score_revision, score_sheet
+from server.session.law.scoring import (
+    duration_counted_from,
+    minutes_without_quorum,
+    score_revision,
+    score_sheet,
+)
 from server.session.law.tasks import review_revision
 from server.session.log.events import (
     AnswerLine,
@@ -99,9 +104,17 @@ def work_view(state: State) -> WorkShown:
         sheet=list(score_sheet(state, state.time, {})) if is_time_to_score(state) else [],
         minutes_item=reading.id if reading else None,
         least_minutes=least_minutes(kind, state.rules),
-        counted_from=duration_counted_from(state, state.time),
+        counted_from=_counted_from(state),
         secretary_unelected=facts.secretary_unelected,
     )
+
+
+def _counted_from(state: State) -> datetime:
+    counted_from = duration_counted_from(state, state.time)
+    # Only the closing review shows the length, and the time without a quorum is slow to find.
+    if state.stage in (Stage.CONCLUDING, Stage.MINUTES):
+        counted_from += timedelta(minutes=minutes_without_quorum(state, state.time))
+    return counted_from
 
 
 def _translatable(score: course_facts.ScoreFacts) -> course_facts.ScoreFacts:

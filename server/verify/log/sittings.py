@@ -19,7 +19,9 @@ class EarlierSittings:
     def __init__(self, first: Data) -> None:
         self.rows: Sequence[Data] = first.get("sittings", ())
         members = [member for row in self.rows for member in row["members"]]
-        self.worked = timedelta(minutes=sum(row["minutes"] for row in self.rows))
+        self.minutes_without_quorum = sum(row["minutes_without_quorum"] for row in self.rows)
+        working_minutes = sum(row["minutes"] for row in self.rows)
+        self.worked = timedelta(minutes=working_minutes - self.minutes_without_quorum)
         self.expected = {member["member_id"] for member in members}
         self.attended = _with_participation(members, "present", "partly")
         self.unexcused = _with_participation(members, "unexcused")

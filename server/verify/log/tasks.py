@@ -11,7 +11,7 @@ from server.verify.chain import VIETNAM, VerifiedEntry
 from server.verify.log.people import AttendanceChecker
 from server.verify.log.sittings import EarlierSittings
 from server.verify.log.vacancy import ChairVacancyChecker
-from server.verify.log.working_time import WorkingTime
+from server.verify.log.working_time import WorkingTime, minutes_without_quorum
 from server.verify.values import parse_log_time
 from voting.electorate import not_expected
 from voting.kinds import least_minutes
@@ -101,6 +101,7 @@ class WorkChecker:
     def _measures(self, entry: VerifiedEntry) -> dict[str, Measure]:
         """Measures the session so far, with its earlier sittings."""
         minutes = (self.earlier.worked + self.time.until(entry.time)) // timedelta(minutes=1)
+        minutes -= minutes_without_quorum(entry)
         return {
             "length": Measure(max(0, minutes), least_minutes(self.kind, self.vacancy.rules)),
             **self._participation(),

@@ -20,6 +20,12 @@ def is_step(entry: VerifiedEntry, members: Container[str]) -> bool:
     return entry.actor in members and entry.type not in _NO_STEP
 
 
+def minutes_without_quorum(entry: VerifiedEntry) -> int:
+    """Returns the figure that a score or a close states. Only a replay of the law checks it."""
+    minutes: int = (entry.data or {}).get("minutes_without_quorum", 0)
+    return minutes
+
+
 @dataclass(slots=True)
 class WorkingTime:
     """Adds up the time from the opening on, without recesses and the server's outages.

@@ -11,7 +11,7 @@ from server.verify.log.sites import MAIN
 from server.verify.log.sittings import EarlierSittings
 from server.verify.log.vote_history import History, read_history
 from server.verify.log.waits import BRIEF
-from server.verify.log.working_time import WorkingTime, is_step
+from server.verify.log.working_time import WorkingTime, is_step, minutes_without_quorum
 from server.verify.values import parse_log_time
 from server.verify.verdict.media import media_grounds
 from server.verify.verdict.telephone import telephone_grounds
@@ -214,7 +214,14 @@ def _ending_grounds(history: History, rules: RuleSet) -> Iterator[Ground]:
         minimum_minutes = least_minutes(history.terms.get("kind", "monthly"), rules)
         if (minutes := length // timedelta(minutes=1)) < minimum_minutes:
             last = _approval(history) or end
-            yield ground("session.short", last.seq, minutes=minutes, least=minimum_minutes)
+            earlier = EarlierSittings(history.log[0].data or {})
+            uncounted = uncounted_text(earlier.minutes_without_quorum + minutes_without_quorum(end))
+            figures = {"minutes": minutes, "least": minimum_minutes}
+            yield ground("session.short", last.seq, **figures, uncounted=uncounted)
+
+
+def uncounted_text(minutes: int) -> str:
+    return phrase("session.uncounted", n=minutes) if minutes else ""
 
 
 def _lost_chair_to_outage(history: History, end: VerifiedEntry) -> bool:
@@ -231,7 +238,7 @@ def _lost_chair_to_outage(history: History, end: VerifiedEntry) -> bool:
 
 
 def working_time(history: History) -> timedelta | None:
-    """Returns a closed session's length without recesses and the time it was left open.
+    """Returns a closed session's length without recesses and time left open or without a quorum.
 
     The work ends with the approval of the minutes. Each later step extends it only if it follows
     within `CLOSING_WORDS`, so a session that nobody closed for hours does not count as long.
@@ -240,6 +247,7 @@ def working_time(history: History) -> timedelta | None:
     if (end := history.first("closed")) is None or history.first("opened") is None:
         return None
     leaderless = (end.data or {}).get("leaderless_since")
+    uncounted = timedelta(minutes=minutes_without_quorum(end))
     approval = _approval(history) or end
     later_entries = history.log[approval.seq : end.seq]
     end = approval
@@ -251,7 +259,7 @@ def working_time(history: History) -> timedelta | None:
     time = WorkingTime()
     for entry in history.log[: end.seq]:
         time.follow(entry, history.roll.people)
-    return EarlierSittings(history.log[0].data or {}).worked + time.until(end.time)
+    return EarlierSittings(history.log[0].data or {}).worked + time.until(end.time) - uncounted
 
 
 def _notice_text(notice: timedelta) -> Text:

@@ -31,6 +31,12 @@ class Session:
         self.unexcused = self.absent - self.kept_out - self.excused
 
     def minutes(self, until: int = NEVER) -> int:
+        """Returns the length: the working time in which the sittings had a quorum."""
+        *earlier, last = (sitting.timeline for sitting in self.sittings)
+        uncounted = sum(one.uncounted_minutes() for one in earlier if one.story.items)
+        return self.working_minutes(until) - uncounted - last.uncounted_minutes(until)
+
+    def working_minutes(self, until: int = NEVER) -> int:
         """Returns the working time up to a moment of the last sitting."""
         *earlier, last = (sitting.timeline for sitting in self.sittings)
         return (
@@ -76,7 +82,7 @@ class Session:
         story, last = self.story, self.sittings[-1].timeline
         attendance = f"{len(self.came)}/{len(self.came) + len(self.absent)}"
         absentees = map(len, (self.excused, self.unexcused, self.kept_out))
-        totals = attendance, *absentees, self.minutes()
+        totals = attendance, *absentees, self.working_minutes()
         earlier = story.sittings[:-1]
         tasks = [(s.name(person), words) for s in earlier for person, words in s.tasks]
         # A sitting hands on who of the cell's own members spoke, but nothing of its visitors.

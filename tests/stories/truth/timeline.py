@@ -29,6 +29,15 @@ class Timeline:
         spans = pairwise((*times, story.approval))
         return set().union(*(self.seconds(a, b) for a, b in spans if not story.has_quorum(a)))
 
+    def uncounted_minutes(self, until: int = NEVER) -> int:
+        """Returns the minutes without a quorum, except those just after a restart."""
+        story = self.story
+        closing = {at for at in self.seconds(story.approval, until) if not story.has_quorum(at)}
+        lasting = (run for run in self.runs(closing) if len(run) >= BRIEF)
+        restarts = (range(outage.stop, outage.stop + BRIEF) for outage in story.outages)
+        seconds = self.no_quorum.union(*lasting).difference(*restarts)
+        return sum(at < until for at in seconds) // 60
+
     def recorded(self, source: str) -> set[int]:
         spans = pairwise((*self.story.media, (NEVER, [])))
         return set().union(*(self.seconds(a, b) for (a, on), (b, _) in spans if source in on))

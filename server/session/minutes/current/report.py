@@ -38,7 +38,7 @@ from server.session.minutes.phrases import footer, on_behalf, within_sentence
 from server.session.record.media import missing_media
 from server.session.record.outages import stopped_at
 from server.session.record.people import Absence
-from server.session.record.periods import duration, whole_minutes
+from server.session.record.periods import duration
 from server.session.record.record import SessionRecord
 from server.session.record.sittings import WholeSession, announced_at
 from voting.kinds import least_minutes
@@ -114,6 +114,8 @@ def introduction(facts: SessionFacts) -> Iterator[Block]:
     yield paragraph(_session_summary(record))
     yield from map(paragraph, summons.kind_sentences(record.state))
     yield from map(paragraph, sittings.citation_sentences(record.state))
+    if length := joined(*sittings.length_sentences(record)):
+        yield paragraph(length)
     if record.state.stage is not Stage.CLOSED:
         yield paragraph(text("broken_off"))
 
@@ -127,7 +129,8 @@ def session_blocks(facts: SessionFacts) -> Iterator[Block]:
 def _session_notes(record: SessionRecord) -> Iterator[str]:
     yield from summons.kind_sentences(record.state)
     yield from sittings.earlier_work_sentences(record)
-    yield from sittings.length_sentences(record)
+    if length := joined(*sittings.length_sentences(record)):
+        yield length
     yield from sittings.attendance_sentences(record)
 
 
@@ -163,10 +166,8 @@ def _session_summary(record: SessionRecord) -> str:
     )
     offices = attendance.office_sentences(record)
     guests = guest_sentences(state)
-    minutes_without_quorum = whole_minutes(record.without_quorum)
     return joined(
         meeting_sentence,
-        text("minutes_without_quorum", n=minutes_without_quorum) if minutes_without_quorum else "",
         *offices,
         text("sittings.this_one") if state.roll_seq and state.convened.sittings else "",
         attendance_sentence if state.roll_seq else "",
@@ -222,9 +223,10 @@ def _procedure_points(record: SessionRecord) -> Iterator[str]:
     """Yields where the session fell short of its least length, and of due notice."""
     state = record.state
     least = least_minutes(state.convened.kind, state.rules)
-    minutes = WholeSession(record).minutes
-    if state.stage is Stage.CLOSED and minutes < least:
-        yield text("too_short", minutes=minutes, least=least)
+    session = WholeSession(record)
+    if state.stage is Stage.CLOSED and session.minutes < least:
+        key = "counted_too_short" if session.minutes_without_quorum else "too_short"
+        yield text(key, minutes=session.minutes, least=least)
     if state.convened.sittings:
         yield from sittings.short_notice_sentences(state)
         return

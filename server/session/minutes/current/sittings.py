@@ -132,7 +132,13 @@ def attendance_sentences(record: SessionRecord) -> Iterator[str]:
 def length_sentences(record: SessionRecord) -> Iterator[str]:
     session = WholeSession(record)
     if session.earlier:
-        yield text("sittings.length", sittings=len(session.earlier) + 1, minutes=session.minutes)
+        yield text(
+            "sittings.length", sittings=len(session.earlier) + 1, minutes=session.working_minutes
+        )
+    if uncounted_minutes := session.minutes_without_quorum:
+        yield text("counted_length", minutes=session.minutes, n=uncounted_minutes)
+        if record.without_quorum and record.outages:
+            yield text("reconnecting_counts")
 
 
 def earlier_decision_sentences(state: State) -> Iterator[str]:

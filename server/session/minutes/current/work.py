@@ -102,6 +102,10 @@ def score_blocks(facts: SessionFacts) -> Iterator[Block]:
 def _ground(facts: SessionFacts, line: ScoreLine) -> str:
     clauses = [text(f"ground.{line.key}", part=line.part, whole=line.whole)]
     session = WholeSession(facts.record)
+    if line.key == "length" and (claim := facts.record.state.work.score):
+        earlier_minutes = sum(sitting.minutes_without_quorum for sitting in session.earlier)
+        if uncounted_minutes := earlier_minutes + (claim.minutes_without_quorum or 0):
+            clauses.append(text("ground.without_quorum", n=uncounted_minutes))
     same_people = line.key == "present" and line.part == len(session.attendees)
     if same_people and (partly := session.partly_present):
         clauses.append(text("partly_in_all", count=len(partly)))

@@ -20,7 +20,7 @@ def test_wait_for_the_quorum_adds_to_a_later_loss_of_it():
     m = joined_by_fourth(opened(ALL[:3]), 25 * 60)
     m = ended(m.wait(600).drop("p04").wait(4 * 60).alive(*ALL[:4]))
     minutes, report = sealed_texts(m)
-    assert "Trong đó có 29 phút không đủ số lượng có mặt." in report
+    assert "Không kể 29 phút không đủ số lượng có mặt," in report
     assert minutes.count("Hội nghị không đủ số lượng có mặt từ") == 2
     assert [p.sentence for p in officers_points(m) if p.key == "record.no_quorum"] == [
         "Không đủ số lượng có mặt trong 25 phút.",
