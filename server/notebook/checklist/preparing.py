@@ -45,6 +45,9 @@ async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
     unfinished_session = schedule.broken_off(sessions, month)
     model = unfinished_session or schedule.last_regular(sessions)
     if model is None:
+        # The first request's draft may have taken the place of the only model.
+        if (draft := schedule.monthly_session(sessions, month)) and draft.stage == "draft":
+            return await session_detail(call, draft.id, None)
         raise Conflict("month_no_model")
     texts = await last_texts(call, model)
     state = await services.session.state(model.id)

@@ -602,8 +602,11 @@ class State:
     @property
     def minutes_early(self) -> int:
         """By how many whole minutes the session opened before the time in its summons."""
-        time_ahead = self.starts_at - (self.opened_at or self.starts_at)
-        return max(time_ahead // timedelta(minutes=1), 0)
+        opened_at = self.opened_at or self.starts_at
+        if self.starts_at - opened_at < timedelta(minutes=1):
+            return 0
+        # The figure stands beside the two clock times, which have no seconds.
+        return (self.starts_at - opened_at.replace(second=0, microsecond=0)) // timedelta(minutes=1)
 
     @property
     def opened_well_ahead(self) -> bool:

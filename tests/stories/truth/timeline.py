@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 from itertools import groupby, pairwise
+from math import ceil
 from typing import Any
 
 from tests.stories.story import NEVER, Story, Vote
@@ -75,10 +76,11 @@ def time_facts(timeline: Timeline) -> Facts:
     recorded = len(timeline.working) // 60, len(sound) // 60, len(picture) // 60
     in_recess = [o for o in story.outages if any(o.start in pause for pause in story.recesses)]
     approval = timeline.clock(story.approval), timeline.presence(story.approval)
+    minutes_ahead = (story.summoned - story.opened) / timedelta(minutes=1)
     return {
         "opened": f"{story.opened:%H giờ %M ngày %d/%m/%Y}",
         "ended": f"{story.time(story.end):%H giờ %M ngày %d/%m/%Y}",
-        "minutes early": max(0, (story.summoned - story.opened) // timedelta(minutes=1)),
+        "minutes early": ceil(minutes_ahead) if minutes_ahead >= 1 else 0,
         "month": f"{story.sittings[0].summoned:%Y-%m}",
         "length": len(timeline.working) // 60,
         "recesses": timeline.periods(story.recesses),

@@ -7,7 +7,7 @@ from server.base.texts import say
 from server.session.log import events
 from server.session.log.decided import adopted_texts
 from server.session.log.resolution import ResolutionText, labels
-from server.session.log.state import Attendance
+from server.session.log.state import Attendance, CorrectedStep
 from server.session.minutes import drafts
 from server.session.minutes.corrections import correction_sentence
 from server.session.minutes.current import slips
@@ -138,7 +138,7 @@ def _correction_sentences(record: SessionRecord) -> Iterator[str]:
     state = record.state
     yield from (words for words, _ in roll_mistakes(record))
     for step in state.corrected_steps:
-        if not isinstance(step.event, events.ItemAdded):
+        if not (isinstance(step.event, events.ItemAdded) or _is_in_attendance_list(record, step)):
             yield correction_sentence(state, step)
     for recess in record.recesses:
         if slips.is_mistaken_recess(record, recess):
@@ -146,6 +146,14 @@ def _correction_sentences(record: SessionRecord) -> Iterator[str]:
     for approval in record.steps(events.MinutesAgreed):
         if approval is not record.approval:
             yield text("approved_earlier", time=time_vi(approval.at))
+
+
+def _is_in_attendance_list(record: SessionRecord, step: CorrectedStep) -> bool:
+    """Whether the step is a readmission that the member's row states with the removal."""
+    if not isinstance(step.event, events.Readmitted) or step.event.person not in record.people:
+        return False
+    absences = record.people[step.event.person].stated_absences
+    return any(absence.readmitted_at == step.at for absence in absences)
 
 
 def _recording_sentences(facts: SessionFacts) -> Iterator[str]:

@@ -83,7 +83,7 @@ def _circumstance_sentences(record: SessionRecord) -> Iterator[str]:
     """Yields who was away when, from where members took part, and what interrupted the session."""
 
     def is_worth_mention(absence: Absence) -> bool:
-        return not _is_brief_removal(record, absence)
+        return not is_brief_removal(record, absence)
 
     # Minutes are approved before the session ends. Like the minutes of a running session, they
     # therefore say that an absent member is "not back yet", not away "until the end".
@@ -98,7 +98,7 @@ def _circumstance_sentences(record: SessionRecord) -> Iterator[str]:
     yield from interruption_sentences(record, so_far)
 
 
-def _is_brief_removal(record: SessionRecord, absence: Absence) -> bool:
+def is_brief_removal(record: SessionRecord, absence: Absence) -> bool:
     was_undone = absence.cause == "removed" and not absence.lasting
     return was_undone and _is_harmless(record, absence.period)
 

@@ -168,6 +168,7 @@ def _session_summary(record: SessionRecord) -> str:
     guests = guest_sentences(state)
     return joined(
         meeting_sentence,
+        text("rounded_down") if _clock_shows_more(record, recess_minutes) else "",
         *offices,
         text("sittings.this_one") if state.roll_seq and state.convened.sittings else "",
         attendance_sentence if state.roll_seq else "",
@@ -180,6 +181,14 @@ def _session_summary(record: SessionRecord) -> str:
         *guests,
         *departure_sentences(record),
     )
+
+
+def _clock_shows_more(record: SessionRecord, recess_minutes: int) -> bool:
+    """Whether only the omitted seconds make the clock times differ from the stated lengths."""
+    begin = record.opened_at.replace(second=0, microsecond=0)
+    clock_minutes = (record.ended_at - begin) // timedelta(minutes=1)
+    has_other_gaps = bool(record.outages or record.idle)
+    return not has_other_gaps and clock_minutes > record.minutes + recess_minutes
 
 
 def _points_to_note(facts: SessionFacts) -> Iterator[str]:
@@ -238,8 +247,12 @@ def _procedure_points(record: SessionRecord) -> Iterator[str]:
 
 def _absence_points(record: SessionRecord) -> Iterator[str]:
     """Yields each member's absences in one point. Those with the same absences share it."""
+
+    def is_point(absence: Absence) -> bool:
+        return record.before_approval(absence) and not attendance.is_brief_removal(record, absence)
+
     people_and_absences = (
-        (person, list(filter(record.before_approval, person.stated_absences)))
+        (person, list(filter(is_point, person.stated_absences)))
         for person in record.people.values()
     )
     names_by_words = defaultdict[str, list[str]](list)

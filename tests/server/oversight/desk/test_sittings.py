@@ -378,6 +378,8 @@ async def test_preparing_the_month_continues_a_session_with_nothing_left(
     draft = await s.prepare_month()
     assert ([item.title for item in draft.items], draft.obstacles) == (["Kết luận buổi họp"], [])
     assert [link.session_id for link in draft.sittings] == [s.ids[0], draft.id]
+    s.ids.pop()
+    assert (await s.prepare_month()).id == draft.id
 
 
 async def test_a_sitting_is_continued_once(continued: Sittings) -> None:
