@@ -36,6 +36,14 @@ class Attendance:
             or any(absence.start < at < absence.end for at in (story.reading, story.approval))
         )
 
+    def _is_slip(self, absence: Absence) -> bool:
+        """Whether it is a removal of under five minutes that touched no vote and no quorum."""
+        start, end = absence.start, absence.end
+        if absence.cause != "removed" or end > self.story.end or end - start >= 300:
+            return False
+        touched_vote = any(vote.start < end and start < vote.end for vote in self.story.votes)
+        return not touched_vote and self.timeline.no_quorum.isdisjoint(range(start, end))
+
     def is_reconnection(self, absence: Absence) -> bool:
         """Whether the member was back soon after a restart of the server."""
         return absence.cause == "disconnected" and any(
@@ -172,6 +180,7 @@ class Attendance:
             "waited": set(names(list(filter(self._stated_waits, story.members)))),
             "partly present": sum(map(self.attended_in_part, self.came)),
             "absences": set(map(self._stated, stated)),
+            "absences without slips": {self._stated(a) for a in stated if not self._is_slip(a)},
             "disconnected": set(names(lost)),
             "minutes of each": {(story.name(p), self.minutes_of(p)) for p in story.members},
             "roll": (timeline.clock(story.roll), timeline.presence(story.roll)),

@@ -70,7 +70,7 @@ def test_session_of_an_earlier_law_stays_open():
 def test_verifier_refuses_a_close_that_was_not_due(law, minutes):
     meeting = approved(law=law, wording=law)
     meeting.now += timedelta(minutes=minutes)
-    meeting.append(closing_events(meeting.state), SYSTEM)
+    meeting.append(closing_events(meeting.state, meeting.now), SYSTEM)
     assert any("(closed) không do người" in fault for fault in faults(meeting.entries))
 
 

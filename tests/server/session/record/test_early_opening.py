@@ -6,7 +6,7 @@ from tests.support.hall import people
 from tests.support.meeting import Meeting, meeting
 from tests.support.sealed import sealed_texts
 
-SENTENCE = "Hội nghị khai mạc sớm 9 phút so với giờ triệu tập (19 giờ 30)."
+SENTENCE = "Hội nghị khai mạc sớm 10 phút so với giờ triệu tập (19 giờ 30)."
 
 
 def gathered(count: int) -> Meeting:
@@ -40,14 +40,14 @@ def test_early_opening_without_a_member_is_a_point() -> None:
     m = closed(gathered(4))
     assert all(SENTENCE in document for document in sealed_texts(m))
     assert early_grounds(m) == [
-        "Khai mạc sớm 9 phút so với giờ triệu tập 19:30, khi chưa có 1 đồng chí."
+        "Khai mạc sớm 10 phút so với giờ triệu tập 19:30, khi chưa có 1 đồng chí."
     ]
 
 
 def test_early_opening_with_everybody_is_only_stated() -> None:
     m = closed(gathered(5))
     assert [SENTENCE in document for document in sealed_texts(m)] == [True, False]
-    assert early_grounds(m) == ["Khai mạc sớm 9 phút so với giờ triệu tập 19:30."]
+    assert early_grounds(m) == ["Khai mạc sớm 10 phút so với giờ triệu tập 19:30."]
 
 
 def test_punctual_opening_needs_no_sentence() -> None:
