@@ -10,6 +10,7 @@ from server.verify.schema import Shape, nullable, one_of, tuple_of
 from server.verify.values import (
     ANY_TIME,
     BASE64,
+    COUNT,
     DATE,
     DATE_OR_EMPTY,
     MILLISECONDS,
@@ -19,7 +20,6 @@ from server.verify.values import (
     RULES,
     TIME,
     TIME_OR_EMPTY,
-    Format,
 )
 from voting.ballot import Choice
 from voting.decision import DecisionKind
@@ -108,7 +108,6 @@ _TASK_LINE: Shape = {
     "given_on": DATE,
 }
 _ANSWER_LINE: Shape = {"id": str, "text": str, "answer": str}
-_MINUTES = Format(int, lambda minutes: 0 <= minutes <= 10**9)
 _SITTING_MEMBER: Shape = {
     "member_id": str,
     "name": str,
@@ -299,7 +298,7 @@ ENTRY_SHAPES: Mapping[str, Shape] = {
         "absent": NUMBER,
         "minutes_hash": str,
         "leaderless_since?": nullable(TIME),
-        "minutes_without_quorum?": _MINUTES,
+        "minutes_without_quorum?": nullable(COUNT),
     },
     "comment-answered": {"item": str, "comment": str, "answer": one_of("answered", "declined")},
     "comments-received": {"item": str, "comments": [str]},
@@ -552,7 +551,7 @@ ENTRY_SHAPES: Mapping[str, Shape] = {
         "lines": [_SCORE_LINE],
         "total": NUMBER,
         "grade": one_of("good", "fair", "average", "poor"),
-        "minutes_without_quorum?": _MINUTES,
+        "minutes_without_quorum?": nullable(COUNT),
     },
     "secretary-named": {"person": str},
     "server-restarted": {"since": TIME},

@@ -25,6 +25,7 @@ def _is_rule_set(data: dict[str, Any]) -> bool:
 
 
 NUMBER = Format(int, lambda number: abs(number) <= 10**9)
+COUNT = Format(int, lambda number: 0 <= number <= 10**9)
 MILLISECONDS = Format(int, lambda number: -(10**13) <= number <= 10**14)  # since 1970
 TIME = Format(str, lambda text: is_usable_time(parse_log_time(text)))
 ISO_TIME = Format(str, lambda text: is_usable_time(datetime.fromisoformat(text)))

@@ -104,8 +104,13 @@ def idle_close_at(state: State, reachable_since: datetime | None) -> datetime | 
     return idle_since + timedelta(minutes=state.rules.number("closing.idle_minutes"))
 
 
+def uncounted_at_close(state: State, now: datetime, leaderless_since: str | None) -> int | None:
+    """Returns the minutes without a quorum that a close states; None if there are none."""
+    closed_state = replace(state, ended_at=now, leaderless_since=leaderless_since or "")
+    return SessionRecord(closed_state).minutes_without_quorum or None
+
+
 def closing_events(state: State, now: datetime, leaderless_since: str | None = None) -> Events:
-    record = SessionRecord(replace(state, ended_at=now, leaderless_since=leaderless_since))
     sums = count_attendance(state)
     closed = events.Closed(
         members=sums.members,
@@ -115,7 +120,7 @@ def closing_events(state: State, now: datetime, leaderless_since: str | None = N
         absent=sums.other_absentees,
         minutes_hash=state.minutes_hash,
         leaderless_since=leaderless_since,
-        minutes_without_quorum=record.minutes_without_quorum or None,
+        minutes_without_quorum=uncounted_at_close(state, now, leaderless_since),
     )
     return [*end_turn(state), closed]
 

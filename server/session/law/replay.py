@@ -20,6 +20,7 @@ from server.base.times import VIETNAM, from_text
 from server.session.law import box_entries, guests, sheets, telephone
 from server.session.law.box_follow_up import follow_up_events
 from server.session.law.carried_amendments import carried_amendments
+from server.session.law.closing import uncounted_at_close
 from server.session.law.commands import LAWS, decide
 from server.session.law.context import CommandContext, Events, ExternalFacts, RecorderFacts
 from server.session.law.convened import amend_summons, require_convenable, require_fit_month
@@ -164,7 +165,8 @@ def _breach_reason(state: State, entries: Sequence[LoggedEvent]) -> str:
     except Unlawful as refusal:
         return refusal.reason
     if first_entry.actor not in state.members:
-        return ""  # entries of the system, the recorder or the committee are not replayed
+        # Other entries of the system, the recorder or the committee are not replayed.
+        return phrase("law_replay.differs") if _misstates_length(state, entries[-1]) else ""
     if first_entry.command is None:
         carried = carried_amendments(state)
         is_allowed = all(isinstance(event, _NO_COMMAND) or event in carried for event in events)
@@ -173,6 +175,15 @@ def _breach_reason(state: State, entries: Sequence[LoggedEvent]) -> str:
         )
         return "" if is_allowed else phrase("law_replay.no_command")
     return _replay_command(state, first_entry, events)
+
+
+def _misstates_length(state: State, entry: LoggedEvent) -> bool:
+    """Whether the entry is a close with other minutes without a quorum than the record has."""
+    closed = entry.event
+    if not isinstance(closed, log_events.Closed) or state.opened_at is None:
+        return False
+    due_minutes = uncounted_at_close(state, entry.time, closed.leaderless_since)
+    return closed.minutes_without_quorum != due_minutes
 
 
 def _replay_command(state: State, first_entry: LoggedEvent, events: list[Event]) -> str:

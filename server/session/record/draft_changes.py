@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from server.session.log.drafts import Draft
 from server.session.log.events_sittings import DraftChange
 from server.session.log.resolution import DraftTask, Part, ResolutionText
-from server.session.log.resolution_difference import difference
+from server.session.log.resolution_difference import RowChange, difference
 from server.session.log.state import State
 
 
@@ -25,7 +25,8 @@ def changes_to(draft: Draft | None) -> Iterator[DraftChange]:
     if circulated.title != current.title:
         yield DraftChange(circulated.title, current.title)
     changes = difference(circulated, current)
-    for row in (*changes.parts, *changes.tasks):
+    rows: list[RowChange[Part] | RowChange[DraftTask]] = [*changes.parts, *changes.tasks]
+    for row in rows:
         old_words = _words(row.old) if row.old else ""
         new_words = _words(row.row)
         if row.change == "deleted":

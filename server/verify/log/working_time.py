@@ -22,7 +22,7 @@ def is_step(entry: VerifiedEntry, members: Container[str]) -> bool:
 
 def minutes_without_quorum(entry: VerifiedEntry) -> int:
     """Returns the figure that a score or a close states. Only a replay of the law checks it."""
-    minutes: int = (entry.data or {}).get("minutes_without_quorum", 0)
+    minutes: int = (entry.data or {}).get("minutes_without_quorum") or 0
     return minutes
 
 

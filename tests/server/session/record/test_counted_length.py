@@ -1,11 +1,14 @@
 """A session does not reach its least length by time without a quorum. Seven voters need four."""
 
 from collections.abc import Callable
+from dataclasses import replace
 
 import pytest
 
 from server.oversight.desk.figures import compute_figures
 from server.oversight.verdict.record_points import record_facts
+from server.session.law.timeouts import timeout_events
+from server.session.log.events import SYSTEM
 from server.session.record.record import SessionRecord
 from tests.server.session.record.test_online_sittings import (
     assert_score_is_verified,
@@ -15,7 +18,7 @@ from tests.server.session.record.test_online_sittings import (
 )
 from tests.server.verify.answering import answers
 from tests.support.hall import people
-from tests.support.meeting import Meeting
+from tests.support.meeting import START, Meeting
 from tests.support.scored import approved, closed
 from tests.support.sealed import sealed_texts
 
@@ -69,3 +72,12 @@ def test_reconnecting_after_an_outage_is_not_taken_off() -> None:
     m = closed(m)
     assert short_sentences(m) == []
     assert "Không kể" not in sealed_texts(m)[1]
+
+
+@pytest.mark.parametrize("stated", [30, None])
+def test_replay_refuses_an_automatic_close_that_hides_the_minutes(stated: int | None) -> None:
+    m = approved(during_the_items()).wait(31 * MINUTE)
+    (due,) = timeout_events(m.state, START, m.now)
+    m.append([replace(due, minutes_without_quorum=stated)], SYSTEM)
+    has_fault = any(row.key == "law_replay.breach" for row in answers(m).lawful.grounds)
+    assert has_fault == (stated is None)
