@@ -102,6 +102,7 @@ export function dossier(): Dossier {
   return {
     read_only: false,
     in_round: false,
+    round_withheld: null,
     sittings: null,
     session_id: 's1',
     peer_id: 'peer1',
