@@ -73,7 +73,7 @@ def _site_id(state: State, requested_id: str | None) -> str:
 def require_link(state: State, person: str) -> None:
     """Raises Unlawful if the site at which the person sits is cut off."""
     site = site_of(state, person)
-    if is_cut_off(state, site):
+    if state.sites and is_cut_off(state, site):
         raise Unlawful("site_cut_off", site=site_name(state, site), name=state.name(person))
 
 

@@ -21,7 +21,7 @@ from server.session.log.events import LoggedEvent
 from server.session.log.fold_history import history_after, with_statuses
 from server.session.log.fold_items import apply_showing_event, put_away_if_over
 from server.session.log.fold_people import amended
-from server.session.log.fold_sites import apply_site_event, update_sites
+from server.session.log.fold_sites import apply_site_event, update_single_hall, update_sites
 from server.session.log.fold_telephone import apply_telephone_event, update_calls
 from server.session.log.stages import Stage, checked_transition
 from server.session.log.state import (
@@ -103,7 +103,7 @@ def apply(state: State, logged: LoggedEvent) -> State:
     if logged.command is not None:
         commands = {**commands, (logged.actor, logged.command): logged.seq}
     actor_is_chair = logged.actor == new_state.chair
-    return replace(
+    new_state = replace(
         new_state,
         chair_acted_at=logged.time if actor_is_chair else new_state.chair_acted_at,
         question=None if actor_is_chair else _with_actor_seen(new_state.question, logged.actor),
@@ -117,6 +117,7 @@ def apply(state: State, logged: LoggedEvent) -> State:
         typists=_with_typist(state, logged),
         unwitnessed=not isinstance(logged.event, events.HeadWitnessed),
     )
+    return update_single_hall(state, new_state, logged)
 
 
 def _with_typist(state: State, logged: LoggedEvent) -> Mapping[TextKey, Typist]:

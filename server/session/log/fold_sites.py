@@ -45,6 +45,21 @@ def update_sites(before: State, state: State, logged: LoggedEvent) -> State:
     return state
 
 
+def update_single_hall(before: State, state: State, logged: LoggedEvent) -> State:
+    """Notes whom the roll call cannot reach in a session without sites. Nobody there is dropped.
+
+    The state's history must include the entry, because it holds the recorder's last report.
+    """
+    if state.sites or state.opened_at is None or state.stage in ENDED:
+        return state
+    is_cut = is_cut_off(state, MAIN_SITE)
+    if not (is_cut or state.site_outages):
+        return state
+    state = _update_unreached(before, state, logged)
+    is_missed = is_cut and bool(awaited_at(state, MAIN_SITE))
+    return _with_outage(state, MAIN_SITE, () if is_missed else None, logged.time)
+
+
 def _update_unreached(before: State, state: State, logged: LoggedEvent) -> State:
     event = logged.event
     changed_members = {

@@ -61,7 +61,20 @@ def site_of_chair(state: State) -> str | None:
 
 def is_cut_off(state: State, site: str) -> bool:
     """Whether the site has lost every link to the chair."""
-    return site != site_of_chair(state) and not has_link(state, site)
+    if site == site_of_chair(state):
+        return False
+    return not has_link(state, site) if state.sites else _is_single_hall_lost(state)
+
+
+def _is_single_hall_lost(state: State) -> bool:
+    """Whether the only hall has no link, although a device or a check-in shows it to be in use."""
+    media = state.history.media_now
+    if not state.convened.under_law(5) or not media or "hall" in media:
+        return False
+    seated_members = [state.members[person] for person in seated_at(state, MAIN_SITE)]
+    had_device = any("hall" in earlier_media for _, earlier_media in state.history.media)
+    is_in_use = had_device or bool(seated_members)
+    return is_in_use and not any(map(has_own_link, seated_members))
 
 
 def may_state_own_seat(state: State, person: str) -> bool:

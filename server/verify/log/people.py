@@ -10,7 +10,7 @@ from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding, Findings, finding
 from server.verify.log.amendments import names_of
-from server.verify.log.sites import Sites
+from server.verify.log.sites import MAIN, Sites
 from server.verify.log.telephone import CallChecker
 from server.verify.log.waits import Attempts
 from server.verify.malformed import Known, Malformed
@@ -141,7 +141,9 @@ class AttendanceChecker:
         """Makes those who are checked in to a room present exactly if their site is reachable."""
         earlier_sites = {person_id: self.sites.of(person_id) for person_id in self.unreached}
         self.sites.read(entry)
-        if not self.sites.names or entry.type == "call-vouched":  # a check-in online follows
+        if entry.type == "call-vouched":  # a check-in online follows
+            return
+        if not (self.sites.names or earlier_sites or entry.type == "marked-absent"):
             return
         seated = {
             person_id: person
@@ -152,6 +154,12 @@ class AttendanceChecker:
         connected = [key for key, person in seated.items() if person.connected or key in callers]
         chair = self.people.get(self.sites.chair)
         chair_is_in_room = chair is not None and chair.in_room
+        if not self.sites.names:  # those in a single hall stay present without its link
+            is_lost = self.sites.lacks_hall_device(bool(seated)) and not (
+                connected or chair_is_in_room
+            )
+            self._read_unreached(entry, earlier_sites, set() if is_lost else {MAIN})
+            return
         reachable_sites = self.sites.reachable(connected, chair_is_in_room)
         for person_id, person in seated.items():
             is_reachable = self.sites.of(person_id) in reachable_sites

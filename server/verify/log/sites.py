@@ -21,9 +21,14 @@ class Sites:
         self._site_of_device: dict[str, str] = {}
         self._connected_devices: list[str] | None = None  # until the recorder has reported
         self.chair = ""
+        self._media: list[str] = []  # of the last checkpoint that names them
+        self._had_hall_device = False
 
     def read(self, entry: VerifiedEntry) -> None:
         data = entry.data or {}
+        if entry.type == "checkpointed" and data.get("media") is not None:
+            self._media = data["media"]
+            self._had_hall_device = self._had_hall_device or "hall" in self._media
         match entry.type:
             case "opened":
                 self.chair = entry.actor
@@ -64,6 +69,11 @@ class Sites:
             *map(self.of_device, self._connected_devices),
             *map(self.of, connected_people),
         }
+
+    def lacks_hall_device(self, has_seated_members: bool) -> bool:
+        """Whether a recording of a session without sites lacks the device of a hall in use."""
+        is_in_use = self._had_hall_device or has_seated_members
+        return is_in_use and bool(self._media) and "hall" not in self._media
 
     def is_teller_for(self, teller: str, person: str) -> bool:
         return self.tellers.get(self.of(person)) == teller

@@ -3,6 +3,8 @@
 import re
 from dataclasses import replace
 
+import pytest
+
 from server.oversight.verdict.record_points import record_grounds
 from server.session.log.stages import Stage
 from server.session.record.record import SessionRecord
@@ -11,7 +13,7 @@ from server.verify.log.vote_history import read_history
 from tests.server.verify.answering import answers
 from tests.support import callers
 from tests.support.evidence import faults, verified
-from tests.support.meeting import Meeting
+from tests.support.meeting import Meeting, convened
 from tests.support.sealed import sealed_texts
 from tests.support.sites import (
     DEVICES,
@@ -227,3 +229,27 @@ def test_roll_is_called_in_the_main_room_only_over_a_link():
     with_devices(m, *DEVICES).give("p03", "mark-in-room", person="p04")
     assert SessionRecord(m.state).people["p05"].unexcused
     assert read_history(verified(m.entries)).roll.unreached == set()
+
+
+@pytest.mark.parametrize(
+    ("devices", "is_chair_in_room", "unreached"),
+    [((), False, ["p04", "p05"]), (("main-device",), False, []), ((), True, [])],
+)
+def test_single_hall_that_loses_its_link_before_the_roll_call_blames_nobody(
+    devices: tuple[str, ...], is_chair_in_room: bool, unreached: list[str]
+):
+    m = Meeting(convened(official=5, probationary=0)).gather("p01", "p02", "p03").open()
+    with_devices(with_devices(m, "main-device").wait(20 * 60), *devices).wait(60)
+    m.give("p01", "start-roll-call").check_in("p02").check_in("p03")
+    m.give("p01", "check-in", **m.check_in_of("p01"), in_room=is_chair_in_room)
+    m.give("p01", "finish-roll-call").to_items().wait(300)
+    assert unreached_in_review(m) == unreached
+    assert read_history(verified(m.entries)).roll.unreached == set(unreached)
+    m.to_vote().open_vote().wait(60).give(
+        "p01", "close-vote", motion="m1", despite_disconnected=True
+    )
+    minutes, _ = sealed_texts(m.give("p01", "announce", motion="m1").to_close())
+    assert ("Vắng không lý do: không." in minutes) == bool(unreached)
+    assert ("Phòng họp chính không có kết nối từ 19 giờ 40" in minutes) == bool(unreached)
+    assert any("không có kết nối" in point for point in points(m)) == bool(unreached)
+    assert faults(m.entries) == []
