@@ -21,7 +21,6 @@ export const room = {
   checkInSending: 'Sending, kept on this device',
   checkedIn: 'Recorded: you are present',
   checkInHere: 'I am in the room',
-  inRoomCode: 'I am in the room',
   waitOpen: 'The chair has not opened the session yet. You need do nothing more.',
   waitRollCall: 'The session is open. Roll call is next.',
   waitOthers: 'The others are checking in.',

@@ -23,7 +23,6 @@ export const room = {
   checkInSending: 'Đang gửi, đã giữ trên máy này',
   checkedIn: 'Đã ghi nhận: đồng chí có mặt',
   checkInHere: 'Có mặt tại phòng họp',
-  inRoomCode: 'Tôi đang ở phòng họp',
   waitOpen: 'Chủ trì chưa khai mạc. Đồng chí không cần làm gì thêm.',
   waitRollCall: 'Buổi họp đã khai mạc. Sắp điểm danh.',
   waitOthers: 'Đang điểm danh các đồng chí khác.',

@@ -45,7 +45,7 @@
   }
 </script>
 
-<Sheet label={t('inRoomCode')} title {above} {onclose}>
+<Sheet label={t('checkInHere')} title {above} {onclose}>
   <form
     onsubmit={(event) => {
       event.preventDefault();

@@ -95,6 +95,6 @@
   time={floorTime}
 >
   {#if now.kind === 'check-in' && view.mode === 'hybrid' && !here}
-    <Button kind="quiet" small wide onclick={oncode}>{t('inRoomCode')}</Button>
+    <Button kind="quiet" small wide onclick={oncode}>{t('checkInHere')}</Button>
   {/if}
 </FootLine>

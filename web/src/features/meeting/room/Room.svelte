@@ -143,7 +143,7 @@
     }
   }
 
-  function present(inRoom = false) {
+  function present(inRoom?: boolean) {
     const run = () => void action.run(() => checkIn(live, self.installation?.id ?? '', inRoom));
     if (self.fresh(live.now())) run();
     else action.awaitingStepUp = run;

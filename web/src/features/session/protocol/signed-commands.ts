@@ -29,7 +29,7 @@ async function counted(key: DeviceKey, counter: number): Promise<void> {
 export async function checkIn(
   live: LiveSession,
   installation: string,
-  inRoom = false,
+  inRoom?: boolean,
 ): Promise<Ack> {
   requireIntactLog(live);
   const { view, seen } = live;
