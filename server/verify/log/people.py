@@ -119,6 +119,12 @@ class AttendanceChecker:
         ]
 
     @property
+    def staying_callers(self) -> set[str]:
+        """The identified callers who did not go on in a browser or in the meeting room."""
+        people = ((key, self.people.get(key)) for key in self.telephones.identified)
+        return {key for key, person in people if person and person.by_telephone}
+
+    @property
     def callers(self) -> frozenset[str]:
         """The members who are present only through a telephone call."""
         return frozenset(

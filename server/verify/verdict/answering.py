@@ -286,7 +286,8 @@ def _summary(history: History, grounds: Sequence[Ground], permit: str) -> Text:
     attended_count, expected_count = attendance(history)
     callers_made_quorum = any(row.code == "telephone_quorum" for row in grounds)
     key = "answers.callers_made_quorum" if callers_made_quorum else "answers.callers"
-    callers = len(history.roll.telephones.identified)
+    roll = history.roll
+    callers = len(roll.telephones.identified if callers_made_quorum else roll.staying_callers)
     return phrase(
         "answers.summary",
         permit=phrase(f"answers.{permit}"),

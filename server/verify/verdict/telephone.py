@@ -12,12 +12,15 @@ def telephone_grounds(history: History, rules: RuleSet) -> Iterator[Ground]:
     if (first_call := history.first("call-arrived")) is None:
         return
     calls = history.roll.telephones
-    if callers := sorted(calls.identified):
-        names = history.names(callers)
-        source = rules.rule("telephone.allowed").source
-        yield ground(
-            "session.telephone", first_call.seq, count=len(callers), names=names, source=source
-        )
+    staying_callers = history.roll.staying_callers
+    for key, callers in (
+        ("session.telephone", staying_callers),
+        ("session.telephone_in_part", calls.identified - staying_callers),
+    ):
+        if callers:
+            names = history.names(sorted(callers))
+            source = rules.rule("telephone.allowed").source
+            yield ground(key, first_call.seq, count=len(callers), names=names, source=source)
     if calls.unidentified:
         yield ground("session.call_unidentified", first_call.seq, count=calls.unidentified)
     yield from _quorum_grounds(history, rules)

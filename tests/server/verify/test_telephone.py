@@ -174,3 +174,16 @@ def test_sound_without_a_page_is_a_contradiction_only_without_a_call(callers: tu
     log = read_log(lines(announced(two_in_favour(m)).entries).splitlines(), Findings())
     sound = manifest(heard=["p04"])[0] | {"track": "t", "file": "t.webm", "sha256": "0", "bytes": 1}
     assert bool(list(find_contradictions(log, session_timeline(log), [sound]))) != bool(callers)
+
+
+@pytest.mark.parametrize("has_moved", [True, False])
+def test_caller_who_moved_to_a_browser_is_not_counted_as_attending_by_telephone(has_moved):
+    m = with_callers("p04")
+    if has_moved:
+        hang_up(m.connect("p04").check_in("p04"), "p04")
+    m.wait(3 * 3600).in_sound_and_picture()
+    verdict = answers(m.voted(p01="approve", p02="approve", p03="approve").to_close())
+    keys = {point.key for point in verdict.points}
+    assert ("session.telephone_in_part" in keys) == has_moved
+    assert ("session.telephone" in keys) != has_moved
+    assert ("1 qua cuộc gọi điện thoại" in verdict.lawful.sentence) != has_moved

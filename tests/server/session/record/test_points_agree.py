@@ -155,7 +155,9 @@ KINDS = {
     "postponed": Kind(("record.postponed",), "chưa giải quyết", postponed),
     "hand lowered": Kind(("session.hand_lowered",), "hạ tay", lowered_hand),
     "telephone": Kind(
-        ("session.telephone", "session.call_unidentified"), "qua cuộc gọi điện thoại", by_telephone
+        ("session.telephone", "session.telephone_in_part", "session.call_unidentified"),
+        "qua cuộc gọi điện thoại",
+        by_telephone,
     ),
 }
 
