@@ -56,6 +56,7 @@ export function votingView(): SessionView {
     arithmetic: '12/20, cần 11',
     ballots,
     hindered: 1,
+    barred_callers: 0,
     absent: 4,
     short_of_time: [{ person: 'p09', until: null }],
     disconnected: ['p09'],

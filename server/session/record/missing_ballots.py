@@ -1,19 +1,28 @@
 """Why a voter has no ballot. Each such voter has exactly one outcome in a vote."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Literal, get_args
 
 from server.session.log.sites import site_of
 from server.session.log.state import Motion, Place, State
+from server.session.log.telephone_hold import was_barred_at
 from server.session.record.periods import Period, duration, within
 from server.session.record.whereabouts import Span, periods_of, span_at, whereabouts
 from voting.electorate import Exclusion
 
 # The voter lacked the fair time with a link. `late_drop`: the loss was logged just after the close.
+# `barred_call`: the call was on hold because callers may not hear the matter.
 Hindrance = Literal[
-    "disconnected", "outage", "on_hold", "waiting", "recovery", "late_drop", "no_time"
+    "disconnected",
+    "outage",
+    "on_hold",
+    "barred_call",
+    "waiting",
+    "recovery",
+    "late_drop",
+    "no_time",
 ]
 # `silent` could have voted. `remote` attended online, where no ballot paper is handed out.
 Outcome = Hindrance | Literal["silent", "remote", "left", "absent"]
@@ -45,9 +54,15 @@ def missing_ballots(state: State, motion: Motion, end: datetime) -> list[Missing
     # Where the majority is of those present, whoever misses the opening gets no ballot.
     absent_voters = [person for person, why in motion.base.excluded if why is Exclusion.ABSENT]
     opening = Period(motion.opened_at, motion.opened_at)
-    return [
+    missing = [
         *(_missing_ballot(state, motion, person, voting) for person in non_voters),
         *(_missing_ballot(state, motion, person, opening) for person in absent_voters),
+    ]
+    return [
+        replace(row, outcome="barred_call")
+        if row.outcome == "on_hold" and was_barred_at(state, motion)
+        else row
+        for row in missing
     ]
 
 

@@ -147,6 +147,7 @@ class Motion(Model):
     not_voted: int  # all voters without a ballot
     # Of these, who have no link; after the close also who had too little time.
     hindered: int = 0
+    barred_callers: int = 0  # of the hindered, who may not hear the matter by telephone
     absent: int = 0  # of these, who are not attending
     short_of_time: tuple[ShortOfTime, ...] = ()  # for those who see the ballots by name
     cast: int

@@ -9,6 +9,7 @@ COLUMNS = {
     "Không có ý kiến": "abstain",
     "Không biểu quyết": "silent",
     "Không kịp biểu quyết": "hindered",
+    "Không được biểu quyết qua điện thoại": "barred call",
     "Rời họp giữa chừng": "left",
     "Vắng mặt": "absent",
 }

@@ -78,7 +78,9 @@ def _counts(timeline: Timeline, vote: Vote) -> tuple[object, ...]:
     story = timeline.story
     in_base = {person: outcome(story, vote, person) for person in story.base(vote)}
     counted = in_base if vote.method == "open" else vote.choices
-    columns = Counter("hindered" if fate in HINDRANCES else fate for fate in counted.values())
+    stated = {"on_hold": "barred call"} if is_secret_matter(story, vote) else {}
+    fates = (stated.get(fate, fate) for fate in counted.values())
+    columns = Counter("hindered" if fate in HINDRANCES else fate for fate in fates)
     return timeline.vote_name(vote), *sorted(columns.items())
 
 

@@ -5,7 +5,6 @@ from dataclasses import asdict
 
 from server.base.texts import say
 from server.session.log.state import MotionStage
-from server.session.log.telephone_hold import was_barred_at
 from server.session.minutes.current.sentences import (
     comrades,
     head,
@@ -91,8 +90,6 @@ def _outcome_sentences(record: SessionRecord, vote: Vote) -> Iterator[str]:
 
 def _outcome_sentence(record: SessionRecord, vote: Vote, outcome: Outcome) -> str:
     who = comrades(map(record.state.name, vote.those(outcome)))
-    if outcome == "on_hold" and was_barred_at(record.state, vote.motion):
-        return text("outcome.barred_call", who=who)
     return text(f"outcome.{outcome}", who=who)
 
 
@@ -115,7 +112,8 @@ def _missing_counts(vote: Vote) -> dict[str, int]:
 
     counts = {
         "not_voted": count("silent"),
-        "hindered": count(*HINDRANCES),
+        "hindered": count(*HINDRANCES) - count("barred_call"),
+        "barred_call": count("barred_call"),
         "left": count("left"),
         "away": count("absent"),
     }

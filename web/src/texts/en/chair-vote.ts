@@ -15,6 +15,7 @@ export const chairVote = {
   'vote.not_voted': 'Not voted yet',
   'vote.silent': 'Did not vote',
   'vote.no_link': 'No link',
+  'vote.barred_call': 'Barred by telephone',
   'vote.hindered': 'No link or time',
   'vote.absent': 'Absent',
   'vote.late': 'Present, not voted yet ({n}):',

@@ -16,6 +16,7 @@ export const chairVote = {
   'vote.not_voted': 'Chưa biểu quyết',
   'vote.silent': 'Không biểu quyết',
   'vote.no_link': 'Mất kết nối',
+  'vote.barred_call': 'Không được nghe qua điện thoại',
   'vote.hindered': 'Không kịp biểu quyết',
   'vote.absent': 'Vắng',
   'vote.late': 'Có mặt, chưa biểu quyết ({n}):',
