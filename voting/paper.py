@@ -174,9 +174,7 @@ def count(slip: Slip, sheet: Sheet, base: int, threshold: Threshold, rules: Rule
             verdicts = [Verdict.PASSED if votes[0] >= needed_votes else Verdict.FAILED]
         case "classes":
             adds_downwards = rules.flag("classes.added_downwards")
-            verdicts = [
-                _class_verdict(marks, needed_votes, adds_downwards) for marks in sheet.marks
-            ]
+            verdicts = [class_verdict(marks, needed_votes, adds_downwards) for marks in sheet.marks]
         case "election":
             verdicts = [
                 _candidate_verdict(own_votes, votes, needed_votes, slip.seats)
@@ -185,7 +183,7 @@ def count(slip: Slip, sheet: Sheet, base: int, threshold: Threshold, rules: Rule
     return PaperResult(slip, sheet, base, needed_votes, tuple(verdicts))
 
 
-def _class_verdict(marks: Sequence[int], needed_votes: int, adds_downwards: bool) -> Verdict:
+def class_verdict(marks: Sequence[int], needed_votes: int, adds_downwards: bool) -> Verdict:
     """Returns the highest class that has enough votes.
 
     With `adds_downwards`, a vote for a class also counts for every lower class.

@@ -14,7 +14,7 @@ from tests.server.verify.answering import FULL_LENGTH, answers, ground_of, seven
 from tests.support import callers, sites
 from tests.support.ballot_box import APPROVE, DISAPPROVE, online
 from tests.support.hall import classified, hall, people
-from tests.support.meeting import Meeting, convened, refusal_code
+from tests.support.meeting import AGENDA, Meeting, convened, refusal_code
 from tests.support.sealed import sealed_texts
 
 LAST = "đồng chí Đảng viên 07"
@@ -385,3 +385,32 @@ def test_counts_of_a_board_vote_add_up_to_those_present_and_a_barred_caller_is_n
     )
     assert (minutes.count(cause), report.count(cause)) == (2, 2)
     assert "không đủ thời gian" not in minutes + report
+
+
+def test_barred_caller_has_a_column_of_their_own():
+    items = (AGENDA[0], replace(AGENDA[1], contents=("election",)), *AGENDA[2:])
+    m = callers.with_callers("p04", items=items).wait(60)
+    m.voted(p01="approve", p02="approve", p03="approve")
+    assert m.view("p02").motions[-1].barred_callers == 1
+    minutes, report = sealed_texts(m.to_close())
+    assert vote_table(minutes)["Không được biểu quyết qua điện thoại"] == "1"
+    assert "không được biểu quyết qua điện thoại 1" in report
+    assert "không kịp biểu quyết" not in (minutes + report).lower()
+
+
+@pytest.mark.parametrize(
+    ("marks", "is_added", "could_change"),
+    [
+        ([2, 2, 2, 0], False, False),  # no class reaches 4 with one more paper
+        ([3, 2, 1, 0], False, True),
+        ([2, 2, 2, 0], True, False),  # the second class has 4, and the first cannot reach it
+        ([2, 1, 3, 0], True, True),
+    ],
+)
+def test_verdict_names_who_got_no_paper_if_they_could_have_changed_a_class(
+    marks, is_added, could_change
+):
+    """Four of seven votes are needed. One voter is online."""
+    m = hall("classify_member", 7, afar=("p05",), rules={"classes.added_downwards": is_added})
+    m.propose("classify", "p02").board().on_paper(marks)
+    assert ("votes.no_paper" in [p.key for p in answers(m.closed()).points]) == could_change
