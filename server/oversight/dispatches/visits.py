@@ -67,7 +67,7 @@ class GuestCredentials(Model):
 
 
 class GuestBody(GuestCredentials):
-    # The first `look` at a running session asks for admission. `preview` never does.
+    # The first `look` at a running or overdue session asks for admission. `preview` never does.
     wish: Literal["preview", "look", "ask", "leave", "raise", "lower"] = "look"
 
 
@@ -156,7 +156,7 @@ async def attend(call: Call[GuestBody]) -> GuestScreen:
         await log_failure(call.services, "failed.guest", call.actor.address)
         return GuestScreen(stage=visit)
     state, request = visit
-    if state.stage in RUNNING:
+    if state.stage in RUNNING or guests.may_wait_for_opening(state, call.now):
         state = await _act(call, state, request)
     if await _is_elsewhere(call, state, request.guest, call.body):
         return GuestScreen(stage="elsewhere")
@@ -164,7 +164,7 @@ async def attend(call: Call[GuestBody]) -> GuestScreen:
         entering = partial(guests.enter, guest=request.guest)
         state = await append(call, state.session, events.SYSTEM, entering)
     screen = guest_screen(state, request.guest, request.name)
-    if screen.stage in ("asking", "in"):
+    if guests.stage_of(state, request.guest) != "out":
         write = call.services.database.write_batched
         await write(waiting_guests.renew, request.guest, guests.WAITING_TIMEOUT)
     media = media_ticket(call.services, state, request.guest)
@@ -189,7 +189,9 @@ async def _act(call: Call[GuestBody], state: State, request: events.GuestAsked) 
     wish = call.body.wish
     session_id = state.session
     has_asked = guest in state.guests and state.guests[guest].asked
-    if wish == "ask" or (wish == "look" and not has_asked):
+    # Before the opening nobody has been turned away, so a page that was suspended asks again.
+    is_back_early = state.stage not in RUNNING and guests.stage_of(state, guest) == "out"
+    if wish == "ask" or (wish == "look" and (is_back_early or not has_asked)):
         return await _ask(call, session_id, request)
     if wish in ("preview", "look") or await _is_elsewhere(call, state, guest, call.body):
         return state
@@ -213,7 +215,7 @@ async def _ask(call: Call[GuestBody], session_id: str, request: events.GuestAske
         events.SYSTEM,
         None,
         call.now,
-        lambda state, _: guests.request_admission(state, request),
+        lambda state, now: guests.arrival_events(state, request, now),
         store_browser,
     )
     return done.state

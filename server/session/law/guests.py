@@ -5,13 +5,14 @@ from datetime import datetime, timedelta
 
 from server.base.texts import say
 from server.session.law.context import CommandContext, Events, item_of
+from server.session.law.opening import is_opening_overdue
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import AnswerGuest
 from server.session.log import events
 from server.session.log.events import GuestAnswered, GuestAsked, GuestLeft
 from server.session.log.guest_access import bar_of
 from server.session.log.personal_matters import is_personal_item
-from server.session.log.stages import ENDED, RUNNING, SPEAKING
+from server.session.log.stages import ENDED, GATHERING, SPEAKING, Stage
 from server.session.log.state import Guest, State
 
 GUEST = "guest"  # before law 4, the prefix of guests' identities in the media room
@@ -21,7 +22,8 @@ WAITING_TIMEOUT = timedelta(minutes=2)  # a hidden browser tab may poll only onc
 
 
 def stage_of(state: State, guest: str) -> str:
-    return state.guests[guest].stage if guest in state.guests and state.stage in RUNNING else "out"
+    is_known = guest in state.guests and state.stage not in ENDED
+    return state.guests[guest].stage if is_known else "out"
 
 
 def guest_id(state: State, digest: str) -> str:
@@ -85,6 +87,19 @@ def uninvite(state: State, guest: str) -> Events:
     return [] if known_guest.withdrawn or state.stage in ENDED else [events.GuestUninvited(guest)]
 
 
+def may_wait_for_opening(state: State, now: datetime) -> bool:
+    # Before law 5, a guest could ask only once the session had opened.
+    return state.convened.under_law(5) and is_opening_overdue(state, now)
+
+
+def arrival_events(state: State, request: GuestAsked, now: datetime) -> Events:
+    """Logs a guest's request. Like a caller, one who is first to come opens the waiting room."""
+    if state.stage in GATHERING and not may_wait_for_opening(state, now):
+        return []
+    asked = request_admission(state, request)
+    return [events.WaitingOpened(), *asked] if state.stage is Stage.CONVENED else asked
+
+
 def request_admission(state: State, request: GuestAsked) -> Events:
     if stage_of(state, request.guest) != "out":
         return []
@@ -97,11 +112,7 @@ def request_admission(state: State, request: GuestAsked) -> Events:
     request_count = (
         known_guest.asked if known_guest and known_guest.invitation else uninvited_requests
     )
-    if (
-        state.stage not in RUNNING
-        or state.minutes_agreed
-        or request_count >= MAX_ADMISSION_REQUESTS
-    ):
+    if state.stage in ENDED or state.minutes_agreed or request_count >= MAX_ADMISSION_REQUESTS:
         raise Unlawful("guests_no_more")
     return [request]
 

@@ -19,6 +19,7 @@ from server.config import Config
 from server.meeting.live.guest_invitations import link_is_valid
 from server.ops.backup.queries import end_outstanding
 from server.session.log.events import Rescheduled
+from server.store import waiting_guests
 from server.store.tables.meeting import GuestLinkRow
 from signaling.client.client import HeadlessClient
 from signaling.client.interface import QuietHandler
@@ -115,7 +116,7 @@ async def test_old_ticket_opens_nothing_once_the_guest_is_out(tmp_path, start):
             return not listed.participants
 
         first, second, third = [await invite(chair, name) for name in ("An", "Bình", "Châu")]
-        assert (await first.screen("ask"))["stage"] == "early"
+        assert (await first.screen("preview"))["stage"] == "early"
         await begin_first_item([chair, people["p03"]], leaving)
         assert (await first.screen("preview"))["stage"] == "out"
         old = await first.is_put_out_by(lambda: chair.give("recess"))
@@ -158,3 +159,15 @@ async def test_headless_guest_joins_and_is_told_when_the_engine_is_down(tmp_path
         assert await guest.validation("") == [403, 403]
         engine.kill()
         assert await guest.validation(ticket) == [503, 503]
+
+
+async def test_guest_who_waits_for_a_late_opening_is_logged_and_kept_waiting(tmp_path):
+    async with inhabited(Config.load(settings(tmp_path))) as (people, services):
+        guest = await invite(people["p01"], "An")
+        await guest.screen("preview")
+        assert (await services.session.state(SESSION)).guests[guest.id].waits == ()
+        assert (await guest.screen("ask"))["stage"] == "early"
+        await guest.screen()
+        (wait,) = (await services.session.state(SESSION)).guests[guest.id].waits
+        assert wait.end is None
+        assert guest.id in await services.database.read(waiting_guests.polling)

@@ -8,6 +8,7 @@ import pytest
 from server.session.law import guests
 from server.session.log import events
 from tests.server.verify.answering import answers
+from tests.support.evidence import faults
 from tests.support.guests import let_in
 from tests.support.meeting import Meeting, meeting
 from tests.support.sealed import sealed_texts
@@ -121,3 +122,20 @@ def test_long_wait_before_the_admission_is_in_the_annex(minutes: int, waits: lis
     m = let_in(asks(at_first_item(), kind="speaker").wait(minutes * MINUTE), "g1")
     let_in(is_sent_out_for_a_recess(m).wait(10 * MINUTE), "g1")
     assert re.findall(r"Cán ở phòng chờ ([^.]*)", sealed_texts(closed(m))[0]) == waits
+
+
+@pytest.mark.parametrize("is_first", [True, False])
+def test_guest_who_gives_up_before_a_late_opening_is_in_the_annex(is_first: bool) -> None:
+    m = meeting() if is_first else meeting().gather()
+    who = "g1", NAMES["g1"], "Đảng ủy xã Thử"
+    m.append(guests.invite(m.state, events.GuestInvited(*who, "officer", "remote", ())), "p01")
+    request = events.GuestAsked(*who, "")
+    assert guests.arrival_events(m.state, request, m.now) == []  # before the summoned time
+    m.now = m.state.starts_at
+    m.append(guests.arrival_events(m.state, request, m.now), events.SYSTEM)
+    page_is_closed(m.wait(33 * MINUTE)).wait(5 * MINUTE)
+    if is_first:
+        m.gather()
+    minutes, _ = sealed_texts(closed(m.open().roll_call().to_items().item("i1")))
+    assert "ở phòng chờ từ 19 giờ 30 đến 20 giờ 05, và không dự họp." in minutes
+    assert faults(m.entries) == []
