@@ -13,6 +13,7 @@ class RoundAttendance(Model):
     expected: int
     attended: int
     excused: int
+    kept_out: int = 0  # asked to take part, and were never counted
 
 
 class RoundGroup(Model):

@@ -187,12 +187,15 @@ def _group(name: str, session: GroupSession | None) -> RoundGroup:
 
 def _attendance(expected: Iterable[SessionMember]) -> RoundAttendance:
     # A member on several rosters counts once. The best attendance sorts last and so is kept.
-    sorted_people = sorted(expected, key=lambda person: (person.attended, person.excused))
+    sorted_people = sorted(
+        expected, key=lambda person: (person.attended, person.kept_out, person.excused)
+    )
     people = {person.member_id: person for person in sorted_people}.values()
     return RoundAttendance(
         expected=len(people),
         attended=sum(person.attended for person in people),
         excused=sum(person.excused for person in people),
+        kept_out=sum(person.kept_out for person in people),
     )
 
 

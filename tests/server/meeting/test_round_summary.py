@@ -230,3 +230,12 @@ async def test_cell_sees_whom_the_round_misses(desk: Desk):
     await cell.add_member()
     (warning,) = (await cell.summary(one)).warnings
     assert warning.endswith("chi bộ có 52 đảng viên. Không tổ nào triệu tập: Lò G B.")
+
+
+def test_summary_sets_apart_a_member_who_was_never_let_in():
+    m = Meeting(first("B"), "s2").gather("p01", "p02", "p03").wait(600)
+    m.open().roll_call().to_items().connect("p04").wait(600).to_vote()
+    m.voted(p01="approve", p02="approve", p03="approve").to_close()
+    summary = summarise_round([GroupSession(one.state, True) for one in (held("s1", "A"), m)])
+    assert (summary.attendance.attended, summary.attendance.kept_out) == (7, 1)
+    assert [group.attendance.kept_out for group in summary.groups] == [0, 1]

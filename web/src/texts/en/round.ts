@@ -11,6 +11,8 @@ export const t = {
   'group.reported': 'Reported',
   when: '{time} on {day}, chaired by {chair}',
   came: 'Present {attended}/{expected}, excused {excused}',
+  'came.kept_out':
+    'Present {attended}/{expected}, excused {excused}, waited but were never counted {kept_out}',
   total: 'Total of the groups that met',
   votes: 'Votes',
   vote: '{group}: {approve}/{base} in favour',

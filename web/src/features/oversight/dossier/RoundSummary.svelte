@@ -1,5 +1,6 @@
 <!-- The summary of a round of party groups, the same for the cell's leaders and for officers. -->
 <script lang="ts">
+  import type { components } from '$lib/api/schema';
   import { get } from '$lib/api/client';
   import { writtenMonth } from '$lib/i18n/month';
   import { clock, day } from '$lib/i18n/format';
@@ -22,6 +23,10 @@
     awaited: 'warn',
   };
 </script>
+
+{#snippet came(counts: components['schemas']['RoundAttendance'])}
+  <p>{t(counts.kept_out ? 'came.kept_out' : 'came', counts)}</p>
+{/snippet}
 
 <Loaded of={summary}>
   {#snippet children({ month, met, groups, attendance, cell_size, warnings, votes })}
@@ -50,13 +55,13 @@
                   })}
                 </p>
               {/if}
-              {#if group.attendance}<p>{t('came', group.attendance)}</p>{/if}
+              {#if group.attendance}{@render came(group.attendance)}{/if}
             </li>
           {/each}
           {#if attendance.expected}
             <li>
               <b>{t('total')}</b>
-              <p>{t('came', attendance)}</p>
+              {@render came(attendance)}
               <p class="meta">{cell_size}</p>
             </li>
           {/if}
