@@ -6,8 +6,8 @@ import { labelsOf } from '$features/meeting/console/labels';
 import type { ConsoleController } from '$features/session/console/controller.svelte';
 import { rollCallView } from '../mock/stages';
 
-function lineOf(view: SessionView, code: string): string {
-  const controller = { view, item() {}, person() {}, name: () => '', isFinal: () => false };
+function lineOf(view: SessionView, code: string, now = Date.parse(view.starts_at)): string {
+  const controller = { view, now, item() {}, person() {}, name: () => '', isFinal: () => false };
   const act = { code, command: code.replaceAll('_', '-'), body: {} };
   return labelsOf(controller as unknown as ConsoleController, act).line;
 }
@@ -30,6 +30,14 @@ test('the bar names only those who will be marked absent without a reason', () =
   const line = lineOf(rollCallWithout({ name: 'An' }, ...excused), 'finish_roll_call');
   expect(line).toContain('Sẽ ghi vắng không lý do: An.');
   expect(lineOf(rollCallWithout(...excused), 'finish_roll_call')).not.toContain('không lý do');
+});
+
+test('the bar predicts no absence before the summoned time, or after an early outage', () => {
+  const view = rollCallWithout({ name: 'An' });
+  const early = Date.parse(view.starts_at) - 1000;
+  expect(lineOf(view, 'finish_roll_call', early)).not.toContain('không lý do');
+  const afterOutage = { ...view, was_down_at_start: true };
+  expect(lineOf(afterOutage, 'finish_roll_call')).not.toContain('không lý do');
 });
 
 test('the bar names three absent members and counts the rest', () => {

@@ -20,6 +20,7 @@ from server.session.log.state import Attendance, Item, ItemStage, Member, Motion
 from server.session.minutes.minutes import minutes_to_read_out
 from server.session.record.media import silent_step
 from server.session.record.people import with_distinct_names
+from server.session.record.whereabouts import was_down_at_start
 from server.session.view import models
 from server.session.view.agenda_models import LabelledItem, Recess, ShownPlace
 from server.session.view.closing_check import ClosingCheck, closing_check
@@ -76,6 +77,7 @@ class SharedViewParts:
             else None,
             "recess": _recess(state, context),
             "now": self.now,
+            "was_down_at_start": was_down_at_start(state),
             "chair": state.chair,
             "secretary": state.secretary,
             "planned_secretary": state.planned_secretary,

@@ -49,9 +49,10 @@ function standing(late: readonly Person[], motion: Motion | null, me: string | n
 }
 
 /** Those whom the end of the roll call marks absent without a reason. */
-function unexcusedAtRoll(people: readonly Person[]): Person[] {
+function unexcusedAtRoll({ view, now }: ConsoleController): Person[] {
+  if (view.was_down_at_start || now < Date.parse(view.starts_at)) return [];
   // Somebody who is connected waits to be counted, which is no absence without a reason.
-  return people
+  return view.people
     .filter((person) => person.attendance === 'expected' && !person.connected)
     .filter((person) => !person.reason && !person.excused_by_standing);
 }
@@ -76,7 +77,7 @@ function parameters(controller: ConsoleController, act: Pick<Act, 'body'> & Part
     items: view.items.length,
     present: present.length,
     absent: view.people.length - present.length,
-    unexcused_line: unexcusedLine(unexcusedAtRoll(view.people)),
+    unexcused_line: unexcusedLine(unexcusedAtRoll(controller)),
     name: person?.name ?? '',
     guest: person?.name ?? '',
     given: person ? givenName(person.name) : '',
