@@ -82,9 +82,18 @@ def _vote_periods(record: SessionRecord, end: datetime) -> dict[str, Period]:
 
 
 def _discussion(record: SessionRecord, votes: list[Period]) -> list[Period]:
-    """Returns the working time under agenda items, without votes.
+    """Returns the working time under agenda items, without votes."""
+    state = record.state
+    end = _discussion_end(record)
+    spans = (span for item in state.items.values() for span in item.spans)
+    items = merged(Period(span.start, min(span.end or end, end)) for span in spans)
+    return without(within(items, record.working), votes)
 
-    An item that was broken off lasts until the last step.
+
+def _discussion_end(record: SessionRecord) -> datetime:
+    """Returns until when an item lasts that was never finished.
+
+    That is the sitting's end, unless whoever ended it lost their link after the last step.
     """
     state = record.state
     last_step_at = max(
@@ -92,11 +101,11 @@ def _discussion(record: SessionRecord, votes: list[Period]) -> list[Period]:
         for step in state.history.steps
         if step.actor in state.members and not isinstance(step.event, _NO_WORK)
     )
-    spans = (span for item in state.items.values() for span in item.spans)
-    items = merged(
-        Period(span.start, min(span.end or last_step_at, last_step_at)) for span in spans
-    )
-    return without(within(items, record.working), votes)
+    endings = record.steps(events.Adjourned, events.Abandoned)
+    if not endings or endings[0].actor not in state.members or state.leaderless_since:
+        return last_step_at
+    lost_at = state.members[endings[0].actor].cut_off_at
+    return lost_at if lost_at and lost_at >= last_step_at else endings[0].at
 
 
 def _is_too_silent(state: State, discussion: list[Period], sound: list[Period]) -> bool:

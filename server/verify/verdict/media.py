@@ -119,11 +119,30 @@ def _discussion(history: History, times: SessionTimeline) -> list[Span]:
         for vote in history.votes.values()
     ]
     work = [step for step in steps if step.type not in _NO_WORK]
-    return subtract_spans(_item_spans(work), merge_spans([*idle, *recesses, *outages, *votes]))
+    items = _item_spans([*work, *_end_of_open_item(history, work[-1])])
+    return subtract_spans(items, merge_spans([*idle, *recesses, *outages, *votes]))
+
+
+def _end_of_open_item(history: History, last_step: VerifiedEntry) -> list[VerifiedEntry]:
+    """Returns the entry up to which an unfinished item lasts beyond the last step, if any.
+
+    That is the sitting's end, unless whoever ended it lost their link after the last step.
+    """
+    end = history.end
+    if end is None or end.actor not in history.roll.people:
+        return []
+    if (end.data or {}).get("leaderless_since"):
+        return []
+    losses = [
+        entry
+        for entry in history.log[last_step.seq : end.seq]
+        if entry.type == "disconnected" and (entry.data or {}).get("person") == end.actor
+    ]
+    return losses[-1:] or [end]
 
 
 def _item_spans(steps: Sequence[VerifiedEntry]) -> list[Span]:
-    """Returns when an item was current. One that was broken off lasts until the last step."""
+    """Returns when an item was current, up to the last of these entries."""
     spans = list[Span]()
     current = None
     for step, next_step in pairwise(steps):

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection
 from dataclasses import replace
+from datetime import timedelta
 
 import pytest
 
@@ -124,9 +125,25 @@ def test_time_without_work_is_no_discussion(interruption):
     assert_lacks_nothing(finished(interruption(talk(discussing(), sound=600, silence=0))))
 
 
-def test_item_that_is_broken_off_lasts_until_the_last_step():
-    m = talk(discussing(), sound=600, silence=0).give("p04", "ask-floor").wait(3600)
-    assert_lacks_nothing(m.give("p01", "abandon", reason="Mất điện"))
+def adjourn(m: Meeting) -> Meeting:
+    return m.give("p01", "adjourn", reason="Mất điện", until=m.now + timedelta(days=1))
+
+
+def abandon(m: Meeting) -> Meeting:
+    return m.give("p01", "abandon", reason="Mất điện")
+
+
+@pytest.mark.parametrize("end", [adjourn, abandon])
+def test_unfinished_item_lasts_until_the_sitting_ends(end):
+    m = end(talk(discussing(), sound=35, silence=91))
+    assert on_media(m) == ["media.discussion"]
+    assert missing_media(SessionRecord(m.state)).discussion
+
+
+@pytest.mark.parametrize("end", [adjourn, abandon])
+def test_unfinished_item_ends_when_the_chair_loses_the_link(end):
+    m = talk(discussing(), sound=600, silence=0).drop("p01").wait(1200).connect("p01")
+    assert_lacks_nothing(end(m))
 
 
 def test_stopped_recorder_records_no_sound():
