@@ -189,7 +189,7 @@ def _absence_grounds(record: SessionRecord) -> Iterator[Ground]:
 def _group_absences(record: SessionRecord) -> list[_AbsenceGroup]:
     groups: dict[tuple[object, ...], _AbsenceGroup] = {}
     for person in record.partly_present:
-        for absence in filter(record.before_approval, person.stated_absences):
+        for absence in record.absences_to_note(person):
             if absence.cause in ("removed", "barred"):
                 continue  # the findings on votes report removals
             minutes = _minute(absence.period.start), _minute(absence.period.end)
@@ -214,14 +214,19 @@ def _subject(names: list[str]) -> str:
 
 
 def _absence_ground(record: SessionRecord, names: list[str], absence: Absence) -> Ground:
-    length = rough_length(duration([absence.period]))
+    period = absence.period
+    key: str = absence.cause
+    if absence.cause == "late" and period.start < record.state.starts_at < period.end:
+        period = Period(record.state.starts_at, period.end)
+        key = "after_summoned_time"
+    length = rough_length(duration([period]))
     length = phrase("record.last", length=length) if absence.lasting else length
     votes = vote_names(record, absence.missed)
     return ground(
         "record.absence",
         absence.period.end if absence.cause == "late" else absence.period.start,
         who=_subject(names),
-        what=phrase(f"record.{absence.cause}", length=length),
+        what=phrase(f"record.{key}", length=length),
         reason=absence.reason and f" (“{absence.reason}”)",
         missed=votes and phrase("record.missed", votes=votes),
     )
@@ -253,7 +258,7 @@ def record_facts(record: SessionRecord) -> list[Fact]:
 def _summons(record: SessionRecord) -> str:
     state = record.state
     sent_at = max([state.convened_at, *(step.at for step in record.steps(events.Rescheduled))])
-    notice = max(min(state.starts_at, record.opened_at) - sent_at, timedelta())
+    notice = max(state.starts_at - sent_at, timedelta())
     permit = state.authorisation.number or phrase("facts.no_permit")
     permit = phrase("facts.not_required") if state.convened.one_room else permit
     return join([permit, phrase("facts.ahead", length=rough_length(notice))], "; ")

@@ -392,6 +392,17 @@ class SessionRecord:
             and (not person.attended or any(away.cause == "late" for away in person.absences))
         ]
 
+    def came_in_time(self, absence: Absence) -> bool:
+        """Whether this is an arrival after an early opening, and by the summoned time."""
+        is_in_time = absence.cause == "late" and absence.period.end <= self.state.starts_at
+        # Before law 5, no point states the early opening.
+        return is_in_time and self.state.convened.under_law(5)
+
+    def absences_to_note(self, person: Person) -> list[Absence]:
+        """Returns the member's absences that are points of the report and the verdict."""
+        absences = filter(self.before_approval, person.stated_absences)
+        return [absence for absence in absences if not self.came_in_time(absence)]
+
     def before_approval(self, absence: Absence) -> bool:
         return self.approval is None or absence.period.start <= self.approval.at
 

@@ -104,7 +104,7 @@ def _absences(record: SessionRecord, person: Person) -> Iterator[AbsenceShown]:
             if period.start <= part.period.start and part.period.end <= period.end
             if part.cause == absence.cause
         ]
-        if parts:
+        if parts and not record.came_in_time(absence):
             yield _absence(record, person, absence, parts)
 
 

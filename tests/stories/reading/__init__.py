@@ -12,7 +12,11 @@ GUEST = rf"(Báo cáo viên|Cán bộ)[^.]* (Khách \d+) [^.]* dự ([\w ]+) t�
 
 
 def _in_both(text: str) -> Facts:
-    lengths = (r"Trong ([\w ]+) làm việc", r"có tiếng trong ([\w ]+)", r"có hình trong ([\w ]+)")
+    lengths = (
+        r"Trong ([\w ]+) làm việc",
+        r"nhận có tiếng trong ([\w ]+)",
+        r"có hình trong ([\w ]+)",
+    )
     return {
         "approved": not re.search("Biên bản[^.]* chưa được thông qua", text),
         "in one room": "họp tập trung tại" in text.lower(),

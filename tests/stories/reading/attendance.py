@@ -73,5 +73,5 @@ def attendance_in_report(text: str) -> Facts:
         "excused": number(r"vắng có lý do (\d+)", text),
         "unexcused": number(r"vắng không lý do (\d+)", text),
         "kept out": number(r"Dự họp có .* Có (\d+) đảng viên chờ vào họp", text),
-        "absences without slips": _stated_absences(text),
+        "absences to note": _stated_absences(text),
     }

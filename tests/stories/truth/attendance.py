@@ -77,6 +77,9 @@ class Attendance:
         missed = ", ".join(map(timeline.vote_name, self.missed(absence)))
         return self.story.name(absence.person), absence.cause, *when, missed
 
+    def _came_in_time(self, absence: Absence) -> bool:
+        return absence.cause == "late" and self.story.time(absence.end) <= self.story.summoned
+
     def _many_short_losses(self, person: str) -> set[int]:
         own = (a for a in self.story.absences if a.person == person and a not in self.absences)
         before_approval = (a for a in own if a.start < self.story.approval)
@@ -180,7 +183,9 @@ class Attendance:
             "waited": set(names(list(filter(self._stated_waits, story.members)))),
             "partly present": sum(map(self.attended_in_part, self.came)),
             "absences": set(map(self._stated, stated)),
-            "absences without slips": {self._stated(a) for a in stated if not self._is_slip(a)},
+            "absences to note": {
+                self._stated(a) for a in stated if not (self._is_slip(a) or self._came_in_time(a))
+            },
             "disconnected": set(names(lost)),
             "minutes of each": {(story.name(p), self.minutes_of(p)) for p in story.members},
             "roll": (timeline.clock(story.roll), timeline.presence(story.roll)),

@@ -193,8 +193,8 @@ def recording_faults(facts: SessionFacts) -> Iterator[str]:
         if missing.votes
         else "",
     )
-    if any(silent_parts):
-        yield text("without_sound.sentence", parts="; ".join(filter(None, silent_parts)))
+    if parts := list(filter(None, silent_parts)):
+        yield text("without_sound.sentence", parts=" và ".join(parts))
 
 
 def _adopted_texts(facts: SessionFacts) -> Iterator[Block]:

@@ -249,10 +249,10 @@ def _absence_points(record: SessionRecord) -> Iterator[str]:
     """Yields each member's absences in one point. Those with the same absences share it."""
 
     def is_point(absence: Absence) -> bool:
-        return record.before_approval(absence) and not attendance.is_brief_removal(record, absence)
+        return not attendance.is_brief_removal(record, absence)
 
     people_and_absences = (
-        (person, list(filter(is_point, person.stated_absences)))
+        (person, list(filter(is_point, record.absences_to_note(person))))
         for person in record.people.values()
     )
     names_by_words = defaultdict[str, list[str]](list)

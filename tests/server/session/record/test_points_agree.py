@@ -8,8 +8,9 @@ from typing import NamedTuple
 
 import pytest
 
-from server.oversight.verdict.record_points import RepeatedAbsence
+from server.oversight.verdict.record_points import RepeatedAbsence, record_facts
 from server.session.law.context import ROOM, TrackFact
+from server.session.record.record import SessionRecord
 from server.verify.catalogue import keys, row_of
 from tests.server.session.record.points import (
     closed,
@@ -224,3 +225,46 @@ def test_repeated_absence_leads_the_list():
         "Vắng không lý do ở cả 3 buổi gần nhất đã báo cáo: Đảng viên 07.",
         "Vắng không lý do: Đảng viên 06, Đảng viên 07.",
     ]
+
+
+def opened_ten_minutes_early(arrival_minutes: int) -> Meeting:
+    m = Meeting(convened(official=7, probationary=0, items=AGENDA[:2]), notice=DUE_NOTICE)
+    m.gather(*SIX).now = m.state.starts_at - timedelta(minutes=10)
+    m.open().in_sound_and_picture().roll_call().to_items().item("i1")
+    return m.wait(60 * arrival_minutes).connect("p07").check_in("p07")
+
+
+def test_arrival_before_the_summoned_time_is_no_point():
+    m = ended(opened_ten_minutes_early(arrival_minutes=5))
+    assert [point.key for point in officers_points(m)] == ["record.early_without"]
+    assert "Đảng viên 07" not in reports_points(m)
+
+
+def test_arrival_after_an_early_opening_is_late_from_the_summoned_time():
+    m = ended(opened_ten_minutes_early(arrival_minutes=14))
+    sentences = [point.sentence for point in officers_points(m)]
+    assert "Đồng chí Đảng viên 07 vào họp sau giờ triệu tập 4 phút." in sentences
+    assert "Đảng viên 07 vào họp lúc" in reports_points(m)
+
+
+def test_notice_runs_to_the_summoned_time_also_after_an_early_opening():
+    m = Meeting(convened(official=7, probationary=0), notice=timedelta(minutes=40))
+    m.gather(*ALL).open().give("p01", "abandon", reason="Mất điện")
+    assert m.state.minutes_early
+    (notice,) = (point for point in officers_points(m) if point.key == "session.short_notice")
+    assert "trước giờ họp 40 phút" in notice.sentence
+    assert record_facts(SessionRecord(m.state))[0].value.endswith("trước 40 phút")
+
+
+def test_silent_parts_make_one_sentence():
+    m = opened(tracks=[CAMERA]).roll_call().to_items().item("i1").wait(FULL_LENGTH)
+    report = reports_points(closed(decided(m.in_sound_and_picture(), seconds=60)))
+    assert "có tiếng lúc điểm danh và trong phần lớn thời gian thảo luận." in report
+
+
+def test_closing_review_calls_nobody_late_before_the_summoned_time():
+    def reviewed_absences(arrival_minutes: int) -> list[str]:
+        m = decided(opened_ten_minutes_early(arrival_minutes)).give("p01", "conclude", text="Xong.")
+        return [absence.cause for absence in m.view("p01").check.absences]
+
+    assert (reviewed_absences(5), reviewed_absences(14)) == ([], ["late"])
