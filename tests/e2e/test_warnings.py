@@ -79,6 +79,20 @@ async def test_silent_step_is_shown_without_a_press(page: Page, scene: str, step
     await look(page, step, warning, page.get_by_role("button", name="Bật tiếng của tôi"))
 
 
+async def test_no_other_notice_hides_missing_sound_or_picture(page: Page):
+    def with_three_lacks(view: dict[str, Any]) -> None:
+        view["recorder"].update(media=[], silent_step="vote", lacks_picture=True, hall_cut_off=True)
+
+    await page.add_init_script(STILL_JOINING)
+    session = Session(page)
+    await session.enter("bieu-quyet-truc-tuyen", "chu-tri")
+    await session.move_to("bieu-quyet-truc-tuyen", with_three_lacks)
+    picture = page.get_by_text("Bản ghi đang không có hình.")
+    await expect(picture).to_be_attached(timeout=20_000)
+    hall = page.get_by_text("Phòng họp không có kết nối")
+    await look(page, "pinned", hall, page.get_by_text("Biểu quyết chưa có tiếng."), picture)
+
+
 async def test_early_opening_is_put_to_the_chair(page: Page):
     problem = {"code": "warning", "message": EARLY, "params": {"text": EARLY}}
     await page.route("**/commands/open", lambda route: route.fulfill(status=409, json=problem))

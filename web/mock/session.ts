@@ -77,6 +77,7 @@ export function baseView(): SessionView {
       tracks: 14,
       media: ['sound', 'picture'],
       silent_step: null,
+      lacks_picture: false,
       pause_seconds: 30,
       hall_cut_off: false,
       disk_free: 40_000_000_000,

@@ -22,17 +22,19 @@ test('minutes have headings and tables from wording 4 on', () => {
 });
 
 test.each([
-  [['sound', 'picture'], false, 'Đang ghi', undefined],
-  [['sound', 'picture'], true, 'Chưa rõ', undefined],
-  [['sound'], false, 'Đang ghi', 'picture'],
-  [['picture'], false, 'Đang ghi', 'sound'],
-  [['hall'], false, 'Đang ghi', 'both'],
+  [['sound', 'picture'], false, 'Đang ghi', []],
+  [['sound', 'picture'], true, 'Chưa rõ', []],
+  [['sound'], false, 'Đang ghi', ['picture']],
+  [['picture'], false, 'Đang ghi', ['sound']],
+  [['hall'], false, 'Đang ghi', ['sound', 'picture']],
 ] as const)('confirmed %j, server lost %s: %s', async (media, lost, badge, missing) => {
   const recorder = { ...baseView().recorder, media: [...media] };
   const chip = mount(RecordingChip, { target: document.body, props: { recorder, lost } });
   expect(document.body.textContent.trim()).toBe(badge);
   await unmount(chip);
-  expect(unrecorded({ ...baseView(), recorder })?.missing).toBe(missing);
+  const view = { ...baseView(), recorder };
+  const lacks = [unrecorded(view, 'microphone'), unrecorded(view, 'camera')];
+  expect(lacks.flatMap((lack) => lack?.missing ?? [])).toEqual(missing);
 });
 
 test.each([

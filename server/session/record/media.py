@@ -64,6 +64,14 @@ def silent_step(state: State) -> Literal["roll_call", "vote"] | None:
     return None
 
 
+def lacks_picture(state: State) -> bool:
+    """Whether the running session would have no picture were it to end now."""
+    if not state.rules.flag("recording.required") or state.stage not in RUNNING:
+        return False
+    has_picture_now = "picture" in (state.history.media_now or ())
+    return not (has_picture_now or confirmed_periods(state, "picture", state.time))
+
+
 def _has_sound_since(state: State, start: datetime) -> bool:
     if "sound" in (state.history.media_now or ()):
         return True

@@ -200,6 +200,7 @@ class RecorderState(Model):
     disk_free: int  # bytes
     media: tuple[Medium, ...] = ()  # what the recorder last confirmed
     silent_step: Literal["roll_call", "vote"] | None = None  # it is under way, with no sound yet
+    lacks_picture: bool = False  # the running session has had none yet
     pause_seconds: int = 0  # a longer silence in a discussion is a gap
     hall_cut_off: bool = False  # members sit in the hall, and no device there is connected
 

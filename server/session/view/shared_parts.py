@@ -18,7 +18,7 @@ from server.session.log.outage_reasons import reason_text
 from server.session.log.stages import ENDED, GATHERING
 from server.session.log.state import Attendance, Item, ItemStage, Member, Motion, State
 from server.session.minutes.minutes import minutes_to_read_out
-from server.session.record.media import silent_step
+from server.session.record.media import lacks_picture, silent_step
 from server.session.record.people import with_distinct_names
 from server.session.record.whereabouts import was_down_at_start
 from server.session.view import models
@@ -306,6 +306,7 @@ def _recorder(state: State, context: ViewContext, now: datetime) -> models.Recor
     return models.RecorderState(
         media=recording.confirmed_media(recording_status) if recording_status else (),
         silent_step=silent_step(state),
+        lacks_picture=lacks_picture(state),
         pause_seconds=state.rules.number("recording.pause_seconds"),
         hall_cut_off=stage == "recording" and state.history.hall_cut_off,
         state=stage,

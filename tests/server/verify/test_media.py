@@ -184,3 +184,15 @@ def test_chair_is_told_of_a_silent_step_until_it_has_sound():
     talk(m, sound=5, silence=300)
     assert silent_step() is None
     assert_lacks_nothing(m.give("p01", "announce", motion="m1").to_close())
+
+
+def test_chair_is_told_until_the_session_has_had_a_picture():
+    def lacks_picture():
+        return m.view("p01").recorder.lacks_picture
+
+    m = opened().confirm(MICROPHONE).roll_call().to_items().item("i1")
+    assert lacks_picture()
+    m.confirm(MICROPHONE, CAMERA)
+    assert not lacks_picture()
+    m.wait(60).confirm(MICROPHONE)
+    assert not lacks_picture()

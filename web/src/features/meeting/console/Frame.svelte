@@ -160,7 +160,10 @@
     <div class="notices">
       <Warnings {controller} {live} {media} />
       {#if recorded && view.contributions?.length}<Unheard {controller} />{/if}
-      {#if media}<Unrecorded {view} {media} />{/if}
+      {#if media}
+        <Unrecorded {view} {media} source="microphone" />
+        <Unrecorded {view} {media} source="camera" />
+      {/if}
       {#if media}<OwnSpeech {live} {media} />{/if}
       <KeyChange {live} />
       {@render children()}

@@ -2,13 +2,19 @@
 <script lang="ts">
   import type { SessionView } from '$lib/api/types';
   import type { MediaRoom } from '$lib/media/room.svelte';
+  import NoticeLine from '$features/session/NoticeLine.svelte';
   import PostNotice from '$features/session/PostNotice.svelte';
   import { t } from '$texts/vi/chair';
   import { unrecorded } from './unrecorded';
 
-  let { view, media }: { view: SessionView; media: MediaRoom } = $props();
+  interface Props {
+    view: SessionView;
+    media: MediaRoom;
+    source: 'microphone' | 'camera';
+  }
+  let { view, media, source }: Props = $props();
 
-  const lack = $derived(unrecorded(view));
+  const lack = $derived(unrecorded(view, source));
   const missing = $derived(lack?.missing);
   const afterMs = $derived(lack?.afterMs);
   let lasts = $state(false);
@@ -19,21 +25,19 @@
     return () => clearTimeout(timer);
   });
 
-  const source = $derived(missing === 'picture' ? 'camera' : 'microphone');
-
   /** A device that is on and is not recorded is switched off first. */
   async function switchOn() {
     const { publisher } = media;
-    const device = source;
-    if (publisher.wanted[device]) await publisher.press(device, false);
-    await publisher.press(device, true);
+    if (publisher.wanted[source]) await publisher.press(source, false);
+    await publisher.press(source, true);
   }
 </script>
 
 {#if missing && lasts}
-  <PostNotice
-    priority={afterMs ? 'weak' : 'answer'}
-    title={t(`unrecorded.${missing}`)}
-    actions={[{ label: t(`unrecorded.${source}`), press: switchOn }]}
-  />
+  {@const notice = {
+    priority: afterMs ? ('weak' as const) : ('answer' as const),
+    title: t(`unrecorded.${missing}`),
+    actions: [{ label: t(`unrecorded.${source}`), press: switchOn }],
+  }}
+  {#if lack?.pinned}<NoticeLine {notice} folded />{:else}<PostNotice {...notice} />{/if}
 {/if}
