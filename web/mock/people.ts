@@ -52,6 +52,7 @@ export function people(): Person[] {
       entered: false,
       barred: false,
       excused_by_standing: false,
+      site_cut_off: false,
       vouched_by: [],
       reason: excused ? 'Đi công tác tại tỉnh' : '',
       line: dropped ? 'none' : line,

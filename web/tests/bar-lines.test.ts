@@ -26,7 +26,12 @@ test('the roll call lists those who have not joined before those present', () =>
 });
 
 test('the bar names only those who will be marked absent without a reason', () => {
-  const excused = [{ reason: 'Ốm' }, { excused_by_standing: true }, { connected: true }];
+  const excused = [
+    { reason: 'Ốm' },
+    { excused_by_standing: true },
+    { connected: true },
+    { site_cut_off: true },
+  ];
   const line = lineOf(rollCallWithout({ name: 'An' }, ...excused), 'finish_roll_call');
   expect(line).toContain('Sẽ ghi vắng không lý do: An.');
   expect(lineOf(rollCallWithout(...excused), 'finish_roll_call')).not.toContain('không lý do');

@@ -74,6 +74,8 @@ class Person(Model):
     barred: bool = False
     # The member is not expected to attend, so the roll call records an absence with a reason.
     excused_by_standing: bool = False
+    # The roll call is still to come to the member, and their site has no link: no absence.
+    site_cut_off: bool = False
     # The chair or secretary checked the member in to the meeting room. The command
     # `strike-check-in` undoes that.
     entered: bool = False

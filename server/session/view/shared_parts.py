@@ -15,6 +15,7 @@ from server.session.law.report import open_return
 from server.session.log.attendance import needed_now, quorum_now
 from server.session.log.events import to_data
 from server.session.log.outage_reasons import reason_text
+from server.session.log.sites import is_cut_off, site_of
 from server.session.log.stages import ENDED, GATHERING
 from server.session.log.state import Attendance, Item, ItemStage, Member, Motion, State
 from server.session.minutes.minutes import minutes_to_read_out
@@ -183,6 +184,8 @@ def _person(state: State, member: Member, context: ViewContext) -> models.Person
         reason=exclusion.text_vi if exclusion else str(member.reason) or _excuse(member, context),
         barred=exclusion is not None,
         excused_by_standing=not_expected(member.standing) is not None,
+        site_cut_off=member.attendance is Attendance.EXPECTED
+        and is_cut_off(state, site_of(state, line.id)),
         line=connection.line,
         key_id=member.certificates[-1].key_id if member.certificates else None,
         microphone=connection.microphone,

@@ -54,7 +54,7 @@ function unexcusedAtRoll({ view, now }: ConsoleController): Person[] {
   // Somebody who is connected waits to be counted, which is no absence without a reason.
   return view.people
     .filter((person) => person.attendance === 'expected' && !person.connected)
-    .filter((person) => !person.reason && !person.excused_by_standing);
+    .filter((person) => !person.reason && !person.excused_by_standing && !person.site_cut_off);
 }
 
 /** Before the announcement the server judges nothing yet, so only the count is said. */
