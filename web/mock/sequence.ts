@@ -69,7 +69,7 @@ export function lostLinkView(): SessionView {
     hindered: 3,
     absent: 3,
     disconnected: lost,
-    short_of_time: lost.map((person) => ({ person, until: null })),
+    short_of_time: lost.map((person) => ({ person, until: null, waits: false })),
   };
   const first = { ...act('await_voters'), command: 'extend-vote', params: { n: 3 } };
   return {

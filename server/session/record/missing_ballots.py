@@ -39,6 +39,11 @@ class MissingBallot:
     def hindered(self) -> bool:
         return self.outcome in HINDRANCES
 
+    @property
+    def waits(self) -> bool:
+        """Whether the voter asks to take part, and is not counted yet."""
+        return self.outcome in ("waiting", "recovery") and self.fair_at is None
+
 
 def fair_time(state: State) -> timedelta:
     return timedelta(seconds=state.rules.number("vote.fair_seconds"))

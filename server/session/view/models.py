@@ -126,6 +126,7 @@ class ShortOfTime(Model):
 
     person: str
     until: datetime | None  # when they will have had it; None while they have no link
+    waits: bool = False  # to be checked in or let in, which is no lost link
 
 
 class Motion(Model):
@@ -149,6 +150,7 @@ class Motion(Model):
     not_voted: int  # all voters without a ballot
     # Of these, who have no link; after the close also who had too little time.
     hindered: int = 0
+    waiting: int = 0  # of the hindered, who wait to be checked in or let in while it is open
     barred_callers: int = 0  # of the hindered, who may not hear the matter by telephone
     absent: int = 0  # of these, who are not attending
     short_of_time: tuple[ShortOfTime, ...] = ()  # for those who see the ballots by name

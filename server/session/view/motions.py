@@ -93,10 +93,11 @@ def motion_view(
         abstain=tally.abstain if tally and sees_counts else None,
         not_voted=tally.not_voted if tally else base - box_ballot_count,
         hindered=sum(row.hindered and not (is_open and row.fair_at) for row in counted_missing),
+        waiting=sum(is_open and row.waits for row in counted_missing),
         barred_callers=sum(row.outcome == "barred_call" for row in counted_missing),
         absent=sum(row.outcome in ("absent", "left") for row in counted_missing),
         short_of_time=tuple(
-            models.ShortOfTime(person=row.person, until=row.fair_at)
+            models.ShortOfTime(person=row.person, until=row.fair_at, waits=row.waits)
             for row in missing
             if row.hindered and sight is MotionVisibility.NAMES
         ),

@@ -414,3 +414,12 @@ def test_verdict_names_who_got_no_paper_if_they_could_have_changed_a_class(
     m = hall("classify_member", 7, afar=("p05",), rules={"classes.added_downwards": is_added})
     m.propose("classify", "p02").board().on_paper(marks)
     assert ("votes.no_paper" in [p.key for p in answers(m.closed()).points]) == could_change
+
+
+def test_console_tells_a_wait_from_a_lost_link():
+    def shown(m: Meeting) -> tuple[int, int, list[bool]]:
+        motion = m.view("p01").motion
+        return motion.hindered, motion.waiting, [row.waits for row in motion.short_of_time]
+
+    assert shown(voting(before_vote(browsers=6).connect("p07"))) == (1, 1, [True])
+    assert shown(voting(before_vote()).drop("p07")) == (1, 0, [False])

@@ -277,7 +277,7 @@ export const acts = {
   },
   await_voters: {
     button: 'Add 1 minute',
-    head: 'The {n} without a link could change the result',
+    head: 'The {n} who cannot vote yet could change the result',
     line: 'Give them time, or void the vote and repeat it later. If you close now, the motion fails.',
   },
   close_vote: {

@@ -15,6 +15,8 @@ export const chairVote = {
   'vote.not_voted': 'Not voted yet',
   'vote.silent': 'Did not vote',
   'vote.no_link': 'No link',
+  'vote.waiting': 'Awaiting check-in',
+  'vote.kept_out': 'Awaiting check-in, and cannot vote yet: {names}.',
   'vote.barred_call': 'Barred by telephone',
   'vote.hindered': 'No link or time',
   'vote.absent': 'Absent',

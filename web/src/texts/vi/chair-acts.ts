@@ -262,7 +262,7 @@ export const acts: Record<string, { button: string; head: string; line: string }
   },
   await_voters: {
     button: 'Thêm 1 phút',
-    head: '{n} đồng chí mất kết nối có thể làm đổi kết quả',
+    head: '{n} đồng chí chưa biểu quyết được có thể làm đổi kết quả',
     line: 'Xin chờ thêm, hoặc hủy rồi biểu quyết lại sau. Kết thúc bây giờ thì nội dung không được thông qua.',
   },
   close_vote: {

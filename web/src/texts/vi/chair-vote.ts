@@ -16,6 +16,8 @@ export const chairVote = {
   'vote.not_voted': 'Chưa biểu quyết',
   'vote.silent': 'Không biểu quyết',
   'vote.no_link': 'Mất kết nối',
+  'vote.waiting': 'Chờ điểm danh',
+  'vote.kept_out': 'Đang chờ điểm danh, chưa biểu quyết được: {names}.',
   'vote.barred_call': 'Không được nghe qua điện thoại',
   'vote.hindered': 'Không kịp biểu quyết',
   'vote.absent': 'Vắng',

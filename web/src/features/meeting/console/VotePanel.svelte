@@ -42,7 +42,11 @@
   const late = $derived(
     waiting.filter((person) => person.attendance === 'present').map((person) => person.name),
   );
-  const unlinked = $derived(withoutLink(motion).map((id) => controller.name(id)));
+  const keptOut = $derived(
+    (motion.short_of_time ?? []).filter(({ waits }) => waits).map(({ person }) => person),
+  );
+  const unlinked = $derived(withoutLink(motion).filter((id) => !keptOut.includes(id)));
+  const namesOf = (ids: string[]) => ids.map((id) => controller.name(id)).join(', ');
   const words: Record<Choice, string> = {
     approve: t('vote.approve'),
     disapprove: t('vote.disapprove'),
@@ -152,7 +156,13 @@
       {#if unlinked.length}
         <p class="line warn">
           <TriangleAlert size={20} />
-          {t('vote.disconnected', { names: unlinked.join(', ') })}
+          {t('vote.disconnected', { names: namesOf(unlinked) })}
+        </p>
+      {/if}
+      {#if keptOut.length}
+        <p class="line warn">
+          <TriangleAlert size={20} />
+          {t('vote.kept_out', { names: namesOf(keptOut) })}
         </p>
       {/if}
     {:else}

@@ -4,16 +4,17 @@
   import { t } from '$texts/vi/chair';
 
   let { motion }: { motion: Motion } = $props();
-  const { hindered = 0, absent = 0, barred_callers: barred = 0 } = $derived(motion);
+  const { hindered = 0, absent = 0, waiting = 0, barred_callers: barred = 0 } = $derived(motion);
   const isOpen = $derived(motion.state === 'open');
   const parts = $derived(
     [
       { kind: 'approve', n: motion.approve ?? 0, label: t('vote.approve'), always: true },
       {
         kind: 'hindered',
-        n: hindered - barred,
+        n: hindered - waiting - barred,
         label: t(isOpen ? 'vote.no_link' : 'vote.hindered'),
       },
+      { kind: 'hindered', n: waiting, label: t('vote.waiting') },
       { kind: 'hindered', n: barred, label: t('vote.barred_call') },
       { kind: 'disapprove', n: motion.disapprove ?? 0, label: t('vote.disapprove'), always: true },
       { kind: 'abstain', n: motion.abstain ?? 0, label: t('vote.abstain'), always: true },
