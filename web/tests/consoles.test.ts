@@ -5,7 +5,7 @@ import { act, discussionView } from '../mock/sequence';
 import { baseView } from '../mock/session';
 import { closedView, rollCallView, votingView } from '../mock/stages';
 import { telephoneView } from '../mock/telephone';
-import { allPresent } from '../src/features/session/console/marks';
+import { allPresent, provisionalCounts } from '../src/features/session/console/marks';
 import type { SessionView } from '../src/lib/api/types';
 import { plainBody, promptFor } from '../src/features/session/console/acts';
 import { barOf } from '../src/features/meeting/console/bar';
@@ -451,4 +451,15 @@ describe('a caller who is not yet identified', () => {
     expect(allPresent({ ...view, telephones: null })).toHaveProperty(caller.id);
     expect(allPresent(view)).not.toHaveProperty(caller.id);
   });
+});
+
+it('counts a voter who awaits the check-in apart from one without a link on the hand count', () => {
+  const view = votingView();
+  const short_of_time = ['away', 'waits'].map((person) => ({
+    person,
+    until: null,
+    waits: person === 'waits',
+  }));
+  const motion = { ...view.motion!, disconnected: ['away'], short_of_time };
+  expect(provisionalCounts(view, motion, {})).toMatchObject({ unlinked: 1, kept_out: 1 });
 });

@@ -14,6 +14,7 @@ export const names = {
   'hands.strike': 'Record hands again',
   'hands.sum': 'Everybody, provisional. Needs {needed}/{base} in favour.',
   'hands.unlinked': 'No link',
+  'hands.kept_out': 'Awaiting check-in',
   'hands.absent': 'Absent',
   'hands.waiting': 'Not voted yet',
   left: '{time} left',

@@ -17,6 +17,7 @@ export const names = {
   'hands.strike': 'Ghi lại ý kiến giơ tay',
   'hands.sum': 'Cả hội nghị, tạm tính. Cần {needed}/{base} tán thành.',
   'hands.unlinked': 'Mất kết nối',
+  'hands.kept_out': 'Chờ điểm danh',
   'hands.absent': 'Vắng',
   'hands.waiting': 'Chưa biểu quyết',
   left: 'Còn {time}',

@@ -16,7 +16,7 @@
   import { t } from '$texts/vi/chair';
   import { secondsUntil } from '$features/session/console/clock';
   import type { ConsoleController } from '$features/session/console/controller.svelte';
-  import { withoutLink } from '$features/session/console/marks';
+  import { keptOut, withoutLink } from '$features/session/console/marks';
   import VoteSum from './VoteSum.svelte';
 
   /** The people panel has them all. */
@@ -42,10 +42,8 @@
   const late = $derived(
     waiting.filter((person) => person.attendance === 'present').map((person) => person.name),
   );
-  const keptOut = $derived(
-    (motion.short_of_time ?? []).filter(({ waits }) => waits).map(({ person }) => person),
-  );
-  const unlinked = $derived(withoutLink(motion).filter((id) => !keptOut.includes(id)));
+  const unchecked = $derived(keptOut(motion));
+  const unlinked = $derived(withoutLink(motion));
   const namesOf = (ids: string[]) => ids.map((id) => controller.name(id)).join(', ');
   const words: Record<Choice, string> = {
     approve: t('vote.approve'),
@@ -159,10 +157,10 @@
           {t('vote.disconnected', { names: namesOf(unlinked) })}
         </p>
       {/if}
-      {#if keptOut.length}
+      {#if unchecked.length}
         <p class="line warn">
           <TriangleAlert size={20} />
-          {t('vote.kept_out', { names: namesOf(keptOut) })}
+          {t('vote.kept_out', { names: namesOf(unchecked) })}
         </p>
       {/if}
     {:else}

@@ -146,7 +146,7 @@
   <ul>
     {#each CHOICES as choice (choice)}<li><b>{counts[choice]}</b> {t(choice)}</li>{/each}
     <li><b>{counts.waiting}</b> {t('hands.waiting')}</li>
-    {#each ['unlinked', 'absent'] as const as kind (kind)}
+    {#each ['unlinked', 'kept_out', 'absent'] as const as kind (kind)}
       {#if counts[kind]}<li><b>{counts[kind]}</b> {t(`hands.${kind}`)}</li>{/if}
     {/each}
   </ul>

@@ -50,10 +50,11 @@ export function provisionalCounts(view: SessionView, motion: Motion, marks: Mark
   const choices = new Map<string, Choice | null>(motion.ballots.map((b) => [b.person, b.choice]));
   for (const { person, choice } of newHands(view, motion, marks)) choices.set(person, choice);
   const count = (wanted: Choice) => [...choices.values()].filter((one) => one === wanted).length;
-  const unlinked = withoutLink(motion).filter((person) => !choices.get(person));
+  const hasNoChoice = (person: string) => !choices.get(person);
+  const unlinked = withoutLink(motion).filter(hasNoChoice);
   const waiting = view.people.filter(
     ({ id, votes, attendance }) =>
-      votes && attendance === 'present' && !choices.get(id) && !unlinked.includes(id),
+      votes && attendance === 'present' && hasNoChoice(id) && !unlinked.includes(id),
   );
   return {
     approve: count('approve'),
@@ -61,14 +62,21 @@ export function provisionalCounts(view: SessionView, motion: Motion, marks: Mark
     abstain: count('abstain'),
     waiting: waiting.length,
     unlinked: unlinked.length,
+    kept_out: keptOut(motion).filter(hasNoChoice).length,
     absent: motion.absent,
   };
 }
 
-/** The voters who have no ballot, and no link with which to cast one. */
-export function withoutLink({ short_of_time = [], disconnected }: Motion): string[] {
+/** The voters who have no ballot, and wait to be checked in or let in. */
+export const keptOut = ({ short_of_time = [] }: Motion): string[] =>
+  short_of_time.filter(({ waits }) => waits).map(({ person }) => person);
+
+/** The other voters who have no ballot, and no link with which to cast one. */
+export function withoutLink(motion: Motion): string[] {
+  const { short_of_time = [], disconnected } = motion;
   const unlinked = short_of_time.filter(({ until }) => !until).map(({ person }) => person);
-  return [...new Set([...disconnected, ...unlinked])];
+  const waiting = keptOut(motion);
+  return [...new Set([...disconnected, ...unlinked])].filter((id) => !waiting.includes(id));
 }
 
 /** Those of whom the roll knows nothing yet, or only that they are absent. */
