@@ -86,6 +86,7 @@ class HeldVote:
     linked_since: dict[str, datetime] = field(default_factory=dict)
     # Without a link at the end, back or come too late, or noticed as cut off just afterwards.
     hindered: frozenset[str] = frozenset()
+    not_checked_in: frozenset[str] = frozenset()  # connected at the end, and never yet present
     noted_gone_later: frozenset[str] = frozenset()  # their lost link was since noted as leaving
     not_yet_due: frozenset[str] = frozenset()  # not come or excused, before the summoned time
 
@@ -476,6 +477,7 @@ def _end_voting(vote: HeldVote, at: datetime, history: History) -> None:
         if vote.opening.time - entry.time < JUST_BEFORE
     }
     not_checked_in = {name for name, person in people if person.connected and not person.attended}
+    vote.not_checked_in = frozenset(not_checked_in)
     vote.marked_away = frozenset(vote.why_gone.keys() | not_checked_in) - vote.there - vote.put_out
     fair_since = at - history.seconds("vote.fair_seconds")
     short_of_time = {name for name, since in vote.linked_since.items() if since > fair_since}

@@ -237,11 +237,40 @@ def missing_ballot_grounds(history: History) -> Iterator[Ground]:
 def _early_vote_grounds(history: History, vote: HeldVote) -> Iterator[Ground]:
     """Names the voters who had not come before the summoned time, if they could change a vote."""
     people = sorted(person for person in vote.not_yet_due if history.could_vote(vote, person))
+    hindered = _hindered_voters(history, vote)
+    is_on_paper = vote.secret and not vote.on_devices
+    # Another ground already doubts a result that hangs on those who tried to take part.
+    if hindered and not is_on_paper and vote.could_change(hindered):
+        people = [person for person in people if person not in hindered]
     if people and vote.could_change(people):
-        names = history.names(people)
         yield ground(
-            "votes.before_time", vote.last.seq, title=vote.title, count=len(people), names=names
+            "votes.before_time",
+            vote.last.seq,
+            title=vote.title,
+            count=len(people),
+            names=history.names(people),
+            who=_with_causes(history, vote, people, "votes.not_joined"),
         )
+
+
+def _hindered_voters(history: History, vote: HeldVote) -> list[str]:
+    """Returns the voters without a ballot who lacked the fair time with a link."""
+    voters = vote.counted.keys() | vote.secret_voters
+    # A rule, and no fault, keeps a caller from a barred matter.
+    hindered = (vote.hindered | vote.callers_kept_out) - vote.callers_barred - vote.put_out
+    return sorted(person for person in hindered - voters if history.could_vote(vote, person))
+
+
+def _with_causes(history: History, vote: HeldVote, people: list[str], usual_cause: str) -> str:
+    """Names each voter once: as waiting for the check-in, or else with the usual cause."""
+    waiting = [person for person in people if person in vote.not_checked_in]
+    others = [person for person in people if person not in waiting]
+    parts = [
+        phrase(cause, count=len(group), names=f" ({history.names(group)})")
+        for cause, group in ((usual_cause, others), ("votes.not_checked_in", waiting))
+        if group
+    ]
+    return join(parts, "; ")
 
 
 def _may_lack_votes(vote: HeldVote) -> bool:
@@ -287,10 +316,7 @@ def _hindrance_ground(
     history: History, vote: HeldVote, marked_members: Sequence[str]
 ) -> Ground | None:
     """Names the voters who lacked the fair time with a link, if they could change the result."""
-    voters = vote.counted.keys() | vote.secret_voters
-    # A rule, and no fault, keeps a caller from a barred matter.
-    hindered = (vote.hindered | vote.callers_kept_out) - vote.callers_barred - vote.put_out
-    people = sorted(person for person in hindered - voters if history.could_vote(vote, person))
+    people = _hindered_voters(history, vote)
     # Other grounds already doubt a result that hangs on these people alone.
     are_marked = len(marked_members) > 1 and set(people) <= set(marked_members)
     if set(people) <= vote.callers_kept_out or are_marked or not vote.could_change(people):
@@ -303,6 +329,7 @@ def _hindrance_ground(
         outcome=phrase("votes.lost" if is_lost else "votes.decided"),
         count=len(people),
         names=history.names(people),
+        who=_with_causes(history, vote, people, "votes.no_link_or_time"),
     )
 
 

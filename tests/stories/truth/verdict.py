@@ -97,7 +97,10 @@ def _not_yet_due(story: Story, vote: Vote) -> set[str]:
     if story.time(vote.end) >= story.summoned:
         return set()
     voters = {person: story.members[person] for person in story.electorate(vote)}
-    return {person for person, m in voters.items() if min(m.came, m.excused) > vote.end}
+    missing = {person for person, m in voters.items() if min(m.came, m.excused) > vote.end}
+    hindered = _hindered(story, vote)
+    are_doubted_apart = vote.method != "paper" and _hangs_on(story, vote, hindered)
+    return missing - hindered if are_doubted_apart else missing
 
 
 def _hangs_on(story: Story, vote: Vote, people: set[str]) -> bool:

@@ -279,6 +279,30 @@ def test_vote_before_the_summoned_time_is_doubted(seconds, in_favour, excuses, i
         assert ground_of(answers(m).lawful, "before_time").tone == "doubt"
 
 
+WAITING = "1 đồng chí (Đảng viên 06) đang kết nối nhưng chưa điểm danh"
+NOT_JOINED = "1 đồng chí (Đảng viên 07) chưa vào họp"
+
+
+@pytest.mark.parametrize(
+    ("in_favour", "causes"),
+    [
+        (3, {"before_time": NOT_JOINED, "hindered": WAITING}),  # either ballot could decide
+        (2, {"before_time": f"{NOT_JOINED}; {WAITING}"}),  # only both together could
+    ],
+)
+def test_verdict_names_a_voter_who_awaits_the_check_in_once(in_favour, causes):
+    m = Meeting(convened(official=7, probationary=0, mode="online"))  # ten minutes ahead
+    m.gather(*people(1, 5)).open().roll_call().to_items().connect("p06").to_vote().open_vote()
+    for n, person in enumerate(people(1, 5)):
+        m.cast(person, "approve" if n < in_favour else "disapprove")
+    close(m.wait(60)).give("p01", "announce", motion="m1").wait(FULL_LENGTH).to_close()
+    sentences = vote_grounds(m)
+    assert " ".join(sentences.values()).count("Đảng viên 06") == 1
+    for code, cause in causes.items():
+        assert f"khi {cause}." in sentences[code]
+    assert answers(m).lawful.tone == "doubt"
+
+
 def test_later_drop_does_not_excuse_silence():
     m = ended(close(voting(before_vote()).wait(60)).wait(30).drop("p07"))
     assert SILENT in sealed_texts(m)[0]

@@ -129,6 +129,7 @@ def test_site_that_never_has_a_link_is_not_absent_and_puts_a_close_result_in_dou
     assert point.startswith("Điểm cầu “Điểm trường bản” không có kết nối")
     [doubt] = [ground for ground in answers(m).lawful.grounds if ground.key == "votes.hindered"]
     assert doubt.params["names"] == AT_SCHOOL
+    assert f"({AT_SCHOOL}) không có kết nối" in doubt.sentence
 
 
 def test_members_of_a_site_that_gets_its_link_after_the_roll_call_are_not_late():
