@@ -371,14 +371,24 @@ class SessionRecord:
 
     @cached_property
     def partly_present(self) -> list[Person]:
-        """The attendees who missed a vote, or more than a moment of work before the approval."""
-        work = within(self.working, [Period(self.opened_at, self.business_ended_at)])
+        """The attendees who missed a vote, or more than a moment of work before the approval.
+
+        Nothing before the summoned time counts.
+        """
+        due_work = self.working
+        if self.state.convened.under_law(5) and self.opened_at < self.state.starts_at:
+            due_work = without(due_work, [Period(self.opened_at, self.state.starts_at)])
+        work = within(due_work, [Period(self.opened_at, self.business_ended_at)])
 
         def has_missed_much(person: Person) -> bool:
-            lost_time = duration(within((absence.period for absence in person.absences), work))
-            return lost_time >= BRIEF or any(absence.missed for absence in person.absences)
+            absences = [away for away in person.absences if not self.is_before_summons(away.period)]
+            lost_time = duration(within((absence.period for absence in absences), work))
+            missed_votes = (self.vote_periods[vote] for away in absences for vote in away.missed)
+            has_missed_vote = not all(map(self.is_before_summons, missed_votes))
+            has_dropped_often = duration(within(person.reconnects, due_work)) >= LONG
+            return lost_time >= BRIEF or has_missed_vote or has_dropped_often
 
-        return [person for person in self.attendees if person.reconnects or has_missed_much(person)]
+        return list(filter(has_missed_much, self.attendees))
 
     @property
     def missed_early_opening(self) -> list[Person]:
@@ -392,16 +402,23 @@ class SessionRecord:
             and (not person.attended or any(away.cause == "late" for away in person.absences))
         ]
 
+    def is_before_summons(self, period: Period) -> bool:
+        """Whether the period was over by the summoned time, so that it marks nobody."""
+        # Before law 5, no point states the early opening.
+        return self.state.convened.under_law(5) and period.end <= self.state.starts_at
+
     def came_in_time(self, absence: Absence) -> bool:
         """Whether this is an arrival after an early opening, and by the summoned time."""
-        is_in_time = absence.cause == "late" and absence.period.end <= self.state.starts_at
-        # Before law 5, no point states the early opening.
-        return is_in_time and self.state.convened.under_law(5)
+        return absence.cause == "late" and self.is_before_summons(absence.period)
 
     def absences_to_note(self, person: Person) -> list[Absence]:
         """Returns the member's absences that are points of the report and the verdict."""
-        absences = filter(self.before_approval, person.stated_absences)
-        return [absence for absence in absences if not self.came_in_time(absence)]
+        return [
+            absence
+            for absence in filter(self.before_approval, person.stated_absences)
+            # An exclusion is the chair's act, and a point at any time.
+            if absence.cause in ("removed", "barred") or not self.is_before_summons(absence.period)
+        ]
 
     def before_approval(self, absence: Absence) -> bool:
         return self.approval is None or absence.period.start <= self.approval.at

@@ -13,6 +13,7 @@ class Attendance:
     def __init__(self, timeline: Timeline) -> None:
         story = self.story = timeline.story
         self.timeline = timeline
+        self.due = int((story.summoned - story.opened).total_seconds())  # the summoned second
         self.absences = [absence for absence in story.absences if self._is_mentioned(absence)]
         own = {p: member for p, member in story.members.items() if member.standing != "visitor"}
         self.came = [p for p in own if own[p].came != NEVER]
@@ -77,8 +78,13 @@ class Attendance:
         missed = ", ".join(map(timeline.vote_name, self.missed(absence)))
         return self.story.name(absence.person), absence.cause, *when, missed
 
-    def _came_in_time(self, absence: Absence) -> bool:
-        return absence.cause == "late" and self.story.time(absence.end) <= self.story.summoned
+    def _is_before_summons(self, absence: Absence) -> bool:
+        return min(absence.end, self.story.end) <= self.due
+
+    def _is_point(self, absence: Absence) -> bool:
+        if absence.cause in ("removed", "barred"):
+            return not self._is_slip(absence)
+        return not self._is_before_summons(absence)
 
     def _many_short_losses(self, person: str) -> set[int]:
         own = (a for a in self.story.absences if a.person == person and a not in self.absences)
@@ -99,9 +105,12 @@ class Attendance:
 
     def attended_in_part(self, person: str) -> bool:
         own = [absence for absence in self.absences if absence.person == person]
+        own = [absence for absence in own if not self._is_before_summons(absence)]
         end = self.story.approval
-        lost = sum(len(self.timeline.seconds(a.start, min(a.end, end))) for a in own)
-        return lost >= BRIEF or any(map(self.missed, own)) or bool(self._many_short_losses(person))
+        lost = sum(len(self.timeline.seconds(max(a.start, self.due), min(a.end, end))) for a in own)
+        missed_vote = any(vote.end > self.due for absence in own for vote in self.missed(absence))
+        short_losses = [at for at in self._many_short_losses(person) if at >= self.due]
+        return lost >= BRIEF or missed_vote or len(short_losses) >= MUCH
 
     def without_quorum(self) -> list[range]:
         """Returns the times without the quorum that no reconnecting after a restart explains."""
@@ -183,9 +192,7 @@ class Attendance:
             "waited": set(names(list(filter(self._stated_waits, story.members)))),
             "partly present": sum(map(self.attended_in_part, self.came)),
             "absences": set(map(self._stated, stated)),
-            "absences to note": {
-                self._stated(a) for a in stated if not (self._is_slip(a) or self._came_in_time(a))
-            },
+            "absences to note": set(map(self._stated, filter(self._is_point, stated))),
             "disconnected": set(names(lost)),
             "minutes of each": {(story.name(p), self.minutes_of(p)) for p in story.members},
             "roll": (timeline.clock(story.roll), timeline.presence(story.roll)),

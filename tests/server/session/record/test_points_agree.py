@@ -11,6 +11,7 @@ import pytest
 from server.oversight.verdict.record_points import RepeatedAbsence, record_facts
 from server.session.law.context import ROOM, TrackFact
 from server.session.record.record import SessionRecord
+from server.session.record.sittings import WholeSession
 from server.verify.catalogue import keys, row_of
 from tests.server.session.record.points import (
     closed,
@@ -245,6 +246,34 @@ def test_arrival_after_an_early_opening_is_late_from_the_summoned_time():
     sentences = [point.sentence for point in officers_points(m)]
     assert "Đồng chí Đảng viên 07 vào họp sau giờ triệu tập 4 phút." in sentences
     assert "Đảng viên 07 vào họp lúc" in reports_points(m)
+
+
+@pytest.mark.parametrize(("minutes", "is_partly"), [(5, False), (11, False), (12, True)])
+def test_attending_in_part_is_measured_from_the_summoned_time(minutes, is_partly):
+    m = ended(opened_ten_minutes_early(arrival_minutes=minutes))
+    assert ("không dự trọn buổi" in " ".join(sealed_texts(m))) == is_partly
+    assert len(WholeSession(SessionRecord(m.state)).partly_present) == is_partly
+
+
+def test_vote_that_was_missed_before_the_summoned_time_marks_nobody():
+    m = Meeting(convened(official=7, probationary=0))  # ten minutes ahead
+    m.gather(*SIX).open().roll_call().to_items().to_vote().open_vote()
+    for person in SIX:
+        m.cast(person, "approve")
+    m.wait(60).give("p01", "close-vote", motion="m1").give("p01", "announce", motion="m1")
+    m.wait(120).connect("p07").check_in("p07").wait(FULL_LENGTH).to_close()
+    record = SessionRecord(m.state)
+    assert record.people["p07"].absences[0].missed == ("m1",)
+    assert record.partly_present == []
+
+
+@pytest.mark.parametrize(("minutes_away", "is_marked"), [(5, False), (15, True)])
+def test_absence_that_is_over_by_the_summoned_time_marks_nobody(minutes_away, is_marked):
+    m = opened_ten_minutes_early(arrival_minutes=1).drop("p06")
+    m = ended(m.wait(60 * minutes_away).connect("p06"))
+    assert ("không dự trọn buổi" in " ".join(sealed_texts(m))) == is_marked
+    assert ("Đảng viên 06" in reports_points(m)) == is_marked
+    assert any("Đảng viên 06" in point.sentence for point in officers_points(m)) == is_marked
 
 
 def test_notice_runs_to_the_summoned_time_also_after_an_early_opening():
