@@ -113,7 +113,7 @@ async def test_malformed_messages_do_not_break_live_sockets(tmp_path: Path, quer
             await live_session.heard(ws, "snapshot")
             for message in HOSTILE_MESSAGES:
                 await ws.send(message)
-            await live_session.heard(ws, "beat")
+            assert "now" in await live_session.heard(ws, "beat")
             await people["p01"].give("allow-chat", allowed=True)
             await live_session.heard(ws, "update")
         await live_session.heard(other, "update")

@@ -9,6 +9,7 @@ from dataclasses import replace
 from typing import Literal
 
 from pydantic import TypeAdapter, ValidationError
+from pydantic_core import to_json
 from starlette.websockets import WebSocket
 
 from server.base.model import Model
@@ -125,7 +126,8 @@ class LiveConnection:
             await asyncio.sleep(HEARTBEAT_INTERVAL)
             if time.monotonic() - self.heard.at > HEARTBEAT_TIMEOUT:
                 return CLOSE_TIMED_OUT
-            await self._send_text('{"kind":"beat"}')
+            beat = {"kind": "beat", "now": self.call.services.clock()}
+            await self._send_text(to_json(beat).decode())
 
     def _update_principal(self, principal: Principal) -> None:
         self.viewer = replace(self.viewer, factor_at=principal.factor_at)

@@ -19,7 +19,7 @@ import type { LogVerifier } from './log-verifier';
 type Incoming =
   | { kind: 'snapshot'; view: Json; headers: EventHeader[] }
   | { kind: 'update'; patch: Json; headers: EventHeader[] }
-  | { kind: 'beat' };
+  | { kind: 'beat'; now?: string };
 
 interface Outgoing {
   kind: 'beat';
@@ -153,6 +153,8 @@ export class LiveSession {
       this.#heard = Date.now();
       this.#backoff.connected();
       const message = JSON.parse(event.data as string) as Incoming;
+      // No view comes while a session is quiet, and the device's clock may be set meanwhile.
+      if (message.kind === 'beat' && message.now) this.#setClock(message.now);
       this.#work = this.#work.then(() => this.#take(socket, message)).catch(console.error);
     };
     socket.onclose = () => {
@@ -205,8 +207,12 @@ export class LiveSession {
     if (JSON.stringify(this.reported) !== before) this.#send();
   }
 
+  #setClock(serverTime: string) {
+    this.#offset = Date.parse(serverTime) - Date.now();
+  }
+
   #show(view: SessionView) {
-    this.#offset = new Date(view.now).getTime() - Date.now();
+    this.#setClock(view.now);
     this.view = view;
   }
 
