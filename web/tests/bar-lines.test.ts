@@ -3,6 +3,7 @@ import type { Person, SessionView } from '$lib/api/types';
 import { clock } from '$lib/i18n/format';
 import { groupPeople } from '$features/meeting/console/groups';
 import { labelsOf } from '$features/meeting/console/labels';
+import { foldWarnings } from '$features/meeting/followup/unfinished';
 import type { ConsoleController } from '$features/session/console/controller.svelte';
 import { rollCallView } from '../mock/stages';
 
@@ -55,4 +56,9 @@ test('the bar says when a recess is to end', () => {
   const plannedEnd = '2027-01-05T13:00:00Z';
   const view = { ...rollCallView(), stage: 'recess', recess: { planned_end: plannedEnd } };
   expect(lineOf(view as SessionView, 'resume')).toContain(clock(plannedEnd));
+});
+
+test('the bar shows two closing warnings, and of more only the first', () => {
+  expect(foldWarnings(['a', 'b'])).toEqual({ shown: ['a', 'b'], folded: [] });
+  expect(foldWarnings(['a', 'b', 'c'])).toEqual({ shown: ['a'], folded: ['b', 'c'] });
 });

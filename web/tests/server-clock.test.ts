@@ -4,7 +4,7 @@ import { LiveSession } from '$features/session/protocol/live.svelte';
 test("a heartbeat corrects the session's clock after the device's was set", async () => {
   const sockets: QuietSocket[] = [];
   class QuietSocket {
-    onmessage = (_event: { data: string }) => {};
+    onmessage?: (event: { data: string }) => void;
     constructor() {
       sockets.push(this);
     }
@@ -22,7 +22,7 @@ test("a heartbeat corrects the session's clock after the device's was set", asyn
   await live.start();
   vi.useFakeTimers({ now: new Date('2030-01-01T00:00:00Z') });
   const now = '2026-12-03T13:00:00Z';
-  sockets[0]!.onmessage({ data: JSON.stringify({ kind: 'beat', now }) });
+  sockets[0]!.onmessage!({ data: JSON.stringify({ kind: 'beat', now }) });
   expect(live.now()).toBe(Date.parse(now));
   live.stop();
 });

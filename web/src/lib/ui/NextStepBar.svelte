@@ -10,6 +10,8 @@
     title: string;
     /** Second line; when refused, the arithmetic and what unblocks it. */
     detail?: string;
+    /** Below the detail. */
+    children?: Snippet;
     refused?: boolean;
     label?: string;
     others?: Snippet;
@@ -18,7 +20,16 @@
     /** On a phone the buttons say enough: what lies above the bar needs the room. */
     brief?: boolean;
   }
-  let { title, detail = '', refused = false, label, others, step, brief = false }: Props = $props();
+  let {
+    title,
+    detail = '',
+    children,
+    refused = false,
+    label,
+    others,
+    step,
+    brief = false,
+  }: Props = $props();
   const t = texts(later);
 </script>
 
@@ -28,6 +39,7 @@
   <div class="what" role="status" data-focus>
     <p class="title">{title}</p>
     {#if detail}<p class="detail">{detail}</p>{/if}
+    {@render children?.()}
   </div>
   <div class="acts">
     {@render others?.()}

@@ -14,12 +14,6 @@ export const course = {
   'room.code': 'Type the code that the session secretary reads out, or ask them to check you in.',
   'room.device':
     'No audio or video recording. This device is for checking in, reading attachments and voting.',
-  short: 'Only {minutes} min so far, excluding recesses; the rules require at least {least} min.',
-  unreviewed: 'Earlier tasks not yet reviewed: {n}.',
-  unexplained: 'Departures with no reason entered: {n}. See “Minutes”, tab “Review”.',
-  unnoted: 'Items still without notes: {n}.',
-  unelected: 'The congress has not elected a secretary yet.',
-  unscored: 'The session’s score has not been approved yet.',
   'step.discussion': 'Discussion',
   'step.questions': 'Questions',
   'step.self_criticism': 'Self-criticism and criticism',

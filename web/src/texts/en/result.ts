@@ -6,6 +6,7 @@ export const result = {
   classed: 'Classification result',
   title: 'Result of the vote',
   notVoted: 'No ballot',
+  barred: '{n} could not vote on this by telephone.',
   hindered: '{n} had no link, or too little time.',
   needed: 'Needs {needed}/{base} in favour.',
   approved: '{n}/{base} in favour, {needed} needed',

@@ -13,12 +13,6 @@ export const course = {
   'room.roll': 'Thư ký ghi từng đồng chí có mặt, hoặc đọc mã dưới đây để các đồng chí tự gõ.',
   'room.code': 'Gõ mã do thư ký đọc, hoặc nhờ thư ký điểm danh giúp.',
   'room.device': 'Không ghi âm, ghi hình. Máy này để điểm danh, xem tài liệu và biểu quyết.',
-  short: 'Mới họp {minutes} phút, không kể giải lao; quy định ít nhất {least} phút.',
-  unreviewed: 'Còn {n} việc kỳ trước chưa kiểm điểm.',
-  unexplained: 'Còn {n} lần rời họp chưa ghi lý do: xem “Biên bản”, thẻ “Rà soát”.',
-  unnoted: 'Còn {n} mục chưa có ghi chép.',
-  unelected: 'Đại hội chưa bầu được bí thư.',
-  unscored: 'Chưa thông qua điểm của buổi họp.',
 
   'step.discussion': 'Thảo luận',
   'step.questions': 'Chất vấn',

@@ -9,6 +9,7 @@ export const result = {
   classed: 'Kết quả xếp loại',
   title: 'Kết quả biểu quyết',
   notVoted: 'Không có phiếu',
+  barred: '{n} đồng chí không được biểu quyết qua điện thoại.',
   hindered: '{n} đồng chí mất kết nối hoặc không kịp biểu quyết.',
   needed: 'Cần {needed}/{base} tán thành.',
   approved: '{n}/{base} tán thành, cần {needed}',

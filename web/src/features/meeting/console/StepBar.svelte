@@ -8,7 +8,8 @@
   import { choicesOf, type Choice } from './choices';
   import { labelsOf, speakerLabels } from './labels';
   import StepButton from './StepButton.svelte';
-  import { unfinished } from '../followup/unfinished';
+  import MoreWarnings from '../followup/MoreWarnings.svelte';
+  import { foldWarnings, unfinished } from '../followup/unfinished';
 
   interface Props {
     controller: ConsoleController;
@@ -42,13 +43,15 @@
     whyIgnored = choice.blocked ? (reason ?? '') : t('step.too_soon');
   }
 
+  const warnings = $derived.by(() => {
+    const skipsConclusion = bar.main?.then?.[0]?.code === 'skip_conclusion';
+    const closes = !offer && !blocked && (bar.main?.command === 'close' || skipsConclusion);
+    return foldWarnings(closes ? unfinished(controller.view, controller.now) : []);
+  });
   const detail = $derived.by(() => {
     if (blocked) return [blocked.arithmetic, blocked.remedy].filter(Boolean).join(' ');
     if (controller.sending) return t('step.sending');
-    const skipsConclusion = bar.main?.then?.[0]?.code === 'skip_conclusion';
-    const closes = !offer && (bar.main?.command === 'close' || skipsConclusion);
-    const warnings = closes ? unfinished(controller.view, controller.now) : [];
-    return offer?.blocked || [whyIgnored, ...warnings, words?.line].filter(Boolean).join(' ');
+    return offer?.blocked || [whyIgnored, ...warnings.shown, words?.line].filter(Boolean).join(' ');
   });
   const sending = $derived(!!controller.sending);
 </script>
@@ -73,7 +76,9 @@
   refused={!!blocked && !!bar.main && !isUnderWay(blocked)}
   {others}
   {step}
-/>
+>
+  {#if warnings.folded.length}<MoreWarnings lines={warnings.folded} />{/if}
+</NextStepBar>
 
 <style>
   .refused {

@@ -7,6 +7,7 @@
   import { textOf } from '$features/session/protocol/draft';
   import { isSecret, type Absence } from '$features/session/types';
   import type { ConsoleController } from '$features/session/console/controller.svelte';
+  import { t as chair } from '$texts/vi/chair';
   import { t } from '$texts/vi/closing-check';
   import { t as course } from '$texts/vi/course';
   import { untrackedTask } from '../resolution/assignments';
@@ -111,7 +112,7 @@
       open={!conclusion || (scored && !work.score?.agreed)}
     >
       {t(conclusion ? 'conclusion.done' : 'conclusion.open')}
-      {#if scored}{work.score?.agreed ? t('score.done') : course('unscored')}{/if}
+      {#if scored}{work.score?.agreed ? t('score.done') : chair('closing.unscored')}{/if}
     </CheckRow>
     {#if check.recorded}
       {@const { working, sound, picture } = check.recorded}

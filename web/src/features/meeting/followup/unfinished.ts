@@ -1,5 +1,5 @@
 /** Warnings for the chair before the session ends. None of it forbids going on. */
-import { t } from '$texts/vi/course';
+import { t } from '$texts/vi/chair';
 import type { SessionView } from '$lib/api/types';
 import { unexcusedLine } from '$features/meeting/console/unexcused';
 import type { Absence } from '$features/session/types';
@@ -15,11 +15,17 @@ export function unfinished({ work, check }: SessionView, now: number): string[] 
   const unexcused = check?.never_counted.filter(({ waited }) => !waited) ?? [];
   return [
     unexcusedLine(unexcused),
-    minutes < work.least_minutes ? t('short', { minutes, least: work.least_minutes }) : '',
-    n ? t('unreviewed', { n }) : '',
-    unexplained ? t('unexplained', { n: unexplained }) : '',
-    unnoted ? t('unnoted', { n: unnoted }) : '',
-    work.sheet.length && !work.score?.agreed ? t('unscored') : '',
-    work.secretary_unelected ? t('unelected') : '',
+    minutes < work.least_minutes ? t('closing.short', { minutes, least: work.least_minutes }) : '',
+    n ? t('closing.unreviewed', { n }) : '',
+    unexplained ? t('closing.unexplained', { n: unexplained }) : '',
+    unnoted ? t('closing.unnoted', { n: unnoted }) : '',
+    work.sheet.length && !work.score?.agreed ? t('closing.unscored') : '',
+    work.secretary_unelected ? t('closing.unelected') : '',
   ].filter(Boolean);
+}
+
+/** More than two warnings would push the bar over the page on a phone. */
+export function foldWarnings(warnings: string[]): { shown: string[]; folded: string[] } {
+  const shownCount = warnings.length > 2 ? 1 : 2;
+  return { shown: warnings.slice(0, shownCount), folded: warnings.slice(shownCount) };
 }

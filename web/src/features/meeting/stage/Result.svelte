@@ -36,6 +36,7 @@
           {motion.paper.effect}
         </p>
       {:else}
+        {@const barred = motion.barred_callers}
         <dl>
           {@render count(v('approve'), motion.approve)}
           {@render count(v('disapprove'), motion.disapprove)}
@@ -44,7 +45,8 @@
         </dl>
         <p class="second">
           {t('needed', { needed: motion.needed, base: motion.base })}
-          {#if motion.hindered}{t('hindered', { n: motion.hindered })}{/if}
+          {motion.hindered > barred ? t('hindered', { n: motion.hindered - barred }) : ''}
+          {barred ? t('barred', { n: barred }) : ''}
           {#if !passive && motion.my_choice}{t('mine', { choice: v(motion.my_choice) })}{/if}
         </p>
       {/if}

@@ -19,7 +19,7 @@ import type { LogVerifier } from './log-verifier';
 type Incoming =
   | { kind: 'snapshot'; view: Json; headers: EventHeader[] }
   | { kind: 'update'; patch: Json; headers: EventHeader[] }
-  | { kind: 'beat'; now?: string };
+  | { kind: 'beat'; now: string };
 
 interface Outgoing {
   kind: 'beat';
@@ -154,7 +154,7 @@ export class LiveSession {
       this.#backoff.connected();
       const message = JSON.parse(event.data as string) as Incoming;
       // No view comes while a session is quiet, and the device's clock may be set meanwhile.
-      if (message.kind === 'beat' && message.now) this.#setClock(message.now);
+      if ('now' in message) this.#offset = Date.parse(message.now) - Date.now();
       this.#work = this.#work.then(() => this.#take(socket, message)).catch(console.error);
     };
     socket.onclose = () => {
@@ -207,12 +207,8 @@ export class LiveSession {
     if (JSON.stringify(this.reported) !== before) this.#send();
   }
 
-  #setClock(serverTime: string) {
-    this.#offset = Date.parse(serverTime) - Date.now();
-  }
-
   #show(view: SessionView) {
-    this.#setClock(view.now);
+    this.#offset = Date.parse(view.now) - Date.now();
     this.view = view;
   }
 
