@@ -55,6 +55,8 @@ export function scoringView(): SessionView {
         },
       ],
       never_counted: [],
+      outages: [],
+      hall_unseen: false,
       without_notes: ['m2'],
       unnoted_turns: [{ item: 'm3', person: 'p04', name: 'Sùng A Tủa' }],
       recorded: null,

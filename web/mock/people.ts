@@ -50,6 +50,7 @@ export function people(): Person[] {
       since: at(dropped ? '20:01:00' : '19:33:00'),
       checked_in: !away,
       entered: false,
+      unreached: false,
       barred: false,
       excused_by_standing: false,
       site_cut_off: false,

@@ -4,6 +4,8 @@ import { mount, unmount, type Component } from 'svelte';
 import { expect, onTestFinished, test } from 'vitest';
 import { act, discussionView } from '../mock/sequence';
 import PersonDialog from '../src/features/meeting/console/PersonDialog.svelte';
+import RosterRow from '../src/features/meeting/console/RosterRow.svelte';
+import ClosingCheck from '../src/features/meeting/followup/ClosingCheck.svelte';
 import Writing from '../src/features/meeting/secretary/Writing.svelte';
 import { Notebook } from '../src/features/meeting/secretary/notebook.svelte';
 import { ConsoleController } from '../src/features/session/console/controller.svelte';
@@ -26,6 +28,8 @@ test.each([
   const check = {
     absences: [],
     never_counted: [],
+    outages: [],
+    hall_unseen: false,
     recorded: null,
     unnoted_turns: [],
     without_notes,
@@ -51,3 +55,30 @@ test.each([
   const top = offered.find((text) => view.people.some((one) => text.startsWith(one.name)));
   expect(top === `${name} (dự kiến)`).toBe(first);
 });
+
+test('the closing review says why an absent member may have tried to attend', () => {
+  const check = {
+    absences: [],
+    never_counted: [{ person: 'p09', name: 'An', waited: false, unreached: false }],
+    outages: [{ since: '2026-12-03T12:40:00Z', until: '2026-12-03T12:45:00Z' }],
+    hall_unseen: true,
+    recorded: null,
+    unnoted_turns: [],
+    without_notes: [],
+  };
+  show(ClosingCheck, { ...discussionView(), check }, {});
+  expect(document.body.textContent).toContain('Từ 19:40 đến 19:45 máy chủ không chạy');
+  expect(document.body.textContent).toContain('Không thấy kết nối nào từ phòng họp');
+});
+
+test.each([
+  [true, 'Phòng họp: chưa điểm danh được'],
+  [false, 'Chưa dự, chưa ghi lý do'],
+])(
+  'the roster tells an unreached member of a single hall from an absent one: %s',
+  (unreached, words) => {
+    const view = discussionView();
+    show(RosterRow, view, { person: { ...view.people[8], attendance: 'absent', unreached } });
+    expect(document.body.textContent).toContain(words);
+  },
+);

@@ -14,7 +14,7 @@ from server.session.record.outages import outages_before_opening
 from server.session.record.people import Absence, Person, Wait
 from server.session.record.periods import Period, duration, within
 from server.session.record.record import SessionRecord
-from server.session.record.sites import lost_links
+from server.session.record.sites import cause_key, lost_links, other_hall_outages
 from server.session.record.sittings import WholeSession
 from server.verify.answers import Fact, Ground, ground
 from server.verify.catalogue import phrase
@@ -61,14 +61,13 @@ def record_grounds(record: SessionRecord, repeated: RepeatedAbsence = NOBODY) ->
 
 def _site_grounds(record: SessionRecord) -> Iterator[Ground]:
     state = record.state
+    unnamed_key = "record.main_site" if state.sites else "record.hall"
     for link in lost_links(record):
         site = state.sites.get(link.site)
         yield ground(
             "record.site_lost",
             link.period.start,
-            site=phrase("record.named_site", name=site.name)
-            if site
-            else phrase("record.main_site"),
+            site=phrase("record.named_site", name=site.name) if site else phrase(unnamed_key),
             length=rough_length(duration([link.period])),
             votes=_votes_during_phrase(record, link.period),
             names=", ".join(map(state.name, (*link.people, *link.unreached))),
@@ -94,7 +93,7 @@ def _interruption_grounds(record: SessionRecord) -> Iterator[Ground]:
         ("record.server_down", [*outages_before_opening(record), *record.outages]),
         ("record.rejoining", record.rejoining),
         ("record.no_quorum", record.quorum_lost),
-        ("record.hall_lost", record.hall_outages),
+        ("record.hall_lost", other_hall_outages(record)),
         ("record.idle", record.idle),
         ("record.outage", within(gaps, [Period(record.opened_at, end)])),
     ):
@@ -226,7 +225,7 @@ def _absence_ground(record: SessionRecord, names: list[str], absence: Absence) -
         "record.absence",
         absence.period.end if absence.cause == "late" else absence.period.start,
         who=_subject(names),
-        what=phrase(f"record.{key}", length=length),
+        what=phrase(f"record.{cause_key(record.state, key)}", length=length),
         reason=absence.reason and f" (“{absence.reason}”)",
         missed=votes and phrase("record.missed", votes=votes),
     )

@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 
 from server.session.log import events
@@ -19,6 +19,7 @@ class LostLink:
     unreached: tuple[str, ...]  # whom the roll call missed because of it
     period: Period
     lasting: bool  # to the end of the session, or until now
+    has_present_members: bool = False  # who sat in the only hall, and were counted all the same
 
 
 @dataclass(frozen=True, slots=True)
@@ -120,7 +121,33 @@ def lost_links(record: SessionRecord) -> list[LostLink]:
     end = record.ended_at
     outages = (outage for outage in record.state.site_outages if outage.start <= end)
     links = (_lost_link(record.state, outage, end) for outage in outages)
-    return [link for link in links if _is_worth_mentioning(record, link)]
+    stated_links = [link for link in links if _is_worth_mentioning(record, link)]
+    if record.state.sites:
+        return stated_links
+    return [_with_hall_outages(record, link) for link in stated_links]
+
+
+def _with_hall_outages(record: SessionRecord, link: LostLink) -> LostLink:
+    """Joins the only hall's outage for those not yet called with that for those who sat there."""
+    outages = [outage for outage in record.hall_outages if outage.overlaps(link.period)]
+    if not outages:
+        return link
+    period = Period(min(link.period.start, outages[0].start), max(link.period.end, outages[-1].end))
+    is_still_cut = record.state.history.hall_cut_off and period.end == record.ended_at
+    return replace(
+        link, period=period, lasting=link.lasting or is_still_cut, has_present_members=True
+    )
+
+
+def other_hall_outages(record: SessionRecord) -> list[Period]:
+    """Returns the hall's outages that are no part of a lost link."""
+    periods = [link.period for link in lost_links(record) if link.has_present_members]
+    return [outage for outage in record.hall_outages if not any(map(outage.overlaps, periods))]
+
+
+def cause_key(state: State, cause: str) -> str:
+    """Returns the key of the words for an absence. Those for a single hall name no site."""
+    return "unreached_hall" if cause == "unreached" and not state.sites else cause
 
 
 def _lost_link(state: State, outage: SiteOutage, end: datetime) -> LostLink:

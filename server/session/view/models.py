@@ -79,6 +79,8 @@ class Person(Model):
     # The chair or secretary checked the member in to the meeting room. The command
     # `strike-check-in` undoes that.
     entered: bool = False
+    # The room in which the member may sit had no link at the roll call, so they are not absent.
+    unreached: bool = False
     vouched_by: list[str]  # The ids of those who vouched. Both chair and secretary must do so.
     reason: InterfaceText
     line: Literal["good", "fair", "poor", "none"]  # The quality of the member's connection.

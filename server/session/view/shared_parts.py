@@ -179,6 +179,7 @@ def _person(state: State, member: Member, context: ViewContext) -> models.Person
         since=member.since,
         checked_in=member.checked_in,
         entered=member.present and member.unmarked is not None,
+        unreached=member.is_unreached,
         vouched_by=list(member.vouched_by),
         # Pages send a reason back unless the member is barred, so only a bar is translatable.
         reason=exclusion.text_vi if exclusion else str(member.reason) or _excuse(member, context),

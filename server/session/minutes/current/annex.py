@@ -7,7 +7,7 @@ from server.base.texts import say
 from server.session.log import events
 from server.session.log.decided import adopted_texts
 from server.session.log.resolution import ResolutionText, labels
-from server.session.log.state import Attendance, CorrectedStep
+from server.session.log.state import Attendance, CorrectedStep, State
 from server.session.minutes import drafts
 from server.session.minutes.corrections import correction_sentence
 from server.session.minutes.current import slips
@@ -51,6 +51,7 @@ from server.session.record.outages import recess_outages
 from server.session.record.people import Person
 from server.session.record.periods import Period, duration
 from server.session.record.record import SessionRecord
+from server.session.record.sites import cause_key
 from voting.decision import DecisionKind
 
 _NOT_ATTENDED = {
@@ -107,7 +108,7 @@ def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
         line.temporary: line.temporary != "none",
         "in_room": is_in_room and not state.sites,
         "telephone": state.attended_by_telephone(person.id),
-        _absence_key(person) if is_counted else "not_counted": not person.attended,
+        _absence_key(state, person) if is_counted else "not_counted": not person.attended,
     }
     yield from (say(f"issuing.roll.{key}") for key, applies in facts.items() if applies)
     yield from move_clauses(member)
@@ -121,9 +122,9 @@ def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
         yield text("annex.closing_loss", loss=absence_clause(record, loss))
 
 
-def _absence_key(person: Person) -> str:
+def _absence_key(state: State, person: Person) -> str:
     if person.kept_out:
-        return "unreached" if person.unreached else "kept_out"
+        return cause_key(state, "unreached") if person.unreached else "kept_out"
     return _NOT_ATTENDED.get(person.member.attendance, "uncalled")
 
 

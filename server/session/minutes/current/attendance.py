@@ -34,6 +34,7 @@ from server.session.minutes.current.sentences import (
 from server.session.minutes.current.sites import (
     lost_link_sentences,
     manner_at_sites,
+    room_kind,
     seat_words,
     seating_sentences,
     site_words,
@@ -41,11 +42,12 @@ from server.session.minutes.current.sites import (
 from server.session.minutes.document import Paragraph, paragraph, time_vi
 from server.session.minutes.origins import cite, noted
 from server.session.minutes.phrases import comrade, manner_of, quoted
+from server.session.record.absence_doubts import absence_doubts
 from server.session.record.outages import outages_before_opening
 from server.session.record.people import Absence, Person, Wait
 from server.session.record.periods import Period, duration, whole_minutes
 from server.session.record.record import SessionRecord
-from server.session.record.sites import listed_site
+from server.session.record.sites import cause_key, listed_site, other_hall_outages
 from server.session.record.sittings import WholeSession
 
 # A removal that was undone sooner, and touched no vote or quorum, appears only in the annex.
@@ -58,6 +60,10 @@ def attendance_paragraphs(record: SessionRecord) -> Iterator[Paragraph]:
     for line in office_sentences(record):
         yield circumstance(f"- {line}")
     for line in _headcount_sentences(record):
+        yield paragraph(f"- {line}")
+    for line in _doubt_sentences(record):
+        yield circumstance(f"- {line}")
+    for line in _blameless_lists(record):
         yield paragraph(f"- {line}")
     for line in standing_sentences(record.state):
         yield paragraph(line)
@@ -159,8 +165,22 @@ def _attendance_lists(record: SessionRecord) -> Iterator[str]:
         )
         yield text("excused", who=_with_reasons([p for p in expected_people if p.excused]))
         yield text("unexcused", who=_with_reasons([p for p in expected_people if p.unexcused]))
+
+
+def _doubt_sentences(record: SessionRecord) -> Iterator[str]:
+    doubts = absence_doubts(record)
+    for outage in doubts.outages:
+        yield text("doubt.outage", when=closed_period_text(outage))
+    if doubts.is_hall_unseen:
+        yield text("doubt.hall")
+
+
+def _blameless_lists(record: SessionRecord) -> Iterator[str]:
+    """Yields those who did not attend, and are absent neither with nor without a reason."""
+    if record.state.roll_seq:
+        expected_people = record.expected
         if unreached_names := [person.name for person in expected_people if person.unreached]:
-            yield text("site.never_reached", who=comrades(unreached_names))
+            yield text(f"{room_kind(record.state)}.never_reached", who=comrades(unreached_names))
         if kept_out_people := [p for p in expected_people if p.kept_out and not p.unreached]:
             yield text("kept_out", who=comrades(person.name for person in kept_out_people))
         if not_due_people := [person for person in expected_people if person.not_yet_due]:
@@ -240,7 +260,8 @@ def absence_clause(record: SessionRecord, absence: Absence, so_far: bool = False
     period_words = (
         open_period_text if absence.lasting or is_held_to_end else closed_period_text(period)
     )
-    clauses = [text(f"away.{absence.cause}", when=period_words, end=time_in(record, period.end))]
+    cause = cause_key(record.state, absence.cause)
+    clauses = [text(f"away.{cause}", when=period_words, end=time_in(record, period.end))]
     if absence.reason:
         key = "chairs_reason" if absence.cause == "removed" else "noted_reason"
         clauses.append(text(key, reason=in_quotes(absence.reason)))
@@ -316,6 +337,8 @@ def unexcused_sentences(record: SessionRecord) -> Iterator[str]:
         yield text("sittings.unexcused", who=comrades(member.name for member in session.unexcused))
     elif session.unexcused:
         yield text("unexcused", who=_with_reasons([p for p in record.expected if p.unexcused]))
+    if session.unexcused:
+        yield from _doubt_sentences(record)
 
 
 def reconnects_clause(person: Person) -> str:
@@ -333,7 +356,7 @@ def interruption_sentences(record: SessionRecord, so_far: bool = False) -> Itera
         ("server_down", record.outages, False),
         ("rejoining", record.rejoining, False),
         ("no_quorum", record.quorum_lost, record.lacks_quorum_now),
-        (hall_key, record.hall_outages, record.state.history.hall_cut_off),
+        (hall_key, other_hall_outages(record), record.state.history.hall_cut_off),
         ("idle", record.idle, False),
     ):
         for period in periods:

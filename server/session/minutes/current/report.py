@@ -22,7 +22,7 @@ from server.session.minutes.current.sentences import (
     time_and_day,
     time_in,
 )
-from server.session.minutes.current.sites import seating_count_sentences
+from server.session.minutes.current.sites import room_kind, seating_count_sentences
 from server.session.minutes.document import (
     Block,
     Document,
@@ -156,6 +156,7 @@ def _session_summary(record: SessionRecord) -> str:
         unexcused=sum(person.unexcused for person in record.expected),
     )
     unreached_count = sum(person.unreached for person in record.expected)
+    unreached_key = f"{room_kind(state)}.never_reached_count"
     kept_out_count = sum(person.kept_out for person in record.expected) - unreached_count
     not_due_count = sum(person.not_yet_due for person in record.expected)
     outage_count = sum(person.excused_by_outage for person in record.expected)
@@ -173,7 +174,7 @@ def _session_summary(record: SessionRecord) -> str:
         text("sittings.this_one") if state.roll_seq and state.convened.sittings else "",
         attendance_sentence if state.roll_seq else "",
         text("kept_out_count", count=kept_out_count) if kept_out_count else "",
-        text("site.never_reached_count", count=unreached_count) if unreached_count else "",
+        text(unreached_key, count=unreached_count) if unreached_count else "",
         text("not_yet_due_count", count=not_due_count) if not_due_count else "",
         text("excused_by_outage_count", count=outage_count) if outage_count else "",
         uncounted_sentence,

@@ -61,8 +61,9 @@ def seating_sentences(record: SessionRecord) -> Iterator[str]:
 
 def lost_link_sentences(record: SessionRecord, so_far: bool) -> Iterator[str]:
     for link in lost_links(record):
+        unlinked_key = "hall.lost" if link.has_present_members else "site.unlinked"
         sentence = text(
-            "site.lost" if link.people else "site.unlinked",
+            "site.lost" if link.people else unlinked_key,
             site=site_words(record.state, link.site),
             when=period_text(record, link.period, holds_now=link.lasting, so_far=so_far),
             count=len(link.people),
@@ -73,7 +74,14 @@ def lost_link_sentences(record: SessionRecord, so_far: bool) -> Iterator[str]:
         yield joined(capital(sentence), unreached_sentence, during_votes(record, link.period))
 
 
+def room_kind(state: State) -> str:
+    """Returns the table of the sentences on a room: one of several sites, or the only hall."""
+    return "site" if state.sites else "hall"
+
+
 def site_words(state: State, site: str) -> str:
+    if not state.sites:
+        return text("hall.name")
     if site == MAIN_SITE:
         return text("site.main")
     return text("site.named", name=state.sites[site].name)

@@ -251,6 +251,31 @@ def test_single_hall_that_loses_its_link_before_the_roll_call_blames_nobody(
     )
     minutes, _ = sealed_texts(m.give("p01", "announce", motion="m1").to_close())
     assert ("Vắng không lý do: không." in minutes) == bool(unreached)
-    assert ("Phòng họp chính không có kết nối từ 19 giờ 40" in minutes) == bool(unreached)
+    assert ("Phòng họp không có kết nối từ 19 giờ 40" in minutes) == bool(unreached)
     assert any("không có kết nối" in point for point in points(m)) == bool(unreached)
     assert faults(m.entries) == []
+
+
+@pytest.mark.parametrize("seated", [[], ["p04"]])
+def test_single_hall_is_called_no_site_and_its_outage_is_stated_once(seated: list[str]):
+    m = Meeting(convened(official=7, probationary=0)).gather(*MAIN[:3], "p07").open()
+    with_devices(m, "main-device").wait(20 * 60).give("p01", "start-roll-call")
+    for person in (*MAIN[:3], "p07"):
+        m.check_in(person)
+    for person in seated:
+        m.give("p03", "mark-in-room", person=person)
+    with_devices(m).wait(60).give("p01", "finish-roll-call").to_items().wait(600)
+    assert {"p05", "p06"} <= {person.id for person in m.view("p01").people if person.unreached}
+    with_devices(m, "main-device").give("p03", "mark-in-room", person="p05").wait(300)
+    for document in (*sealed_texts(m), "\n".join(points(m))):
+        assert document.count("Phòng họp không có kết nối") == 1
+        assert not re.search("điểm cầu|phòng họp chính", document.lower())
+
+
+def test_members_whom_a_single_hall_never_reached_are_at_no_site():
+    m = Meeting(convened(official=5, probationary=0)).gather(*MAIN[:3]).open()
+    with_devices(with_devices(m, "main-device").wait(20 * 60)).give("p01", "start-roll-call")
+    m.check_in("p01").check_in("p02").check_in("p03").give("p01", "finish-roll-call")
+    for document in sealed_texts(m.to_items().wait(300)):
+        assert "điểm danh được vì phòng họp không có kết nối" in document
+        assert "điểm cầu" not in document

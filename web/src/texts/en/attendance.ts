@@ -51,7 +51,7 @@ export const t = {
   late: 'Joined at',
   disconnected: 'Disconnected',
   on_hold: 'Call on hold',
-  unreached: 'Roll not yet called at the site',
+  unreached: 'Roll not yet called in the room',
   call_ended: 'Chair ended the call',
   left: 'Left',
   permitted: 'Left with permission',

@@ -33,6 +33,7 @@ export const chairPeople = {
   'person.excused': 'Not joined, gave notice of absence: {reason}',
   'person.absent_reason': 'Absent, excused: {reason}',
   'person.absent_reason.bare': 'Absent, excused',
+  'person.unreached': 'Meeting room: not reached by the roll call',
   'person.absent': 'Not in, no reason noted',
   'person.left': 'Left {time}',
   'act.readmit': 'Readmit',

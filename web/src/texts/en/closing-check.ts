@@ -8,6 +8,10 @@ export const t = {
   'absent.unexcused': 'Will be recorded as absent without a reason.',
   'absent.unreached': 'Could not be checked in: the room had no link.',
   'absent.waited': 'Could not get in, and was not counted.',
+  'absent.outage':
+    'From {since} to {until} the server was down, and nobody could enter online. Excuse anybody who tried then.',
+  'absent.hall':
+    'No connection from the meeting room was seen, and nobody was checked in there. Those absent may have come to it.',
   absences: 'People who left',
   'absences.none': 'No absence during the session needs recording.',
   since: '{name} absent from {since}',
@@ -19,7 +23,7 @@ export const t = {
   'cause.missing': 'Please choose what the minutes will say.',
   'cause.late': 'Arrived late',
   'cause.disconnected': 'Disconnected',
-  'cause.unreached': 'Roll not yet called at the site',
+  'cause.unreached': 'Roll not yet called in the room',
   'cause.call_ended': 'Chair ended the call',
   'cause.on_hold': 'Call on hold',
   'cause.left': 'Left',

@@ -54,7 +54,7 @@ export const t = texts({
   late: 'Vào lúc',
   disconnected: 'Mất kết nối',
   on_hold: 'Tạm ngắt cuộc gọi',
-  unreached: 'Điểm cầu chưa được điểm danh',
+  unreached: 'Nơi họp chưa được điểm danh',
   call_ended: 'Chủ trì ngắt cuộc gọi',
   left: 'Rời họp',
   permitted: 'Rời họp có xin phép',

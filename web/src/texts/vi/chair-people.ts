@@ -35,6 +35,7 @@ export const chairPeople = {
   'person.excused': 'Chưa vào, đã báo vắng: {reason}',
   'person.absent_reason': 'Vắng có lý do: {reason}',
   'person.absent_reason.bare': 'Vắng có lý do',
+  'person.unreached': 'Phòng họp: chưa điểm danh được',
   'person.absent': 'Chưa dự, chưa ghi lý do',
   'person.left': 'Đã rời họp {time}',
   'act.readmit': 'Mời vào lại',

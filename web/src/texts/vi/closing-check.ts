@@ -11,6 +11,10 @@ export const t = texts({
   'absent.unexcused': 'Sẽ ghi vắng không lý do.',
   'absent.unreached': 'Không điểm danh được: nơi họp không có kết nối.',
   'absent.waited': 'Chưa vào họp được, chưa được điểm danh.',
+  'absent.outage':
+    'Từ {since} đến {until} máy chủ không chạy, không ai vào họp trực tuyến được. Ai đã thử vào lúc đó thì bấm “Ghi lý do”.',
+  'absent.hall':
+    'Không thấy kết nối nào từ phòng họp, và chưa ai được điểm danh tại đó. Người vắng có thể đã đến phòng họp.',
   absences: 'Người rời họp',
   'absences.none': 'Không có lần vắng giữa buổi nào cần ghi.',
   since: '{name} vắng từ {since}',
@@ -22,7 +26,7 @@ export const t = texts({
   'cause.missing': 'Mời đồng chí chọn điều biên bản sẽ ghi.',
   'cause.late': 'Đến muộn',
   'cause.disconnected': 'Mất kết nối',
-  'cause.unreached': 'Điểm cầu chưa được điểm danh',
+  'cause.unreached': 'Nơi họp chưa được điểm danh',
   'cause.call_ended': 'Chủ trì ngắt cuộc gọi',
   'cause.on_hold': 'Điện thoại giữ máy',
   'cause.left': 'Rời họp',

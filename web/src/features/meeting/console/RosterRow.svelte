@@ -82,7 +82,8 @@
           ? t('person.absent_reason', { reason: person.reason })
           : t('person.absent_reason.bare');
       case 'absent':
-        return unreachedAt ? sites('unreached', { name: unreachedAt.name }) : t('person.absent');
+        if (unreachedAt) return sites('unreached', { name: unreachedAt.name });
+        return t(person.unreached ? 'person.unreached' : 'person.absent');
       case 'left':
         return person.since ? t('person.left', { time: clock(person.since) }) : '';
       case 'removed':
@@ -187,12 +188,12 @@
       if (person.attendance !== 'dropped' || controller.view.stage === 'roll_call') {
         inRoom();
         if (/^(expected|absent)/.test(person.attendance)) {
-          if (!uncounted && !unreachedAt && person.attendance !== 'expected') {
+          if (!uncounted && !person.unreached && person.attendance !== 'expected') {
             offer('mark-in-room', t('roll.all_along'), { all_along: true });
           }
           const known = person.reason ? { reason: person.reason } : {};
           offer('mark-absent', t('roll.absent_reason'), { with_reason: true, ...known });
-          if (person.attendance !== 'absent' || unreachedAt) {
+          if (person.attendance !== 'absent' || person.unreached) {
             offer('mark-absent', t('roll.absent'), { with_reason: false, reason: '' });
           }
         }
