@@ -1,4 +1,5 @@
 export const entry = {
+  changePerson: 'Sign in as somebody else',
   unlockTitle: 'Unlock to sign in',
   unlockLead: 'Press the button below, then unlock your device as you do every day.',
   unlock: 'Unlock with fingerprint, face or device passcode',

@@ -7,7 +7,6 @@ export const signIn = {
   guide: 'Guide',
   phoneMissing: 'Enter your phone number.',
   passwordMissing: 'Enter your password.',
-  changePerson: 'Sign in as somebody else',
   codeLabel: 'Sign-in code, 6 digits',
   codeMissing: 'The code has 6 digits. Enter all of them.',
   recoveryLabel: 'Recovery code',

@@ -1,5 +1,6 @@
 /** Pages beside signing in: first authenticator, one-time link. */
 export const entry = {
+  changePerson: 'Người khác đăng nhập',
   unlockTitle: 'Mở khóa để đăng nhập',
   unlockLead: 'Bấm nút dưới đây, rồi mở khóa máy như đồng chí vẫn làm hằng ngày.',
   unlock: 'Mở khóa bằng vân tay, khuôn mặt hoặc mã khóa máy',

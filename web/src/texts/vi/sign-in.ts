@@ -9,7 +9,6 @@ export const signIn = {
   phoneMissing: 'Mời đồng chí nhập số điện thoại.',
   passwordMissing: 'Mời đồng chí nhập mật khẩu.',
 
-  changePerson: 'Người khác đăng nhập',
   codeLabel: 'Mã đăng nhập, 6 số',
   codeMissing: 'Mã có 6 số. Mời đồng chí nhập đủ.',
   recoveryLabel: 'Mã dự phòng',

@@ -10,7 +10,6 @@
   import { self } from '$lib/state/me.svelte';
   import Lazy from '$lib/ui/Lazy.svelte';
   import { entry } from '$texts/vi/entry';
-  import { signIn } from '$texts/vi/sign-in';
   import { hasUnlockedHere } from './device-memory';
   import { finishSignIn } from './finish';
   import OpenInBrowser from './OpenInBrowser.svelte';
@@ -29,7 +28,6 @@
   }
   let { step, entering, onstep, onenter, onleaving }: Props = $props();
   const e = texts(entry);
-  const s = texts(signIn);
   const WAITS_MS = 10 * 60_000; // so long the server knows the password was right
   const member = $derived(remembered());
   let leaving = $state(!!inApp(navigator.userAgent));
@@ -115,7 +113,7 @@
 {:else if step}
   <div class="person">
     <b>{step.name}</b>
-    <TextButton onclick={changePerson}>{s('changePerson')}</TextButton>
+    <TextButton onclick={changePerson}>{e('changePerson')}</TextButton>
   </div>
 {:else}
   {#if late}

@@ -10,7 +10,6 @@
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import Lazy from '$lib/ui/Lazy.svelte';
   import { entry } from '$texts/vi/entry';
-  import { signIn } from '$texts/vi/sign-in';
   import CannotGetIn from './CannotGetIn.svelte';
   import TextButton from './TextButton.svelte';
 
@@ -21,7 +20,6 @@
     onchange: () => void;
   }
   let { step, onstep, onenter, onchange }: Props = $props();
-  const t = texts(signIn);
   const e = texts(entry);
   const action = new Action();
   // A cell issues no card to somebody with a role outside it.
@@ -70,7 +68,7 @@
       {e('wantApp')}
     </Button>
     <CannotGetIn member={step.member} />
-    <TextButton onclick={onchange}>{t('changePerson')}</TextButton>
+    <TextButton onclick={onchange}>{e('changePerson')}</TextButton>
   {/await}
 {/if}
 

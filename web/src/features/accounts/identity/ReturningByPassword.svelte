@@ -58,7 +58,7 @@
   />
   {#if hasUnlockedHere()}<p class="second">{t('thenUnlock')}</p>{/if}
   {#snippet buttons()}
-    <TextButton onclick={forgetMember}>{s('changePerson')}</TextButton>
+    <TextButton onclick={forgetMember}>{t('changePerson')}</TextButton>
     {#if self.installation?.demo || self.installation?.sso_label}
       <Lazy of={() => import('./OtherWays.svelte')} given={{ onfill }} />
     {/if}

@@ -9,7 +9,6 @@
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import { entry } from '$texts/vi/entry';
-  import { signIn } from '$texts/vi/sign-in';
   import CannotGetIn from './CannotGetIn.svelte';
   import EntryForm from './EntryForm.svelte';
   import FirstPassword from './FirstPassword.svelte';
@@ -26,7 +25,6 @@
   }
   let { member, onenter, onpassword }: Props = $props();
   const t = texts(entry);
-  const s = texts(signIn);
   const action = new Action({ describe: describeUnlockFailure });
   const unlock = prepareUnlockAlone(untrack(() => member.accountId));
   const choosing = $derived(action.code === 'password_to_choose');
@@ -56,7 +54,7 @@
   {/if}
   {#snippet buttons()}
     {#if othersPasskey}
-      <TextButton onclick={forgetMember}>{s('changePerson')}</TextButton>
+      <TextButton onclick={forgetMember}>{t('changePerson')}</TextButton>
       <CannotGetIn member />
       <Button kind="primary" type="submit" wide>{t('unlockAgain')}</Button>
     {:else if failed}
@@ -64,7 +62,7 @@
       <Button kind="quiet" type="submit" wide>{t('unlockAgain')}</Button>
       <CannotGetIn member primary />
     {:else}
-      <TextButton onclick={forgetMember}>{s('changePerson')}</TextButton>
+      <TextButton onclick={forgetMember}>{t('changePerson')}</TextButton>
       <CannotGetIn member />
       <Button kind="primary" type="submit" wide busy={action.busy}>
         {t('iAm', { name: member.name })}
