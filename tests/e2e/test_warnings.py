@@ -150,3 +150,22 @@ async def test_chart_labels_each_kind_of_wait(page: Page):
     await look(page, "waits")
     for words in WAITS.values():
         await expect(bars.get_by_text(words)).to_be_visible(timeout=5000)
+
+
+async def test_closing_warnings_fold_and_the_review_doubts_an_absence(page: Page):
+    def with_doubted_absence(view: dict[str, Any]) -> None:
+        offer(view, "close")
+        absent_member = {"person": "p09", "name": view["people"][8]["name"], "waited": False}
+        outage = {"since": "2026-12-03T12:40:00Z", "until": "2026-12-03T12:45:00Z"}
+        view["check"].update(never_counted=[absent_member], outages=[outage], hall_unseen=True)
+
+    session = Session(page)
+    await session.enter("cham-diem", "chu-tri")
+    await session.move_to("cham-diem", with_doubted_absence)
+    folded_warning = page.get_by_text("Còn 1 mục chưa có ghi chép.")
+    await expect(folded_warning).to_be_hidden()
+    hall_doubt = page.get_by_text("Không thấy kết nối nào từ phòng họp")
+    await hall_doubt.evaluate("line => line.scrollIntoView({block: 'center'})")
+    await look(page, "doubts", hall_doubt)
+    await page.get_by_text("điều cần lưu ý").click()
+    await look(page, "unfolded", folded_warning)
