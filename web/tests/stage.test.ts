@@ -5,7 +5,13 @@ import { votingView } from '../mock/stages';
 import type { SessionView } from '../src/lib/api/types';
 import type { MediaParticipant } from '../src/lib/media/room.svelte';
 import { contentOf } from '../src/features/meeting/stage/content';
-import { everybody, floorHolder, layout, standing } from '../src/features/meeting/stage/layout';
+import {
+  everybody,
+  floorHolder,
+  layout,
+  shortSiteName,
+  standing,
+} from '../src/features/meeting/stage/layout';
 
 const seat = (person: string | null, more: Partial<MediaParticipant> = {}): MediaParticipant => ({
   identity: `${person ?? 'room'}.x`,
@@ -122,4 +128,9 @@ describe('an announced result', () => {
     expect(front(view)).toBe(false);
     expect(front({ ...view, floor: null, contributions: [turn] })).toBe(false);
   });
+});
+
+it('shortens only a long name of a site', () => {
+  expect(shortSiteName('Điểm trường bản Huổi Khoang')).toBe('…Huổi Khoang');
+  expect(shortSiteName('Trạm kiểm lâm')).toBe('Trạm kiểm lâm');
 });

@@ -77,7 +77,7 @@
   const t = texts(later);
 </script>
 
-<figure class={['tile', { speaker, speaking, own, empty, noted: note }]}>
+<figure class={['tile', { speaker, speaking, own, empty, noted: note, cornered: corner }]}>
   <div class="frame">
     {#if !picture || !drawn || stands}
       <span class="disc" aria-hidden="true">
@@ -261,6 +261,14 @@
     }
     .tile:not(.speaker) figcaption > :global(svg) {
       display: none;
+    }
+    /* The mark stands above the initials. */
+    .corner {
+      top: 3px;
+      left: 3px;
+    }
+    .cornered .disc {
+      align-self: end;
     }
   }
   .note {

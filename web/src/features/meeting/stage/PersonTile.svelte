@@ -15,6 +15,7 @@
     floorHolder,
     hallCount,
     isGuestSpot,
+    shortSiteName,
     siteOfSeat,
     speaks,
     standing,
@@ -57,7 +58,10 @@
   });
   const called = $derived.by(() => {
     const count = spot.cutSite ? 0 : hallCount(view, spot.seat);
-    if (site) return count && as !== 'tiny' ? `${name} (${count})` : name;
+    if (site) {
+      const siteName = as === 'small' || as === 'tiny' ? shortSiteName(name) : name;
+      return count && as !== 'tiny' ? `${siteName} (${count})` : siteName;
+    }
     if (spot.room) return count && as !== 'tiny' ? t('roomCount', { count }) : name;
     if (large) return [name, role].filter(Boolean).join(', ');
     if (spot.screen) return `${t('sharing')} ${givenName(name)}`;

@@ -206,3 +206,9 @@ export function standing(view: SessionView, { person, cutSite }: Spot): Standing
   if (view.stage !== 'roll_call' || view.guest_people?.includes(person)) return '';
   return person.attendance === 'present' ? 'checkedIn' : 'notCheckedIn';
 }
+
+/** A long name would cover a small tile. Its last words tell the sites apart. */
+export function shortSiteName(name: string): string {
+  const words = name.split(' ');
+  return words.length > 3 ? `…${words.slice(-2).join(' ')}` : name;
+}
