@@ -67,6 +67,7 @@ class Person:
     stated_absences: tuple[Absence, ...] = ()  # the parts of `absences` that were no wait
     # Connections lost after the approval of the minutes. They cost minutes, and nothing else.
     closing_losses: tuple[Absence, ...] = ()
+    came_after_end: datetime | None = None  # when an absent member came, after the approval
 
     @property
     def id(self) -> str:

@@ -33,7 +33,12 @@ from server.session.record.periods import (
     within,
     without,
 )
-from server.session.record.waits import attempts_to_attend, attendees_waits, stated_absences
+from server.session.record.waits import (
+    attempts_to_attend,
+    attendees_waits,
+    first_arrival,
+    stated_absences,
+)
 from server.session.record.whereabouts import (
     Span,
     before_opening,
@@ -467,7 +472,9 @@ class SessionRecord:
         if not self.state.convened.under_law(5) or (person.attended and not person.absences):
             return replace(person, stated_absences=person.absences)
         if not person.attended:
-            return replace(person, waits=self._attempts(person))
+            attempts = self._attempts(person)
+            came_after_end = None if attempts else self._arrival_after_approval(person.id)
+            return replace(person, waits=attempts, came_after_end=came_after_end)
         spans = self.whereabouts(person.id)
         # Those who were there at the opening lost nothing by its delay.
         if person.absences[0].cause == "late":
@@ -478,11 +485,18 @@ class SessionRecord:
         return replace(person, waits=waits, stated_absences=tuple(absences))
 
     def _attempts(self, person: Person) -> tuple[Wait, ...]:
-        """A member may ask to take part while the room is open, even after the work has ended."""
+        """A member may be kept out after the work has ended, while nobody presides."""
         stays = self.state.members[person.id].intervals
         end = stays[0].start if stays else self._attempts_until
         spans = [*before_opening(self.state, person.id), *whereabouts(self.state, person.id, end)]
-        return attempts_to_attend(person.member, spans, self.business_ended_at, end)
+        is_approved = self.approval is not None
+        return attempts_to_attend(person.member, spans, self.business_ended_at, is_approved, end)
+
+    def _arrival_after_approval(self, person: str) -> datetime | None:
+        if self.approval is None:
+            return None
+        spans = whereabouts(self.state, person, self._attempts_until)
+        return first_arrival(spans, self.approval.at)
 
     def _absences(self, member: Member) -> Iterator[Absence]:
         def has_missed_vote(vote: Vote, absence_period: Period) -> bool:

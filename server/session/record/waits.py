@@ -30,18 +30,37 @@ def attendees_waits(
 
 
 def attempts_to_attend(
-    member: Member, spans: Iterable[Span], business_ended_at: datetime, end: datetime
+    member: Member,
+    spans: Iterable[Span],
+    business_ended_at: datetime,
+    is_approved: bool,
+    end: datetime,
 ) -> tuple[Wait, ...]:
-    """Returns the waits before `end` of a member who was never counted."""
+    """Returns the waits before `end` of a member who was never counted.
+
+    What begins after the approval of the minutes is no wait, because nothing is left to attend.
+    """
     if member.attendance is Attendance.EXPECTED:  # the roll call has not come to them
         return ()
 
     def is_attempt(run: Sequence[Wait]) -> bool:
+        if is_approved and run[0].period.start >= business_ended_at:
+            return False
         outlasted_business = run[0].period.start < business_ended_at <= run[-1].period.end
         return outlasted_business or _is_long(run) or _was_deliberate(run)
 
     runs = _unbroken_runs(_joined(_waits(spans, end)))
     return tuple(wait for run in filter(is_attempt, runs) for wait in _main_parts(run))
+
+
+def first_arrival(spans: Iterable[Span], since: datetime) -> datetime | None:
+    """Returns when a member first opened the page, rang or was counted, from `since` on."""
+    arrivals = (
+        span.period.start
+        for span in spans
+        if span.presence == "present" or span.cause in ("awaiting_admission", "awaiting_check_in")
+    )
+    return next((at for at in arrivals if at >= since), None)
 
 
 def stated_absences(

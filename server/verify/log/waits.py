@@ -40,7 +40,7 @@ class _Links:
 
 
 class Attempts:
-    """Follows who asked to take part, for as long as the room is open.
+    """Follows who asked to take part, until the approval of the minutes.
 
     The account begins at the summoned time, or at the opening if that is earlier.
     """
@@ -57,11 +57,14 @@ class Attempts:
         self._running: dict[str, _Attempt] = {}
         self._finished: set[str] = set()
         self._at_approval: set[str] = set()
+        self._approved_at: datetime | None = None
 
     @property
     def members(self) -> set[str]:
         """Those who called, awaited a recovery, or had a page open for long or still have."""
-        return self._finished | self._running.keys() | self._recovering() | self._at_approval
+        if self._approved_at is not None:  # a recovery may be logged long after it began
+            return self._at_approval | self._recovering()
+        return self._finished | self._running.keys() | self._recovering()
 
     @property
     def are_unknown(self) -> bool:
@@ -98,8 +101,9 @@ class Attempts:
         self._change(links)
         if entry.type == "minutes-agreed":
             self._at_approval = self.members
+            self._approved_at = entry.time
         elif entry.type in ("minutes-read", "item-reopened"):
-            self._at_approval = set()
+            self._approved_at = None
 
     def _add_outage(self, since: datetime, until: datetime) -> None:
         if self._outages and since <= self._outages[-1][1]:  # the earlier outage goes on
@@ -132,10 +136,11 @@ class Attempts:
         """Those who awaited a recovery at some time since the account began."""
         if self._began_at is None or self._links is None:
             return set()
+        end = self._approved_at or self._links.at
         return {
             recovery.person
             for recovery in self._recoveries
-            if max(recovery.since, self._began_at) < min(recovery.until, self._links.at)
+            if max(recovery.since, self._began_at) < min(recovery.until, end)
         }
 
     def _pass_time(self, links: _Links) -> None:

@@ -20,7 +20,8 @@ class Attendance:
         due = [p for p in own if own[p].standing in ("official", "probationary")]
         self.absent = [p for p in due if p not in self.came]
         self.excused = [p for p in self.absent if own[p].excused != NEVER]
-        waited = {wait.person for wait in story.waits}
+        self.waits = [wait for wait in story.waits if wait.start < story.approval]
+        waited = {wait.person for wait in self.waits}
         self.kept_out = [p for p in self.absent if p in waited and p not in self.excused]
         self.unexcused = [p for p in self.absent if p not in (*self.excused, *self.kept_out)]
 
@@ -122,7 +123,7 @@ class Attendance:
     def _stated_waits(self, person: str) -> list[range]:
         """Returns the waits that were long, lasted, cost a ballot, or never led to attending."""
         story, end = self.story, min(self.story.approval, self.story.end)
-        waits = (wait for wait in story.waits if wait.person == person)
+        waits = (wait for wait in self.waits if wait.person == person)
         has_come = story.members[person].came != NEVER
         last = story.end if has_come else story.acts[-1].at  # the room may stay open for longer
         seconds = {at for wait in waits for at in range(wait.start, min(wait.end, last + 1))}

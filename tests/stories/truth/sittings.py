@@ -61,7 +61,7 @@ class Session:
             return ()
         first = story.sittings[0]
         tasks = first.earlier_tasks
-        waited = {wait.person for wait in story.waits}
+        waited = {wait.person for wait in last.waits}
         excused_later = {p for p in last.excused if story.members[p].excused > story.scored}
         excused_later -= {person for sitting in self.sittings[:-1] for person in sitting.excused}
         has_unexcused = bool(self.unexcused | (excused_later - waited - self.came - self.kept_out))

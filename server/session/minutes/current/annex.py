@@ -13,6 +13,7 @@ from server.session.minutes.corrections import correction_sentence
 from server.session.minutes.current import slips
 from server.session.minutes.current.attendance import (
     absence_clause,
+    after_end_clauses,
     delay_sentences,
     reconnects_clause,
     roll_mistakes,
@@ -116,6 +117,7 @@ def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
         yield text("noted_reason", reason=in_quotes(member.reason))
     yield from (absence_clause(record, absence) for absence in person.stated_absences)
     yield from (wait_clause(record, person, wait) for wait in person.waits)
+    yield from after_end_clauses(record, person)
     if person.reconnects:
         yield reconnects_clause(person)
     for loss in person.closing_losses:

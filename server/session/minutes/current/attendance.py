@@ -97,6 +97,7 @@ def _circumstance_sentences(record: SessionRecord) -> Iterator[str]:
     yield from early_opening_sentences(record)
     yield from absence_sentences(record, is_worth_mention, so_far)
     yield from wait_sentences(record, so_far)
+    yield from _after_end_sentences(record)
     yield from departure_sentences(record)
     yield from _place_sentences(record)
     yield from call_sentences(record.state)
@@ -329,6 +330,17 @@ def wait_sentences(record: SessionRecord, so_far: bool = False) -> Iterator[str]
         names_by_clause[wait_clause(record, person, wait, so_far)].append(person.name)
     for clause, group in names_by_clause.items():
         yield capital(f"{comrades(dict.fromkeys(group))} {clause}.")
+
+
+def after_end_clauses(record: SessionRecord, person: Person) -> Iterator[str]:
+    if person.came_after_end:
+        yield text("came_after_end", time=time_in(record, person.came_after_end))
+
+
+def _after_end_sentences(record: SessionRecord) -> Iterator[str]:
+    for person in record.people.values():
+        for clause in after_end_clauses(record, person):
+            yield capital(f"{comrade(person.name)} {clause}.")
 
 
 def unexcused_sentences(record: SessionRecord) -> Iterator[str]:

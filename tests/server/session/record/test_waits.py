@@ -322,10 +322,27 @@ def test_caller_who_rings_while_nobody_presides_is_kept_out() -> None:
     assert "Vắng không lý do: không." in sealed_texts(m)[0]
 
 
-def test_wait_after_the_approval_is_added_to_the_minutes() -> None:
-    m = approved(begun()).wait(MINUTE).connect("p07").wait(3 * MINUTE).drop("p07")
-    m.wait(MINUTE).give("p01", "close")
-    assert_is_kept_out(m, "đã kết nối, chờ được điểm danh từ 19 giờ 37")
+def check_in_that_nobody_sees(m: Meeting) -> Meeting:
+    return m.connect("p07").wait(1).check_in("p07").wait(40 * MINUTE).tick()
+
+
+@pytest.mark.parametrize(
+    "come",
+    [
+        lambda m: m.connect("p07").wait(5).give("p01", "close"),
+        lambda m: m.connect("p07").wait(3 * MINUTE).drop("p07").give("p01", "close"),
+        lambda m: call_that_nobody_admits(m).give("p01", "close"),
+        check_in_that_nobody_sees,
+    ],
+)
+def test_member_who_comes_after_the_approval_stays_absent(come: Callable[[Meeting], Meeting]):
+    m = come(approved(begun()).wait(MINUTE))
+    minutes, report = sealed_texts(m)
+    assert f"{LAST} đến lúc 19 giờ 37, sau khi hội nghị đã thông qua biên bản." in minutes
+    assert "Đoạn đã được sửa hoặc bỏ" not in minutes
+    assert "chờ" not in (minutes + report + verdict_points(m)).lower()
+    assert f"Vắng không lý do: đồng chí {LAST}." in report
+    assert compute_figures(m.state).unexcused == ["member7"]
     assert_score_is_verified(m)
 
 
