@@ -62,7 +62,7 @@ class Person:
     absences: tuple[Absence, ...]  # without the short reconnects that cost nothing
     reconnects: tuple[Period, ...]  # those, if they add up to much
     waits: tuple[Wait, ...] = ()  # from law 5 on
-    is_ahead_of_summons: bool = False  # the session's work ended before the summoned time
+    is_ahead_of_summons: bool = False  # the session's work ended before anybody was late
     was_server_down: bool = False  # when members were to come
     stated_absences: tuple[Absence, ...] = ()  # the parts of `absences` that were no wait
     # Connections lost after the approval of the minutes. They cost minutes, and nothing else.
@@ -102,7 +102,7 @@ class Person:
 
     @property
     def not_yet_due(self) -> bool:
-        """Whether the member was marked absent, but the work ended before the summoned time."""
+        """Whether the member was marked absent, but the work ended before they were late."""
         return self._marked_absent and not self.kept_out and self.is_ahead_of_summons
 
     @property

@@ -139,14 +139,14 @@ class SessionRecord:
 
     @cached_property
     def ended_ahead(self) -> bool:
-        """Whether the work ended before the summoned time. Before law 5, that excused nobody.
+        """Whether the work ended before anybody was late. Before law 5, that excused nobody.
 
         The conclusion counts as the end, so that the minutes do not change while they are read.
         """
         last_steps = self.steps(events.Concluded, events.ItemReopened, events.ItemAdded)[-1:]
         conclusions = (step.at for step in last_steps if isinstance(step.event, events.Concluded))
         end = next(conclusions, self.ended_at)
-        return self.state.convened.under_law(5) and end < self.state.starts_at
+        return self.state.convened.under_law(5) and end < self.state.starts_at + BRIEF
 
     def _recesses_until(self, end: datetime) -> list[Period]:
         begun_recesses = (pause for pause in self.state.recesses if pause.start <= end)

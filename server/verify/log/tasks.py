@@ -11,6 +11,7 @@ from server.verify.chain import VIETNAM, VerifiedEntry
 from server.verify.log.people import AttendanceChecker
 from server.verify.log.sittings import EarlierSittings
 from server.verify.log.vacancy import ChairVacancyChecker
+from server.verify.log.waits import BRIEF
 from server.verify.log.working_time import WorkingTime, minutes_without_quorum
 from server.verify.values import parse_log_time
 from voting.electorate import not_expected
@@ -24,7 +25,7 @@ WORK_ENTRY_TYPES = frozenset(
 # From this law version on, the score leaves out idle time and members who were not expected, and
 # no paper counts as sent before the summons.
 _STRICT_SCORE_LAW = 4
-_EARLY_END_LAW = 5  # from it on, nobody is unexcused if the work ends before the summoned time
+_EARLY_END_LAW = 5  # from it on, nobody is unexcused if the work ends before they are late
 _SUMMONS_LAW = 5  # from it on, a late summons without attachments counts as one late paper
 # From this law version on, whoever the minutes quote counts as a speaker.
 _QUOTED_SPEAKERS_LAW = 5
@@ -208,7 +209,8 @@ class WorkChecker:
             self.worked_until = entry.time
 
     def _is_ahead_of_summons(self) -> bool:
-        is_early = self.worked_until is not None and self.worked_until < self.vacancy.starts_at
+        late_from = self.vacancy.starts_at + BRIEF
+        is_early = self.worked_until is not None and self.worked_until < late_from
         return is_early and self.law >= _EARLY_END_LAW
 
     def _follow_quotation(self, entry: VerifiedEntry, data: Data) -> None:

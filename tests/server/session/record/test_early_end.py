@@ -1,4 +1,6 @@
-"""Nobody is absent without a reason from a session that ends before its summoned time, 19:30."""
+"""Nobody is absent without a reason from a session for 19:30 that ends before 19:32."""
+
+import pytest
 
 from server.oversight.desk.figures import compute_figures
 from server.oversight.portal.attendance import attendance_chart
@@ -25,7 +27,10 @@ def begun_early() -> Meeting:
 def assert_last_is_no_absentee(m: Meeting) -> None:
     minutes, report = sealed_texts(m)
     assert "Vắng không lý do: không." in minutes
-    assert f"không tính vắng do hội nghị họp trước giờ triệu tập: đồng chí {LAST}." in minutes
+    assert (
+        f"không tính vắng do hội nghị kết thúc trước hoặc ngay sau giờ triệu tập: đồng chí {LAST}."
+        in minutes
+    )
     assert "Vắng không lý do" not in minutes.partition("PHỤ LỤC")[2] + report + verdict_points(m)
     assert "vắng không lý do 0. Có 1 đảng viên không dự, không tính vắng" in report
     figures = compute_figures(m.state)
@@ -51,8 +56,15 @@ def test_minutes_do_not_change_when_the_summoned_time_passes_while_they_are_read
     assert_last_is_no_absentee(m.give("p01", "close"))
 
 
-def test_early_session_that_lasts_until_its_time_has_absentees() -> None:
-    m = closed(begun_early().wait(10 * MINUTE))
+@pytest.mark.parametrize("seconds", [8, 119])
+def test_nobody_is_unexcused_if_the_session_ends_before_they_are_late(seconds: int) -> None:
+    m = closed(begun_early().wait(10 * MINUTE + seconds))
+    assert_last_is_no_absentee(m)
+    assert_score_is_verified(m)
+
+
+def test_early_session_that_lasts_until_members_are_late_has_absentees() -> None:
+    m = closed(begun_early().wait(12 * MINUTE))
     assert f"Vắng không lý do: đồng chí {LAST}." in sealed_texts(m)[0]
     assert attendance_points(m) == 1
     assert_score_is_verified(m)
