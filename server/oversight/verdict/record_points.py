@@ -1,6 +1,7 @@
 """The points and facts that the verdict takes from the record of a session. Pure."""
 
 from collections.abc import Collection, Iterator
+from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
@@ -191,6 +192,8 @@ def _group_absences(record: SessionRecord) -> list[_AbsenceGroup]:
         for absence in record.absences_to_note(person):
             if absence.cause in ("removed", "barred"):
                 continue  # the findings on votes report removals
+            if duration([absence.period]) and not (_length_of(record, absence) or absence.missed):
+                continue  # it fell into a recess
             minutes = _minute(absence.period.start), _minute(absence.period.end)
             key = minutes, absence.lasting, absence.cause, absence.reason, absence.missed
             group = groups.setdefault(key, _AbsenceGroup(absence, []))
@@ -212,13 +215,20 @@ def _subject(names: list[str]) -> str:
     return phrase(f"record.{subject_key}", names=", ".join(names), count=len(names))
 
 
+def _length_of(record: SessionRecord, absence: Absence) -> timedelta:
+    """Returns the working time that was missed; of a latecomer, the time since the opening."""
+    if absence.cause in ("late", "unreached"):
+        return duration([absence.period])
+    return duration(within([absence.period], record.working))
+
+
 def _absence_ground(record: SessionRecord, names: list[str], absence: Absence) -> Ground:
     period = absence.period
     key: str = absence.cause
     if absence.cause == "late" and period.start < record.state.starts_at < period.end:
         period = Period(record.state.starts_at, period.end)
         key = "after_summoned_time"
-    length = rough_length(duration([period]))
+    length = rough_length(_length_of(record, replace(absence, period=period)))
     length = phrase("record.last", length=length) if absence.lasting else length
     votes = vote_names(record, absence.missed)
     return ground(

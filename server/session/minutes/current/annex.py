@@ -119,7 +119,7 @@ def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
     yield from (wait_clause(record, person, wait) for wait in person.waits)
     yield from after_end_clauses(record, person)
     if person.reconnects:
-        yield reconnects_clause(person)
+        yield reconnects_clause(record, person)
     for loss in person.closing_losses:
         yield text("annex.closing_loss", loss=absence_clause(record, loss))
 

@@ -45,7 +45,7 @@ from server.session.minutes.phrases import comrade, manner_of, quoted
 from server.session.record.absence_doubts import absence_doubts
 from server.session.record.outages import outages_before_opening
 from server.session.record.people import Absence, Person, Wait
-from server.session.record.periods import Period, duration, whole_minutes
+from server.session.record.periods import Period, duration, whole_minutes, within
 from server.session.record.record import SessionRecord
 from server.session.record.sites import cause_key, listed_site, other_hall_outages
 from server.session.record.sittings import WholeSession
@@ -294,7 +294,7 @@ def absence_sentences(
     for clause, group in names_by_clause.items():
         yield capital(f"{comrades(dict.fromkeys(group))} {clause}.")
     for person in (person for person in record.people.values() if person.reconnects):
-        yield capital(f"{comrade(person.name)} {reconnects_clause(person)}.")
+        yield capital(f"{comrade(person.name)} {reconnects_clause(record, person)}.")
 
 
 def _open_at_reading(record: SessionRecord) -> set[tuple[str, str]]:
@@ -353,10 +353,9 @@ def unexcused_sentences(record: SessionRecord) -> Iterator[str]:
         yield from _doubt_sentences(record)
 
 
-def reconnects_clause(person: Person) -> str:
-    return text(
-        "reconnects", count=len(person.reconnects), minutes=whole_minutes(person.reconnects)
-    )
+def reconnects_clause(record: SessionRecord, person: Person) -> str:
+    minutes = whole_minutes(within(person.reconnects, record.working))
+    return text("reconnects", count=len(person.reconnects), minutes=minutes)
 
 
 def interruption_sentences(record: SessionRecord, so_far: bool = False) -> Iterator[str]:

@@ -260,7 +260,7 @@ def _absence_points(record: SessionRecord) -> Iterator[str]:
     for person, absences in sorted(people_and_absences, key=lambda pair: _first_start(pair[1])):
         clauses = [attendance.absence_clause(record, absence) for absence in absences]
         if person.reconnects:
-            clauses.append(attendance.reconnects_clause(person))
+            clauses.append(attendance.reconnects_clause(record, person))
         if clauses:
             first, *later = dict.fromkeys(clauses)
             names_by_words[". ".join((first, *map(capital, later)))].append(person.name)

@@ -426,3 +426,9 @@ def test_callers_move_to_a_browser_is_stated() -> None:
     assert f"Đồng chí {LAST} chuyển {move}." in minutes
     assert f"Đồng chí {LAST} chuyển {move}." in report
     assert f"Dự qua cuộc gọi điện thoại. Chuyển {move}" in minutes
+
+
+def test_length_of_an_absence_leaves_out_a_recess() -> None:
+    m = begun().give("p01", "recess", minutes=15).wait(MINUTE).drop("p06").wait(24 * 60 * MINUTE)
+    m.alive(*people(1, 5)).recorder_returns().give("p01", "resume").wait(50 * MINUTE)
+    assert "mất kết nối 50 phút cuối" in verdict_points(closed(m))
