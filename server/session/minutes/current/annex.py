@@ -103,12 +103,14 @@ def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
     if is_in_room and state.sites:
         yield text("site.at", site=seat_words(state, person.id, state.time))
     is_counted = person.expected and not person.absence_waived
+    has_called = state.attended_by_telephone(person.id)
     facts = {
         "probationary": not line.official,
         "exempt": line.exempt,
         line.temporary: line.temporary != "none",
         "in_room": is_in_room and not state.sites,
-        "telephone": state.attended_by_telephone(person.id),
+        "telephone": has_called and member.checked_in_by_telephone,
+        "telephone_in_part": has_called and not member.checked_in_by_telephone,
         _absence_key(state, person) if is_counted else "not_counted": not person.attended,
     }
     yield from (say(f"issuing.roll.{key}") for key, applies in facts.items() if applies)

@@ -15,6 +15,7 @@ from server.oversight.confirmations.statement import statement_of
 from server.oversight.desk.figures import compute_figures
 from server.oversight.portal.attendance import attendance_chart
 from server.session.law.devices import recovery_wait_events
+from server.session.law.timeouts import timeout_events
 from server.session.log import events
 from server.session.record.record import SessionRecord
 from server.session.record.sittings import sitting_of
@@ -253,7 +254,7 @@ def test_short_wait_in_a_vote_is_stated_only_if_no_ballot_followed(has_voted: bo
     m = begun().to_vote().open_vote().connect("p07").wait(5).check_in("p07").certify("p07")
     for person in people(1, 7 if has_voted else 6):
         m.cast(person, "approve")
-    m.give("p01", "abandon", reason="Mưa")
+    m.wait(30).give("p01", "abandon", reason="Mưa")
     assert ("chờ được điểm danh" in sealed_texts(m)[1]) != has_voted
     assert ("chờ được điểm danh trong 6 giây lúc 19:35" in verdict_points(m)) != has_voted
 
@@ -323,7 +324,9 @@ def test_caller_who_rings_while_nobody_presides_is_kept_out() -> None:
 
 
 def check_in_that_nobody_sees(m: Meeting) -> Meeting:
-    return m.connect("p07").wait(1).check_in("p07").wait(40 * MINUTE).tick()
+    m.drop(*people(2, 6)).connect("p07").wait(1).check_in("p07").wait(40 * MINUTE)
+    m.append(timeout_events(m.state, m.state.starts_at, m.now), events.SYSTEM)
+    return m
 
 
 @pytest.mark.parametrize(
@@ -425,10 +428,18 @@ def test_callers_move_to_a_browser_is_stated() -> None:
     move = "từ cuộc gọi điện thoại sang dự trên máy riêng lúc 19 giờ 50"
     assert f"Đồng chí {LAST} chuyển {move}." in minutes
     assert f"Đồng chí {LAST} chuyển {move}." in report
-    assert f"Dự qua cuộc gọi điện thoại. Chuyển {move}" in minutes
+    assert f"Có lúc dự qua cuộc gọi điện thoại. Chuyển {move}" in minutes
 
 
 def test_length_of_an_absence_leaves_out_a_recess() -> None:
     m = begun().give("p01", "recess", minutes=15).wait(MINUTE).drop("p06").wait(24 * 60 * MINUTE)
     m.alive(*people(1, 5)).recorder_returns().give("p01", "resume").wait(50 * MINUTE)
-    assert "mất kết nối 50 phút cuối" in verdict_points(closed(m))
+    m.give("p01", "abandon", reason="Mất điện")
+    assert "mất kết nối 50 phút cuối" in verdict_points(m)
+
+
+def test_member_who_also_rings_is_not_listed_as_a_caller() -> None:
+    m = callers.hang_up(callers.join(begun(), "p04").wait(2 * MINUTE), "p04")
+    annex = sealed_texts(closed(callers.join(m, "p07")))[0].partition("PHỤ LỤC")[2]
+    assert annex.count("Có lúc dự qua cuộc gọi điện thoại") == 1
+    assert annex.count("Dự qua cuộc gọi điện thoại") == 1
