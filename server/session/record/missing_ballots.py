@@ -14,6 +14,7 @@ from voting.electorate import Exclusion
 
 # The voter lacked the fair time with a link. `late_drop`: the loss was logged just after the close.
 # `barred_call`: the call was on hold because callers may not hear the matter.
+# `late`: the voter first connected with less than the fair time left, and has been checked in.
 Hindrance = Literal[
     "disconnected",
     "outage",
@@ -23,6 +24,8 @@ Hindrance = Literal[
     "recovery",
     "late_drop",
     "no_time",
+    "late",
+    "site_cut_off",
 ]
 # `silent` could have voted. `remote` attended online, where no ballot paper is handed out.
 Outcome = Hindrance | Literal["silent", "remote", "left", "absent"]
@@ -117,7 +120,17 @@ def _missing_ballot(state: State, motion: Motion, person: str, voting: Period) -
     if linked_since in hall_changes:
         return MissingBallot(person, "disconnected", fair_at)
     before_return = next(span for span in spans if span.period.end == linked_since)
+    if _came_too_late(state, spans, before_return, voting):
+        return MissingBallot(person, "late", fair_at)
     return MissingBallot(person, _hindrance(before_return), fair_at)
+
+
+def _came_too_late(state: State, spans: Sequence[Span], wait: Span, voting: Period) -> bool:
+    """Whether a latecomer would have lacked the fair time even without a wait for the check-in."""
+    earlier_spans = spans[: spans.index(wait)]
+    is_first_link = all(span.cause == "late" for span in earlier_spans)
+    last_chance = max(voting.start, voting.end - fair_time(state))
+    return wait.cause == "awaiting_check_in" and is_first_link and wait.period.start > last_chance
 
 
 def _hall_link_changes(state: State, person: str, end: datetime) -> list[datetime]:
@@ -149,6 +162,8 @@ def _hindrance(span: Span) -> Hindrance:
         return "outage"
     if span.cause in ("on_hold", "call_ended"):
         return "on_hold"
+    if span.cause == "site_cut_off":
+        return "site_cut_off"
     if span.cause == "awaiting_recovery":
         return "recovery"
     if span.presence == "waiting":

@@ -479,7 +479,11 @@ class SessionRecord:
         # Those who were there at the opening lost nothing by its delay.
         if person.absences[0].cause == "late":
             spans = [*before_opening(self.state, person.id), *spans]
-        missed_votes = [vote.period for vote in self.votes.values() if person.id in vote.not_cast]
+        missed_votes = [
+            vote.period
+            for vote in self.votes.values()
+            if person.id in vote.not_cast and person.id not in vote.those("late")
+        ]
         waits = attendees_waits(person.member, spans, missed_votes, self.business_ended_at)
         absences = stated_absences(person.absences, waits, spans, self.vote_periods)
         return replace(person, waits=waits, stated_absences=tuple(absences))

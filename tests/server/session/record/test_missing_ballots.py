@@ -124,6 +124,18 @@ HINDERED = {
         "waiting",
         f"Còn chờ điểm danh nên không đủ thời gian biểu quyết: {LAST}.",
     ),
+    "came ten seconds before the close": Case(
+        lambda: (
+            voting(before_vote(browsers=6)).wait(60).connect("p07").wait(1).check_in("p07").wait(8)
+        ),
+        "late",
+        f"Đến khi biểu quyết sắp kết thúc nên không đủ thời gian biểu quyết: {LAST}.",
+    ),
+    "came in time, checked in too late": Case(
+        lambda: voting(before_vote(browsers=6)).wait(60).connect("p07").wait(30).check_in("p07"),
+        "waiting",
+        f"Còn chờ điểm danh nên không đủ thời gian biểu quyết: {LAST}.",
+    ),
     "account not recovered": Case(
         lambda: voting(locked_out()).wait(60),
         "recovery",
@@ -194,6 +206,11 @@ def test_voter_has_one_outcome_everywhere(name):
     assert result.not_voted == sum(int(table.get(column, 0)) for column in WITHOUT_BALLOT)
     assert result.hindered == int(table.get("Không kịp biểu quyết", 0))
     assert (answers(m).lawful.tone == "doubt") == is_hindered
+
+
+def test_second_that_a_latecomers_check_in_takes_is_no_wait():
+    m = ended(close(CASES["came ten seconds before the close"].play()))
+    assert "chờ được điểm danh" not in "".join(sealed_texts(m))
 
 
 def test_drop_noticed_just_after_the_close_is_stated_and_doubted():

@@ -124,7 +124,7 @@ def test_site_that_never_has_a_link_is_not_absent_and_puts_a_close_result_in_dou
     assert "vắng có lý do 0, vắng không lý do 0. Có 4 đảng viên không điểm danh được" in report
     for document in (minutes, report):
         assert "Điểm cầu “Điểm trường bản” không có kết nối từ 19 giờ 20" in document
-        assert f"không đủ thời gian biểu quyết: các đồng chí {AT_SCHOOL}." in document
+        assert f"kết nối nên không đủ thời gian biểu quyết: các đồng chí {AT_SCHOOL}." in document
     [point] = [point for point in points(m) if AT_SCHOOL in point]
     assert point.startswith("Điểm cầu “Điểm trường bản” không có kết nối")
     [doubt] = [ground for ground in answers(m).lawful.grounds if ground.key == "votes.hindered"]
