@@ -124,6 +124,23 @@ async def test_closing_names_three_of_many_unexcused_members(page: Page, command
     await look(page, command, page.get_by_text("và 6 đồng chí khác"))
 
 
+@pytest.mark.parametrize(
+    ("command", "button"), [("adjourn", "Hoãn sang ngày khác"), ("abandon", "Dừng hẳn buổi họp")]
+)
+async def test_ending_early_names_the_unexcused_members(page: Page, command: str, button: str):
+    def with_absent_member(view: dict[str, Any]) -> None:
+        offer(view, command)
+        view["unexcused"] = ["Giàng A Nủ"]
+
+    session = Session(page)
+    await session.enter("cham-diem", "chu-tri")
+    await session.move_to("cham-diem", with_absent_member)
+    await page.wait_for_timeout(1500)  # the bar ignores a press on a new step
+    await page.get_by_role("button", name=button).last.click()
+    warning = page.get_by_role("dialog").get_by_text("Sẽ ghi vắng không lý do: Giàng A Nủ.")
+    await look(page, command, warning)
+
+
 async def test_accepting_unheard_draws_a_remark(page: Page):
     await page.goto("/ho-so/da-chieu")
     await settled(page)

@@ -354,16 +354,14 @@ class SessionRecord:
     @cached_property
     def people(self) -> dict[str, Person]:
         """Everybody on the roster, in its order."""
-        people = map(self._person, self.state.members.values())
-        was_server_down = was_down_at_start(self.state)
-        return {
-            person.id: replace(
-                self._with_waits(person),
-                is_ahead_of_summons=self.ended_ahead,
-                was_server_down=was_server_down,
-            )
-            for person in people
-        }
+        return {person: self.person(member) for person, member in self.state.members.items()}
+
+    def person(self, member: Member) -> Person:
+        return replace(
+            self._with_waits(self._without_waits(member)),
+            is_ahead_of_summons=self.ended_ahead,
+            was_server_down=was_down_at_start(self.state),
+        )
 
     @cached_property
     def expected(self) -> list[Person]:
@@ -436,7 +434,7 @@ class SessionRecord:
             p for p, member in self.state.members.items() if member.attended and p in speaker_ids
         }
 
-    def _person(self, member: Member) -> Person:
+    def _without_waits(self, member: Member) -> Person:
         if member.attended and member.intervals[0].start > self.ended_at:  # the room was left open
             last_status = [
                 member.statuses[0],

@@ -8,7 +8,7 @@ from server.base.model import Model
 from server.session.law.absences import STATED_CAUSES
 from server.session.log.events import Medium, StatedCause, TaskReviewed
 from server.session.log.stages import Stage
-from server.session.log.state import ItemStage, State
+from server.session.log.state import Attendance, ItemStage, State
 from server.session.minutes.current.sentences import vote_names
 from server.session.record.absence_doubts import absence_doubts
 from server.session.record.opinions import unnoted_speakers
@@ -95,6 +95,16 @@ def closing_check(state: State) -> ClosingCheck | None:
         unnoted_turns=_unnoted_turns(record.state),
         recorded=_recorded_seconds(record),
     )
+
+
+def unexcused_names(state: State) -> list[str]:
+    """Returns who would be absent without a reason if the session ended now."""
+    if state.opened_at is None or state.ended_at is not None:
+        return []
+    record = SessionRecord(state)
+    absentees = (m for m in record.state.members.values() if m.attendance is Attendance.ABSENT)
+    people = map(record.person, absentees)
+    return [person.name for person in people if person.expected and person.unexcused]
 
 
 def _is_due(state: State) -> bool:

@@ -355,6 +355,8 @@ class SessionView(Model):
     minutes_hash: str
     minutes_agreed: bool
     check: ClosingCheck | None = None  # Chair and secretary get this check from the last item on.
+    # Who would be absent without a reason if the session ended now; only to chair and secretary.
+    unexcused: list[str] = Field(default_factory=list)
     conclusion: str = ""  # The chair's conclusion, once it is given.
     final: list[str] = Field(default_factory=list)  # commands that cannot be corrected
     next: NextStep

@@ -24,7 +24,7 @@ from server.session.record.people import with_distinct_names
 from server.session.record.whereabouts import was_down_at_start
 from server.session.view import models
 from server.session.view.agenda_models import LabelledItem, Recess, ShownPlace
-from server.session.view.closing_check import ClosingCheck, closing_check
+from server.session.view.closing_check import ClosingCheck, closing_check, unexcused_names
 from server.session.view.context import PersonConnection, ViewContext
 from server.session.view.drafts import drafts_view
 from server.session.view.evidence_models import CorrectionShown, Review, Witnessed
@@ -127,6 +127,10 @@ class SharedViewParts:
     @cached_property
     def check(self) -> ClosingCheck | None:
         return closing_check(self.state)
+
+    @cached_property
+    def unexcused(self) -> list[str]:
+        return unexcused_names(self.state)
 
     def motion(self, motion: Motion, sight: MotionVisibility) -> models.Motion:
         """Returns the motion's view at this visibility level, cached."""

@@ -64,6 +64,7 @@ def view_of(parts: SharedViewParts, viewer: Viewer) -> models.SessionView:
         documents=_documents(view_context, state.members[me].line.member_id if me else None),
         room_code=view_context.room_code if presides else None,
         check=parts.check if presides else None,
+        unexcused=parts.unexcused if presides else [],
         minutes_draft=minutes_text,
         minutes_hash=text_hash(minutes_text) if minutes_text else "",
         next=step_in_sequence(command_context) if me else no_step,

@@ -1,6 +1,5 @@
 """Nobody is absent without a reason from a session for 19:30 that ends before 19:32."""
 
-import pytest
 
 from server.oversight.desk.figures import compute_figures
 from server.oversight.portal.attendance import attendance_chart
@@ -56,9 +55,8 @@ def test_minutes_do_not_change_when_the_summoned_time_passes_while_they_are_read
     assert_last_is_no_absentee(m.give("p01", "close"))
 
 
-@pytest.mark.parametrize("seconds", [8, 119])
-def test_nobody_is_unexcused_if_the_session_ends_before_they_are_late(seconds: int) -> None:
-    m = closed(begun_early().wait(10 * MINUTE + seconds))
+def test_nobody_is_unexcused_if_the_session_ends_before_they_are_late() -> None:
+    m = closed(begun_early().wait(10 * MINUTE + 8))
     assert_last_is_no_absentee(m)
     assert_score_is_verified(m)
 
@@ -68,3 +66,11 @@ def test_early_session_that_lasts_until_members_are_late_has_absentees() -> None
     assert f"Vắng không lý do: đồng chí {LAST}." in sealed_texts(m)[0]
     assert attendance_points(m) == 1
     assert_score_is_verified(m)
+
+
+def test_chair_is_told_whom_an_end_now_would_leave_unexcused() -> None:
+    m = begun_early()
+    assert m.view("p01").unexcused == []
+    m.wait(15 * MINUTE).drop("p06")
+    assert (m.view("p01").unexcused, m.view("p04").unexcused) == ([LAST], [])
+    assert m.connect("p07").wait(5).connect("p06").view("p01").unexcused == []

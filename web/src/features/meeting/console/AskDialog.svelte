@@ -18,6 +18,7 @@
   import { isSecret } from '$features/session/types';
   import { yetToVote } from '$features/secret_ballots/box';
   import { unfinished } from '../followup/unfinished';
+  import { unexcusedLine } from './unexcused';
 
   const MOST_NAMES = 12;
 
@@ -32,6 +33,7 @@
   // svelte-ignore state_referenced_locally
   const kind = asking.kind;
   const command = $derived(asking.act.command);
+  const unexcused = $derived((controller.view.unexcused ?? []).map((name) => ({ name })));
 
   function firstText(): string {
     if (typeof asking.act.body.text === 'string') return asking.act.body.text;
@@ -169,6 +171,9 @@
     {#each unfinished(controller.view, controller.now) as line, at (at)}<p class="warn">
         {line}
       </p>{/each}
+  {/if}
+  {#if (command === 'adjourn' || command === 'abandon') && unexcused.length}
+    <p class="warn">{unexcusedLine(unexcused)}</p>
   {/if}
   {#if motion && kind === 'seconds' && 'motion' in body}
     <p class="quote">{motion.text}</p>
