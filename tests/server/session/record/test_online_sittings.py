@@ -57,7 +57,7 @@ PARTS: list[tuple[Callable[[Meeting], Meeting], str]] = [
     (lambda m: m.connect("p07").wait(20 * MINUTE).drop("p07"), "kept_out"),
     (lambda m: callers.hang_up(callers.dial(m, "p07").wait(20 * MINUTE), "p07"), "kept_out"),
     (excused, "excused"),
-    (lambda m: m, "unexcused"),
+    (lambda m: m.wait(2 * MINUTE), "unexcused"),
 ]
 
 
