@@ -152,7 +152,7 @@ async def test_round_with_a_late_group_has_its_true_figures_on_both_sides(pair: 
     desk.now = EVENING + timedelta(days=5)
 
     summary = await check_month(0, 0, 0, "2/3 tổ đã báo cáo")
-    assert summary["attendance"] == {"expected": 60, "attended": 53, "excused": 3}
+    assert summary["attendance"] == {"expected": 60, "attended": 53, "excused": 3, "kept_out": 0}
     assert [vote["approve"] for vote in summary["votes"]] == [None, None]
     (tile,) = (await officers_board(committee.services)).tiles
     assert (tile.has_reported, tile.groups_awaited) == (False, True)
@@ -169,7 +169,7 @@ async def test_round_with_a_late_group_has_its_true_figures_on_both_sides(pair: 
 
     summary = await check_month(1, 82, 90, "Tháng 12/2026")
     assert "Tháng 11/2026" not in str(await officer("calendars"))  # the last group began in time
-    assert summary["attendance"] == {"expected": 90, "attended": 82, "excused": 3}
+    assert summary["attendance"] == {"expected": 90, "attended": 82, "excused": 3, "kept_out": 0}
     assert summary["warnings"] == []
     votes = [([g["approve"] for g in v["groups"]], v["approve"]) for v in summary["votes"]]
     assert votes == [([20, 10, 15], 45), ([27, 20], None), ([16], None)]
