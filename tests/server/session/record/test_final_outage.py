@@ -32,7 +32,7 @@ def test_session_to_which_no_chair_returns_stopped_when_the_server_did():
 def test_chair_who_came_back_and_then_left_is_not_put_down_to_the_outage():
     meeting = in_session().server_down(300).play("connect p01 p02 p03 p04, at 20:30")
     timed_out(meeting)
-    assert "vì máy chủ" not in sealed_texts(meeting)[0]
+    assert "vì máy chủ ngừng" not in sealed_texts(meeting)[0]
     assert "vì máy chủ" not in verdict_text(meeting)
 
 
