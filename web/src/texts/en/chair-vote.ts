@@ -67,7 +67,8 @@ export const chairVote = {
   'closing.short':
     'Only {minutes} min so far, excluding recesses; the rules require at least {least} min.',
   'closing.unreviewed': 'Earlier tasks not yet reviewed: {n}.',
-  'closing.unexplained': 'Departures or lost links without a reason: {n}. See “Minutes”, tab “Review”.',
+  'closing.unexplained':
+    'Departures or lost links without a reason: {n}. See “Minutes”, tab “Review”.',
   'closing.unnoted': 'Items still without notes: {n}.',
   'closing.unelected': 'The congress has not elected a secretary yet.',
   'closing.unscored': 'The session’s score has not been approved yet.',

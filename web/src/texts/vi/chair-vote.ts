@@ -68,7 +68,8 @@ export const chairVote = {
   'step.resume_planned': 'Hẹn họp tiếp lúc {time}.',
   'closing.short': 'Mới họp {minutes} phút, không kể giải lao; quy định ít nhất {least} phút.',
   'closing.unreviewed': 'Còn {n} việc kỳ trước chưa kiểm điểm.',
-  'closing.unexplained': 'Còn {n} lần rời họp, mất kết nối chưa ghi lý do: xem “Biên bản”, thẻ “Rà soát”.',
+  'closing.unexplained':
+    'Còn {n} lần rời họp, mất kết nối chưa ghi lý do: xem “Biên bản”, thẻ “Rà soát”.',
   'closing.unnoted': 'Còn {n} mục chưa có ghi chép.',
   'closing.unelected': 'Đại hội chưa bầu được bí thư.',
   'closing.unscored': 'Chưa thông qua điểm của buổi họp.',
