@@ -199,7 +199,7 @@ def recording_faults(facts: SessionFacts) -> Iterator[str]:
         else "",
     )
     if parts := list(filter(None, silent_parts)):
-        yield text("without_sound.sentence", parts=" và ".join(parts))
+        yield text("without_sound.sentence", parts=text("without_sound.and").join(parts))
 
 
 def _adopted_texts(facts: SessionFacts) -> Iterator[Block]:
