@@ -247,8 +247,6 @@ def _early_vote_grounds(history: History, vote: HeldVote) -> Iterator[Ground]:
             "votes.before_time",
             vote.last.seq,
             title=vote.title,
-            count=len(people),
-            names=history.names(people),
             who=_with_causes(history, vote, people, "votes.not_joined"),
         )
 
