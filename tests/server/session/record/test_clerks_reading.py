@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.server.session.record.test_online_sittings import begun, broken_off, summoned
+from tests.server.session.record.two_sittings import begun, broken_off, summoned
 from tests.support.hall import people
 from tests.support.meeting import START
 from tests.support.scored import closed

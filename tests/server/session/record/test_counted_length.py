@@ -10,8 +10,8 @@ from server.oversight.verdict.record_points import record_facts
 from server.session.law.timeouts import timeout_events
 from server.session.log.events import SYSTEM
 from server.session.record.record import SessionRecord
-from tests.server.session.record.test_online_sittings import (
-    assert_score_is_verified,
+from tests.server.session.record.absentees import assert_score_is_verified
+from tests.server.session.record.two_sittings import (
     begun,
     broken_off,
     summoned,

@@ -1,6 +1,5 @@
 """Nobody is absent without a reason from a session for 19:30 that ends before 19:32."""
 
-
 from server.oversight.desk.figures import compute_figures
 from server.oversight.portal.attendance import attendance_chart
 from server.session.record.record import SessionRecord

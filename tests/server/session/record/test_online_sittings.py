@@ -4,10 +4,8 @@ Six of seven members attend both sittings. The first opens at 19:30.
 """
 
 from collections.abc import Callable
-from dataclasses import replace
 from datetime import timedelta
 from itertools import product
-from typing import Any
 
 import pytest
 
@@ -16,7 +14,8 @@ from server.oversight.verdict.record_points import record_grounds
 from server.session.law.scoring import score_sheet
 from server.session.log import events
 from server.session.record.record import SessionRecord
-from server.session.record.sittings import sitting_of
+from tests.server.session.record.absentees import assert_score_is_verified
+from tests.server.session.record.two_sittings import begun, broken_off, summoned
 from tests.server.verify.answering import answers
 from tests.support import callers
 from tests.support.hall import people
@@ -26,24 +25,6 @@ from tests.support.sealed import sealed_texts
 
 MINUTE = 60
 LAST = "Đảng viên 07"
-
-
-def summoned(earlier: Meeting | None = None, **settings: Any) -> Meeting:
-    usual = {"official": 7, "probationary": 0, "mode": "online", "rules": callers.TELEPHONE_RULING}
-    if earlier is None:
-        return Meeting(convened(**usual | settings))
-    first = convened(**usual | settings, starts_at=START + timedelta(days=1))
-    sitting = sitting_of(SessionRecord(earlier.state), [("minutes", 4)])
-    return Meeting(replace(first, sittings=(sitting,)), "s2")
-
-
-def begun(earlier: Meeting | None = None, **settings: Any) -> Meeting:
-    m = summoned(earlier, **settings).gather(*people(1, 6)).wait(10 * MINUTE)
-    return m.open().roll_call().to_items()
-
-
-def broken_off(m: Meeting) -> Meeting:
-    return m.give("p01", "abandon", reason="Mất điện")
 
 
 def excused(m: Meeting) -> Meeting:
@@ -59,12 +40,6 @@ PARTS: list[tuple[Callable[[Meeting], Meeting], str]] = [
     (excused, "excused"),
     (lambda m: m.wait(2 * MINUTE), "unexcused"),
 ]
-
-
-def assert_score_is_verified(m: Meeting) -> None:
-    verdict = answers(m)
-    grounds = (*verdict.lawful.grounds, *verdict.intact.grounds)
-    assert [ground.sentence for ground in grounds if ground.tone == "bad"] == []
 
 
 def assert_last_member_is(expected: str, m: Meeting) -> None:
