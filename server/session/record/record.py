@@ -398,11 +398,15 @@ class SessionRecord:
         """Those without an excuse who were not there when the session opened before its time."""
         if not self.state.opened_well_ahead:
             return []
+
+        def is_from_opening(absence: Absence) -> bool:
+            return absence.period.start == self.opened_at
+
         return [
             person
             for person in self.expected
             if not person.excused
-            and (not person.attended or any(away.cause == "late" for away in person.absences))
+            and (not person.attended or any(map(is_from_opening, person.absences)))
         ]
 
     def is_before_summons(self, period: Period) -> bool:

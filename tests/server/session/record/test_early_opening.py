@@ -5,6 +5,7 @@ from server.session.record.record import SessionRecord
 from tests.support.hall import people
 from tests.support.meeting import Meeting, meeting
 from tests.support.sealed import sealed_texts
+from tests.support.sites import DEVICES, SCHOOL, called_without_school, with_devices
 
 SENTENCE = "Hội nghị khai mạc sớm 10 phút so với giờ triệu tập (19 giờ 30)."
 
@@ -54,3 +55,11 @@ def test_punctual_opening_needs_no_sentence() -> None:
     m = closed(gathered(4).wait(600))
     assert "khai mạc sớm" not in "".join(sealed_texts(m))
     assert early_grounds(m) == []
+
+
+def test_members_of_a_site_without_a_link_were_not_there_either() -> None:
+    m = with_devices(called_without_school().to_items().wait(300), *DEVICES)
+    m.give("p03", "mark-all-in-room", people=list(SCHOOL))
+    assert early_grounds(m) == [
+        "Khai mạc sớm 10 phút so với giờ triệu tập 19:30, khi chưa có 4 đồng chí."
+    ]
