@@ -51,6 +51,7 @@ class Person:
     site_lost: int = 0  # The last entry before or after which their site was cut off; else 0.
     unreached: bool = False  # Their site had no link at the roll call, and is still to be called.
     by_telephone: bool = False  # Their last check-in was by telephone; a browser does not count.
+    attended_otherwise: bool = False  # They checked in at some time, and not by telephone.
     attended: bool = False  # They checked in at some time. Leaving does not reset this.
     excused: bool = False  # They were last marked absent with a reason.
     removed: bool = False  # They were removed from the session and have not been readmitted.
@@ -119,10 +120,10 @@ class AttendanceChecker:
         ]
 
     @property
-    def staying_callers(self) -> set[str]:
-        """The identified callers who did not go on in a browser or in the meeting room."""
+    def telephone_only(self) -> set[str]:
+        """The identified callers who never attended in a browser or in the meeting room."""
         people = ((key, self.people.get(key)) for key in self.telephones.identified)
-        return {key for key, person in people if person and person.by_telephone}
+        return {key for key, person in people if person and not person.attended_otherwise}
 
     @property
     def callers(self) -> frozenset[str]:
@@ -363,6 +364,7 @@ class AttendanceChecker:
         person.dropped = person.gone = False
         person.in_room = data["place"] == "in_room"
         person.by_telephone = data["how"] == "telephone"
+        person.attended_otherwise |= not person.by_telephone
 
     def _undo_check_in(self, entry: VerifiedEntry, person: Person) -> None:
         """Undoes a check-in that the secretary entered, and restores the state before it."""
@@ -377,6 +379,7 @@ class AttendanceChecker:
         person.dropped = previous_state.dropped and not is_back_online
         person.in_room = previous_state.in_room
         person.attended = previous_state.attended
+        person.attended_otherwise = previous_state.attended_otherwise
         person.unreached = previous_state.unreached
         person.gone = previous_state.gone
         person.unmarked = None

@@ -287,7 +287,7 @@ def _summary(history: History, grounds: Sequence[Ground], permit: str) -> Text:
     callers_made_quorum = any(row.code == "telephone_quorum" for row in grounds)
     key = "answers.callers_made_quorum" if callers_made_quorum else "answers.callers"
     roll = history.roll
-    callers = len(roll.telephones.identified if callers_made_quorum else roll.staying_callers)
+    callers = len(roll.telephones.identified if callers_made_quorum else roll.telephone_only)
     return phrase(
         "answers.summary",
         permit=phrase(f"answers.{permit}"),

@@ -12,10 +12,10 @@ def telephone_grounds(history: History, rules: RuleSet) -> Iterator[Ground]:
     if (first_call := history.first("call-arrived")) is None:
         return
     calls = history.roll.telephones
-    staying_callers = history.roll.staying_callers
+    telephone_only = history.roll.telephone_only
     for key, callers in (
-        ("session.telephone", staying_callers),
-        ("session.telephone_in_part", calls.identified - staying_callers),
+        ("session.telephone", telephone_only),
+        ("session.telephone_in_part", calls.identified - telephone_only),
     ):
         if callers:
             names = history.names(sorted(callers))

@@ -104,13 +104,14 @@ def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
         yield text("site.at", site=seat_words(state, person.id, state.time))
     is_counted = person.expected and not person.absence_waived
     has_called = state.attended_by_telephone(person.id)
+    has_attended_otherwise = any(arrival.how != "telephone" for arrival in member.arrivals)
     facts = {
         "probationary": not line.official,
         "exempt": line.exempt,
         line.temporary: line.temporary != "none",
         "in_room": is_in_room and not state.sites,
-        "telephone": has_called and member.checked_in_by_telephone,
-        "telephone_in_part": has_called and not member.checked_in_by_telephone,
+        "telephone": has_called and not has_attended_otherwise,
+        "telephone_in_part": has_called and has_attended_otherwise,
         _absence_key(state, person) if is_counted else "not_counted": not person.attended,
     }
     yield from (say(f"issuing.roll.{key}") for key, applies in facts.items() if applies)

@@ -27,6 +27,7 @@ from tests.server.session.record.absentees import (
     attendance_points,
     verdict_points,
 )
+from tests.server.verify.answering import answers
 from tests.support import callers
 from tests.support.evidence import faults
 from tests.support.hall import people
@@ -443,3 +444,39 @@ def test_member_who_also_rings_is_not_listed_as_a_caller() -> None:
     annex = sealed_texts(closed(callers.join(m, "p07")))[0].partition("PHỤ LỤC")[2]
     assert annex.count("Có lúc dự qua cuộc gọi điện thoại") == 1
     assert annex.count("Dự qua cuộc gọi điện thoại") == 1
+
+
+def call_after_a_lost_page(m: Meeting) -> Meeting:
+    return callers.join(m.connect("p07").check_in("p07").wait(MINUTE).drop("p07"), "p07")
+
+
+def page_between_two_calls(m: Meeting) -> Meeting:
+    callers.hang_up(callers.join(m, "p07").wait(MINUTE), "p07")
+    return call_after_a_lost_page(m)
+
+
+def second_call(m: Meeting) -> Meeting:
+    return callers.join(callers.hang_up(callers.join(m, "p07").wait(MINUTE), "p07"), "p07")
+
+
+@pytest.mark.parametrize(
+    ("attend", "is_in_part"),
+    [
+        (call_after_a_lost_page, True),
+        (page_between_two_calls, True),
+        (lambda m: callers.join(m, "p07").connect("p07").check_in("p07"), True),
+        (lambda m: callers.join(m.connect("p07").check_in("p07"), "p07"), True),
+        (lambda m: callers.join(m, "p07").connect("p07"), False),
+        (second_call, False),
+    ],
+)
+def test_annex_and_verdict_say_in_part_of_a_caller_who_also_attended_otherwise(
+    attend: Callable[[Meeting], Meeting], is_in_part: bool
+) -> None:
+    m = closed(attend(begun()))
+    annex = sealed_texts(m)[0].partition("PHỤ LỤC")[2]
+    assert ("Có lúc dự qua cuộc gọi điện thoại" in annex) == is_in_part
+    assert ("Dự qua cuộc gọi điện thoại" in annex) != is_in_part
+    keys = {point.key for point in answers(m).points}
+    assert ("session.telephone_in_part" in keys) == is_in_part
+    assert ("session.telephone" in keys) != is_in_part
