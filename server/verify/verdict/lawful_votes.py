@@ -260,12 +260,17 @@ def _hindered_voters(history: History, vote: HeldVote) -> list[str]:
 
 
 def _with_causes(history: History, vote: HeldVote, people: list[str], usual_cause: str) -> str:
-    """Names each voter once: as waiting for the check-in, or else with the usual cause."""
-    waiting = [person for person in people if person in vote.not_checked_in]
-    others = [person for person in people if person not in waiting]
+    """Names each voter once: as awaiting a recovery or the check-in, or with the usual cause."""
+    locked_out = history.roll.attempts.awaiting_recovery(vote.ended_at) - vote.here
+    causes = dict.fromkeys(vote.not_checked_in, "votes.not_checked_in")
+    causes |= dict.fromkeys(locked_out - vote.callers_kept_out, "votes.awaiting_recovery")
+    groups = {
+        cause: [person for person in people if causes.get(person, usual_cause) == cause]
+        for cause in (usual_cause, "votes.not_checked_in", "votes.awaiting_recovery")
+    }
     parts = [
         phrase(cause, count=len(group), names=f" ({history.names(group)})")
-        for cause, group in ((usual_cause, others), ("votes.not_checked_in", waiting))
+        for cause, group in groups.items()
         if group
     ]
     return join(parts, "; ")

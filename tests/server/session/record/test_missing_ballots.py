@@ -464,3 +464,13 @@ def test_console_tells_a_wait_from_a_lost_link():
 
     assert shown(voting(before_vote(browsers=6).connect("p07"))) == (1, 1, [True])
     assert shown(voting(before_vote()).drop("p07")) == (1, 0, [False])
+
+
+@pytest.mark.parametrize("had_attended", [False, True])
+def test_verdict_names_the_recovery_that_a_voter_awaited(had_attended):
+    m = before_vote().drop("p07") if had_attended else before_vote(browsers=6)
+    wait = events.RecoveryAwaited("p07", to_text(m.now), to_text(m.now + timedelta(minutes=15)))
+    m.append([wait], events.SYSTEM)
+    grounds = answers(ended(close(voting(m).wait(60)))).lawful.grounds
+    [doubt] = [ground.sentence for ground in grounds if ground.key == "votes.hindered"]
+    assert "khi 1 đồng chí (Đảng viên 07) còn chờ cấp lại tài khoản." in doubt
