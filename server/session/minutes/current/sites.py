@@ -26,9 +26,11 @@ from server.session.record.sites import (
 
 
 def manner_at_sites(state: State, at: datetime) -> str | None:
-    """Says how the cell met, if by that time a named site was in use."""
-    sites = sites_in_use(state, at)
-    if not state.sites.keys() & sites:
+    """Says how the cell met, if a named site was in use. Only sites where somebody sat count."""
+    seats = {last_seat(state, person, at) for person in state.members}
+    used_sites = sites_in_use(state, at)
+    sites = [site for site in used_sites if site in seats]
+    if not (sites and state.sites.keys() & used_sites):
         return None
     names = [state.place if site == MAIN_SITE else state.sites[site].name for site in sites]
     return text("site.held", count=len(names), names="; ".join(names))

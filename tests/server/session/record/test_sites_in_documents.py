@@ -279,3 +279,11 @@ def test_members_whom_a_single_hall_never_reached_are_at_no_site():
     for document in sealed_texts(m.to_items().wait(300)):
         assert "điểm danh được vì phòng họp không có kết nối" in document
         assert "điểm cầu" not in document
+
+
+def test_site_that_never_has_a_link_is_not_counted():
+    m = called_without_school().to_items().to_vote().open_vote()
+    raise_hands(raise_hands(m, "p03", MAIN), "p10", STATION).wait(180)
+    m.give("p01", "close-vote", motion="m1", despite_disconnected=True)
+    for document in sealed_texts(m.give("p01", "announce", motion="m1").to_close()):
+        assert f"với 2 điểm cầu ({m.state.place}; Trạm kiểm lâm)" in document
