@@ -207,6 +207,7 @@ def _points_to_note(facts: SessionFacts) -> Iterator[str]:
     for vote, vote_details in votes.held_votes(record):
         yield from votes.hindrance_sentences(record, vote)
         yield from votes.remarks_on(record, vote, vote_details)
+    yield from votes.telephone_ballot_points(record)
     yield from sittings.lost_change_sentences(state)
     yield from annex.recording_faults(facts)
     if missing_media(record).picture:

@@ -70,7 +70,12 @@ def vote_blocks(record: SessionRecord, vote: Vote, vote_details: VoteFacts) -> I
             yield paragraph(outcome_sentences)
         yield from _comings_and_goings(record, vote)
     yield from map(
-        paragraph, (*remarks_on(record, vote, vote_details), *objections_to(vote_details))
+        paragraph,
+        (
+            *remarks_on(record, vote, vote_details),
+            *_telephone_ballot_sentences(vote_details),
+            *objections_to(vote_details),
+        ),
     )
 
 
@@ -200,7 +205,7 @@ def _secret_vote_blocks(vote_details: VoteFacts, paper: PaperFacts) -> Iterator[
 
 
 def remarks_on(record: SessionRecord, vote: Vote, vote_details: VoteFacts) -> Iterator[str]:
-    """Yields what was unusual: a voiding, discarded counts, overridden warnings, telephones."""
+    """Yields what was unusual: a voiding, discarded counts, overridden warnings."""
     words = quoted(vote_details.text)
     if vote.motion.result is None:
         vote_fields = {
@@ -220,10 +225,26 @@ def remarks_on(record: SessionRecord, vote: Vote, vote_details: VoteFacts) -> It
         key = "ballots.minutes.unheard" + ("" if vote_details.why_unheard else "_silent")
         reason = sentence(vote_details.why_unheard)
         yield cite(key, text=words, names=comrades(vote_details.unheard), reason=reason)
+
+
+def _telephone_ballot_sentences(vote_details: VoteFacts) -> Iterator[str]:
     if vote_details.by_telephone:
-        yield cite(
-            "reports.telephone.ballots", text=words, names=comrades(vote_details.by_telephone)
-        )
+        names = comrades(vote_details.by_telephone)
+        yield cite("reports.telephone.ballots", text=quoted(vote_details.text), names=names)
+
+
+def telephone_ballot_points(record: SessionRecord) -> Iterator[str]:
+    """Yields who voted by telephone. Votes with the same callers share a sentence."""
+    votes_by_callers: dict[tuple[str, ...], list[VoteFacts]] = {}
+    for _, vote_details in held_votes(record):
+        if callers := tuple(sorted(vote_details.by_telephone)):
+            votes_by_callers.setdefault(callers, []).append(vote_details)
+    for first, *later in votes_by_callers.values():
+        if later:
+            votes = vote_names(record, [vote.motion for vote in (first, *later)])
+            yield text("telephone_ballots", votes=votes, names=comrades(first.by_telephone))
+        else:
+            yield from _telephone_ballot_sentences(first)
 
 
 def _late_attendee_sentences(record: SessionRecord, vote: Vote) -> Iterator[str]:

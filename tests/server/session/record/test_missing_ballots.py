@@ -474,3 +474,17 @@ def test_verdict_names_the_recovery_that_a_voter_awaited(had_attended):
     grounds = answers(ended(close(voting(m).wait(60)))).lawful.grounds
     [doubt] = [ground.sentence for ground in grounds if ground.key == "votes.hindered"]
     assert "khi 1 đồng chí (Đảng viên 07) còn chờ cấp lại tài khoản." in doubt
+
+
+def test_report_has_one_point_on_the_ballots_of_the_same_callers():
+    m = on_telephone()
+    close(callers.press(voting(m), "p07", "approve")).give("p01", "announce", motion="m1")
+    m.give("p01", "propose-motion", item="i2", text="Làm đường nội bản")
+    m.give("p01", "open-vote", motion="m2")
+    for person in people(1, 6):
+        m.cast(person, "approve", "m2")
+    callers.press(m, "p07", "approve").give("p01", "close-vote", motion="m2")
+    minutes, report = sealed_texts(m.give("p01", "announce", motion="m2").to_close())
+    words = f"qua cuộc gọi điện thoại, không ký trên máy riêng: {LAST}."
+    assert (minutes.count(words), report.count(words)) == (2, 1)
+    assert f"Biểu quyết mục 2 (lượt 1), 2 (lượt 2) {words}" in report
