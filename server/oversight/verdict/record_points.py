@@ -1,7 +1,6 @@
 """The points and facts that the verdict takes from the record of a session. Pure."""
 
 from collections.abc import Collection, Iterator
-from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
@@ -69,7 +68,7 @@ def _site_grounds(record: SessionRecord) -> Iterator[Ground]:
             "record.site_lost",
             link.period.start,
             site=phrase("record.named_site", name=site.name) if site else phrase(unnamed_key),
-            length=rough_length(duration([link.period])),
+            length=_working_length(record, link.period),
             votes=_votes_during_phrase(record, link.period),
             names=", ".join(map(state.name, (*link.people, *link.unreached))),
         )
@@ -175,6 +174,7 @@ def _absence_grounds(record: SessionRecord) -> Iterator[Ground]:
 
     If there are many absences that missed no vote, a single point counts them.
     """
+    yield from _recess_only_grounds(record)
     groups = _group_absences(record)
     harmless_groups = [group for group in groups if not group.absence.missed]
     if len(harmless_groups) > MAX_NAMED:
@@ -186,14 +186,28 @@ def _absence_grounds(record: SessionRecord) -> Iterator[Ground]:
         yield _absence_ground(record, list(dict.fromkeys(group.names)), group.absence)
 
 
+def _recess_only_grounds(record: SessionRecord) -> Iterator[Ground]:
+    for person in record.attendees:
+        if person.is_recess_only:
+            yield ground(
+                "record.absence",
+                person.member.intervals[0].start,
+                who=_subject([person.name]),
+                what=phrase("record.recess_only"),
+                reason="",
+                missed="",
+            )
+
+
 def _group_absences(record: SessionRecord) -> list[_AbsenceGroup]:
     groups: dict[tuple[object, ...], _AbsenceGroup] = {}
     for person in record.partly_present:
         for absence in record.absences_to_note(person):
             if absence.cause in ("removed", "barred"):
                 continue  # the findings on votes report removals
-            if duration([absence.period]) and not (_length_of(record, absence) or absence.missed):
-                continue  # it fell into a recess
+            period = _due_period(record, absence)
+            if _is_outside_work(record, period) and not absence.missed:
+                continue
             minutes = _minute(absence.period.start), _minute(absence.period.end)
             key = minutes, absence.lasting, absence.cause, absence.reason, absence.missed
             group = groups.setdefault(key, _AbsenceGroup(absence, []))
@@ -215,21 +229,33 @@ def _subject(names: list[str]) -> str:
     return phrase(f"record.{subject_key}", names=", ".join(names), count=len(names))
 
 
-def _length_of(record: SessionRecord, absence: Absence) -> timedelta:
-    """Returns the working time that was missed; of a latecomer, the time since the opening."""
-    if absence.cause in ("late", "unreached"):
-        return duration([absence.period])
-    return duration(within([absence.period], record.working))
+def _due_period(record: SessionRecord, absence: Absence) -> Period:
+    """Returns the period of an absence. Nobody is late before the summoned time."""
+    period = absence.period
+    if absence.cause == "late" and period.start < record.state.starts_at < period.end:
+        return Period(record.state.starts_at, period.end)
+    return period
+
+
+def _is_outside_work(record: SessionRecord, period: Period) -> bool:
+    return bool(duration([period])) and not duration(within([period], record.working))
+
+
+def _working_length(record: SessionRecord, period: Period) -> str:
+    """Words the working time in a period, and calls it so if the clock shows more."""
+    if _is_outside_work(record, period):
+        return phrase("record.outside_work")
+    length = rough_length(duration(within([period], record.working)))
+    is_whole = length == rough_length(duration([period]))
+    return length if is_whole else phrase("record.of_work", length=length)
 
 
 def _absence_ground(record: SessionRecord, names: list[str], absence: Absence) -> Ground:
-    period = absence.period
-    key: str = absence.cause
-    if absence.cause == "late" and period.start < record.state.starts_at < period.end:
-        period = Period(record.state.starts_at, period.end)
-        key = "after_summoned_time"
-    length = rough_length(_length_of(record, replace(absence, period=period)))
-    length = phrase("record.last", length=length) if absence.lasting else length
+    period = _due_period(record, absence)
+    key = absence.cause if period == absence.period else "after_summoned_time"
+    length = _working_length(record, period)
+    if absence.lasting and not _is_outside_work(record, period):
+        length = phrase("record.last", length=length)
     votes = vote_names(record, absence.missed)
     return ground(
         "record.absence",

@@ -68,6 +68,7 @@ class Person:
     # Connections lost after the approval of the minutes. They cost minutes, and nothing else.
     closing_losses: tuple[Absence, ...] = ()
     came_after_end: datetime | None = None  # when an absent member came, after the approval
+    is_recess_only: bool = False  # they attended, but only during recesses
 
     @property
     def id(self) -> str:

@@ -361,7 +361,19 @@ class SessionRecord:
             self._with_waits(self._without_waits(member)),
             is_ahead_of_summons=self.ended_ahead,
             was_server_down=was_down_at_start(self.state),
+            is_recess_only=self._is_recess_only(member),
         )
+
+    def _is_recess_only(self, member: Member) -> bool:
+        if not self.recesses or (self.running and member.present):
+            return False
+        end = self.ended_at
+        stays = [
+            Period(stay.start, min(stay.end or end, end))
+            for stay in member.intervals
+            if stay.start < end
+        ]
+        return bool(duration(stays)) and not duration(without(stays, self.recesses))
 
     @cached_property
     def expected(self) -> list[Person]:

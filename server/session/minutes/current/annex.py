@@ -13,8 +13,8 @@ from server.session.minutes.corrections import correction_sentence
 from server.session.minutes.current import slips
 from server.session.minutes.current.attendance import (
     absence_clause,
-    after_end_clauses,
     delay_sentences,
+    outside_work_clauses,
     reconnects_clause,
     roll_mistakes,
     wait_clause,
@@ -115,12 +115,12 @@ def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
         _absence_key(state, person) if is_counted else "not_counted": not person.attended,
     }
     yield from (say(f"issuing.roll.{key}") for key, applies in facts.items() if applies)
+    yield from outside_work_clauses(record, person)
     yield from move_clauses(member)
     if member.reason and not person.attended:
         yield text("noted_reason", reason=in_quotes(member.reason))
     yield from (absence_clause(record, absence) for absence in person.stated_absences)
     yield from (wait_clause(record, person, wait) for wait in person.waits)
-    yield from after_end_clauses(record, person)
     if person.reconnects:
         yield reconnects_clause(record, person)
     for loss in person.closing_losses:

@@ -97,7 +97,7 @@ def _circumstance_sentences(record: SessionRecord) -> Iterator[str]:
     yield from early_opening_sentences(record)
     yield from absence_sentences(record, is_worth_mention, so_far)
     yield from wait_sentences(record, so_far)
-    yield from _after_end_sentences(record)
+    yield from _outside_work_sentences(record)
     yield from departure_sentences(record)
     yield from _place_sentences(record)
     yield from call_sentences(record.state)
@@ -332,14 +332,17 @@ def wait_sentences(record: SessionRecord, so_far: bool = False) -> Iterator[str]
         yield capital(f"{comrades(dict.fromkeys(group))} {clause}.")
 
 
-def after_end_clauses(record: SessionRecord, person: Person) -> Iterator[str]:
+def outside_work_clauses(record: SessionRecord, person: Person) -> Iterator[str]:
+    """Says so if a member came only while the cell was not at work."""
+    if person.is_recess_only:
+        yield text("recess_only")
     if person.came_after_end:
         yield text("came_after_end", time=time_in(record, person.came_after_end))
 
 
-def _after_end_sentences(record: SessionRecord) -> Iterator[str]:
+def _outside_work_sentences(record: SessionRecord) -> Iterator[str]:
     for person in record.people.values():
-        for clause in after_end_clauses(record, person):
+        for clause in outside_work_clauses(record, person):
             yield capital(f"{comrade(person.name)} {clause}.")
 
 

@@ -260,6 +260,8 @@ def _absence_points(record: SessionRecord) -> Iterator[str]:
     names_by_words = defaultdict[str, list[str]](list)
     for person, absences in sorted(people_and_absences, key=lambda pair: _first_start(pair[1])):
         clauses = [attendance.absence_clause(record, absence) for absence in absences]
+        if person.is_recess_only:
+            clauses.insert(0, text("recess_only"))
         if person.reconnects:
             clauses.append(attendance.reconnects_clause(record, person))
         if clauses:

@@ -287,3 +287,11 @@ def test_site_that_never_has_a_link_is_not_counted():
     m.give("p01", "close-vote", motion="m1", despite_disconnected=True)
     for document in sealed_texts(m.give("p01", "announce", motion="m1").to_close()):
         assert f"với 2 điểm cầu ({m.state.place}; Trạm kiểm lâm)" in document
+
+
+def test_length_of_a_lost_link_leaves_out_a_recess():
+    m = raise_hands(at_three_sites(), "p03", MAIN + SCHOOL + STATION)
+    m.give("p01", "close-vote", motion="m1").give("p01", "announce", motion="m1")
+    cut_school(m).wait(300).give("p01", "recess", minutes=15).wait(900).give("p01", "resume")
+    [point] = [point for point in points(with_devices(m, *DEVICES)) if "Điểm cầu" in point]
+    assert "không có kết nối 5 phút làm việc." in point

@@ -436,7 +436,24 @@ def test_length_of_an_absence_leaves_out_a_recess() -> None:
     m = begun().give("p01", "recess", minutes=15).wait(MINUTE).drop("p06").wait(24 * 60 * MINUTE)
     m.alive(*people(1, 5)).recorder_returns().give("p01", "resume").wait(50 * MINUTE)
     m.give("p01", "abandon", reason="Mất điện")
-    assert "mất kết nối 50 phút cuối" in verdict_points(m)
+    assert "mất kết nối 50 phút làm việc cuối" in verdict_points(m)
+
+
+def test_length_of_a_late_arrival_leaves_out_a_recess() -> None:
+    m = begun().give("p01", "recess", minutes=15).wait(60 * MINUTE).give("p01", "resume")
+    closed(m.wait(10 * MINUTE).connect("p07").check_in("p07"))
+    assert f"{LAST} vào họp sau khai mạc 15 phút làm việc." in verdict_points(m)
+
+
+@pytest.mark.parametrize("stays_on", [False, True])
+def test_member_who_came_only_for_a_recess_is_said_to(stays_on: bool) -> None:
+    m = begun().give("p01", "recess", minutes=15).connect("p07").check_in("p07").wait(5 * MINUTE)
+    if not stays_on:
+        m.give("p07", "leave").drop("p07")
+    minutes, report = sealed_texts(closed(m.wait(5 * MINUTE).give("p01", "resume")))
+    for document in (minutes, report, verdict_points(m)):
+        assert (f"{LAST} chỉ có mặt trong giờ giải lao." in document) != stays_on
+    assert (f"{LAST} · 0 · Chỉ có mặt trong giờ giải lao" in minutes) != stays_on
 
 
 def test_member_who_also_rings_is_not_listed_as_a_caller() -> None:
