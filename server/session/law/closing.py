@@ -62,7 +62,7 @@ def ready_to_read_minutes(context: CommandContext) -> None:
 
 
 def read_minutes(context: CommandContext) -> Events:
-    text = minutes_to_read_out(context.state)
+    text = minutes_to_read_out(context.state.as_read_at(context.now))
     return [events.MinutesRead(text, text_hash(text), verbatim=True)]
 
 

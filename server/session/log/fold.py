@@ -194,7 +194,7 @@ def _apply_course_event(state: State, logged: LoggedEvent) -> State | None:
                 minutes_text=text,
                 minutes_hash=digest,
                 minutes_stale=False,
-                at_reading=replace(state, at_reading=None),
+                at_reading=replace(state.as_read_at(logged.time), at_reading=None),
                 minutes_agreed=False,
             )
         case events.MinutesAgreed():

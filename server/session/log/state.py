@@ -5,7 +5,7 @@ new State from an event.
 """
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from enum import StrEnum
 from typing import Literal
@@ -679,6 +679,13 @@ class State:
     def sits_in_room(self, person: str) -> bool:
         guest = self.guests.get(person)
         return guest.in_room if guest else self.members[person].place is Place.IN_ROOM
+
+    def as_read_at(self, now: datetime) -> "State":
+        """Returns the state that minutes read out now describe: what is open has lasted until now.
+
+        Before law 5, they were read as of the last entry.
+        """
+        return replace(self, time=now) if self.convened.under_law(5) else self
 
     def name(self, person: str | None) -> str:
         if guest := self.guests.get(person or ""):

@@ -6,6 +6,7 @@
 import hashlib
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
+from datetime import datetime
 from functools import lru_cache
 
 from server.base.texts import in_wording, wording_before
@@ -135,14 +136,19 @@ def must_read_again(state: State) -> bool:
             return True
         if state.minutes_agreed and not quorate:
             return False  # nobody could approve the change, so it is appended
-        read, now = (_cached(substance, _Keyed(at.head, at)) for at in (state.at_reading, state))
+        read, now = (_cached(substance, _keyed(at)) for at in (state.at_reading, state))
         return read != now
 
 
 @dataclass(frozen=True, slots=True)
 class _Keyed:
     head: str  # the log's hash identifies its state
+    time: datetime
     state: State = field(compare=False)
+
+
+def _keyed(state: State) -> _Keyed:
+    return _Keyed(state.head, state.time, state)
 
 
 @lru_cache(maxsize=32)  # each view of a console asks several times
