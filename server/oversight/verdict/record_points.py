@@ -47,6 +47,7 @@ def record_grounds(record: SessionRecord, repeated: RepeatedAbsence = NOBODY) ->
     yield from _unexcused_grounds(record, repeated)
     yield from _early_opening_grounds(record)
     yield from _wait_grounds(record)
+    yield from _too_late_grounds(record)
     yield from _absence_grounds(record)
     yield from _site_grounds(record)
     yield from _interruption_grounds(record)
@@ -149,17 +150,34 @@ def _wait_grounds(record: SessionRecord) -> Iterator[Ground]:
     for person in record.people.values():
         for wait in person.waits:
             minutes = _minute(wait.period.start), _minute(wait.period.end)
-            groups.setdefault((minutes, wait.cause, person.attended), []).append((person, wait))
+            key = minutes, wait.cause, _was_checked_in(person)
+            groups.setdefault(key, []).append((person, wait))
     for group in groups.values():
         person, wait = group[0]
         yield ground(
-            "record.waited" if person.attended else "record.kept_out",
+            "record.waited" if _was_checked_in(person) else "record.kept_out",
             wait.period.start,
             who=_subject(list(dict.fromkeys(member.name for member, _ in group))),
             what=phrase(f"record.wait_{wait.cause}"),
             when=_period_phrase(wait.period),
             votes=_votes_during_phrase(record, wait.period),
         )
+
+
+def _was_checked_in(person: Person) -> bool:
+    return person.attended or bool(person.stays_after_end)
+
+
+def _too_late_grounds(record: SessionRecord) -> Iterator[Ground]:
+    for person in (person for person in record.people.values() if person.stays_after_end):
+        stays = person.stays_after_end
+        at = stays[0].start
+        who = _subject([person.name])
+        if record.approval:
+            yield ground("record.checked_in_after_end", at, who=who, time=clock_vi(at))
+        else:
+            when = join(map(_period_phrase, stays), ", ")
+            yield ground("record.awaited_chair", at, who=who, time=clock_vi(at), when=when)
 
 
 def _period_phrase(period: Period) -> str:

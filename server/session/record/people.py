@@ -69,6 +69,8 @@ class Person:
     closing_losses: tuple[Absence, ...] = ()
     came_after_end: datetime | None = None  # when an absent member came, after the approval
     is_recess_only: bool = False  # they attended, but only during recesses
+    # When a member was checked in only after the work had ended. Their waits come before it.
+    stays_after_end: tuple[Period, ...] = ()
 
     @property
     def id(self) -> str:
@@ -94,7 +96,12 @@ class Person:
     @property
     def kept_out(self) -> bool:
         """Whether the member was marked absent, but asked to take part and was never counted."""
-        return self._marked_absent and (bool(self.waits) or self.unreached)
+        return self._marked_absent and (bool(self.waits or self.stays_after_end) or self.unreached)
+
+    @property
+    def checked_in_too_late(self) -> bool:
+        """Whether a member who was kept out did get checked in, after the work had ended."""
+        return self.kept_out and not self.unreached and bool(self.stays_after_end)
 
     @property
     def unreached(self) -> bool:

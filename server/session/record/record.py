@@ -488,7 +488,13 @@ class SessionRecord:
         if not person.attended:
             attempts = self._attempts(person)
             came_after_end = None if attempts else self._arrival_after_approval(person.id)
-            return replace(person, waits=attempts, came_after_end=came_after_end)
+            # Whoever first comes after the approval stays absent.
+            stays = self._stays_after_end(person.id) if attempts or not self.approval else ()
+            if stays:  # the moment that any check-in takes is no wait
+                attempts = tuple(wait for wait in attempts if not _is_check_in(wait, stays[0]))
+            return replace(
+                person, waits=attempts, came_after_end=came_after_end, stays_after_end=stays
+            )
         spans = self.whereabouts(person.id)
         # Those who were there at the opening lost nothing by its delay.
         if person.absences[0].cause == "late":
@@ -501,6 +507,10 @@ class SessionRecord:
         waits = attendees_waits(person.member, spans, missed_votes, self.business_ended_at)
         absences = stated_absences(person.absences, waits, spans, self.vote_periods)
         return replace(person, waits=waits, stated_absences=tuple(absences))
+
+    def _stays_after_end(self, person: str) -> tuple[Period, ...]:
+        stays = self.state.members[person].intervals
+        return tuple(Period(stay.start, stay.end or self._attempts_until) for stay in stays)
 
     def _attempts(self, person: Person) -> tuple[Wait, ...]:
         """A member may be kept out after the work has ended, while nobody presides."""
@@ -575,6 +585,10 @@ class SessionRecord:
     def recorded(self, medium: events.Medium) -> list[Period]:
         """The working time for which the recorder confirmed this medium; none before law 4."""
         return within(confirmed_periods(self.state, medium, self.ended_at), self.working)
+
+
+def _is_check_in(wait: Wait, stay: Period) -> bool:
+    return wait.period.end == stay.start and duration([wait.period]) < BRIEF
 
 
 def confirmed_periods(state: State, medium: events.Medium, end: datetime) -> list[Period]:

@@ -17,6 +17,7 @@ from server.session.minutes.current.attendance import (
     outside_work_clauses,
     reconnects_clause,
     roll_mistakes,
+    too_late_clauses,
     wait_clause,
 )
 from server.session.minutes.current.calls import move_clauses
@@ -121,6 +122,7 @@ def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
         yield text("noted_reason", reason=in_quotes(member.reason))
     yield from (absence_clause(record, absence) for absence in person.stated_absences)
     yield from (wait_clause(record, person, wait) for wait in person.waits)
+    yield from too_late_clauses(record, person)
     if person.reconnects:
         yield reconnects_clause(record, person)
     for loss in person.closing_losses:
@@ -128,6 +130,8 @@ def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
 
 
 def _absence_key(state: State, person: Person) -> str:
+    if person.checked_in_too_late:
+        return "too_late"
     if person.kept_out:
         return cause_key(state, "unreached") if person.unreached else "kept_out"
     return _NOT_ATTENDED.get(person.member.attendance, "uncalled")

@@ -98,6 +98,7 @@ def _circumstance_sentences(record: SessionRecord) -> Iterator[str]:
     yield from absence_sentences(record, is_worth_mention, so_far)
     yield from wait_sentences(record, so_far)
     yield from _outside_work_sentences(record)
+    yield from too_late_sentences(record)
     yield from departure_sentences(record)
     yield from _place_sentences(record)
     yield from call_sentences(record.state)
@@ -182,8 +183,11 @@ def _blameless_lists(record: SessionRecord) -> Iterator[str]:
         expected_people = record.expected
         if unreached_names := [person.name for person in expected_people if person.unreached]:
             yield text(f"{room_kind(record.state)}.never_reached", who=comrades(unreached_names))
-        if kept_out_people := [p for p in expected_people if p.kept_out and not p.unreached]:
-            yield text("kept_out", who=comrades(person.name for person in kept_out_people))
+        kept_out_people = [p for p in expected_people if p.kept_out and not p.unreached]
+        if uncounted_names := [p.name for p in kept_out_people if not p.checked_in_too_late]:
+            yield text("kept_out", who=comrades(uncounted_names))
+        if too_late_names := [p.name for p in kept_out_people if p.checked_in_too_late]:
+            yield text("too_late", who=comrades(too_late_names))
         if not_due_people := [person for person in expected_people if person.not_yet_due]:
             yield text("not_yet_due", who=comrades(person.name for person in not_due_people))
         if outage_names := [p.name for p in expected_people if p.excused_by_outage]:
@@ -343,6 +347,22 @@ def outside_work_clauses(record: SessionRecord, person: Person) -> Iterator[str]
 def _outside_work_sentences(record: SessionRecord) -> Iterator[str]:
     for person in record.people.values():
         for clause in outside_work_clauses(record, person):
+            yield capital(f"{comrade(person.name)} {clause}.")
+
+
+def too_late_clauses(record: SessionRecord, person: Person) -> Iterator[str]:
+    if not person.stays_after_end:
+        return
+    clause = text("checked_in_after_end", time=time_in(record, person.stays_after_end[0].start))
+    if record.approval is None:
+        when = ", ".join(map(closed_period_text, person.stays_after_end))
+        clause = f"{clause}; {text('awaited_chair', when=when)}"
+    yield clause
+
+
+def too_late_sentences(record: SessionRecord) -> Iterator[str]:
+    for person in record.people.values():
+        for clause in too_late_clauses(record, person):
             yield capital(f"{comrade(person.name)} {clause}.")
 
 

@@ -157,7 +157,9 @@ def _session_summary(record: SessionRecord) -> str:
     )
     unreached_count = sum(person.unreached for person in record.expected)
     unreached_key = f"{room_kind(state)}.never_reached_count"
-    kept_out_count = sum(person.kept_out for person in record.expected) - unreached_count
+    too_late_count = sum(person.checked_in_too_late for person in record.expected)
+    kept_out_count = sum(person.kept_out for person in record.expected)
+    kept_out_count -= unreached_count + too_late_count
     not_due_count = sum(person.not_yet_due for person in record.expected)
     outage_count = sum(person.excused_by_outage for person in record.expected)
     own_member_count = sum(member.line.temporary != "here" for member in state.members.values())
@@ -174,6 +176,7 @@ def _session_summary(record: SessionRecord) -> str:
         text("sittings.this_one") if state.roll_seq and state.convened.sittings else "",
         attendance_sentence if state.roll_seq else "",
         text("kept_out_count", count=kept_out_count) if kept_out_count else "",
+        text("too_late_count", count=too_late_count) if too_late_count else "",
         text(unreached_key, count=unreached_count) if unreached_count else "",
         text("not_yet_due_count", count=not_due_count) if not_due_count else "",
         text("excused_by_outage_count", count=outage_count) if outage_count else "",
@@ -219,6 +222,7 @@ def _points_to_note(facts: SessionFacts) -> Iterator[str]:
     if record.missed_early_opening:
         yield from attendance.early_opening_sentences(record)
     yield from attendance.wait_sentences(record)
+    yield from attendance.too_late_sentences(record)
     yield from attendance.unexcused_sentences(record)
     yield from _absence_points(record)
     yield from attendance.uncounted_sentences(record)

@@ -81,6 +81,12 @@ def changed_after_approval() -> Meeting:
     return m.drop(*ALL[3:]).give("p01", "petition", text="Sửa cầu").give("p01", "close")
 
 
+def checked_in_without_chair() -> Meeting:
+    m = begun(SIX).wait(FULL_LENGTH).drop("p01", "p02").wait(360)
+    m.connect("p07").check_in("p07").wait(600)
+    return m.give("p03", "end-leaderless", reason="Mất điện")
+
+
 class Kind(NamedTuple):
     officer_keys: tuple[str, ...]
     report_words: str  # a regular expression
@@ -114,6 +120,11 @@ KINDS = {
         ("record.waited", "record.kept_out"),
         "chờ được điểm danh",
         lambda: ended(begun(SIX).connect("p07").wait(1200).drop("p07")),
+    ),
+    "checked in too late": Kind(
+        ("record.awaited_chair", "record.checked_in_after_end"),
+        "khi hội nghị đã ngừng làm việc",
+        checked_in_without_chair,
     ),
     "away": Kind(
         ("record.absence", "record.other_absences"),
