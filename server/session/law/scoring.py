@@ -93,12 +93,7 @@ def _participation(state: State) -> dict[str, Measure]:
     record = SessionRecord(state)
     if not state.convened.under_law(4):
         return _participation_by_standing(record)
-    session = WholeSession(record)
-    has_unexcused = any(member.unexcused for member in session.expected)
-    return {
-        "present": Measure(len(session.attendees), len(session.expected), has_unexcused),
-        "speakers": Measure(len(session.speakers), len(session.attendees)),
-    }
+    return WholeSession(record).participation
 
 
 def _participation_by_standing(record: SessionRecord) -> dict[str, Measure]:

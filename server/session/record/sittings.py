@@ -15,6 +15,7 @@ from server.session.record.media import MissingMedia, missing_media
 from server.session.record.opinions import opinions
 from server.session.record.people import Person
 from server.session.record.record import SessionRecord
+from voting.score import Measure
 
 _SECOND = timedelta(seconds=1)
 
@@ -107,6 +108,14 @@ class WholeSession:
     @property
     def speakers(self) -> list[SessionMember]:
         return [member for member in self.attendees if member.spoke]
+
+    @property
+    def participation(self) -> dict[str, Measure]:
+        """Who attended and who spoke, by the key of the score's criterion."""
+        return {
+            "present": Measure(len(self.attendees), len(self.expected), bool(self.unexcused)),
+            "speakers": Measure(len(self.speakers), len(self.attendees)),
+        }
 
 
 def earlier_working_time(state: State) -> timedelta:

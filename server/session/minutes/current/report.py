@@ -232,6 +232,7 @@ def _points_to_note(facts: SessionFacts) -> Iterator[str]:
     yield from (correction_sentence(state, step) for step in slips.denied_requests(state))
     yield from call_sentences(state)
     yield from sittings.point_sentences(state)
+    yield from work.outdated_score_sentences(facts)
 
 
 def _procedure_points(record: SessionRecord) -> Iterator[str]:

@@ -11,7 +11,7 @@ from server.session.minutes.document import Block, Table, paragraph, sentence
 from server.session.minutes.facts import SessionFacts, note_text
 from server.session.minutes.origins import Origin
 from server.session.record.sittings import WholeSession
-from voting.score import FRAME, ScoreLine
+from voting.score import FRAME, Measure, ScoreLine
 
 
 def note_sentence(state: State, note: Note, *stated: Origin) -> str:
@@ -110,3 +110,30 @@ def _ground(facts: SessionFacts, line: ScoreLine) -> str:
     if same_people and (partly := session.partly_present):
         clauses.append(text("partly_in_all", count=len(partly)))
     return ", ".join([*clauses, text("ground.unexcused")] if line.forfeited else clauses)
+
+
+def outdated_score_sentences(facts: SessionFacts) -> Iterator[str]:
+    """Yields where the score rests on other attendance or speakers than the documents state."""
+    session = WholeSession(facts.record)
+    for line in facts.course.score.lines if facts.course.score else ():
+        if measure := _changed_measure(session, line):
+            then = _measure_words(line.key, Measure(line.part, line.whole, line.forfeited))
+            yield text("score_outdated", then=then, now=_measure_words(line.key, measure))
+
+
+def _changed_measure(session: WholeSession, line: ScoreLine) -> Measure | None:
+    """Returns what a line on taking part measures now, if that changed since the scoring."""
+    measure = session.participation.get(line.key)
+    if measure is None or not line.whole:
+        return None
+    if line.key == "speakers":  # their whole is the attendance, which has its own sentence
+        return measure if measure.part != line.part else None
+    return measure if measure != Measure(line.part, line.whole, line.forfeited) else None
+
+
+def _measure_words(key: str, measure: Measure) -> str:
+    if key != "present":
+        return text(f"ground.{key}", part=measure.part, whole=measure.whole)
+    attended = text("ground.attended", part=measure.part, whole=measure.whole)
+    unexcused = text("ground.unexcused" if measure.forfeited else "ground.none_unexcused")
+    return f"{attended}, {unexcused}"
