@@ -9,12 +9,13 @@ from server.session.log import events
 from server.session.log.state import ItemStage
 from server.session.minutes.current.minutes import is_changed_after_approval
 from server.session.minutes.current.sentences import vote_names
+from server.session.record.absence_doubts import absence_doubts
 from server.session.record.draft_changes import lost_changes
-from server.session.record.outages import outages_before_opening
+from server.session.record.outages import outages_after_end, outages_before_opening
 from server.session.record.people import Absence, Person, Wait
 from server.session.record.periods import Period, duration, within
 from server.session.record.record import SessionRecord
-from server.session.record.sites import cause_key, lost_links, other_hall_outages
+from server.session.record.sites import cause_key, is_cut_by_outage, lost_links, other_hall_outages
 from server.session.record.sittings import WholeSession
 from server.verify.answers import Fact, Ground, ground
 from server.verify.catalogue import phrase
@@ -65,11 +66,14 @@ def _site_grounds(record: SessionRecord) -> Iterator[Ground]:
     unnamed_key = "record.main_site" if state.sites else "record.hall"
     for link in lost_links(record):
         site = state.sites.get(link.site)
+        length = _working_length(record, link.period)
+        if is_cut_by_outage(record, link):
+            length = phrase("record.cut_by_outage", what=length)
         yield ground(
             "record.site_lost",
             link.period.start,
             site=phrase("record.named_site", name=site.name) if site else phrase(unnamed_key),
-            length=_working_length(record, link.period),
+            length=length,
             votes=_votes_during_phrase(record, link.period),
             names=", ".join(map(state.name, (*link.people, *link.unreached))),
         )
@@ -80,18 +84,35 @@ def _unexcused_grounds(record: SessionRecord, repeated: RepeatedAbsence) -> Iter
     people = WholeSession(record).unexcused
     repeaters = [member.name for member in people if member.member_id in repeated.member_ids]
     roll_at = record.state.roll_at
+    doubts = join(list(_doubt_phrases(record)), "")
     if repeaters:
         names = ", ".join(repeaters)
-        yield ground("record.always_unexcused", roll_at, names=names, sessions=repeated.sessions)
+        yield ground(
+            "record.always_unexcused",
+            roll_at,
+            names=names,
+            sessions=repeated.sessions,
+            doubts=doubts,
+        )
     if people:
-        yield ground("record.unexcused", roll_at, names=", ".join(p.name for p in people))
+        names = ", ".join(member.name for member in people)
+        yield ground("record.unexcused", roll_at, names=names, doubts=doubts)
+
+
+def _doubt_phrases(record: SessionRecord) -> Iterator[str]:
+    doubts = absence_doubts(record)
+    for outage in doubts.outages:
+        yield phrase("record.doubt_outage", when=_period_phrase(outage))
+    if doubts.is_hall_unseen:
+        yield phrase("record.doubt_hall")
 
 
 def _interruption_grounds(record: SessionRecord) -> Iterator[Ground]:
     end = record.ended_at
     gaps = [Period(gap.start, gap.end or end) for gap in record.state.recorder.gaps]
+    outages = [*outages_before_opening(record), *record.outages, *outages_after_end(record)]
     for key, periods in (
-        ("record.server_down", [*outages_before_opening(record), *record.outages]),
+        ("record.server_down", outages),
         ("record.rejoining", record.rejoining),
         ("record.no_quorum", record.quorum_lost),
         ("record.hall_lost", other_hall_outages(record)),
@@ -227,7 +248,8 @@ def _group_absences(record: SessionRecord) -> list[_AbsenceGroup]:
             if _is_outside_work(record, period) and not absence.missed:
                 continue
             minutes = _minute(absence.period.start), _minute(absence.period.end)
-            key = minutes, absence.lasting, absence.cause, absence.reason, absence.missed
+            cause = absence.cause, absence.by_outage, absence.reason
+            key = minutes, absence.lasting, cause, absence.missed
             group = groups.setdefault(key, _AbsenceGroup(absence, []))
             group.names.append(person.name)
     return list(groups.values())
@@ -275,11 +297,12 @@ def _absence_ground(record: SessionRecord, names: list[str], absence: Absence) -
     if absence.lasting and not _is_outside_work(record, period):
         length = phrase("record.last", length=length)
     votes = vote_names(record, absence.missed)
+    what = phrase(f"record.{cause_key(record.state, key)}", length=length)
     return ground(
         "record.absence",
         absence.period.end if absence.cause == "late" else absence.period.start,
         who=_subject(names),
-        what=phrase(f"record.{cause_key(record.state, key)}", length=length),
+        what=phrase("record.cut_by_outage", what=what) if absence.by_outage else what,
         reason=absence.reason and f" (“{absence.reason}”)",
         missed=votes and phrase("record.missed", votes=votes),
     )

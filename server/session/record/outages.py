@@ -15,10 +15,16 @@ def outages_before_opening(record: SessionRecord) -> list[Period]:
     return [one for one in outages if record.state.starts_at < one.end <= record.opened_at]
 
 
+def outages_after_end(record: SessionRecord) -> list[Period]:
+    """Returns the outages between the end of the work and the closing of the room."""
+    outages = (Period(*outage) for outage in record.state.history.outages)
+    return [outage for outage in outages if outage.start >= record.ended_at]
+
+
 def final_outage(record: SessionRecord) -> Period | None:
-    """Returns the outage after which no chair came back, so that the session was broken off."""
+    """Returns the outage after which no chair came back before the room was closed."""
     state = record.state
-    if state.stage is not Stage.ABANDONED or not state.leaderless_since:
+    if not state.leaderless_since:
         return None
     every_outage = (Period(*outage) for outage in reversed(state.history.outages))
     outages = (outage for outage in every_outage if outage.end > record.opened_at)
@@ -28,7 +34,7 @@ def final_outage(record: SessionRecord) -> Period | None:
 
 def stopped_at(record: SessionRecord) -> datetime:
     """When the work stopped: at its end, or at the final outage if nobody acted after that."""
-    outage = final_outage(record)
+    outage = final_outage(record) if record.state.stage is Stage.ABANDONED else None
     return outage.start if outage and record.ended_at <= outage.end + BRIEF else record.ended_at
 
 

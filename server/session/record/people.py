@@ -5,7 +5,9 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 from itertools import zip_longest
-from typing import Literal
+from typing import Annotated, Literal
+
+from pydantic import Field
 
 from server.base.texts import say
 from server.base.times import to_text
@@ -43,6 +45,8 @@ class Absence:
     lasting: bool = False  # to the end of the session, or until now
     explained: bool = False  # the chair or the minute-taker has stated its cause
     readmitted_at: datetime | None = None  # after a removal or a suspension
+    # The server's outage cut the link; from law 5 on. The data of earlier releases lacks the key.
+    by_outage: Annotated[bool, Field(exclude_if=lambda is_set: not is_set)] = False
     missed: tuple[str, ...] = ()  # motions on which the member had a vote and cast none
 
 

@@ -33,6 +33,7 @@ from server.session.record.periods import (
     within,
     without,
 )
+from server.session.record.restarts import is_within_restart, with_outage_noted
 from server.session.record.waits import (
     attempts_to_attend,
     attendees_waits,
@@ -465,7 +466,9 @@ class SessionRecord:
             if self._is_worth_mentioning(member.line.id, absence)
         )
         short_periods = tuple(
-            a.period for a in every_absence if a not in absences and self.before_approval(a)
+            a.period
+            for a in every_absence
+            if a not in absences and self.before_approval(a) and not self._is_due_to_restart(a)
         )
         reconnects = short_periods if duration(within(short_periods, self.working)) >= LONG else ()
         closing_losses = tuple(
@@ -474,6 +477,15 @@ class SessionRecord:
         away_periods = merged([*(a.period for a in (*absences, *closing_losses)), *reconnects])
         minutes = whole_minutes(without(self.working, away_periods)) * member.attended
         return Person(member, minutes, absences, reconnects, closing_losses=closing_losses)
+
+    def _is_due_to_restart(self, absence: Absence) -> bool:
+        # The documents of earlier laws were sealed with these as the member's own.
+        is_reconnecting = self.state.convened.under_law(5) and self.is_reconnection(absence)
+        return absence.by_outage or is_reconnecting
+
+    def is_restart_gap(self, period: Period) -> bool:
+        """Whether a room lacked its link only while it reconnected after a restart."""
+        return self.state.convened.under_law(5) and is_within_restart(self.state, period)
 
     def _is_closing_loss(self, absence: Absence) -> bool:
         # The documents of earlier laws were sealed without these.
@@ -545,13 +557,17 @@ class SessionRecord:
             if self.state.convened.under_law(5) and is_reconnection(self.state, absence):
                 yield with_explanation(member, absence)
                 continue
+            # The documents of earlier laws were sealed without this cause.
+            is_noted = self.state.convened.under_law(5)
+            noted = with_outage_noted(self.state, member, absence) if is_noted else absence
             decided_votes = (
                 vote for vote in self.votes_during(absence.period) if vote.motion.result
             )
             missed_motions = tuple(
                 vote.motion.id for vote in decided_votes if has_missed_vote(vote, absence.period)
             )
-            yield with_explanation(member, replace(absence, missed=missed_motions))
+            explained = with_explanation(member, absence)
+            yield replace(explained if explained.explained else noted, missed=missed_motions)
 
     def _is_worth_mentioning(self, person: str, absence: Absence) -> bool:
         """Whether to mention an absence. One that was read out stays mentioned."""
@@ -568,14 +584,16 @@ class SessionRecord:
         if (absence.lasting and self.running) or duration(within([period], self.working)) >= BRIEF:
             return True
         cost_quorum = person in self._voters and any(map(period.overlaps, self.without_quorum))
-        return cost_quorum and not self.is_reconnection(absence)
+        is_back_after_outage = absence.by_outage and not absence.lasting
+        return cost_quorum and not (is_back_after_outage or self.is_reconnection(absence))
 
     @cached_property
     def hall_outages(self) -> list[Period]:
         """When the hall had no link to those who attended remotely."""
         # `hall_link` alternates between the times at which the link was lost and restored.
         changes = ((at, n % 2 == 0) for n, at in enumerate(self.state.history.hall_link))
-        outages = within(while_true(changes, self.ended_at), self.working)
+        gaps = (gap for gap in while_true(changes, self.ended_at) if not self.is_restart_gap(gap))
+        outages = within(gaps, self.working)
         return [
             outage for outage in outages if duration([outage]) >= BRIEF or self.votes_during(outage)
         ]

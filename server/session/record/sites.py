@@ -127,6 +127,12 @@ def lost_links(record: SessionRecord) -> list[LostLink]:
     return [_with_hall_outages(record, link) for link in stated_links]
 
 
+def is_cut_by_outage(record: SessionRecord, link: LostLink) -> bool:
+    """Whether it was the server's outage that cut the site's link."""
+    absences = (absence for person in link.people for absence in record.people[person].absences)
+    return any(away.by_outage and away.period.start == link.period.start for away in absences)
+
+
 def _with_hall_outages(record: SessionRecord, link: LostLink) -> LostLink:
     """Joins the only hall's outage for those not yet called with that for those who sat there."""
     outages = [outage for outage in record.hall_outages if outage.overlaps(link.period)]
@@ -171,6 +177,8 @@ def _is_worth_mentioning(record: SessionRecord, link: LostLink) -> bool:
     if link.unreached or not link.people:
         return bool(link.unreached)
     period = link.period
+    if record.is_restart_gap(period) and not link.lasting:
+        return False
     absences = (absence for person in link.people for absence in record.people[person].absences)
     is_stated = any(absence.period.overlaps(period) for absence in absences)
     return is_stated or bool(record.votes_during(period))

@@ -209,7 +209,9 @@ def _ending_grounds(history: History, rules: RuleSet) -> Iterator[Ground]:
             reason_suffix = phrase("session.after_outage")
         yield ground(f"session.{ending}", end.seq, reason=reason_suffix)
     elif (length := working_time(history)) is not None:
-        if (end.data or {}).get("leaderless_since"):
+        if _lost_chair_to_outage(history, end):
+            yield ground("session.closed_after_outage", end.seq)
+        elif (end.data or {}).get("leaderless_since"):
             yield ground("session.closed_leaderless", end.seq)
         minimum_minutes = least_minutes(history.terms.get("kind", "monthly"), rules)
         if (minutes := length // timedelta(minutes=1)) < minimum_minutes:

@@ -267,6 +267,8 @@ def absence_clause(record: SessionRecord, absence: Absence, so_far: bool = False
     )
     cause = cause_key(record.state, absence.cause)
     clauses = [text(f"away.{cause}", when=period_words, end=time_in(record, period.end))]
+    if absence.by_outage:
+        clauses.append(text("cut_by_outage"))
     if absence.reason:
         key = "chairs_reason" if absence.cause == "removed" else "noted_reason"
         clauses.append(text(key, reason=in_quotes(absence.reason)))

@@ -16,6 +16,7 @@ from server.session.minutes.current.sentences import (
 from server.session.minutes.document import time_vi
 from server.session.record.record import SessionRecord
 from server.session.record.sites import (
+    is_cut_by_outage,
     last_seat,
     listed_site,
     lost_links,
@@ -73,7 +74,9 @@ def lost_link_sentences(record: SessionRecord, so_far: bool) -> Iterator[str]:
         names = [record.state.name(person) for person in link.unreached]
         unreached_key = "site.unreached_main" if link.site == MAIN_SITE else "site.unreached"
         unreached_sentence = text(unreached_key, who=comrades(names)) if names else ""
-        yield joined(capital(sentence), unreached_sentence, during_votes(record, link.period))
+        cause_sentence = text("site.cut_by_outage") if is_cut_by_outage(record, link) else ""
+        votes_sentence = during_votes(record, link.period)
+        yield joined(capital(sentence), cause_sentence, unreached_sentence, votes_sentence)
 
 
 def room_kind(state: State) -> str:

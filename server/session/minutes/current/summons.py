@@ -10,6 +10,7 @@ from server.session.log.stages import Stage
 from server.session.log.state import State
 from server.session.minutes.course_facts import cell_counted_at, course_facts
 from server.session.minutes.current.sentences import (
+    closed_period_text,
     day_text,
     in_quotes,
     joined,
@@ -19,7 +20,7 @@ from server.session.minutes.current.sentences import (
 )
 from server.session.minutes.origins import noted
 from server.session.minutes.phrases import quoted
-from server.session.record.outages import final_outage, stopped_at
+from server.session.record.outages import final_outage, outages_after_end, stopped_at
 from server.session.record.record import SessionRecord
 from voting.guidance import online_test_changed, online_test_source
 
@@ -89,7 +90,7 @@ def ending_sentences(record: SessionRecord) -> Iterator[str]:
     reason = quoted(noted(state, "end", None, state.end_reason).brief())
     logged = time_in(record, state.ended_at)
     outage = final_outage(record)
-    if outage and stopped_at(record) == outage.start:
+    if outage and state.stage is Stage.ABANDONED and stopped_at(record) == outage.start:
         times = {"end": time_in(record, outage.start), "back": time_in(record, outage.end)}
         yield text("abandoned_by_outage", **times, time=logged)
         return
@@ -100,7 +101,11 @@ def ending_sentences(record: SessionRecord) -> Iterator[str]:
         yield text("adjourned", end=end, until=until, reason=reason)
     else:
         yield text("abandoned", end=end, reason=reason)
-    if state.leaderless_since:
+    for later_outage in outages_after_end(record):
+        yield text("down_after_end", when=closed_period_text(later_outage))
+    if outage:
+        yield text("ended_after_outage", time=logged)
+    elif state.leaderless_since:
         since = time_in(record, from_text(state.leaderless_since))
         name = state.name(state.ended_by)
         key = "ended_by_secretary" if name else "ended_by_itself"

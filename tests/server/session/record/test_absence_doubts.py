@@ -7,6 +7,7 @@ import pytest
 
 from server.session.log.stages import Stage
 from server.session.view.closing_check import closing_check
+from tests.server.session.record.points import officers_points
 from tests.support.hall import people
 from tests.support.meeting import Meeting, convened
 from tests.support.sealed import sealed_texts
@@ -28,6 +29,10 @@ def review_of(m: Meeting):
     return closing_check(replace(m.state, stage=Stage.CONCLUDING))
 
 
+def point_on_absence(m: Meeting) -> str:
+    return next(str(p.sentence) for p in officers_points(m) if p.key == "record.unexcused")
+
+
 def line_after_absence(document: str) -> str:
     return document.partition("Vắng không lý do: ")[2].splitlines()[1]
 
@@ -37,6 +42,7 @@ def test_later_outage_is_stated_beside_an_absence_without_reason(seconds: int, i
     m = without_fifth_member("online").server_down(seconds).alive(*ONLINE).wait(60)
     for document in sealed_texts(m):
         assert (NOBODY_COULD_ENTER in line_after_absence(document)) == is_stated
+    assert ("trực tuyến được từ 19:40 đến 19:42" in point_on_absence(m)) == is_stated
     lengths = [outage.until - outage.since for outage in review_of(m).outages]
     assert lengths == [timedelta(minutes=2)] * is_stated
 
@@ -65,4 +71,5 @@ def test_hall_without_device_or_check_in_is_stated_beside_the_absences(
         m.give("p01", "check-in", **m.check_in_of("p01"), in_room=True)
     for document in sealed_texts(m.wait(60)):
         assert (HALL_UNSEEN in line_after_absence(document)) == is_stated
+    assert (HALL_UNSEEN in point_on_absence(m)) == is_stated
     assert review_of(m).hall_unseen == is_stated

@@ -231,7 +231,7 @@ def test_report_names_a_member_with_several_absences_once():
 
 
 def test_repeated_absence_leads_the_list():
-    m = ended(begun(ALL[:5], notice=timedelta(minutes=14)))
+    m = ended(begun(ALL[:5], notice=timedelta(minutes=14), mode="online"))
     points = officers_points(m, RepeatedAbsence({"member7"}, sessions=3))
     assert [point.sentence for point in points[:2]] == [
         "Vắng không lý do ở cả 3 buổi gần nhất đã báo cáo: Đảng viên 07.",

@@ -449,7 +449,8 @@ def test_member_who_does_not_return_after_a_server_outage_is_named():
     *others, last = m.connected()
     m = reconnect_one_by_one(m.server_down(41), others).wait(300).connect(last)
     m = voted(m).to_close()
-    in_both(m, "Đồng chí Đảng viên 09 mất kết nối từ 19 giờ 40 đến 19 giờ 46.")
+    cause = "kết nối bị ngắt do máy chủ ngừng hoạt động"
+    in_both(m, f"Đồng chí Đảng viên 09 mất kết nối từ 19 giờ 40 đến 19 giờ 46; {cause}.")
     assert SessionRecord(m.state).lowest_count.present == 8
 
 
