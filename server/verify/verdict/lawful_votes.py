@@ -330,8 +330,6 @@ def _hindrance_ground(
         vote.last.seq,
         title=vote.title,
         outcome=phrase("votes.lost" if is_lost else "votes.decided"),
-        count=len(people),
-        names=history.names(people),
         who=_with_causes(history, vote, people, "votes.no_link_or_time"),
     )
 
