@@ -120,17 +120,22 @@ class SharedViewParts:
         }
 
     @cached_property
+    def _state_now(self) -> State:
+        """What a reading of the minutes would describe now, open waits included."""
+        return self.state.as_read_at(max(self.now, self.state.time))
+
+    @cached_property
     def minutes(self) -> str:
         """The text of the minutes so far, shown to chair and secretary."""
-        return minutes_to_read_out(self.state)
+        return minutes_to_read_out(self._state_now)
 
     @cached_property
     def check(self) -> ClosingCheck | None:
-        return closing_check(self.state)
+        return closing_check(self._state_now)
 
     @cached_property
     def unexcused(self) -> list[str]:
-        return unexcused_names(self.state)
+        return unexcused_names(self._state_now)
 
     def motion(self, motion: Motion, sight: MotionVisibility) -> models.Motion:
         """Returns the motion's view at this visibility level, cached."""

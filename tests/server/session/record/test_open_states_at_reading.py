@@ -60,6 +60,16 @@ def test_open_state_is_read_out_and_may_go_on(steps: str, words: str) -> None:
     assert "chưa thông qua lại" not in report
 
 
+@pytest.mark.parametrize("steps", ["connect p05", "dial p05"])
+def test_chair_previews_a_wait_that_the_last_entry_began(steps: str) -> None:
+    m = Session(summons()).play("announced, connect p06, attend p06, at 21:00")
+    m.play(f"finish-item i2, postpone-item i3, conclude, at 21:06, {steps}, at 21:09")
+    view = m.view("p01")
+    assert KEPT_OUT in view.minutes_draft
+    assert [(row.name, row.waited) for row in view.check.never_counted] == [("Đảng viên 05", True)]
+    assert view.unexcused == []
+
+
 @pytest.mark.parametrize("readings", [1, 2])
 def test_cut_site_is_read_out_and_may_stay_cut(readings: int) -> None:
     m = raise_hands(at_three_sites(), "p03", MAIN + SCHOOL + STATION).wait(180)
