@@ -212,7 +212,8 @@
   {/if}
 {/snippet}
 
-{#if live.refused || media?.state === 'refused'}
+<!-- The call refuses everybody once the session is over. -->
+{#if live.refused || (media?.state === 'refused' && now?.kind !== 'over')}
   <Lazy
     of={() => import('./Removed.svelte')}
     given={{ session: live.session, why: live.refused || media?.connection.trouble }}
