@@ -65,7 +65,7 @@ export const t = texts({
   awaiting_check_in: 'Chờ điểm danh',
   awaiting_recovery: 'Chờ cấp lại tài khoản',
   server_down: 'Chờ máy chủ',
-  kept_out: 'Không được điểm danh',
+  kept_out: 'Chưa được vào họp',
   excused: 'Vắng có lý do',
   unexcused: 'Vắng không lý do',
   turned_away: 'Chủ trì mời rời phòng họp',

@@ -15,7 +15,7 @@ export const t = texts({
   when: '{time} ngày {day}, {chair} chủ trì',
   came: 'Có mặt {attended}/{expected}, vắng có lý do {excused}',
   'came.kept_out':
-    'Có mặt {attended}/{expected}, vắng có lý do {excused}, chờ vào họp nhưng không được điểm danh {kept_out}',
+    'Có mặt {attended}/{expected}, vắng có lý do {excused}, chưa được vào họp {kept_out}',
   total: 'Cộng các tổ đã họp',
   votes: 'Biểu quyết',
   vote: '{group}: {approve}/{base} tán thành',
