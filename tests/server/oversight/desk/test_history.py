@@ -102,7 +102,7 @@ async def test_reported_session_appears_in_statistics_and_exports(pair: Pair, re
 
 
 async def test_three_absences_in_a_row_are_told_only_to_a_reader_of_the_whole_cell(pair: Pair):
-    m = meeting_of(pair[0]).gather("p02", "p03", "p04").wait(600).open().roll_call()
+    m = meeting_of(pair[0]).gather("p02", "p03", "p04").wait(600).open().roll_call().wait(600)
     m.to_items().to_vote().voted(p01="approve", p02="approve", p03="approve").to_close()
     cell = (Keyring.open(pair[0].config.keys_dir).installation_id, "cell1")
     for days, unexcused in ((30, ["member5", "member6"]), (60, ["member6"])):
