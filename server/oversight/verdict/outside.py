@@ -85,7 +85,7 @@ async def gather_outside(
         with attempting("session", findings):
             evidence |= await _from_record(services, row, history, now)
         with attempting("other_sessions", findings):
-            evidence |= await sitting_grounds(services, row.peer_id, state)
+            evidence |= await sitting_grounds(services, row.peer_id, state, log)
             finishing = await finishing_ground(services, row.peer_id, state)
         if finishing:
             evidence |= Outside(grounds=[finishing])

@@ -10,6 +10,7 @@ from server.documents.reports.bundle import PackageUnusable, unpack_report
 from server.federation.committee.document_check import entries_of
 from server.oversight.desk.queries import sittings_near
 from server.oversight.desk.sitting_chains import are_rivals
+from server.oversight.verdict.reported_logs import log_of_package
 from server.session.log.events import Sitting
 from server.session.log.stages import BROKEN_OFF, Stage
 from server.session.log.state import State
@@ -21,12 +22,17 @@ from server.store.database import Connection
 from server.store.federation import peers, verdicts
 from server.store.federation.verdicts import StoredMarks
 from server.verify.answers import Ground, Outside, ground
+from server.verify.chain import VerifiedEntry
+from server.verify.log.vote_history import read_history
 from server.verify.malformed import DATA_ERRORS
+from server.verify.verdict.continued_votes import continued_vote_grounds
 
 _QUESTIONS = ("lawful", "intact", "witnesses")  # in the order of a verdict's stored marks
 
 
-async def sitting_grounds(services: CoreServices, peer_id: str, state: State) -> Outside:
+async def sitting_grounds(
+    services: CoreServices, peer_id: str, state: State, log: Sequence[VerifiedEntry]
+) -> Outside:
     grounds: list[Ground] = []
     for index, sitting in enumerate(state.convened.sittings):
         at = stamp_vi(from_text(sitting.opened_at))
@@ -40,7 +46,35 @@ async def sitting_grounds(services: CoreServices, peer_id: str, state: State) ->
         grounds += _inherited_grounds([row for row in marks if row.peer_id == peer_id], at)
     if state.convened.sittings:
         grounds += await services.database.read(_rival_grounds, peer_id, state.session)
+    if state.convened.sittings and state.stage is Stage.CLOSED:
+        logs = [
+            await _reported_log(services, peer_id, key) for key in _ids(state.convened.sittings)
+        ]
+        grounds += await in_long_task_pool(_vote_grounds, state.convened.sittings, [*logs, log])
     return Outside(grounds=grounds)
+
+
+def _vote_grounds(
+    sittings: Sequence[Sitting], logs: Sequence[Sequence[VerifiedEntry]]
+) -> list[Ground]:
+    """Follows each earlier sitting's voided votes, if its log and all later ones can be read."""
+    grounds: list[Ground] = []
+    for index, sitting in enumerate(sittings):
+        if all(logs[index:]):
+            at = stamp_vi(from_text(sitting.opened_at))
+            with suppress(*DATA_ERRORS):  # that sitting's own verdict reports such a log
+                history, *later = map(read_history, logs[index:])
+                grounds += continued_vote_grounds(history, later, at)
+    return grounds
+
+
+async def _reported_log(
+    services: CoreServices, peer_id: str, session_id: str
+) -> list[VerifiedEntry]:
+    if row := await services.database.read(peers.inbox_row, peer_id, session_id):
+        with suppress(BlobMissing):
+            return await in_long_task_pool(log_of_package, await services.blobs.get(row.blob))
+    return []
 
 
 def _rival_grounds(conn: Connection, peer_id: str, session_id: str) -> list[Ground]:

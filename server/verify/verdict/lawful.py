@@ -205,11 +205,11 @@ def _ending_grounds(history: History, rules: RuleSet) -> Iterator[Ground]:
         reason = str((end.data or {}).get("reason", "")).rstrip(". ")
         ending = end.type if history.first("opened") or end.type == "adjourned" else "cancelled"
         reason_suffix = f": “{reason}”" if reason else ""
-        if _lost_chair_to_outage(history, end):
+        if final_restart(history):
             reason_suffix = phrase("session.after_outage")
         yield ground(f"session.{ending}", end.seq, reason=reason_suffix)
     elif (length := working_time(history)) is not None:
-        if _lost_chair_to_outage(history, end):
+        if final_restart(history):
             yield ground("session.closed_after_outage", end.seq)
         elif (end.data or {}).get("leaderless_since"):
             yield ground("session.closed_leaderless", end.seq)
@@ -226,17 +226,20 @@ def uncounted_text(minutes: int) -> str:
     return phrase("session.uncounted", n=minutes) if minutes else ""
 
 
-def _lost_chair_to_outage(history: History, end: VerifiedEntry) -> bool:
-    """Whether the session ended because no chair came back after the server was down."""
-    if not (leaderless_since := (end.data or {}).get("leaderless_since")):
-        return False
+def final_restart(history: History) -> VerifiedEntry | None:
+    """Returns the restart after which the session ended for lack of a chair, if it did."""
+    end = history.end
+    if end is None or not (leaderless_since := (end.data or {}).get("leaderless_since")):
+        return None
     since = parse_log_time(leaderless_since)
     opening = history.first("opened")
-    return any(
-        parse_log_time(entry.data["since"]) <= since <= entry.time + BRIEF
+    restarts = (
+        entry
         for entry in history.log[opening.seq if opening else 0 : end.seq]
         if entry.type == "server-restarted" and entry.data
+        if parse_log_time(entry.data["since"]) <= since <= entry.time + BRIEF
     )
+    return next(restarts, None)
 
 
 def working_time(history: History) -> timedelta | None:

@@ -8,12 +8,13 @@ from server.verify.catalogue import Text, phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.log.vote_history import HeldVote, History
 from server.verify.verdict.box_grounds import box_grounds, with_count
-from server.verify.verdict.lawful import rough_length
+from server.verify.verdict.lawful import final_restart, rough_length
 from server.verify.verdict.paperless import paperless_grounds
 from voting.texts import logged_text
 from voting.translatable import join
 
 RESEMBLING = 2 / 3  # share of common words from which two motions count as similar
+_CONTINUING_LAW = 5  # from this law on, a later sitting answers for the votes of an earlier one
 
 
 def vote_grounds(history: History) -> Iterator[Ground]:
@@ -21,9 +22,8 @@ def vote_grounds(history: History) -> Iterator[Ground]:
     for place, vote in enumerate(votes):
         later_votes = [other for other in votes[place + 1 :] if other.state == "announced"]
         if vote.state == "voided":
-            yield with_count(
-                history, vote, _voided_vote_ground(vote, _repeat_of(vote, later_votes, history))
-            )
+            repeat = _repeat_of(vote, later_votes, history)
+            yield with_count(history, vote, _voided_vote_ground(history, vote, repeat))
         elif vote.state == "announced":
             yield from _repeated_question_grounds(vote, later_votes)
     yield from box_grounds(history)
@@ -77,12 +77,55 @@ def _figures(vote: HeldVote) -> Text:
     return phrase("votes.secret_figures", approve=vote.secret_in_favour, base=vote.base.size)
 
 
-def _voided_vote_ground(vote: HeldVote, repeat: HeldVote | None) -> Ground:
+def void_phrase(history: History, vote: HeldVote) -> Text:
+    """Says that a vote was voided, with its figures and the cause."""
+    if _was_ended_by_outage(history, vote):
+        return phrase("votes.void_by_outage", title=vote.title, figures=_figures(vote))
     reason = str(vote.result["reason"]).rstrip(". ")
-    void = phrase("votes.void", title=vote.title, figures=_figures(vote), reason=reason)
+    return phrase("votes.void", title=vote.title, figures=_figures(vote), reason=reason)
+
+
+def _was_ended_by_outage(history: History, vote: HeldVote) -> bool:
+    """Whether the vote was pending at the last outage, and was voided with the sitting's end."""
+    restart = final_restart(history)
+    if restart is None or history.end is None:
+        return False
+    return vote.opening.seq < restart.seq < vote.last.seq and vote.last.time == history.end.time
+
+
+def _may_be_continued(history: History) -> bool:
+    """Whether a later sitting may repeat this one's votes. Earlier laws keep their verdict."""
+    is_broken_off = history.end is not None and history.end.type != "closed"
+    return is_broken_off and history.terms.get("law", 0) >= _CONTINUING_LAW
+
+
+def votes_left_to_next_sitting(history: History) -> Iterator[HeldVote]:
+    """Yields the voided votes with enough ballots that a sitting stopped without repeating."""
+    if not _may_be_continued(history):
+        return
+    for vote in history.votes.values():
+        if vote.state != "voided" or not _outcome_when_voided(vote):
+            continue
+        later_votes = [other for other in history.announced if other.opening.seq > vote.opening.seq]
+        if _repeat_of(vote, later_votes, history) is None:
+            yield vote
+
+
+def repeat_phrase(void: HeldVote, repeat: HeldVote) -> str:
+    """Gives a repeat's result, and its text if that is another."""
+    result = _result(repeat.result)
+    if has_same_words(void, repeat):
+        return result
+    return phrase("votes.other_text", result=result, title=repeat.title)
+
+
+def _voided_vote_ground(history: History, vote: HeldVote, repeat: HeldVote | None) -> Ground:
+    void = void_phrase(history, vote)
     had_passed = _outcome_when_voided(vote)
     seq = vote.last.seq
     if repeat is None:
+        if had_passed and _may_be_continued(history):
+            return ground("votes.left_to_next_sitting", seq, void=void)
         return ground("votes.voided_passed" if had_passed else "votes.voided", seq, void=void)
     if had_passed is None and _turned_by_other_choices(vote, repeat):
         outage = vote.cut_off.intersection(vote.base.members) - vote.counted.keys()
@@ -91,10 +134,7 @@ def _voided_vote_ground(vote: HeldVote, repeat: HeldVote | None) -> Ground:
         key = (
             "votes.repeated" if had_passed in (None, repeat.result["passed"]) else "votes.reversed"
         )
-    repeat_result = _result(repeat.result)
-    if _words(vote) != _words(repeat):
-        repeat_result = phrase("votes.other_text", result=repeat_result, title=repeat.title)
-    return ground(key, seq, void=void, again=repeat_result)
+    return ground(key, seq, void=void, again=repeat_phrase(vote, repeat))
 
 
 def _turned_by_other_choices(void: HeldVote, repeat: HeldVote) -> bool:
@@ -111,6 +151,10 @@ def _words(vote: HeldVote) -> list[str]:
     return re.findall(r"\w+", str(vote.proposal["text"]).casefold())
 
 
+def has_same_words(vote: HeldVote, other: HeldVote) -> bool:
+    return _words(vote) == _words(other)
+
+
 def _is_plain(vote: HeldVote) -> bool:
     """Whether the motion is plain text, not about a draft resolution, people or procedure."""
     return not (vote.proposal.get("draft") or vote.proposal.get("matter"))
@@ -118,7 +162,7 @@ def _is_plain(vote: HeldVote) -> bool:
 
 def _is_same_question(vote: HeldVote, other: HeldVote) -> bool:
     if vote.proposal["item"] == other.proposal["item"] and _is_plain(vote) and _is_plain(other):
-        return _words(vote) == _words(other)
+        return has_same_words(vote, other)
     return vote.proposal["hash"] == other.proposal["hash"] and _subject(vote) == _subject(other)
 
 
