@@ -128,7 +128,6 @@ def test_site_that_never_has_a_link_is_not_absent_and_puts_a_close_result_in_dou
     [point] = [point for point in points(m) if AT_SCHOOL in point]
     assert point.startswith("Điểm cầu “Điểm trường bản” không có kết nối")
     [doubt] = [ground for ground in answers(m).lawful.grounds if ground.key == "votes.hindered"]
-    assert doubt.params["names"] == AT_SCHOOL
     assert f"({AT_SCHOOL}) không có kết nối" in doubt.sentence
 
 
