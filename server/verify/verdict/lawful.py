@@ -219,7 +219,18 @@ def _ending_grounds(history: History, rules: RuleSet) -> Iterator[Ground]:
             earlier = EarlierSittings(history.log[0].data or {})
             uncounted = uncounted_text(earlier.minutes_without_quorum + minutes_without_quorum(end))
             figures = {"minutes": minutes, "least": minimum_minutes}
-            yield ground("session.short", last.seq, **figures, uncounted=uncounted)
+            outage = phrase("session.outage_uncounted") if _had_outage(history, last) else ""
+            yield ground("session.short", last.seq, **figures, uncounted=uncounted, outage=outage)
+
+
+def _had_outage(history: History, last: VerifiedEntry) -> bool:
+    """Whether the server was down for long between the opening and this entry."""
+    opening = history.first("opened") or last
+    return any(
+        entry.time - parse_log_time(entry.data["since"]) >= BRIEF
+        for entry in history.log[opening.seq : last.seq]
+        if entry.type == "server-restarted" and entry.data
+    )
 
 
 def uncounted_text(minutes: int) -> str:

@@ -7,7 +7,7 @@ from server.session.law.timeouts import timeout_events
 from server.session.log.events import SYSTEM
 from server.session.record.record import SessionRecord
 from tests.server.verify.answering import ALL, answers, ground_of, seven, split
-from tests.support.meeting import Meeting
+from tests.support.meeting import Meeting, convened
 
 
 def time_out(meeting: Meeting) -> Meeting:
@@ -33,3 +33,13 @@ def test_room_is_not_called_open_while_the_server_was_down() -> None:
     meeting = seven().server_down(5 * 3600).alive(*ALL).give("p01", "abandon", reason="Muộn")
     points = {row.key: row.sentence for row in record_grounds(SessionRecord(meeting.state))}
     assert points["record.idle"] == "Nhật ký không ghi bước làm việc nào trong 5 giờ."
+
+
+def test_short_session_names_the_outage_that_is_not_counted() -> None:
+    meeting = Meeting(convened()).gather().open().roll_call().to_items()
+    members = meeting.connected()
+    meeting.wait(1800).server_down(3600).alive(*members).to_vote()
+    meeting.voted(p01="approve", p02="approve", p03="approve").to_close()
+    sentence = ground_of(answers(meeting).lawful, "short").sentence
+    assert sentence.startswith("Họp 30 phút")
+    assert sentence.endswith("Không tính thời gian máy chủ của chi bộ ngừng hoạt động.")
