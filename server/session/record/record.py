@@ -12,7 +12,7 @@ from server.base.times import from_text, vietnam_day
 from server.session.log import events
 from server.session.log.attendance import base_now
 from server.session.log.history import BRIEF, Headcount, Step
-from server.session.log.state import Member, Motion, Place, State
+from server.session.log.state import Attendance, Member, Motion, Place, State
 from server.session.record.early_quorum import too_few_there
 from server.session.record.missing_ballots import MissingBallot, Outcome, missing_ballots
 from server.session.record.opinions import opinions
@@ -274,7 +274,14 @@ class SessionRecord:
     @cached_property
     def quorum_lost(self) -> list[Period]:
         """The periods without the quorum that reconnecting after a restart does not explain."""
-        return [period for period in self.without_quorum if without([period], self._reconnections)]
+        return [period for period in self.without_quorum if not self._is_rejoining(period)]
+
+    def _is_rejoining(self, period: Period) -> bool:
+        # Whoever is still to be checked in has no absence that would show their reconnection.
+        is_in_roll_call = period.start < self.state.history.counts[0].at
+        if is_in_roll_call and self.is_restart_gap(period):
+            return True
+        return not without([period], self._reconnections)
 
     @property
     def rejoining(self) -> list[Period]:
@@ -351,6 +358,13 @@ class SessionRecord:
         if person not in self._whereabouts:
             self._whereabouts[person] = whereabouts(self.state, person, self.ended_at)
         return self._whereabouts[person]
+
+    def is_connected_uncalled(self, person: Person) -> bool:
+        """Whether a member had connected or rung, and the roll call stopped before their turn."""
+        if self.state.roll_at or person.member.attendance is not Attendance.EXPECTED:
+            return False
+        causes = {span.cause for span in self.whereabouts(person.id)}
+        return bool(causes & {"awaiting_check_in", "awaiting_admission"})
 
     @cached_property
     def people(self) -> dict[str, Person]:
@@ -484,7 +498,7 @@ class SessionRecord:
         return absence.by_outage or is_reconnecting
 
     def is_restart_gap(self, period: Period) -> bool:
-        """Whether a room lacked its link only while it reconnected after a restart."""
+        """Whether a link was lacking only in the time for reconnecting after a restart."""
         return self.state.convened.under_law(5) and is_within_restart(self.state, period)
 
     def _is_closing_loss(self, absence: Absence) -> bool:

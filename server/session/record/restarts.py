@@ -1,7 +1,6 @@
 """Which lost links were cut by an outage of the server, and are not a member's or a site's own."""
 
 from dataclasses import replace
-from datetime import datetime
 from itertools import pairwise
 
 from server.session.log.history import BRIEF
@@ -20,7 +19,7 @@ def with_outage_noted(state: State, member: Member, absence: Absence) -> Absence
     """Marks an absence that an outage caused. A caller's begins only with their prompt new call."""
     period = absence.period
     if absence.cause in ("late", "unreached"):
-        return replace(absence, by_outage=_was_cut_before_coming(state, member, period.end))
+        return replace(absence, by_outage=_was_cut_before_late(state, member, period))
     if absence.cause != "disconnected":
         return absence
     stay_starts = [stay.start for stay in member.intervals if stay.end == period.start]
@@ -39,15 +38,21 @@ def _was_cut(state: State, linked: Period) -> bool:
     return any(linked.start <= start <= linked.end <= end + BRIEF for start, end in outages)
 
 
-def _was_cut_before_coming(state: State, member: Member, came_at: datetime) -> bool:
-    """Whether the last link that a latecomer had before they came was cut by an outage."""
-    links = [link for link in member.links if link.at <= came_at]
+def _was_cut_before_late(state: State, member: Member, lateness: Period) -> bool:
+    """Whether a latecomer was there in time, until an outage cut their link before the roll."""
+    links = [link for link in member.links if link.at <= lateness.end]
     lost_links = [
         Period(link.at, following.at)
         for link, following in pairwise(links)
         if _is_up(link) and not _is_up(following)
     ]
-    return bool(lost_links) and _was_cut(state, lost_links[-1])
+    if not lost_links:
+        return False
+    last_link = lost_links[-1]
+    late_from = max(lateness.start, state.starts_at) + BRIEF
+    roll_ended_at = state.roll_at or state.time
+    is_in_time = last_link.start < late_from and last_link.end <= max(late_from, roll_ended_at)
+    return is_in_time and _was_cut(state, last_link)
 
 
 def _is_up(link: Link) -> bool:

@@ -8,6 +8,7 @@ from datetime import datetime
 from server.session.log import events
 from server.session.log.site_state import MAIN_SITE, SiteOutage
 from server.session.log.state import Attendance, Interval, Member, Place, State
+from server.session.record.people import Person
 from server.session.record.periods import Period
 from server.session.record.record import SessionRecord
 
@@ -131,6 +132,20 @@ def is_cut_by_outage(record: SessionRecord, link: LostLink) -> bool:
     """Whether it was the server's outage that cut the site's link."""
     absences = (absence for person in link.people for absence in record.people[person].absences)
     return any(away.by_outage and away.period.start == link.period.start for away in absences)
+
+
+def has_undeducted_loss(record: SessionRecord) -> bool:
+    """Whether a site's stated loss of its link was too short to cost somebody there minutes."""
+
+    def is_deducted(person: Person, period: Period) -> bool:
+        absences = (*person.absences, *person.closing_losses)
+        return any(map(period.overlaps, (*(away.period for away in absences), *person.reconnects)))
+
+    return not all(
+        is_deducted(record.people[person], link.period)
+        for link in lost_links(record)
+        for person in link.people
+    )
 
 
 def _with_hall_outages(record: SessionRecord, link: LostLink) -> LostLink:

@@ -103,6 +103,7 @@ def parts_outside(
             absence,
             period=period,
             lasting=absence.lasting and period.end == absence.period.end,
+            by_outage=absence.by_outage and period.start == absence.period.start,
             missed=tuple(motion for motion in absence.missed if votes[motion].overlaps(period)),
         )
 

@@ -46,7 +46,7 @@ def _totals(text: str) -> tuple[object, ...]:
         attendance,
         int(excused),
         int(unexcused),
-        len(names(last(r"không dự lần nào: ([^.]+)\.", rest))),
+        len(names(last(r"Không dự lần nào, không tính vắng: ([^.]+)\.", rest))),
         minutes,
     )
 

@@ -17,7 +17,7 @@ CAUSES = {
     "thôi dự họp": "barred",
 }
 CAUSE = "|".join(CAUSES)
-WAIT = "có cuộc gọi chờ|đã kết nối, chờ|chờ được cấp lại|chờ máy chủ"
+WAIT = "có cuộc gọi chờ|đã kết nối, chưa|chờ được cấp lại|chờ máy chủ"
 SUBJECT = r"^(?:- )?((?:Các đ|Đ)ồng chí [^:\n]*?)"
 
 
@@ -50,7 +50,7 @@ def attendance_in_minutes(text: str) -> Facts:
     # A loss after the approval is checked by the minutes that it costs.
     annex = re.sub(r"Sau khi thông qua biên bản, [^.\n]*", "", text.partition("PHỤ LỤC")[2])
     rows = every(r"^\d+ · (.+?) · (\d+)(.*)", annex)
-    lead, kept_out = last(r"^(- |Đoạn[^:]*: )Chờ vào họp[^:]*: (.*)\.", text) or ("", "")
+    lead, kept_out = last(r"^(- |Đoạn[^:]*: )Đã kết nối hoặc xin[^:]*: (.*)\.", text) or ("", "")
     is_withdrawn = "sửa hoặc bỏ" in lead  # after the reading
     seats = every(r"Dự tại điểm cầu “(.*?)” có \d+ đồng chí: ([^.]+)", text)
     return {
@@ -72,6 +72,6 @@ def attendance_in_report(text: str) -> Facts:
         "partly present": number(r"trong đó (\d+) đồng chí không dự trọn buổi", text),
         "excused": number(r"vắng có lý do (\d+)", text),
         "unexcused": number(r"vắng không lý do (\d+)", text),
-        "kept out": number(r"Dự họp có .* Có (\d+) đảng viên chờ vào họp", text),
+        "kept out": number(r"Dự họp có .* Có (\d+) đảng viên đã kết nối hoặc xin", text),
         "absences to note": _stated_absences(text),
     }

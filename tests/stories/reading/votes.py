@@ -21,7 +21,7 @@ SENTENCES = {
     "Máy chủ ngừng hoạt động nên [^:]+: ([^.]+)": "outage",
     "tạm ngắt nên [^:]+: ([^.]+)": "on_hold",
     "qua điện thoại nên không biểu quyết: ([^.]+)": "barred call",
-    "Còn chờ điểm danh nên [^:]+: ([^.]+)": "waiting",
+    "Chưa được tính có mặt nên [^:]+: ([^.]+)": "waiting",
     "Còn chờ cấp lại tài khoản nên [^:]+: ([^.]+)": "recovery",
     "Có mặt nhưng không đủ [^:]+: ([^.]+)": "no time",
     "máy chủ nhận biết ([^.]+) mất kết nối": "late drop",

@@ -7,7 +7,7 @@ from server.base.texts import say
 from server.session.log import events
 from server.session.log.decided import adopted_texts
 from server.session.log.resolution import ResolutionText, labels
-from server.session.log.state import Attendance, CorrectedStep, State
+from server.session.log.state import Attendance, CorrectedStep
 from server.session.minutes import drafts
 from server.session.minutes.corrections import correction_sentence
 from server.session.minutes.current import slips
@@ -113,7 +113,7 @@ def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
         "in_room": is_in_room and not state.sites,
         "telephone": has_called and not has_attended_otherwise,
         "telephone_in_part": has_called and has_attended_otherwise,
-        _absence_key(state, person) if is_counted else "not_counted": not person.attended,
+        _absence_key(record, person) if is_counted else "not_counted": not person.attended,
     }
     yield from (say(f"issuing.roll.{key}") for key, applies in facts.items() if applies)
     yield from outside_work_clauses(record, person)
@@ -129,11 +129,13 @@ def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
         yield text("annex.closing_loss", loss=absence_clause(record, loss))
 
 
-def _absence_key(state: State, person: Person) -> str:
+def _absence_key(record: SessionRecord, person: Person) -> str:
+    if record.is_connected_uncalled(person):
+        return "connected_uncalled"
     if person.checked_in_too_late:
         return "too_late"
     if person.kept_out:
-        return cause_key(state, "unreached") if person.unreached else "kept_out"
+        return cause_key(record.state, "unreached") if person.unreached else "kept_out"
     return _NOT_ATTENDED.get(person.member.attendance, "uncalled")
 
 

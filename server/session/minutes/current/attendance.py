@@ -47,7 +47,12 @@ from server.session.record.outages import outages_before_opening
 from server.session.record.people import Absence, Person, Wait
 from server.session.record.periods import Period, duration, whole_minutes, within
 from server.session.record.record import SessionRecord
-from server.session.record.sites import cause_key, listed_site, other_hall_outages
+from server.session.record.sites import (
+    cause_key,
+    has_undeducted_loss,
+    listed_site,
+    other_hall_outages,
+)
 from server.session.record.sittings import WholeSession
 
 # A removal that was undone sooner, and touched no vote or quorum, appears only in the annex.
@@ -216,11 +221,15 @@ def uncounted_sentences(record: SessionRecord) -> Iterator[str]:
 
 
 def _uncalled_sentences(record: SessionRecord) -> Iterator[str]:
-    names = [p.name for p in record.expected if p.member.attendance is Attendance.EXPECTED]
-    if not record.state.roll_seq and not record.running:
-        yield say("reports.minutes.no_roll")
-    elif record.state.roll_seq and names:
-        yield say("reports.minutes.not_yet_called", names=comrades(names))
+    if not record.state.roll_seq:
+        if not record.running:
+            yield say("reports.minutes.no_roll")
+        return
+    people = [p for p in record.expected if p.member.attendance is Attendance.EXPECTED]
+    if connected_names := [p.name for p in people if record.is_connected_uncalled(p)]:
+        yield text("connected_uncalled", who=comrades(connected_names))
+    if other_names := [p.name for p in people if not record.is_connected_uncalled(p)]:
+        yield say("reports.minutes.not_yet_called", names=comrades(other_names))
 
 
 def _turned_away_sentences(record: SessionRecord) -> Iterator[str]:
@@ -321,6 +330,8 @@ def wait_clause(record: SessionRecord, person: Person, wait: Wait, so_far: bool 
     if wait.lasting and so_far:
         has_been_present = person.attended and person.member.intervals[0].start < wait.period.start
         key = "so_far" if has_been_present else "still_waiting"
+        if wait.cause == "awaiting_check_in":  # nobody needs to let this member in
+            key = "since"
         period_words = text(key, begin=time_in(record, wait.period.start))
     clause = text(f"wait.{wait.cause}", when=period_words)
     if motions := [vote.motion.id for vote in record.votes_during(wait.period)]:
@@ -407,7 +418,9 @@ def interruption_sentences(record: SessionRecord, so_far: bool = False) -> Itera
 
 def _place_sentences(record: SessionRecord) -> Iterator[str]:
     members = [person.member for person in record.people.values() if person.attended]
-    in_room_count = sum(member.arrivals[0].place is Place.IN_ROOM for member in members)
+    in_room_count = sum(
+        any(arrival.place is Place.IN_ROOM for arrival in member.arrivals) for member in members
+    )
     if record.state.sites:
         yield from seating_sentences(record)
     elif in_room_count and not record.state.convened.one_room:
@@ -489,7 +502,11 @@ def manner_held(record: SessionRecord) -> str:
     places = {arrival.place for arrival in arrivals if arrival.at <= read_at}
     if manner := manner_at_sites(state, read_at):
         return manner
-    if state.convened.mode == "hybrid" and len(places) == 1:
+    for guest in state.guests.values():
+        if any(stay.start <= read_at for stay in guest.stays):
+            places.add(Place.IN_ROOM if guest.in_room else Place.REMOTE)
+    # An unfinished roll call does not show that a place was empty.
+    if state.convened.mode == "hybrid" and state.roll_at and len(places) == 1:
         return text(f"only.{places.pop()}", place=state.place)
     return manner_of(state.convened.mode, state.place)
 
@@ -498,3 +515,5 @@ def delay_sentences(record: SessionRecord) -> Iterator[str]:
     absences = (absence for person in record.people.values() for absence in person.stated_absences)
     if any(absence.cause == "disconnected" for absence in absences):
         yield text("annex.delay")
+    if has_undeducted_loss(record):
+        yield text("annex.short_site_loss")

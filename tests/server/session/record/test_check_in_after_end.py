@@ -33,7 +33,7 @@ def test_check_in_without_a_chair_is_stated_with_the_wait_for_one(
     assert f"chờ người chủ trì từ 20:36 đến 20:{until}." in points
     for words in (minutes, report, points):
         assert "không được điểm danh" not in words
-        assert ("chờ được điểm danh" in words) == has_waited
+        assert ("đã kết nối, chưa điểm danh" in words) == has_waited
     assert "Vắng không lý do: đồng chí Đảng viên 06." in minutes
     assert "Có 1 đảng viên được điểm danh khi hội nghị đã ngừng làm việc" in report
     assert compute_figures(m.state).kept_out == 1
@@ -42,7 +42,7 @@ def test_check_in_without_a_chair_is_stated_with_the_wait_for_one(
 def test_member_who_only_waits_meanwhile_stays_never_checked_in() -> None:
     steps = "at 20:36, connect p05 p06, attend p05"
     minutes, _ = sealed_texts(after(f"online no-deputy: {CHAIR_LOST}, {steps}, {END}"))
-    assert "Chờ vào họp nhưng không được điểm danh: đồng chí Đảng viên 06." in minutes
+    assert "Đã kết nối hoặc xin vào họp nhưng chưa điểm danh: đồng chí Đảng viên 06." in minutes
     assert "khi hội nghị đã ngừng làm việc: đồng chí Đảng viên 05." in minutes
 
 

@@ -117,12 +117,12 @@ HINDERED = {
     "caller not admitted": Case(
         lambda: voting(callers.dial(before_vote(browsers=6), "p07")).wait(60),
         "waiting",
-        f"Còn chờ điểm danh nên không đủ thời gian biểu quyết: {LAST}.",
+        f"Chưa được tính có mặt nên không đủ thời gian biểu quyết: {LAST}.",
     ),
     "not checked in": Case(
         lambda: voting(before_vote(browsers=6).connect("p07")).wait(60),
         "waiting",
-        f"Còn chờ điểm danh nên không đủ thời gian biểu quyết: {LAST}.",
+        f"Chưa được tính có mặt nên không đủ thời gian biểu quyết: {LAST}.",
     ),
     "came ten seconds before the close": Case(
         lambda: (
@@ -134,7 +134,7 @@ HINDERED = {
     "came in time, checked in too late": Case(
         lambda: voting(before_vote(browsers=6)).wait(60).connect("p07").wait(30).check_in("p07"),
         "waiting",
-        f"Còn chờ điểm danh nên không đủ thời gian biểu quyết: {LAST}.",
+        f"Chưa được tính có mặt nên không đủ thời gian biểu quyết: {LAST}.",
     ),
     "account not recovered": Case(
         lambda: voting(locked_out()).wait(60),
@@ -210,7 +210,7 @@ def test_voter_has_one_outcome_everywhere(name):
 
 def test_second_that_a_latecomers_check_in_takes_is_no_wait():
     m = ended(close(CASES["came ten seconds before the close"].play()))
-    assert "chờ được điểm danh" not in "".join(sealed_texts(m))
+    assert "đã kết nối, chưa điểm danh" not in "".join(sealed_texts(m))
 
 
 def test_drop_noticed_just_after_the_close_is_stated_and_doubted():

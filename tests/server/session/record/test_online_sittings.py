@@ -56,7 +56,9 @@ def assert_last_member_is(expected: str, m: Meeting) -> None:
     for document in (minutes, report):
         assert f"không lý do {int(is_unexcused)}." in document.partition("vắng cả buổi họp")[2]
     assert (f"không lý do: đồng chí {LAST}" in report) == is_unexcused
-    assert (f"không dự lần nào: đồng chí {LAST}" in minutes) == (expected == "kept_out")
+    assert (f"Không dự lần nào, không tính vắng: đồng chí {LAST}" in minutes) == (
+        expected == "kept_out"
+    )
     assert "Riêng lần họp này: Có 1 lần biểu quyết có kết quả" in report
     assert "Riêng lần họp này: Dự họp có" in report
     points = [ground.key for ground in record_grounds(SessionRecord(m.state))]

@@ -118,7 +118,7 @@ KINDS = {
     ),
     "kept waiting": Kind(
         ("record.waited", "record.kept_out"),
-        "chờ được điểm danh",
+        "đã kết nối, chưa điểm danh",
         lambda: ended(begun(SIX).connect("p07").wait(1200).drop("p07")),
     ),
     "checked in too late": Kind(

@@ -417,7 +417,7 @@ def test_server_outage_is_stated_once_and_is_nobodys_absence():
     in_both(
         m,
         "Máy chủ ngừng hoạt động trong chưa đầy một phút lúc 19 giờ 40",
-        "kết nối lại nên hội nghị chưa đủ số lượng có mặt trong chưa đầy một phút",
+        "chạy lại, hội nghị chưa đủ số lượng có mặt trong chưa đầy một phút",
     )
     record = SessionRecord(m.state)
     assert [person.absences for person in record.attendees] == [()] * 9

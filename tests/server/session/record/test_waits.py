@@ -80,7 +80,7 @@ WAITS = [
     (recovery_that_is_approved, "chờ được cấp lại tài khoản", 45),
     (call_that_nobody_admits, "có cuộc gọi chờ chủ trì và thư ký xác nhận", 55),
     (call_that_nobody_vouches_for, "có cuộc gọi chờ chủ trì và thư ký xác nhận", 38),
-    (page_that_is_never_checked_in, "đã kết nối, chờ được điểm danh", 55),
+    (page_that_is_never_checked_in, "đã kết nối, chưa điểm danh", 55),
     (page_that_an_outage_cuts_off, "chờ máy chủ chạy lại", 55),
 ]
 
@@ -95,7 +95,7 @@ def test_wait_is_stated_and_is_no_absence_without_reason(
     assert sentence in minutes
     assert sentence in report
     assert "Vắng không lý do: không." in minutes
-    assert f"Chờ vào họp nhưng không được điểm danh: đồng chí {LAST}." in minutes
+    assert f"Đã kết nối hoặc xin vào họp nhưng chưa điểm danh: đồng chí {LAST}." in minutes
     assert "vắng không lý do 0" in report
     assert f"từ 19:35 đến 19:{until}, và không được điểm danh." in verdict_points(m)
 
@@ -136,7 +136,7 @@ def test_wait_for_a_late_opening_counts_from_the_summoned_time(
     assert words in minutes
     assert words in report
     assert "Vắng không lý do: không." in minutes
-    assert f"Chờ vào họp nhưng không được điểm danh: đồng chí {LAST}." in minutes
+    assert f"Đã kết nối hoặc xin vào họp nhưng chưa điểm danh: đồng chí {LAST}." in minutes
     assert "Đảng viên 06 đã kết nối" not in minutes
     assert "Vắng không lý do" not in verdict_points(m)
     assert compute_figures(m.state).unexcused == []
@@ -164,7 +164,7 @@ def test_wait_through_the_opening_is_one_wait() -> None:
 def test_latecomers_earlier_wait_for_the_opening_is_stated() -> None:
     m = opened_late(page_that_is_never_checked_in(summoned())).wait(10 * MINUTE)
     _, report = sealed_texts(closed(m.connect("p07").check_in("p07")))
-    assert f"{LAST} đã kết nối, chờ được điểm danh từ 19 giờ 30 đến 19 giờ 45." in report
+    assert f"{LAST} đã kết nối, chưa điểm danh từ 19 giờ 30 đến 19 giờ 45." in report
 
 
 def test_caller_who_still_waits_at_the_end_is_stated_with_the_vote() -> None:
@@ -179,13 +179,13 @@ def test_caller_who_still_waits_at_the_end_is_stated_with_the_vote() -> None:
 def test_wait_of_a_member_who_is_admitted_in_the_end_is_stated() -> None:
     m = begun().connect("p07").wait(20 * MINUTE).check_in("p07")
     _, report = sealed_texts(closed(m))
-    assert f"{LAST} đã kết nối, chờ được điểm danh từ 19 giờ 35 đến 19 giờ 55." in report
-    assert f"{LAST} đã kết nối, chờ được điểm danh từ 19:35 đến 19:55." in verdict_points(m)
+    assert f"{LAST} đã kết nối, chưa điểm danh từ 19 giờ 35 đến 19 giờ 55." in report
+    assert f"{LAST} đã kết nối, chưa điểm danh từ 19:35 đến 19:55." in verdict_points(m)
 
 
 def test_moment_that_a_latecomers_check_in_takes_is_no_wait() -> None:
     m = closed(begun().connect("p07").wait(30).check_in("p07"))
-    assert "chờ được điểm danh" not in "".join(sealed_texts(m))
+    assert "đã kết nối, chưa điểm danh" not in "".join(sealed_texts(m))
 
 
 @pytest.mark.parametrize("seconds_online", [0, 30])
@@ -256,8 +256,8 @@ def test_short_wait_in_a_vote_is_stated_only_if_no_ballot_followed(has_voted: bo
     for person in people(1, 7 if has_voted else 6):
         m.cast(person, "approve")
     m.wait(30).give("p01", "abandon", reason="Mưa")
-    assert ("chờ được điểm danh" in sealed_texts(m)[1]) != has_voted
-    assert ("chờ được điểm danh trong 6 giây lúc 19:35" in verdict_points(m)) != has_voted
+    assert ("đã kết nối, chưa điểm danh" in sealed_texts(m)[1]) != has_voted
+    assert ("đã kết nối, chưa điểm danh trong 6 giây lúc 19:35" in verdict_points(m)) != has_voted
 
 
 def test_wait_through_an_outage_is_stated_once() -> None:
@@ -365,7 +365,7 @@ def test_outage_over_the_summoned_time_is_stated_as_the_servers(has_called: bool
     assert_is_kept_out(m, "chờ máy chủ chạy lại từ 19 giờ 30 đến 19 giờ 45.")
     for document in sealed_texts(m):
         assert "Trước khi khai mạc, máy chủ ngừng hoạt động từ 19 giờ 25 đến 19 giờ 45." in document
-        assert "chờ được điểm danh" not in document
+        assert "đã kết nối, chưa điểm danh" not in document
         assert "cuộc gọi chờ" not in document
     assert "Máy chủ của chi bộ ngừng hoạt động 20 phút." in verdict_points(m)
     assert_score_is_verified(m)
