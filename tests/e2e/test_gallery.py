@@ -303,8 +303,8 @@ async def test_accepting_altered_or_unchecked_dossier_shows_warning() -> None:
 MOMENTS = {
     "dang-vien-vao-muon": "Đồng chí chưa được tính là có mặt.",
     "dang-vien-vao-muon-bieu-quyet": "Đồng chí chưa được tính là có mặt.",
-    "dang-vien-doc-bien-ban": "Đang đọc và thông qua biên bản.",
-    "dang-vien-da-nhat-tri": "Mời đồng chí chờ chủ trì bế mạc.",
+    "dang-vien-doc-bien-ban": "Thư ký đang đọc biên bản.",
+    "dang-vien-da-nhat-tri": "Biên bản đã được thông qua. Chờ chủ trì bế mạc.",
 }
 
 

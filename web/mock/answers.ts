@@ -58,6 +58,11 @@ const member = (view: SessionView): SessionView => ({
   motion: view.motion && { ...view.motion, my_choice: null, my_ballot_hash: null },
 });
 
+function memberAtMinutes(agreed: boolean): SessionView {
+  const view = minutesView(agreed);
+  return { ...member(view), next: view.next };
+}
+
 /** Came after the roll call. */
 const late = (view: SessionView): SessionView => ({
   ...view,
@@ -139,8 +144,8 @@ const scenes: Record<string, () => SessionView> = {
   'dang-vien-vao-muon-bieu-quyet': () => late(member(votingView())),
   'doc-bien-ban': () => minutesView(false),
   'da-nhat-tri': () => minutesView(true),
-  'dang-vien-doc-bien-ban': () => member(minutesView(false)),
-  'dang-vien-da-nhat-tri': () => member(minutesView(true)),
+  'dang-vien-doc-bien-ban': () => memberAtMinutes(false),
+  'dang-vien-da-nhat-tri': () => memberAtMinutes(true),
   'giai-lao': () => inRecess(amendingView()),
   'dang-vien-giai-lao': () => member(inRecess(amendingView())),
   'dang-vien-hop': () => member(baseView()),

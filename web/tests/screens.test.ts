@@ -181,7 +181,7 @@ const open = { id: 'm1', state: 'open', my_choice: null };
 test('at each moment there is one main act', () => {
   expect(moment(room({})).kind).toBe('follow');
   const handUp = room({ stage: 'minutes', queue: ['p04'] });
-  expect(moment(handUp)).toEqual({ kind: 'wait', text: 'waitMinutes' });
+  expect(moment(handUp)).toEqual({ kind: 'wait', text: 'fromServer' });
   expect(moment(room({ floor: { person: 'p04' } } as never)).kind).toBe('floor');
   expect(moment(room({ motion: open } as never)).kind).toBe('vote');
   expect(moment(room({ motion: { ...open, my_choice: 'approve' } } as never)).kind).toBe('voted');

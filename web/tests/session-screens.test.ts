@@ -2,6 +2,8 @@
 /** What a refused device is told, and the month's card of a session. */
 import { mount, unmount } from 'svelte';
 import { afterEach, expect, test, vi } from 'vitest';
+import { rollCallView } from '../mock/stages';
+import Foot from '../src/features/meeting/room/Foot.svelte';
 import Removed from '../src/features/meeting/room/Removed.svelte';
 import SessionCard from '../src/features/notebook/checklist/SessionCard.svelte';
 import type { MonthSession } from '../src/lib/api/types';
@@ -38,4 +40,34 @@ test.each([
   const props = { session: session as MonthSession, onchange: vi.fn() };
   shown = mount(SessionCard, { target: document.body, props });
   expect(document.querySelector('.place')?.textContent).toBe(line);
+});
+
+/** Shows the room's footer, and returns the check-ins that its buttons start. */
+function showFoot(now: object, next: object): string[] {
+  const pressed: string[] = [];
+  const props = {
+    live: { outbox: new Set(), may: () => false },
+    view: { ...rollCallView(), mode: 'hybrid', next },
+    now,
+    oncheckin: () => pressed.push('online'),
+    oncode: () => pressed.push('room'),
+  };
+  shown = mount(Foot, { target: document.body, props: props as never });
+  return pressed;
+}
+
+test.each([
+  [{ site: 'Site', online: 'Online' }, ['Site', 'Online'], ['room', 'online']],
+  [{}, ['Có mặt', 'Có mặt tại phòng họp'], ['online', 'room']],
+])("a teller's first button is their site: %j", (params, labels, places) => {
+  const pressed = showFoot({ kind: 'check-in' }, { others: [{ params }] });
+  const buttons = [...document.querySelectorAll('button')];
+  for (const button of buttons) button.click();
+  expect(buttons.map((button) => button.textContent.trim())).toEqual(labels);
+  expect(pressed).toEqual(places);
+});
+
+test('after the approval the footer says what the server tells this member', () => {
+  showFoot({ kind: 'wait', text: 'fromServer' }, { others: [], blocked: { reason: 'Too late.' } });
+  expect(document.body.textContent.trim()).toBe('Too late.');
 });

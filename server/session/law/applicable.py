@@ -1,6 +1,7 @@
 """Predicates that let the UI offer a permitted command only if it has anything to act on."""
 
 from server.session.law.context import CommandContext
+from server.session.law.latecomers import is_too_late
 from server.session.law.leaderless import entitled_to_chair
 from server.session.law.secrets import secret_item_of
 from server.session.log.state import ItemStage, Motion, MotionStage, Place
@@ -20,11 +21,15 @@ def may_check_in_remotely(context: CommandContext) -> bool:
     A member who checked in by telephone is remote already, but their browser does not count as
     attendance until they check in from it too.
     """
+    if is_too_late(context.state, context.actor):
+        return False
     member = context.state.members[context.actor]
     return not _is_checked_in_at(context, Place.REMOTE) or member.checked_in_by_telephone
 
 
 def may_check_in_to_room(context: CommandContext) -> bool:
+    if is_too_late(context.state, context.actor):
+        return False
     return not _is_checked_in_at(context, Place.IN_ROOM)
 
 

@@ -15,6 +15,7 @@ from server.session.law.context import (
 )
 from server.session.law.devices import require_not_revoked
 from server.session.law.draft_comments import received_comments
+from server.session.law.latecomers import require_in_time
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import (
     CheckIn,
@@ -141,6 +142,7 @@ def require_may_attend(member: Member) -> None:
 def check_in(context: CommandContext[CheckIn]) -> Events:
     body = context.body
     member = member_of(context.state, context.actor)
+    require_in_time(context.state, context.actor)
     counted = member.present and not member.checked_in_by_telephone
     if body.in_room and not may_state_own_seat(context.state, context.actor):
         raise Unlawful("room_code_needed")
@@ -227,6 +229,7 @@ def check_in_by_code(context: CommandContext[CheckInByCode]) -> Events:
     member = member_of(context.state, context.actor)
     if member.present and member.place is Place.IN_ROOM:
         return []
+    require_in_time(context.state, context.actor)
     if not context.facts.code_good:
         raise Unlawful("room_code_wrong")
     require_factor(context, member)
@@ -239,6 +242,7 @@ def mark_in_room(context: CommandContext[MarkInRoom]) -> Events:
     require_may_attend(member)
     if member.attendance is Attendance.REMOVED:
         raise Unlawful("person_removed", name=member.line.name)
+    require_in_time(context.state, body.person)
     marked = member.attendance in (Attendance.ABSENT, Attendance.ABSENT_REASON)
     if body.all_along and (context.state.roll_at is None or not marked or member.attended):
         raise Unlawful("not_marked_absent", name=member.line.name)
@@ -343,6 +347,7 @@ def vouch(context: CommandContext[PersonCommand]) -> Events:
         return []
     if member.attendance is Attendance.REMOVED:
         raise Unlawful("person_removed", name=name)
+    require_in_time(state, body.person)
     if not member.connected:
         raise Unlawful("vouch_unseen", name=name)
     if context.actor in member.vouched_by:

@@ -2,6 +2,7 @@
 
 from server.session.law import opening, telephone
 from server.session.law.context import CommandContext, Events, Law, RequiredRole, Undo, law_table
+from server.session.law.latecomers import require_in_time
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import Command, PersonCommand
 from server.session.log import events
@@ -47,6 +48,7 @@ def admit_call(context: CommandContext[CallCommand]) -> Events:
     body = context.body
     call = telephone.require_call(context.state, body.person, body.call)
     _require_no_office(context, body.person)
+    require_in_time(context.state, body.person)
     return [] if call.admitted else [events.CallAdmitted(body.person, call.id)]
 
 
@@ -60,6 +62,7 @@ def vouch(context: CommandContext[Vouch]) -> Events:
     if call.identified:
         return []
     _require_no_office(context, person)
+    require_in_time(state, person)
     if call.stage != "identifying":
         raise Unlawful("vouch_unheard", name=state.name(person))
     identified = {*call.vouched_by, context.actor} >= {state.chair, state.secretary}

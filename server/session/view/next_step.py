@@ -35,6 +35,7 @@ from server.session.law.agenda import next_item
 from server.session.law.commands import LAWS
 from server.session.law.context import CommandContext, check_preconditions
 from server.session.law.drafts import require_revisable
+from server.session.law.latecomers import is_too_late
 from server.session.law.leaderless import closes_without_chair
 from server.session.law.missing_draft import lacks_its_draft
 from server.session.law.refusal import Unlawful
@@ -85,9 +86,13 @@ def _own_seat(context: CommandContext) -> list[Act]:
     """Offers a check-in in the room beside the one online, so that the person says which holds."""
     state = context.state
     is_due = state.stage in COUNTED and not state.members[context.actor].checked_in
-    if is_due and may_state_own_seat(state, context.actor):
-        return [make_act("check_in_to_room", "check-in", {"in_room": True})]
-    return []
+    if not is_due or not may_state_own_seat(state, context.actor):
+        return []
+    act = make_act("check_in_to_room", "check-in", {"in_room": True})
+    if any(site.teller == context.actor for site in state.sites.values()):
+        # A teller's page puts their site first, and takes both buttons' labels from here.
+        act.params.update(site=say("session.seat.site"), online=say("session.seat.online"))
+    return [act]
 
 
 def _ways_out(state: State) -> list[Act]:
@@ -315,6 +320,8 @@ def _member_step(context: CommandContext) -> NextStep:
     # The session secretary may end the session once it has been without a chair for long enough.
     ending_acts = _if_lawful(context, _end_leaderless(state))
     other_acts = [*take_chair_acts, *ending_acts]
+    if is_too_late(state, context.actor):
+        return NextStep(act=None, blocked=waiting_for("too_late"), others=other_acts)
     may_check_in = state.roll_seq > 0 and (not member.checked_in or member.checked_in_by_telephone)
     if may_check_in and not member.is_excluded:
         other_acts += _own_seat(context)

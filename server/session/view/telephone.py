@@ -3,6 +3,7 @@
 from server.session.law import telephone
 from server.session.law.commands import allowed_commands
 from server.session.law.context import CommandContext
+from server.session.law.latecomers import is_too_late
 from server.session.log.attendance import base_now
 from server.session.log.state import State
 from server.session.log.telephone_hold import hold_of, item_is_barred
@@ -52,7 +53,7 @@ def _due(context: CommandContext) -> Act | None:
             # After a change of office, both may have vouched without completing it.
             done = context.actor in call.vouched_by and not offices <= set(call.vouched_by)
             due = call.stage == stage and person not in offices and not done
-            if due and allowed_commands(context, [command]):
+            if due and not is_too_late(state, person) and allowed_commands(context, [command]):
                 body = {"person": person, "call": call.id}
                 return make_act(code, command, body, name=state.name(person))
     return None

@@ -96,6 +96,13 @@ def test_chair_and_secretary_check_in_to_the_room_with_one_press(person: str, ha
     assert (faults(m.entries), breaches(m)) == ([], [])
 
 
+def test_only_a_teller_is_given_the_labels_that_put_their_site_first():
+    m = with_sites_named().connect("p06")
+    [act] = m.view("p06").next.others
+    assert act.params == {"site": "Có mặt tại điểm cầu", "online": "Tôi dự trực tuyến"}
+    assert all("online" not in act.params for act in m.view("p03").next.others)
+
+
 def test_other_members_need_the_room_code():
     m = with_sites_named().connect("p07")
     assert m.view("p07").next.others == []

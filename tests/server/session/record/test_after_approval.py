@@ -8,6 +8,7 @@ import pytest
 
 from server.oversight.verdict.record_points import record_grounds
 from server.session.law.commands import LAWS
+from server.session.law.refusal import Unlawful
 from server.session.law.scoring import score_sheet
 from server.session.record.record import SessionRecord
 from tests.server.session.law.scripted import Scripted, summons, timed_out
@@ -18,12 +19,7 @@ APPENDIX = "SAU KHI ĐỌC BIÊN BẢN"
 # Steps after the approval, and the words that they add. Those before a `|` precede the reading.
 READ_AGAIN = {
     "mark-absent p05 with_reason=yes reason=Ốm": "Đảng viên 05 (“Ốm”)",
-    "connect p05, attend p05, give-floor p05": "Dự họp: 5/6",
-    "mark-in-room p05, give-floor p05": "Dự họp: 5/6",
-    "mark_all_in_room p05 p06, give-floor p05": "Dự họp: 6/6",
     "mark-in-room p05 | strike-check-in p05": "Dự họp: 4/6",
-    "connect p05, vouch p05, p03 vouch p05": "Dự họp: 5/6",
-    "join p05": "Dự họp: 5/6",
     "p04 reserve-opinion": "Đảng viên 04 bảo lưu ý kiến",
     "note p04": "Đảng viên 04 phát biểu",
     "note p04 | correct-note note=n1 text='Sửa cầu'": "Sửa cầu",
@@ -51,6 +47,14 @@ APPENDED = {
     "recess, at 21:05, resume": "giải lao từ 21 giờ 01 đến 21 giờ 05",
     "drop p02 p04, petition": "Kiến nghị với cấp trên",  # too few to approve it
 }
+FIRST_CHECK_INS = (
+    "attend p05",
+    "p05 check-in-by-code",
+    "mark-in-room p05",
+    "mark_all_in_room p05 p06",
+    "vouch p05",
+    "join p05",
+)
 WITHDRAWN = (
     "give-task p04 due=2026-12-20 text='Sửa cầu' | withdraw-task task=t1",
     "petition text='Sửa cầu' | withdraw-petition petition=k1",
@@ -104,7 +108,8 @@ def sealed_parts(m, *more_endings):
 
 
 def test_every_command_that_can_follow_the_approval_is_tried():
-    scripts = " ".join((*READ_AGAIN, *APPENDED, *WITHDRAWN, *UNCHANGED)).replace("_", "-")
+    scripts = " ".join((*READ_AGAIN, *APPENDED, *WITHDRAWN, *UNCHANGED, *FIRST_CHECK_INS))
+    scripts = scripts.replace("_", "-")
     possible = {name for name, law in LAWS.items() if "minutes" in law.stages}
     assert possible - set(re.findall(r"[\w-]+", scripts)) == {
         *("check-in", "admit-call", "note-standing"),  # inside attend, join and suspend
@@ -145,6 +150,34 @@ def appended_lines(m):
     """Returns what is appended to the minutes once they are closed, without their last words."""
     body = sealed_texts(m.give(m.state.chair, "close"))[0].partition("PHỤ LỤC")[0]
     return body.partition(APPENDIX)[2].splitlines()[1:-1]
+
+
+@pytest.mark.parametrize("step", FIRST_CHECK_INS)
+def test_member_who_first_comes_after_the_approval_stays_absent(step):
+    m = approved("connect p05, at 21:02")
+    with pytest.raises(Unlawful) as refusal:
+        m.play(step)
+    assert refusal.value.code == "work_has_ended"
+    assert m.view("p01").next.first.code == "review_task"  # as before they came, not their call
+    [line] = appended_lines(m)
+    assert re.search("Đảng viên 05 .*21 giờ 01", line)
+    assert not m.state.members["p05"].attended
+
+
+def test_latecomer_is_told_that_the_work_has_ended_and_is_offered_no_check_in():
+    view = approved("connect p05").view("p05")
+    assert (view.next.act, view.next.others) == (None, [])
+    assert "đã hết phần làm việc" in view.next.blocked.reason
+    assert not {"check-in", "check-in-by-code"} & set(view.may)
+
+
+@pytest.mark.parametrize(
+    ("script", "person"), [("p04 leave", "p04"), ("connect p05, petition", "p05")]
+)
+def test_check_in_stays_open_to_an_attendee_and_when_another_approval_is_due(script, person):
+    m = approved(script)
+    assert "check-in" in m.view(person).may
+    assert m.check_in(person).state.members[person].present
 
 
 def test_hold_that_lasts_until_the_close_is_not_appended():

@@ -46,10 +46,9 @@ def test_member_who_only_waits_meanwhile_stays_never_checked_in() -> None:
     assert "khi hội nghị đã ngừng làm việc: đồng chí Đảng viên 05." in minutes
 
 
-def test_check_in_long_after_the_approval_ends_a_wait_that_began_before_it() -> None:
+def test_wait_that_began_before_the_approval_ends_in_no_check_in_after_it() -> None:
     approval = "concluded, at 20:00, connect p05, at 20:10, read-minutes, agree-minutes"
-    m = timed_out(after(f"online: {approval}, at 20:36, attend p05"))
-    _, report = sealed_texts(m)
-    assert f"{CHECKED_IN}." in report
-    assert "được điểm danh lúc 20:36, khi hội nghị đã ngừng làm việc." in verdict_points(m)
-    assert "không được điểm danh" not in report + verdict_points(m)
+    m = after(f"online: {approval}, at 20:36")
+    assert m.outcome("attend p05") == "work_has_ended"
+    minutes, _ = sealed_texts(timed_out(m))
+    assert "Chờ vào họp nhưng không được điểm danh: đồng chí Đảng viên 05." in minutes

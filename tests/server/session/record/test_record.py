@@ -295,7 +295,7 @@ VOTE = "open-vote m1, later 30, close-vote m1 despite_disconnected=yes, announce
             "lúc đó không đủ số lượng (cần 3)",
         ),
         ("announced", "dừng ở mục 2; kết quả biểu quyết đã công bố giữ nguyên"),
-        ("agreed, at 19:50, drop p02 p03 p04, connect p05, attend p05, close", " 4/6 đ"),
+        ("agreed, at 19:50, drop p02 p03 p04, connect p05, close", " 4/6 đ"),
     ],
 )
 def test_rare_event_is_stated_in_the_body_of_both_documents(steps, words):

@@ -324,8 +324,8 @@ def test_caller_who_rings_while_nobody_presides_is_kept_out() -> None:
     assert "Vắng không lý do: không." in sealed_texts(m)[0]
 
 
-def check_in_that_nobody_sees(m: Meeting) -> Meeting:
-    m.drop(*people(2, 6)).connect("p07").wait(1).check_in("p07").wait(40 * MINUTE)
+def coming_that_nobody_sees(m: Meeting) -> Meeting:
+    m.drop(*people(2, 6)).connect("p07").wait(40 * MINUTE)
     m.append(timeout_events(m.state, m.state.starts_at, m.now), events.SYSTEM)
     return m
 
@@ -336,7 +336,7 @@ def check_in_that_nobody_sees(m: Meeting) -> Meeting:
         lambda m: m.connect("p07").wait(5).give("p01", "close"),
         lambda m: m.connect("p07").wait(3 * MINUTE).drop("p07").give("p01", "close"),
         lambda m: call_that_nobody_admits(m).give("p01", "close"),
-        check_in_that_nobody_sees,
+        coming_that_nobody_sees,
     ],
 )
 def test_member_who_comes_after_the_approval_stays_absent(come: Callable[[Meeting], Meeting]):

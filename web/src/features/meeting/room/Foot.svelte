@@ -31,6 +31,8 @@
   const t = texts(room);
   const v = texts(vote);
   const held = (name: string) => !!live.outbox.has(name);
+  /** For a site's teller, the labels of the check-in there and of the one online. */
+  const teller = $derived(view.next.others.find((act) => act.params.online)?.params);
 
   const shown = $derived.by((): FootStep => {
     switch (now.kind) {
@@ -41,11 +43,11 @@
             sent ? 'checkInSending' : view.stage === 'roll_call' ? 'checkInWhy' : 'checkInLate',
           ),
           tone: sent ? 'wait' : undefined,
-          button: t(here ? 'checkInHere' : 'checkIn'),
+          button: teller ? `${teller.site}` : t(here ? 'checkInHere' : 'checkIn'),
           primary: true,
           icon: 'check',
           waiting: sent,
-          press: here ? oncode : oncheckin,
+          press: here || teller ? oncode : oncheckin,
         };
       }
       case 'vote':
@@ -69,8 +71,9 @@
           };
         return floorStep(media, () => ongive('leave-floor'));
       case 'wait':
-        if (now.text === 'waitResume' && view.recess?.planned_end)
+        if (view.stage === 'recess' && view.recess?.planned_end)
           return { status: t('resumePlanned', { time: clock(view.recess.planned_end) }) };
+        if (now.text === 'fromServer') return { status: view.next.blocked?.reason ?? '' };
         return { status: t(now.text), tone: now.text === 'checkedIn' ? 'ok' : undefined };
       default:
         return { status: '' };
@@ -95,6 +98,8 @@
   time={floorTime}
 >
   {#if now.kind === 'check-in' && view.mode === 'hybrid' && !here}
-    <Button kind="quiet" small wide onclick={oncode}>{t('checkInHere')}</Button>
+    <Button kind="quiet" small wide onclick={teller ? oncheckin : oncode}
+      >{teller?.online ?? t('checkInHere')}</Button
+    >
   {/if}
 </FootLine>

@@ -14,16 +14,12 @@ export type Moment =
 
 type Wait =
   | 'waitOpen'
-  | 'waitRollCall'
   | 'waitOthers'
-  | 'waitAgenda'
   | 'waitItem'
   | 'waitVote'
   | 'waitConclude'
-  | 'waitMinutes'
-  | 'waitClose'
-  | 'checkedIn'
-  | 'waitResume';
+  | 'fromServer'
+  | 'checkedIn';
 
 const OVER = ['closed', 'abandoned', 'adjourned'];
 
@@ -54,19 +50,16 @@ function waiting(view: SessionView): Wait {
   const mine = view.people.find((person) => person.id === view.me);
   switch (view.stage) {
     case 'open':
-      return 'waitRollCall';
+    case 'agenda':
+    case 'minutes':
+    case 'recess':
+      return 'fromServer';
     case 'roll_call':
       return mine?.checked_in ? 'checkedIn' : 'waitOthers';
-    case 'agenda':
-      return 'waitAgenda';
     case 'items':
       return 'waitItem';
     case 'concluding':
       return 'waitConclude';
-    case 'minutes':
-      return view.minutes_agreed ? 'waitClose' : 'waitMinutes';
-    case 'recess':
-      return 'waitResume';
     default:
       return 'waitOpen';
   }
