@@ -89,6 +89,13 @@ test('before a vote that hangs on the meeting room, the bar asks to look who sti
   expect(line).toContain('chỉ đủ người nếu Tòng Thị Xuân còn ở đó');
 });
 
+test('with several sites, the bar asks to check with each of them', () => {
+  const view = { ...votingView(), sites: [{ id: 'main' }, { id: 's1' }] as never };
+  const desk = new ConsoleController({ view, now: () => 0, give: () => Promise.resolve() });
+  const act = { code: 'open_vote', command: 'open-vote', body: {}, params: { recount: 'An' } };
+  expect(labelsOf(desk, act).line).toContain('hỏi lại từng điểm cầu: chỉ đủ người nếu An');
+});
+
 /** A chair's desk whose view can change, as it does when the server tells something new. */
 function presiding(view = votingView(), give: () => Promise<unknown> = () => Promise.resolve()) {
   const source = { view, now: () => 0, give };

@@ -3,6 +3,8 @@
 import { mount, unmount, type Component } from 'svelte';
 import { expect, onTestFinished, test } from 'vitest';
 import { act, discussionView } from '../mock/sequence';
+import { rollCallView } from '../mock/stages';
+import RollSheet from '../src/features/meeting/hall/RollSheet.svelte';
 import PersonDialog from '../src/features/meeting/console/PersonDialog.svelte';
 import RosterRow from '../src/features/meeting/console/RosterRow.svelte';
 import ClosingCheck from '../src/features/meeting/followup/ClosingCheck.svelte';
@@ -59,7 +61,10 @@ test.each([
 test('the closing review says why an absent member may have tried to attend', () => {
   const check = {
     absences: [],
-    never_counted: [{ person: 'p09', name: 'An', waited: false, unreached: false }],
+    never_counted: [
+      { person: 'p09', name: 'An', waited: false, connected: false, unreached: false },
+      { person: 'p10', name: 'Ba', waited: true, connected: true, unreached: false },
+    ],
     outages: [{ since: '2026-12-03T12:40:00Z', until: '2026-12-03T12:45:00Z' }],
     hall_unseen: true,
     recorded: null,
@@ -67,6 +72,7 @@ test('the closing review says why an absent member may have tried to attend', ()
     without_notes: [],
   };
   show(ClosingCheck, { ...discussionView(), check }, {});
+  expect(document.body.textContent).toContain('BaĐã kết nối, chưa điểm danh.');
   expect(document.body.textContent).toContain('Từ 19:40 đến 19:45 máy chủ không chạy');
   expect(document.body.textContent).toContain('Không thấy kết nối nào từ phòng họp');
 });
@@ -78,7 +84,34 @@ test.each([
   'the roster tells an unreached member of a single hall from an absent one: %s',
   (unreached, words) => {
     const view = discussionView();
-    show(RosterRow, view, { person: { ...view.people[8], attendance: 'absent', unreached } });
+    show(RosterRow, view, {
+      person: { ...view.people[8], attendance: 'absent', connected: false, unreached },
+    });
     expect(document.body.textContent).toContain(words);
   },
 );
+
+test.each([true, false])(
+  'only a member who is not connected is marked unexcused: %s',
+  (connected) => {
+    const view = { ...rollCallView(), may: ['mark-absent'] };
+    const person = { ...view.people[8], attendance: 'expected', checked_in: false, connected };
+    show(RosterRow, view, { person, alone: true });
+    expect(document.body.textContent.includes('Ghi chưa điểm danh')).toBe(connected);
+    expect(document.body.textContent.includes('Vắng không lý do')).toBe(!connected);
+  },
+);
+
+test('the roll names the site of a member who is listed at another one', () => {
+  const view = rollCallView();
+  const awaited = { attendance: 'expected' as const, connected: false, reason: '' };
+  const people = view.people.map((one) => ({ ...one, ...awaited }));
+  const ids = people.map(({ id }) => id);
+  const site = { teller: null, devices: [], unreached: [], cut_off: false, cut_off_at: null };
+  const sites = [
+    { ...site, id: 'main', name: 'Phòng họp chính', people: ids.filter((id) => id !== 'p09') },
+    { ...site, id: 's1', name: 'Điểm trường', people: ['p09'] },
+  ];
+  show(RollSheet, { ...view, people, sites }, {});
+  expect(document.body.textContent.match(/Điểm trường|Phòng họp chính/g)).toEqual(['Điểm trường']);
+});

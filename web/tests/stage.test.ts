@@ -8,6 +8,7 @@ import { contentOf } from '../src/features/meeting/stage/content';
 import {
   everybody,
   floorHolder,
+  hallCount,
   layout,
   shortSiteName,
   standing,
@@ -58,6 +59,28 @@ describe('the stage', () => {
     expect(keys(rooms)).toEqual(['room.x', 's1']);
     expect(rooms.map((one) => standing(view, one))).toEqual(['', 'droppedNow']);
     expect(rooms.map((one) => floorHolder(view, one)?.id)).toEqual([id, undefined]);
+  });
+
+  it("counts only the main room's members on its tile when it has no device", () => {
+    const base = baseView();
+    const people = base.people
+      .slice(0, 7)
+      .map((one) => ({ ...one, place: 'in_room' as const, attendance: 'present' as const }));
+    const ids = people.map(({ id }) => id);
+    const site = { teller: null, devices: [], unreached: [], cut_off: false, cut_off_at: null };
+    const sites = [
+      { ...site, id: 'main', name: 'Main', people: ids.slice(0, 3) },
+      { ...site, id: 's1', name: 'School', people: ids.slice(3) },
+    ];
+    expect(hallCount({ ...base, people, sites })).toBe(3);
+    expect(hallCount({ ...base, people, sites: [] })).toBe(7);
+  });
+
+  it('says during a vote that a connected member is not checked in', () => {
+    const view = votingView();
+    const spot = everybody(view, []).find(({ key }) => key === 'p11')!;
+    const person = { ...spot.person!, attendance: 'absent' as const, checked_in: false };
+    expect(standing(view, { ...spot, person })).toBe('joined');
   });
 
   it('shows one person once, however many devices they have', () => {

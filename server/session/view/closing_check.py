@@ -46,6 +46,7 @@ class NeverCounted(Model):
     person: str
     name: str
     waited: bool
+    connected: bool  # their page was connected, and they did not check in
     unreached: bool  # the room in which they may have sat had no link at the roll call
 
 
@@ -84,6 +85,7 @@ def closing_check(state: State) -> ClosingCheck | None:
                 person=person.id,
                 name=person.name,
                 waited=person.kept_out,
+                connected=any(wait.cause == "awaiting_check_in" for wait in person.waits),
                 unreached=person.unreached,
             )
             for person in record.expected

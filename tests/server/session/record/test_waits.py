@@ -217,6 +217,13 @@ def test_closing_review_names_whoever_was_never_counted() -> None:
     assert named(concluded(call_that_nobody_admits(begun()))) == [(LAST, True)]
 
 
+def test_closing_review_tells_a_connected_member_from_one_who_could_not_get_in() -> None:
+    listening = begun().connect("p07").wait(5 * MINUTE)
+    for m, is_connected in ((listening, True), (call_that_nobody_admits(begun()), False)):
+        [row] = closing_check(concluded(m).state).never_counted
+        assert (row.waited, row.connected) == (True, is_connected)
+
+
 def test_member_who_rings_after_a_lost_connection_is_in_one_state_at_a_time() -> None:
     m = callers.dial(begun().drop("p06").wait(2 * MINUTE), "p06").wait(33 * MINUTE)
     call = callers.call(m, "p06")

@@ -57,6 +57,7 @@ export const chairPeople = {
   'line.in_room': 'In the room',
   'roll.in_room': 'Present in the room',
   'roll.absent_reason': 'Absent, excused',
+  'roll.not_checked_in': 'Mark as not checked in',
   'roll.absent': 'Absent, unexcused',
   'roll.gone': 'Has left',
   'roll.all_along': 'Wrongly marked absent, in the room from the start',

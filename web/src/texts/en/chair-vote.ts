@@ -53,6 +53,8 @@ export const chairVote = {
   'step.record_first': 'First record the names that you have marked.',
   'step.sending': 'Sending, kept on this device…',
   'step.earlier_motion': 'On “{text}”.',
+  'step.recount_sites':
+    'Please ask each site again: there are enough people only with {recount} still there. If somebody has left, press “Present”, choose the name, then “Has left”.',
   'step.recount':
     'Please look round the room again: there are enough people only with {recount} still there. If somebody has left, press “Present”, choose the name, then “Has left”.',
   'step.not_voted': 'Not voted yet: {names}.',

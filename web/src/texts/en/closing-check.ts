@@ -7,6 +7,7 @@ export const t = {
   absent: 'Did not attend',
   'absent.unexcused': 'Will be recorded as absent without a reason.',
   'absent.unreached': 'Could not be checked in: the room had no link.',
+  'absent.connected': 'Connected, not checked in.',
   'absent.waited': 'Could not get in, and was not counted.',
   'absent.outage':
     'From {since} to {until} the server was down, and nobody could enter online. Excuse anybody who tried then.',

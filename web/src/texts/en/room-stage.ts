@@ -63,6 +63,7 @@ export const roomStage = {
   pageNext: 'Next page',
   page: '{page}/{pages}',
   voted: 'voted',
+  joined: 'connected, not checked in',
   notVoted: 'not voted yet',
   telephone: 'by telephone',
   held: 'on hold',

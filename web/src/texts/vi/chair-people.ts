@@ -59,6 +59,7 @@ export const chairPeople = {
 
   'roll.in_room': 'Có mặt tại phòng',
   'roll.absent_reason': 'Vắng có lý do',
+  'roll.not_checked_in': 'Ghi chưa điểm danh',
   'roll.absent': 'Vắng không lý do',
   'roll.gone': 'Đã về',
   'roll.all_along': 'Ghi nhầm vắng, có mặt tại phòng từ đầu',

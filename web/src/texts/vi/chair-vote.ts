@@ -55,6 +55,8 @@ export const chairVote = {
   'step.record_first': 'Xin ghi những tên đã đánh dấu trước.',
   'step.sending': 'Đang gửi, đã giữ trên máy này…',
   'step.earlier_motion': 'Về “{text}”.',
+  'step.recount_sites':
+    'Mời đồng chí hỏi lại từng điểm cầu: chỉ đủ người nếu {recount} còn ở đó. Ai đã về thì bấm “Có mặt”, chọn tên, rồi “Đã về”.',
   'step.recount':
     'Mời đồng chí nhìn lại phòng họp: chỉ đủ người nếu {recount} còn ở đó. Ai đã về thì bấm “Có mặt”, chọn tên, rồi “Đã về”.',
   'step.not_voted': 'Chưa biểu quyết: {names}.',

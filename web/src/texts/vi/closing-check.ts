@@ -10,6 +10,7 @@ export const t = texts({
   absent: 'Người không dự',
   'absent.unexcused': 'Sẽ ghi vắng không lý do.',
   'absent.unreached': 'Không điểm danh được: nơi họp không có kết nối.',
+  'absent.connected': 'Đã kết nối, chưa điểm danh.',
   'absent.waited': 'Chưa vào họp được, chưa được điểm danh.',
   'absent.outage':
     'Từ {since} đến {until} máy chủ không chạy, không ai vào họp trực tuyến được. Ai đã thử vào lúc đó thì bấm “Ghi lý do”.',

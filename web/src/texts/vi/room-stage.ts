@@ -64,6 +64,7 @@ export const roomStage = {
   pageNext: 'Trang sau',
   page: '{page}/{pages}',
   voted: 'đã biểu quyết',
+  joined: 'đã vào, chưa điểm danh',
   notVoted: 'chưa biểu quyết',
   telephone: 'qua điện thoại',
   held: 'giữ máy',

@@ -82,6 +82,7 @@
           ? t('person.absent_reason', { reason: person.reason })
           : t('person.absent_reason.bare');
       case 'absent':
+        if (person.connected) return t('person.joined');
         if (unreachedAt) return sites('unreached', { name: unreachedAt.name });
         return t(person.unreached ? 'person.unreached' : 'person.absent');
       case 'left':
@@ -194,7 +195,9 @@
           const known = person.reason ? { reason: person.reason } : {};
           offer('mark-absent', t('roll.absent_reason'), { with_reason: true, ...known });
           if (person.attendance !== 'absent' || person.unreached) {
-            offer('mark-absent', t('roll.absent'), { with_reason: false, reason: '' });
+            // The documents do not call a connected member absent without a reason.
+            const label = t(person.connected ? 'roll.not_checked_in' : 'roll.absent');
+            offer('mark-absent', label, { with_reason: false, reason: '' });
           }
         }
       }

@@ -169,7 +169,7 @@ function ownLabels(controller: ConsoleController, act: Pressed): ActLabels {
     head: tidy(interpolate(found.head, { ...params, action: t(`step.amendment.${action}`) })),
     line: tidy(
       act.params?.recount
-        ? t('step.recount', params)
+        ? t(controller.view.sites?.length ? 'step.recount_sites' : 'step.recount', params)
         : act.params?.postponed
           ? t('step.postponed', params)
           : code === 'repeat_box' && act.params?.exposure

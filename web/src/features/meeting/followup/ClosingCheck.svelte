@@ -134,8 +134,9 @@
           <p>{t('absent.outage', { since: clock(since), until: clock(until) })}</p>
         {/each}
         {#if check.hall_unseen}<p>{t('absent.hall')}</p>{/if}
-        {#each check.never_counted as { person, name, waited, unreached } (person)}
-          {@const hindrance = unreached ? 'absent.unreached' : 'absent.waited'}
+        {#each check.never_counted as { person, name, waited, connected, unreached } (person)}
+          {@const wait = connected ? 'absent.connected' : 'absent.waited'}
+          {@const hindrance = unreached ? 'absent.unreached' : wait}
           <div>
             <p><b>{name}</b><br />{t(waited ? hindrance : 'absent.unexcused')}</p>
             {#if !waited && controller.may('mark-absent')}

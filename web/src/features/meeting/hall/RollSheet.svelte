@@ -13,6 +13,7 @@
   import RosterRow from '../console/RosterRow.svelte';
   import {
     allPresent,
+    isAtOwnSite,
     loggedPresence,
     mayBeRemote,
     newPresence,
@@ -21,6 +22,7 @@
     type Presence,
   } from '$features/session/console/marks';
   import NameGrid from '$features/session/console/NameGrid.svelte';
+  import { siteOf } from '$features/session/site-of';
 
   let { controller }: { controller: ConsoleController } = $props();
   const ICONS = { in_room: Check, excused: Minus, unseen: X };
@@ -45,6 +47,12 @@
 
   const chosen = (person: Person) => marks.value[person.id] ?? loggedPresence(person);
   const reasonOf = (person: Person) => reasons.value[person.id] ?? person.reason;
+
+  function noteOn(person: Person): string {
+    const site = isAtOwnSite(view, person) ? '' : siteOf(view, person.id)?.name;
+    const remark = mayBeRemote(view, person) ? t('roll.connected') : person.reason;
+    return [site, remark].filter(Boolean).join('. ');
+  }
 
   async function record() {
     const { present, excused } = added;
@@ -88,7 +96,7 @@
   {columns}
   {chosen}
   usual="in_room"
-  note={(person) => (mayBeRemote(view, person) ? t('roll.connected') : person.reason)}
+  note={noteOn}
   onchoose={({ id }, mark) => (marks.value = { ...marks.value, [id]: mark })}
 >
   {#snippet head()}

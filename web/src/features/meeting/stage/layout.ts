@@ -48,14 +48,14 @@ function seatOf(seats: readonly MediaParticipant[], person: string): MediaPartic
 const inHall = (person: Person | undefined, seats: readonly MediaParticipant[]): boolean =>
   person?.place === 'in_room' && !seatOf(seats, person.id)?.camera;
 
-/** The site of a room device's picture, if the session has several. */
+/** The site of a room's picture, if the session has several. Without a device it is the main room. */
 export const siteOfSeat = (view: SessionView, seat: MediaParticipant | null) =>
-  seat ? siteOfDevice(view, seat.identity.split('.')[1] ?? '') : undefined;
+  siteOfDevice(view, seat?.identity.split('.')[1] ?? '');
 
 const sitsAt = (view: SessionView, person: string, seat: MediaParticipant | null): boolean =>
   siteOfSeat(view, seat)?.people.includes(person) ?? true;
 
-/** How many are present in this room device's picture; without one, in all rooms. */
+/** How many are present in this room device's picture; without one, in the main room. */
 export const hallCount = (view: SessionView, seat: MediaParticipant | null = null): number =>
   view.people.filter(
     (one) => one.place === 'in_room' && one.attendance === 'present' && sitsAt(view, one.id, seat),
@@ -189,7 +189,7 @@ export function columns(pictures: number, width: number, height: number): number
   return best;
 }
 
-type Standing = 'voted' | 'notVoted' | 'droppedNow' | 'checkedIn' | 'notCheckedIn';
+type Standing = 'voted' | 'notVoted' | 'joined' | 'droppedNow' | 'checkedIn' | 'notCheckedIn';
 
 /** What a small picture says beside the name; never how somebody voted. */
 export function standing(view: SessionView, { person, cutSite }: Spot): Standing | '' {
@@ -200,7 +200,8 @@ export function standing(view: SessionView, { person, cutSite }: Spot): Standing
   const leads = view.my_roles.includes('chair') || view.my_roles.includes('secretary');
   if (leads && motion?.state === 'open' && person.votes && (motion.box || !motion.paper)) {
     const voters = motion.box?.voters ?? motion.ballots.map((one) => one.person);
-    return voters.includes(person.id) ? 'voted' : 'notVoted';
+    if (voters.includes(person.id)) return 'voted';
+    return person.checked_in ? 'notVoted' : 'joined';
   }
   if (person.attendance === 'dropped') return 'droppedNow';
   if (view.stage !== 'roll_call' || view.guest_people?.includes(person)) return '';
