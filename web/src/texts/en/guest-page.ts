@@ -19,6 +19,7 @@ export const guestPage = {
   disconnected: 'This device has disconnected. Please press “Ask to join” to return.',
   ownSilenceWhy: 'Please unmute, speak closer to the device, or reload the page and rejoin.',
   recorded: 'Your name, audio and video are stored in the dossier sent to the upper committee.',
+  waitResume: 'Waiting for the chair to resume.',
   listens: 'Everybody sees your name. You listen and watch; this device sends no audio or video.',
   enter: 'Ask to join',
   enterUnseen: 'Ask to join, video off',

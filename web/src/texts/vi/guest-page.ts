@@ -19,6 +19,7 @@ export const guestPage = {
   disconnected: 'Máy này đã ngắt kết nối. Mời đồng chí bấm “Xin vào họp” để vào lại.',
   ownSilenceWhy: 'Mời bật tiếng, nói gần máy hơn, hoặc tải lại trang rồi vào lại.',
   recorded: 'Tên, tiếng và hình của đồng chí được lưu vào hồ sơ gửi cấp ủy cấp trên.',
+  waitResume: 'Chờ chủ trì mời họp tiếp.',
   listens: 'Mọi người thấy tên đồng chí. Đồng chí nghe và xem; máy này không gửi tiếng, hình.',
   enter: 'Xin vào họp',
   enterUnseen: 'Xin vào, tắt hình',

@@ -16,7 +16,6 @@
   import NoticeSlot from '$features/session/NoticeSlot.svelte';
   import type { MaybeNotice } from '$features/session/notices';
   import { guestPage } from '$texts/vi/guest-page';
-  import { room } from '$texts/vi/room';
   import { roomMedia } from '$texts/vi/room-media';
   import { roomStage } from '$texts/vi/room-stage';
   import RecessScreen from '../recess/RecessScreen.svelte';
@@ -50,7 +49,6 @@
   }
   let { credentials, screen, ticket, camera, online, error, onjoin, onwish }: Props = $props();
   const t = texts(guestPage);
-  const roomText = texts(room);
   const stageText = texts(roomStage);
   const media = new MediaRoom(() => Promise.resolve(ticket));
   const wide = new MediaQuery('(min-width: 40em)');
@@ -96,7 +94,7 @@
   });
 
   const step = $derived.by((): FootStep => {
-    if (screen.recess) return { status: roomText('waitResume') };
+    if (screen.recess) return { status: t('waitResume') };
     if (!turn) return { status: t('listens') };
     if (hasFloor) return floorStep(media, finishSpeaking);
     return { status: hand === 'up' ? t('handRaised') : '' };

@@ -13,13 +13,7 @@ export type Moment =
   | { kind: 'over' };
 
 type Wait =
-  | 'waitOpen'
-  | 'waitOthers'
-  | 'waitItem'
-  | 'waitVote'
-  | 'waitConclude'
-  | 'fromServer'
-  | 'checkedIn';
+  'waitOpen' | 'waitOthers' | 'waitItem' | 'waitVote' | 'waitConclude' | 'fromServer' | 'checkedIn';
 
 const OVER = ['closed', 'abandoned', 'adjourned'];
 
