@@ -51,4 +51,4 @@ def test_wait_that_began_before_the_approval_ends_in_no_check_in_after_it() -> N
     m = after(f"online: {approval}, at 20:36")
     assert m.outcome("attend p05") == "work_has_ended"
     minutes, _ = sealed_texts(timed_out(m))
-    assert "Chờ vào họp nhưng không được điểm danh: đồng chí Đảng viên 05." in minutes
+    assert "Đã kết nối hoặc xin vào họp nhưng chưa điểm danh: đồng chí Đảng viên 05." in minutes
