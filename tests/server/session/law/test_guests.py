@@ -13,11 +13,11 @@ from tests.server.session.law.scripted import after, clock, outcome
         ("opened, knock g1", "guest-asked"),
         ("opened, knock g1, knock g1", "nothing"),
         ("one-room: opened, knock g1", "guest_one_room"),
-        ("waiting, knock g1", "guests_no_more"),
+        ("waiting, knock g1", "guest-asked"),  # the opening is overdue
         ("agreed, knock g1", "guests_no_more"),
     ],
 )
-def test_guest_may_ask_from_the_opening_until_the_minutes_are_agreed(script, expected):
+def test_guest_may_ask_from_the_summoned_time_until_the_minutes_are_agreed(script, expected):
     assert outcome(script) == expected
 
 
