@@ -79,6 +79,6 @@ async def test_grant_of_the_later_sitting_gives_neither_link_nor_grounds_of_the_
         await pair[1].services.database.write(lambda conn: conn.execute(grant).rowcount)
         assert ok(await officer.get(LATER))["sittings"] is None
         verdict = ok(await officer.get(f"{LATER}/verdict"))
-        assert "sittings.doubt_lawful" in doubts(verdict)
+        assert "committee_sessions.withheld" in doubts(verdict)
         assert silence not in str(verdict)
         assert (await officer.get(f"/api/officer/sessions/{SESSION}/verdict")).status_code == 403
