@@ -17,11 +17,15 @@ def continued_vote_grounds(sitting: History, later: Sequence[History], at: str) 
     """Says what became of the votes that a sitting left. `later` ends with the closing sitting."""
     for vote in votes_left_to_next_sitting(sitting):
         void = void_phrase(sitting, vote)
-        if repeat := _repeat_in(later, sitting, vote):
+        repeat = _repeat_in(later, sitting, vote)
+        if repeat is None:
+            yield ground("sittings.vote_not_repeated", at=at, sentence=void)
+        elif repeat.result["passed"]:
             sentence = phrase("votes.repeated", void=void, again=repeat_phrase(vote, repeat))
             yield ground("sittings.vote_repeated", at=at, sentence=sentence)
         else:
-            yield ground("sittings.vote_not_repeated", at=at, sentence=void)
+            sentence = phrase("votes.reversed", void=void, again=repeat_phrase(vote, repeat))
+            yield ground("sittings.vote_reversed", at=at, sentence=sentence)
 
 
 def _repeat_in(later: Sequence[History], sitting: History, void: HeldVote) -> HeldVote | None:

@@ -83,11 +83,15 @@ def vote_grounds(verdict: Any) -> list[tuple[str, str]]:
 
 
 @pytest.mark.parametrize(
-    ("is_repeated", "expected"),
-    [(True, ("sittings.vote_repeated", "info")), (False, ("sittings.vote_not_repeated", "doubt"))],
+    ("choice_in_repeat", "expected"),
+    [
+        ("approve", ("sittings.vote_repeated", "info")),
+        ("disapprove", ("sittings.vote_reversed", "doubt")),
+        (None, ("sittings.vote_not_repeated", "doubt")),
+    ],
 )
-async def test_closing_sitting_doubts_the_vote_only_if_it_was_not_repeated(
-    pair: Pair, is_repeated: bool, expected: tuple[str, str]
+async def test_closing_sitting_doubts_the_vote_unless_a_repeat_confirms_it(
+    pair: Pair, choice_in_repeat: str | None, expected: tuple[str, str]
 ) -> None:
     first = meeting_of(pair[0], mode="online").gather().open().confirm(MICROPHONE, CAMERA)
     first.roll_call().to_items().to_vote()
@@ -97,8 +101,8 @@ async def test_closing_sitting_doubts_the_vote_only_if_it_was_not_repeated(
     summons = replace(first.state.convened, starts_at=starts_at, sittings=(sitting,))
     later = Meeting(summons, "s2").gather().open().confirm(MICROPHONE, CAMERA).roll_call()
     later.to_items().to_vote()
-    if is_repeated:
-        later.voted(**MAJORITY).to_close()
+    if choice_in_repeat:
+        later.voted(**dict.fromkeys(MAJORITY, choice_in_repeat)).to_close()
     else:
         later.give("p01", "postpone-item", item="i2", reason="Để sau")
         later.give("p01", "postpone-item", item="i3", reason="Để sau")
