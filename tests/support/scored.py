@@ -1,4 +1,4 @@
-"""Ends a session in which members 1 to 6 are present, and no item has begun."""
+"""Ends a session in which members 1 to 6 are present, before any item or after the first vote."""
 
 from server.session.law.scoring import score_sheet
 from tests.support.hall import people
@@ -8,7 +8,8 @@ MINUTE = 60
 
 
 def concluded(m: Meeting) -> Meeting:
-    m.wait(MINUTE).to_vote().voted(**dict.fromkeys(people(1, 6), "approve"))
+    if not any(motion.result for motion in m.state.motions.values()):
+        m.wait(MINUTE).to_vote().voted(**dict.fromkeys(people(1, 6), "approve"))
     m.give("p01", "finish-item", item="i2").give("p01", "postpone-item", item="i3", reason="Để sau")
     return m.give("p01", "conclude", text="Xong.")
 

@@ -544,7 +544,10 @@ class SessionRecord:
         end = stays[0].start if stays else self._attempts_until
         spans = [*before_opening(self.state, person.id), *whereabouts(self.state, person.id, end)]
         is_approved = self.approval is not None
-        return attempts_to_attend(person.member, spans, self.business_ended_at, is_approved, end)
+        votes = self.vote_periods.values()
+        return attempts_to_attend(
+            person.member, spans, votes, self.business_ended_at, is_approved, end
+        )
 
     def _arrival_after_approval(self, person: str) -> datetime | None:
         if self.approval is None:

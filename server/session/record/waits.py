@@ -1,6 +1,6 @@
 """The waits of a member that documents, chart, score and verdict state, and what else remains."""
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 
@@ -32,6 +32,7 @@ def attendees_waits(
 def attempts_to_attend(
     member: Member,
     spans: Iterable[Span],
+    votes: Collection[Period],
     business_ended_at: datetime,
     is_approved: bool,
     end: datetime,
@@ -47,7 +48,8 @@ def attempts_to_attend(
         if is_approved and run[0].period.start >= business_ended_at:
             return False
         outlasted_business = run[0].period.start < business_ended_at <= run[-1].period.end
-        return outlasted_business or _is_long(run) or _was_deliberate(run)
+        met_vote = any(_meets_vote(wait, vote) for wait in run for vote in votes)
+        return outlasted_business or met_vote or _is_long(run) or _was_deliberate(run)
 
     runs = _unbroken_runs(_joined(_waits(spans, end)))
     return tuple(wait for run in filter(is_attempt, runs) for wait in _main_parts(run))
@@ -153,6 +155,11 @@ def _unbroken_runs(waits: Iterable[Wait]) -> list[list[Wait]]:
 
 def _is_long(run: Sequence[Wait]) -> bool:
     return run[-1].lasting or duration(wait.period for wait in run) >= BRIEF
+
+
+def _meets_vote(wait: Wait, vote: Period) -> bool:
+    """A vote's outcome also names whoever begins to wait at the moment of its close."""
+    return wait.period.overlaps(vote) or wait.period.start == vote.end
 
 
 def _was_deliberate(run: Iterable[Wait]) -> bool:

@@ -20,7 +20,7 @@ class _Attempt:
     """An unbroken time in which a member had a page open or a call."""
 
     since: datetime
-    was_call: bool = False
+    counts_if_brief: bool = False  # it was a call, or fell into a vote
 
 
 @dataclass(slots=True)
@@ -37,6 +37,7 @@ class _Links:
     at: datetime
     connected: frozenset[str]
     callers: frozenset[str]
+    is_in_vote: bool  # a vote is open, or ended at this moment
 
 
 class Attempts:
@@ -54,6 +55,8 @@ class Attempts:
         self._before_opening: list[_Links] = []
         self._links: _Links | None = None  # after the last entry, from the opening on
         self._recoveries: list[_Recovery] = []
+        self._is_vote_open = False
+        self._vote_ended_at: datetime | None = None
         self._running: dict[str, _Attempt] = {}
         self._finished: set[str] = set()
         self._at_approval: set[str] = set()
@@ -61,7 +64,7 @@ class Attempts:
 
     @property
     def members(self) -> set[str]:
-        """Those who called, awaited a recovery, or had a page open for long or still have."""
+        """Those who called, awaited a recovery, or had a page open for long, in a vote or now."""
         if self._approved_at is not None:  # a recovery may be logged long after it began
             return self._at_approval | self._recovering()
         return self._finished | self._running.keys() | self._recovering()
@@ -87,6 +90,7 @@ class Attempts:
         if not self._applies:
             return
         self._follow_recoveries(entry)
+        self._follow_votes(entry)
         if entry.type == "rescheduled" and entry.data:
             self._starts_at = entry.data["starts_at"]
         elif entry.type == "server-restarted" and entry.data:
@@ -94,7 +98,8 @@ class Attempts:
         elif entry.type == "opened":
             self._opened_at = entry.time
             self._begin(min(parse_log_time(self._starts_at), entry.time))
-        links = _Links(entry.time, frozenset(connected), frozenset(callers))
+        is_in_vote = self._is_vote_open or self._vote_ended_at == entry.time
+        links = _Links(entry.time, frozenset(connected), frozenset(callers), is_in_vote)
         if self._began_at is None:
             self._before_opening.append(links)
             return
@@ -120,6 +125,13 @@ class Attempts:
         if self._links is not None and self._links.at < links.at:
             self._pass_time(self._links)
         self._links = links
+
+    def _follow_votes(self, entry: VerifiedEntry) -> None:
+        if entry.type == "vote-opened":
+            self._is_vote_open = True
+        elif entry.type in ("vote-closed", "vote-voided") and self._is_vote_open:
+            self._is_vote_open = False
+            self._vote_ended_at = entry.time
 
     def _follow_recoveries(self, entry: VerifiedEntry) -> None:
         if entry.type == "recovery-awaited" and entry.data:
@@ -148,8 +160,8 @@ class Attempts:
         asking_members = links.connected | links.callers
         for person in self._running.keys() - asking_members:
             attempt = self._running.pop(person)
-            if attempt.was_call or links.at - attempt.since >= BRIEF:
+            if attempt.counts_if_brief or links.at - attempt.since >= BRIEF:
                 self._finished.add(person)
         for person in asking_members:
             attempt = self._running.setdefault(person, _Attempt(links.at))
-            attempt.was_call = attempt.was_call or person in links.callers
+            attempt.counts_if_brief |= links.is_in_vote or person in links.callers

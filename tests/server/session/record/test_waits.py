@@ -504,3 +504,36 @@ def test_annex_and_verdict_say_in_part_of_a_caller_who_also_attended_otherwise(
     keys = {point.key for point in answers(m).points}
     assert ("session.telephone_in_part" in keys) == is_in_part
     assert ("session.telephone" in keys) != is_in_part
+
+
+@pytest.mark.parametrize(
+    ("steps", "is_named", "is_kept_out"),
+    [
+        ("open connect close drop", True, True),
+        ("connect open close drop", True, True),
+        ("open connect drop close", False, True),
+        ("connect open drop close", False, True),
+        ("connect drop open close", False, False),
+        ("open close connect drop", False, False),
+    ],
+)
+def test_short_visit_counts_if_a_vote_is_open(steps: str, is_named: bool, is_kept_out: bool):
+    m = begun().to_vote()
+    acts = {
+        "open": lambda: [m.open_vote(), *(m.cast(person, "approve") for person in people(1, 6))],
+        "connect": lambda: m.connect("p07"),
+        "close": lambda: m.wait(MINUTE).give(
+            "p01", "close-vote", motion="m1", despite_disconnected=True
+        ),
+        "drop": lambda: m.drop("p07"),
+    }
+    for step in steps.split():
+        acts[step]()
+        m.wait(10)
+    minutes, _ = sealed_texts(closed(m.give("p01", "announce", motion="m1")))
+    assert (f"không đủ thời gian biểu quyết: đồng chí {LAST}" in minutes) == is_named
+    assert (f"Vắng không lý do: đồng chí {LAST}." in minutes) != is_kept_out
+    assert attendance_points(m) == (3 if is_kept_out else 1)
+    assert_score_is_verified(m)
+    if is_kept_out:
+        assert_is_kept_out(m, "đã kết nối, chưa")
