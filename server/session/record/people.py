@@ -47,6 +47,8 @@ class Absence:
     readmitted_at: datetime | None = None  # after a removal or a suspension
     # The server's outage cut the link; from law 5 on. The data of earlier releases lacks the key.
     by_outage: Annotated[bool, Field(exclude_if=lambda is_set: not is_set)] = False
+    # The rest of an absence after a wait, which is no new departure or loss; from law 5 on.
+    follows_wait: Annotated[bool, Field(exclude_if=lambda is_set: not is_set)] = False
     missed: tuple[str, ...] = ()  # motions on which the member had a vote and cast none
 
 

@@ -68,7 +68,7 @@ def first_arrival(spans: Iterable[Span], since: datetime) -> datetime | None:
 def stated_absences(
     absences: Iterable[Absence],
     waits: Sequence[Wait],
-    spans: Iterable[Span],
+    spans: Sequence[Span],
     votes: Mapping[str, Period],
 ) -> Iterator[Absence]:
     """Yields the absences without the stated waits, so that no moment is stated twice."""
@@ -76,6 +76,7 @@ def stated_absences(
     waiting_periods = [
         span.period for span in spans if any(_is_part_of(wait, span) for wait in waits)
     ]
+    cut_times = set(_cuts_by_outage(waits, spans))
     for absence in absences:
         # Of a latecomer, only the arrival is stated.
         if absence.cause in ("late", "unreached") or not any(
@@ -83,8 +84,17 @@ def stated_absences(
         ):
             yield absence
             continue
-        parts = parts_outside(absence, waiting_periods, votes)
-        yield from (part for part in parts if not _is_brief_loss(part))
+        for part in parts_outside(absence, waiting_periods, votes):
+            if not _is_brief_loss(part):
+                yield replace(part, by_outage=part.by_outage or part.period.start in cut_times)
+
+
+def _cuts_by_outage(waits: Sequence[Wait], spans: Sequence[Span]) -> Iterator[datetime]:
+    """Yields the end of each outage that cut the call or the page of a waiting member."""
+    wait_ends = {wait.period.end for wait in waits if wait.cause != "awaiting_recovery"}
+    for span in spans:
+        if span.cause == "server_down" and span.period.start in wait_ends:
+            yield span.period.end
 
 
 def _is_part_of(wait: Wait, span: Span) -> bool:
@@ -106,6 +116,7 @@ def parts_outside(
             period=period,
             lasting=absence.lasting and period.end == absence.period.end,
             by_outage=absence.by_outage and period.start == absence.period.start,
+            follows_wait=period.start > absence.period.start,
             missed=tuple(motion for motion in absence.missed if votes[motion].overlaps(period)),
         )
 

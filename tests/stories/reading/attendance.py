@@ -13,6 +13,7 @@ CAUSES = {
     "vắng từ": "call_ended",
     "vắng trong": "call_ended",
     "rời họp": "left",
+    "sau khi chờ vẫn không có mặt": "after wait",
     "được chủ trì mời rời phòng họp": "removed",
     "thôi dự họp": "barred",
 }

@@ -155,7 +155,7 @@ class Attendance:
         bounds = zip(starts, ends, strict=True)
         parts = (replace(absence, start=start, end=end) for start, end in bounds)
         return [
-            part
+            part if part.start == absence.start else replace(part, cause="after wait")
             for part in parts
             if part.start < min(part.end, self.story.end)
             if part.cause != "disconnected" or part.end - part.start >= 60 or self.missed(part)

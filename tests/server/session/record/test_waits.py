@@ -537,3 +537,26 @@ def test_short_visit_counts_if_a_vote_is_open(steps: str, is_named: bool, is_kep
     assert_score_is_verified(m)
     if is_kept_out:
         assert_is_kept_out(m, "đã kết nối, chưa")
+
+
+@pytest.mark.parametrize("is_cut_by_outage", [False, True])
+@pytest.mark.parametrize("cause", ["rời họp", "mất kết nối"])
+def test_absence_after_a_wait_is_no_new_departure_or_loss(cause: str, is_cut_by_outage: bool):
+    m = begun()
+    if cause == "rời họp":
+        m.give("p06", "leave")
+    callers.dial(m.drop("p06").wait(10 * MINUTE), "p06").wait(5 * MINUTE)
+    if is_cut_by_outage:
+        m.server_down(4 * MINUTE).alive(*people(1, 5))
+    else:
+        m.wait(4 * MINUTE)
+    callers.hang_up(m, "p06").wait(20 * MINUTE).give("p01", "abandon", reason="Mưa")
+    outage = "kết nối bị ngắt do máy chủ ngừng hoạt động"
+    for document in map(str.lower, sealed_texts(m)):
+        assert set(re.findall(rf"{cause} (từ [^.]*)", document)) == {"từ 19 giờ 35 đến 19 giờ 45"}
+        (rest,) = set(re.findall(r"sau khi chờ vẫn không có mặt từ 19 giờ 54([^.]*)", document))
+        assert (outage in rest) == is_cut_by_outage
+    points = verdict_points(m)
+    assert re.findall(rf"06 {cause} ([^.]*)", points) == ["10 phút"]
+    ending = f" ({outage})" if is_cut_by_outage else ""
+    assert f"06 sau khi chờ vẫn không có mặt 20 phút cuối{ending}." in points
