@@ -265,9 +265,19 @@ def _votes(
         if obstacle or len(group_votes) < len(closed_sessions):
             reason = obstacle or "other_text"
             sentence = say(f"round.not_added.{reason}")
-            yield RoundVote(text=question.motion.text, groups=group_votes, sentence=sentence)
+            yield RoundVote(text=_label(question, questions), groups=group_votes, sentence=sentence)
         else:
             yield _add_votes(question.motion, group_votes, closed_sessions[0].state)
+
+
+def _label(question: _VotedQuestion, questions: Sequence[_VotedQuestion]) -> str:
+    """Each group numbers its own versions, so different drafts can have the same motion."""
+    motion = question.motion
+    is_ambiguous = sum(other.motion.text == motion.text for other in questions) > 1
+    if not (motion.draft and is_ambiguous):
+        return motion.text
+    groups = ", ".join(vote.group for vote in question.votes_by_session.values())
+    return say("round.text_of", text=motion.text, groups=groups)
 
 
 def _voted_questions(

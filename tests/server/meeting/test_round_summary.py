@@ -75,6 +75,19 @@ def test_summary_gives_each_groups_outcome_on_the_draft():
     ]
 
 
+@pytest.mark.parametrize(
+    ("adds", "endings"),
+    [
+        ("Trồng tre.", ["bản số 2 (văn bản của A)", "bản số 2 (văn bản của B)"]),
+        ("Trồng cây.", ["bản số 2"]),
+    ],
+)
+def test_different_texts_with_one_version_number_name_their_groups(adds, endings):
+    both = held("s1", "A"), held("s2", "B", adds)
+    summary = summarise_round([GroupSession(m.state, True) for m in both])
+    assert [vote.text.rpartition("”, ")[2] for vote in summary.votes] == endings
+
+
 def test_votes_of_groups_that_leave_members_out_are_not_added():
     summary = summarise_round([GroupSession(held(n, n, size=9).state, True) for n in "AB"])
     assert "8 trong 9" in summary.warnings[0]

@@ -82,7 +82,16 @@ def _votes(round_: Round, closed: list[Story]) -> Iterator[Row]:
             total = "incomplete"
         elif len(counts) < len(closed):
             total = "other text"
-        yield texts[question], tuple(counts.values()), total
+        text = texts[question]
+        is_draft = question[1] != text
+        if is_draft and list(texts.values()).count(text) > 1:
+            text += f" (văn bản của {', '.join(map(_group_name, counts.values()))})"
+        yield text, tuple(counts.values()), total
+
+
+def _group_name(row: tuple[int, ...]) -> str:
+    number, is_closed, *_ = row
+    return f"Tổ {number}" if is_closed else f"Tổ {number} (buổi dừng giữa chừng)"
 
 
 def _opinions(story: Story) -> Iterator[Row]:
