@@ -111,6 +111,8 @@ def _interruption_grounds(record: SessionRecord) -> Iterator[Ground]:
     end = record.ended_at
     gaps = [Period(gap.start, gap.end or end) for gap in record.state.recorder.gaps]
     outages = [*outages_before_opening(record), *record.outages, *outages_after_end(record)]
+    if quorum_at := record.late_quorum_at:
+        yield ground("record.late_quorum", quorum_at, time=clock_vi(quorum_at))
     for key, periods in (
         ("record.server_down", outages),
         ("record.rejoining", record.rejoining),

@@ -13,7 +13,7 @@ from server.session.log import events
 from server.session.log.attendance import base_now
 from server.session.log.history import BRIEF, Headcount, Step
 from server.session.log.state import Attendance, Member, Motion, Place, State
-from server.session.record.early_quorum import too_few_there
+from server.session.record.early_quorum import first_on_record, marked_in_room_at, too_few_there
 from server.session.record.missing_ballots import MissingBallot, Outcome, missing_ballots
 from server.session.record.opinions import opinions
 from server.session.record.people import (
@@ -49,7 +49,7 @@ from server.session.record.whereabouts import (
 )
 from voting.electorate import Exclusion
 
-LONG = timedelta(minutes=10)  # short reconnects are stated once they add up to this
+LONG = timedelta(minutes=10)  # short reconnects or a roll call are stated once they take this long
 CLOSING_WORDS = timedelta(minutes=15)  # a later close was forgotten, and does not add time
 IDLE = timedelta(hours=4)  # longer than a half-day's work on one item
 _ENDING = (events.FloorEnded, events.VoteVoided, events.Abandoned, events.Closed)
@@ -258,7 +258,34 @@ class SessionRecord:
         closing_periods = within(self._too_few_until(self.ended_at), closing_time)
         periods = [*self.without_quorum, *(p for p in closing_periods if duration([p]) >= BRIEF)]
         restarts = merged(Period(end, end + BRIEF) for _, end in self.state.history.outages)
-        return whole_minutes(without(periods, restarts))
+        return whole_minutes(without(merged([*periods, *self._before_quorum_on_record]), restarts))
+
+    @cached_property
+    def late_quorum_at(self) -> datetime | None:
+        """When a long roll call first showed the quorum, if it may have been there earlier."""
+        counts = self.state.history.counts
+        roll_starts = self.steps(events.RollCallStarted)
+        if not (counts and roll_starts and self.state.convened.under_law(5)):
+            return None
+        roll = counts[0]
+        at = first_on_record(self.state, self._voters_whereabouts, roll.needed, roll.at)
+        is_late = duration(within(self.working, [Period(roll_starts[0].at, at)])) > LONG
+        is_unknown = bool(without(self._working_until(at), self.without_quorum))
+        return at if is_late and is_unknown else None
+
+    @property
+    def _before_quorum_on_record(self) -> list[Period]:
+        return self._working_until(self.late_quorum_at) if self.late_quorum_at else []
+
+    def _working_until(self, end: datetime) -> list[Period]:
+        return within(self.working, [Period(self.opened_at, end)])
+
+    @property
+    def has_late_marks(self) -> bool:
+        """Whether somebody counts from the opening whom the roll call marked long after it."""
+        members = (m for m in self.state.members.values() if not self.state.came_late(m))
+        marks = filter(None, map(marked_in_room_at, members))
+        return any(at - self.opened_at > LONG for at in marks)
 
     def _too_few_until(self, end: datetime) -> list[Period]:
         counts = self.state.history.counts
@@ -266,10 +293,12 @@ class SessionRecord:
         return while_true(changes, end)
 
     def _too_few_before(self, roll: Headcount) -> list[Period]:
-        voters = [
-            self.whereabouts(person) for person in {*base_now(self.state).members, *self._voters}
-        ]
-        return too_few_there(voters, roll.needed, roll.at)
+        return too_few_there(list(self._voters_whereabouts.values()), roll.needed, roll.at)
+
+    @cached_property
+    def _voters_whereabouts(self) -> dict[str, list[Span]]:
+        voters = {*base_now(self.state).members, *self._voters}
+        return {person: self.whereabouts(person) for person in voters}
 
     @cached_property
     def quorum_lost(self) -> list[Period]:

@@ -2,7 +2,7 @@
 
 import re
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 from pathlib import Path
 from typing import Any
 
@@ -16,6 +16,7 @@ from server.session.view.paper_ballots import matter_offers
 from tests.support.ballot_box import RULING
 from tests.support.hall import Hall, hall, people
 from tests.support.meeting import START, Meeting, convened
+from tests.support.sealed import sealed_texts
 from voting.matter import KINDS, Purpose
 from voting.rules import RuleSet, rules_at, rules_of_log
 from voting.rules_ballots import BALLOTS
@@ -314,6 +315,15 @@ def test_election_base_includes_absent_but_not_excused_members():
     away = {"afar": ("p10",), "absent": ("p11",), "excused": ("p12",)}
     shown = committee(official=12, kind="monthly", **away).view("p01").motion
     assert (shown.base, shown.needed, shown.paper.without) == (11, 6, ["p10", "p11"])
+
+
+def test_documents_name_the_excused_member_whom_an_elections_base_leaves_out():
+    m = committee(official=12, kind="monthly", absent=("p11",), excused=("p12",)).board()
+    m.on_paper([6], [4], [4], [2])
+    m.give("p01", "adjourn", reason="Hết giờ.", until=m.now + timedelta(days=1))
+    for document in sealed_texts(m):
+        (line,) = (line for line in document.splitlines() if line.startswith("Tổng số 11 "))
+        assert line.endswith("không tính đồng chí Đảng viên 12, lúc đó được ghi vắng có lý do.")
 
 
 def test_invalid_ballots_do_not_lower_election_threshold():

@@ -88,7 +88,8 @@ def attendance_list(facts: SessionFacts) -> Iterator[Block]:
         for n, person in enumerate(record.people.values(), 1)
     )
     length_sentence = text("annex.minutes", minutes=record.minutes)
-    yield paragraph(joined(length_sentence, *delay_sentences(record)))
+    marks_sentence = text("annex.late_marks") if record.has_late_marks else ""
+    yield paragraph(joined(length_sentence, marks_sentence, *delay_sentences(record)))
     yield Table((2, 9, 5, 17), head("n", "name", "minutes", "remarks"), rows)
 
 

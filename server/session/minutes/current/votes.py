@@ -68,6 +68,7 @@ def vote_blocks(record: SessionRecord, vote: Vote, vote_details: VoteFacts) -> I
         )
         if outcome_sentences := joined(*_outcome_sentences(record, vote)):
             yield paragraph(outcome_sentences)
+        yield from map(paragraph, _excused_sentences(record, vote))
         yield from _comings_and_goings(record, vote)
     yield from map(
         paragraph,
@@ -123,6 +124,14 @@ def _missing_counts(vote: Vote) -> dict[str, int]:
         "away": count("absent"),
     }
     return {column: n for column, n in counts.items() if n or column in ("not_voted", "away")}
+
+
+def _excused_sentences(record: SessionRecord, vote: Vote) -> Iterator[str]:
+    """Explains why the base of an election or a congress is smaller than that of other votes."""
+    if excused_people := left_out(vote.motion, Exclusion.EXCUSED_THROUGHOUT):
+        who = comrades(map(record.state.name, excused_people))
+        name = vote_names(record, [vote.motion.id])
+        yield text("excused_outside_base", base=vote.base, name=name, who=who)
 
 
 def _comings_and_goings(record: SessionRecord, vote: Vote) -> Iterator[Block]:
@@ -287,6 +296,7 @@ def result_blocks(facts: SessionFacts) -> Iterator[Block]:
         columns = head("item", "motion", "present", "approve", "needed", "result")
         yield Table((5, 14, 4, 8, 3, 6), columns, rows)
     for vote, vote_details in decided_votes:
+        yield from map(paragraph, _excused_sentences(record, vote))
         yield from _comings_and_goings(record, vote)
         counts = _open_vote_counts(vote, vote_details)
         if any(counts.values()) and not vote_details.paper:

@@ -12,6 +12,17 @@ def opened(people=ALL, notice=DUE_NOTICE, tracks=(MICROPHONE, CAMERA), **setting
     return m.gather(*people).wait(600).open().confirm(*tracks)
 
 
+def long_roll_call(seconds: int, first=3, mode="hybrid") -> Meeting:
+    """The roll call marks the `first` voters in the room at once, and the others later."""
+    m = opened(ALL[:3], mode=mode).give("p01", "start-roll-call")
+    for person in ALL[:first]:
+        m.give("p01", "mark-in-room", person=person)
+    m.wait(seconds)
+    for person in ALL[first:]:
+        m.give("p01", "mark-in-room", person=person)
+    return m.give("p01", "finish-roll-call").to_items().item("i1")
+
+
 def decided(m: Meeting, seconds=FULL_LENGTH) -> Meeting:
     m.wait(seconds).give("p01", "finish-item", item="i1").item("i2")
     voters = [person for person in m.connected() if person in m.keys]

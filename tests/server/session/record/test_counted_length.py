@@ -24,7 +24,7 @@ from tests.support.sealed import sealed_texts
 
 MINUTE = 60
 THREE = people(4, 6)
-UNCOUNTED = "30 phút không đủ số lượng có mặt"
+UNCOUNTED = "30 phút không ghi nhận đủ số lượng có mặt"
 
 
 def lost_quorum(m: Meeting, minutes: int) -> Meeting:

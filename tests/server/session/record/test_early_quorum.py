@@ -5,8 +5,14 @@ from dataclasses import replace
 import pytest
 
 from server.session.record.record import SessionRecord
-from tests.server.session.record.points import ended, officers_points, opened
-from tests.server.verify.answering import ALL
+from tests.server.session.record.points import (
+    closed,
+    ended,
+    long_roll_call,
+    officers_points,
+    opened,
+)
+from tests.server.verify.answering import ALL, answers
 from tests.support.meeting import AGENDA, Meeting, convened
 from tests.support.sealed import sealed_texts
 
@@ -20,7 +26,7 @@ def test_wait_for_the_quorum_adds_to_a_later_loss_of_it():
     m = joined_by_fourth(opened(ALL[:3]), 25 * 60)
     m = ended(m.wait(600).drop("p04").wait(4 * 60).alive(*ALL[:4]))
     minutes, report = sealed_texts(m)
-    assert "Không kể 29 phút không đủ số lượng có mặt," in report
+    assert "Không kể 29 phút không ghi nhận đủ số lượng có mặt," in report
     assert minutes.count("Hội nghị không đủ số lượng có mặt từ") == 2
     assert [p.sentence for p in officers_points(m) if p.key == "record.no_quorum"] == [
         "Không đủ số lượng có mặt trong 25 phút.",
@@ -44,3 +50,47 @@ def test_earlier_law_counts_from_the_roll_call():
     first = replace(convened(official=7, probationary=0, items=AGENDA[:2]), law=4)
     m = joined_by_fourth(Meeting(first).gather(*ALL[:3]).open(), 25 * 60)
     assert SessionRecord(m.state).without_quorum == []
+
+
+@pytest.mark.parametrize("mode", ["in_room", "hybrid"])
+def test_time_until_a_long_roll_call_shows_the_quorum_does_not_count(mode):
+    m = long_roll_call(20 * 60, mode=mode)
+    m = m.wait(75 * 60).give("p01", "finish-item", item="i1")
+    m = closed(m.give("p01", "postpone-item", item="i2", reason="Hết giờ."))
+    minutes, report = sealed_texts(m)
+    for document in (minutes, report):
+        assert "đến 19 giờ 50 mới ghi nhận đủ số lượng có mặt." in document
+        assert (
+            "20 phút không ghi nhận đủ số lượng có mặt, thời lượng của buổi họp là 75" in document
+        )
+        assert "không đủ số lượng" not in document
+    assert "gồm cả thời gian từ khai mạc đến lúc được điểm danh" in minutes
+    points = {point.key: point.sentence for point in officers_points(m)}
+    assert "19:50" in points["record.late_quorum"]
+    assert not {"record.no_quorum", "record.absence"} & points.keys()
+    assert "session.short" in {ground.key for ground in answers(m).lawful.grounds}
+    assert {person.minutes for person in SessionRecord(m.state).people.values()} == {95}
+
+
+@pytest.mark.parametrize(
+    ("seconds", "first", "uncounted", "is_explained"),
+    [(590, 3, 0, False), (610, 3, 10, True), (1200, 4, 0, True)],
+)
+def test_only_a_quorum_after_ten_minutes_costs_time(seconds, first, uncounted, is_explained):
+    m = ended(long_roll_call(seconds, first))
+    assert SessionRecord(m.state).minutes_without_quorum == uncounted
+    assert ("đến lúc được điểm danh" in sealed_texts(m)[0]) == is_explained
+
+
+@pytest.mark.parametrize("mode", ["online", "hybrid"])
+def test_connected_voters_are_on_record_before_their_check_in(mode):
+    m = opened(mode=mode).give("p01", "start-roll-call").wait(1200)
+    for person in ALL:
+        m.check_in(person)
+    assert SessionRecord(m.give("p01", "finish-roll-call").state).minutes_without_quorum == 0
+
+
+def test_earlier_law_has_no_late_quorum():
+    state = long_roll_call(1200).state
+    earlier_state = replace(state, convened=replace(state.convened, law=4))
+    assert SessionRecord(earlier_state).late_quorum_at is None

@@ -17,6 +17,7 @@ from tests.server.session.record.points import (
     closed,
     decided,
     ended,
+    long_roll_call,
     officers_points,
     opened,
 )
@@ -135,6 +136,9 @@ KINDS = {
         ("record.no_quorum",),
         "Hội nghị không đủ số lượng có mặt",
         lambda: ended(begun().drop(*ALL[3:]).wait(300).alive(*ALL)),
+    ),
+    "long roll call": Kind(
+        ("record.late_quorum",), "mới ghi nhận đủ số lượng", lambda: ended(long_roll_call(1200))
     ),
     "server down": Kind(
         ("record.server_down", "record.rejoining"),

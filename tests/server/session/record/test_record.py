@@ -514,7 +514,9 @@ def test_waiting_item_is_expected_after_a_postponed_or_reopened_item():
 def test_length_comes_with_the_time_that_lacked_the_quorum():
     _, report = sealed_texts(after("items, at 19:40, alive p01, at 21:00, abandon"))
     assert "(90 phút làm việc)" in report
-    assert "80 phút không đủ số lượng có mặt, thời lượng của buổi họp là 10 phút." in report
+    assert (
+        "80 phút không ghi nhận đủ số lượng có mặt, thời lượng của buổi họp là 10 phút." in report
+    )
 
 
 def test_motion_that_was_never_put_is_stated():
