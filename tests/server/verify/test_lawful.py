@@ -73,7 +73,7 @@ def test_verdict_doubts_quorum_of_exactly_half_even_if_cells_rule_allows_it(came
     lawful = answers(m.give("p01", "close")).lawful
     ground = ground_of(lawful, "quorum_low" if tone == "doubt" else "quorum")
     assert (lawful.tone, ground.tone) == (tone, tone)
-    assert f"{came} trong 6 đồng chí được biểu quyết có mặt" in ground.sentence
+    assert f"{came} trong 6 đồng chí được biểu quyết" in ground.sentence
 
 
 def decided(m: Meeting, choices: dict[str, str], after: float = 60) -> Answers:
