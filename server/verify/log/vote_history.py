@@ -14,6 +14,7 @@ from server.verify.log.sites import Sites
 from server.verify.values import parse_log_time
 from voting.ballot import Choice
 from voting.electorate import Base, voting_base
+from voting.kinds import ONE_ROOM
 from voting.tally import Origin, Tally, Vote, tally
 from voting.threshold import Threshold
 
@@ -482,7 +483,10 @@ def _end_voting(vote: HeldVote, at: datetime, history: History) -> None:
     fair_since = at - history.seconds("vote.fair_seconds")
     short_of_time = {name for name, since in vote.linked_since.items() if since > fair_since}
     asking = history.roll.attempts.awaiting_recovery(at)
-    asking |= {name for name, person in people if person.connected or person.unreached}
+    asking |= history.roll.unreached
+    # An open page is no request in one room. Sessions of earlier laws keep their verdict.
+    if not (history.has_fair_time and history.terms["mode"] == ONE_ROOM):
+        asking |= {name for name, person in people if person.connected}
     waiting = {name for name, person in people if name in asking and not person.gone} - vote.here
     vote.hindered = vote.there.difference(vote.linked_since) | short_of_time | waiting
     if history.has_fair_time and at < parse_log_time(history.terms["starts_at"]):

@@ -207,6 +207,18 @@ def test_page_that_is_open_elsewhere_does_not_ask_to_join_a_session_in_one_room(
     assert SessionRecord(m.state).people["p07"].unexcused
 
 
+@pytest.mark.parametrize(("mode", "is_hindered"), [("in_room", False), ("online", True)])
+def test_open_page_at_a_vote_is_a_hindrance_or_an_absence(mode: str, is_hindered: bool) -> None:
+    m = meeting(official=7, probationary=0, mode=mode).gather(*people(1, 6))
+    m.open().roll_call().wait(20 * MINUTE).to_items().to_vote().open_vote().connect("p07")
+    for person in people(1, 6):
+        m.cast(person, "approve" if person in people(1, 3) else "disapprove")
+    m.wait(3 * MINUTE).give("p01", "close-vote", motion="m1", despite_disconnected=True)
+    closed(m.give("p01", "announce", motion="m1"))
+    assert ("votes.hindered" in {point.key for point in answers(m).points}) == is_hindered
+    assert SessionRecord(m.state).people["p07"].unexcused != is_hindered
+
+
 def test_closing_review_names_whoever_was_never_counted() -> None:
     def named(m: Meeting) -> list[tuple[str, bool]]:
         return [(row.name, row.waited) for row in closing_check(m.state).never_counted]
