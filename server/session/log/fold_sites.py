@@ -70,6 +70,12 @@ def _update_unreached(before: State, state: State, logged: LoggedEvent) -> State
     if isinstance(event, events.MarkedAbsent) and event.site is not None:
         member = state.members[event.person]
         changed_members[event.person] = replace(member, unreached=Interval(logged.time, None))
+    if isinstance(event, events.VoteOpened | events.VoteClosed | events.VoteVoided):
+        changed_members |= {
+            person: replace(member, was_unreached_in_vote=True)
+            for person, member in state.members.items()
+            if member.is_unreached
+        }
     if not changed_members:
         return state
     return replace(state, members={**state.members, **changed_members})

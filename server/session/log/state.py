@@ -163,6 +163,7 @@ class Member:
     links: tuple[Link, ...] = ()
     # From a roll call at which their site had no link, until the roll was called there.
     unreached: Interval | None = None
+    was_unreached_in_vote: bool = False
     explanations: Mapping[str, AbsenceExplained] = field(default_factory=dict)  # by `since`
 
     @property

@@ -111,8 +111,12 @@ class Person:
 
     @property
     def unreached(self) -> bool:
-        """Whether the member's site had no link at the roll call, and was never called."""
-        return self._marked_absent and self.member.is_unreached
+        """Whether the member's site had no link at the roll call, and was not called in time.
+
+        Whoever was unreached during a vote may have sat there, and left before the call.
+        """
+        may_have_left = self.member.was_unreached_in_vote and not self.stays_after_end
+        return self._marked_absent and (self.member.is_unreached or may_have_left)
 
     @property
     def not_yet_due(self) -> bool:

@@ -50,6 +50,7 @@ class Person:
     in_room: bool = False  # Their last check-in was in a room, so they drop only with their site.
     site_lost: int = 0  # The last entry before or after which their site was cut off; else 0.
     unreached: bool = False  # Their site had no link at the roll call, and is still to be called.
+    was_unreached_in_vote: bool = False
     by_telephone: bool = False  # Their last check-in was by telephone; a browser does not count.
     attended_otherwise: bool = False  # They checked in at some time, and not by telephone.
     attended: bool = False  # They checked in at some time. Leaving does not reset this.
@@ -109,6 +110,10 @@ class AttendanceChecker:
     @property
     def unreached(self) -> set[str]:
         return {person_id for person_id, person in self.people.items() if person.unreached}
+
+    @property
+    def unreached_in_votes(self) -> set[str]:
+        return {key for key, person in self.people.items() if person.was_unreached_in_vote}
 
     @property
     def came(self) -> list[str]:
@@ -188,6 +193,8 @@ class AttendanceChecker:
             is_called = site in reachable_sites and (site == called_site or site != earlier_site)
             if person.attended or person.gone or is_called:
                 person.unreached = False
+            elif entry.type in ("vote-opened", "vote-closed", "vote-voided"):
+                person.was_unreached_in_vote = True
         if entry.type == "marked-absent" and data["person"] in self.people:
             site = self.sites.of(data["person"])
             is_cut_off = site not in reachable_sites

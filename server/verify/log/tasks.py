@@ -124,7 +124,7 @@ class WorkChecker:
         }
         expected_ids = expected.keys() | earlier.expected
         attendees = {key for key, person in people.items() if person.attended} | earlier.attended
-        kept_out = self.roll.attempts.members | self.roll.unreached
+        kept_out = self.roll.attempts.members | self.roll.unreached | self.roll.unreached_in_votes
         unexcused = {
             key
             for key, p in expected.items()

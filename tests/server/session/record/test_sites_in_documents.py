@@ -10,10 +10,12 @@ from server.session.log.stages import Stage
 from server.session.record.record import SessionRecord
 from server.session.view.closing_check import closing_check
 from server.verify.log.vote_history import read_history
+from tests.server.session.record.absentees import assert_score_is_verified
 from tests.server.verify.answering import answers
 from tests.support import callers
 from tests.support.evidence import faults, verified
 from tests.support.meeting import Meeting, convened
+from tests.support.scored import closed
 from tests.support.sealed import sealed_texts
 from tests.support.sites import (
     DEVICES,
@@ -294,3 +296,32 @@ def test_length_of_a_lost_link_leaves_out_a_recess():
     cut_school(m).wait(300).give("p01", "recess", minutes=15).wait(900).give("p01", "resume")
     [point] = [point for point in points(with_devices(m, *DEVICES)) if "Điểm cầu" in point]
     assert "không có kết nối 5 phút làm việc." in point
+
+
+@pytest.mark.parametrize(
+    ("steps", "is_named", "is_unreached"),
+    [
+        ("open close call", True, True),
+        ("open call close", False, True),
+        ("call open close", False, False),
+    ],
+)
+def test_member_who_was_unreached_in_a_vote_is_not_blamed_after_the_call(
+    steps: str, is_named: bool, is_unreached: bool
+):
+    m = called_without_school().to_items().wait(20 * 60).to_vote()
+    acts = {
+        "open": lambda: raise_hands(m.open_vote(), "p03", MAIN + STATION),
+        "close": lambda: m.give("p01", "close-vote", motion="m1", despite_disconnected=True),
+        "call": lambda: with_devices(m, *DEVICES).give(
+            "p03", "mark-all-in-room", people=SCHOOL[:3]
+        ),
+    }
+    for step in steps.split():
+        acts[step]().wait(180)
+    minutes, _ = sealed_texts(closed(m.give("p01", "announce", motion="m1")))
+    assert bool(re.search(r"không đủ thời gian biểu quyết: [^.]*viên 09", minutes)) == is_named
+    assert ("không có kết nối lúc đầu giờ: đồng chí Đảng viên 09." in minutes) == is_unreached
+    assert ("Vắng không lý do: không." in minutes) == is_unreached
+    assert any(line.forfeited for line in m.state.work.score.lines) != is_unreached
+    assert_score_is_verified(m)
