@@ -93,14 +93,19 @@ def differences(story: Story, m: Played) -> Differences:
     }
     is_resolved = any(draft.adopted_by for draft in m.state.drafts.values()) and not story.in_round
     in_summary = _round_differences(story.round, m) if story.round else {}
-    return in_summary | compare(
+    in_minutes, in_report = read_minutes(minutes), read_report(report)
+    found = compare(
         story,
-        minutes=read_minutes(minutes),
-        report=read_report(report),
+        minutes=in_minutes,
+        report=in_report,
         figures=figures,
         resolution=read_draft(resolution_text(m) if is_resolved else minutes),
         documents={"printed in error": [w for w in story.withdrawn if w in minutes + report]},
     )
+    hindered = {name for _, name, _ in in_report["hindered"]}
+    if blamed := hindered.intersection(in_minutes["unexcused names"]):
+        found["documents: hindered and unexcused"] = {"stated": blamed, "true": set()}
+    return in_summary | found
 
 
 def _round_differences(round_: Round, m: Played) -> Differences:
