@@ -30,6 +30,7 @@ Hindrance = Literal[
 # `silent` could have voted. `remote` attended online, where no ballot paper is handed out.
 Outcome = Hindrance | Literal["silent", "remote", "left", "absent"]
 HINDRANCES: tuple[Hindrance, ...] = get_args(Hindrance)
+_REQUESTS = ("awaiting_admission", "awaiting_check_in", "awaiting_recovery")
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,6 +38,7 @@ class MissingBallot:
     person: str
     outcome: Outcome
     fair_at: datetime | None = None  # if present: when they will have had the fair time
+    stopped_waiting: bool = False  # their wait ended before the close, and they were not counted
 
     @property
     def hindered(self) -> bool:
@@ -45,7 +47,8 @@ class MissingBallot:
     @property
     def waits(self) -> bool:
         """Whether the voter asks to take part, and is not counted yet."""
-        return self.outcome in ("waiting", "recovery") and self.fair_at is None
+        is_uncounted = self.outcome in ("waiting", "recovery") and self.fair_at is None
+        return is_uncounted and not self.stopped_waiting
 
 
 def fair_time(state: State) -> timedelta:
@@ -94,8 +97,10 @@ def _missing_ballot(state: State, motion: Motion, person: str, voting: Period) -
     at_close = span_at(spans, voting.end)
     assert at_close is not None
     stays = [stay for stay in periods_of(spans, "present") if stay.start <= voting.end]
+    was_there = any(stay.end > voting.start for stay in stays)
+    if state.convened.under_law(5) and not was_there and _stopped_waiting(spans, at_close, voting):
+        return MissingBallot(person, "waiting", stopped_waiting=True)
     if at_close.presence == "absent":
-        was_there = any(stay.end > voting.start for stay in stays)
         return MissingBallot(person, "left" if was_there else "absent")
     if at_close.presence != "present":
         is_outage = _lost_to_outage(state, stays, voting) and at_close.presence == "unreachable"
@@ -123,6 +128,12 @@ def _missing_ballot(state: State, motion: Motion, person: str, voting: Period) -
     if _came_too_late(state, spans, before_return, voting):
         return MissingBallot(person, "late", fair_at)
     return MissingBallot(person, _hindrance(before_return), fair_at)
+
+
+def _stopped_waiting(spans: Sequence[Span], at_close: Span, voting: Period) -> bool:
+    """Whether the voter asked to take part during the vote, and is away or unlinked at its end."""
+    has_waited = any(span.cause in _REQUESTS and span.period.overlaps(voting) for span in spans)
+    return has_waited and (at_close.presence == "absent" or at_close.cause == "disconnected")
 
 
 def _came_too_late(state: State, spans: Sequence[Span], wait: Span, voting: Period) -> bool:

@@ -83,6 +83,9 @@ class Attempts:
     def awaiting_recovery(self, at: datetime) -> set[str]:
         return {row.person for row in self._recoveries if row.since <= at < row.until}
 
+    def awaited_recovery(self, since: datetime, until: datetime) -> set[str]:
+        return {row.person for row in self._recoveries if row.since < until and since < row.until}
+
     def follow(
         self, entry: VerifiedEntry, connected: Collection[str], callers: Collection[str]
     ) -> None:

@@ -304,13 +304,19 @@ def _hindered_voters(history: History, vote: HeldVote) -> list[str]:
 
 
 def _with_causes(history: History, vote: HeldVote, people: list[str], usual_cause: str) -> str:
-    """Names each voter once: as awaiting a recovery or the check-in, or with the usual cause."""
+    """Names each voter once: with what they waited for, or with the usual cause."""
     locked_out = history.roll.attempts.awaiting_recovery(vote.ended_at) - vote.here
     causes = dict.fromkeys(vote.not_checked_in, "votes.not_checked_in")
+    causes |= dict.fromkeys(vote.stopped_waiting, "votes.waited")
     causes |= dict.fromkeys(locked_out - vote.callers_kept_out, "votes.awaiting_recovery")
     groups = {
         cause: [person for person in people if causes.get(person, usual_cause) == cause]
-        for cause in (usual_cause, "votes.not_checked_in", "votes.awaiting_recovery")
+        for cause in (
+            usual_cause,
+            "votes.not_checked_in",
+            "votes.waited",
+            "votes.awaiting_recovery",
+        )
     }
     parts = [
         phrase(cause, count=len(group), names=f" ({history.names(group)})")

@@ -17,10 +17,13 @@ def outcome(story: Story, vote: Vote, person: str) -> str:
     # Where the majority is of those present, whoever misses the opening gets no ballot.
     close = vote.end if person in story.base(vote) else vote.start
     if person not in story.present(close):
-        if hindrance := _hindrance(story, vote, person, close):
-            return hindrance
-        was_there = any(person in story.present(at) for at in range(vote.start, close))
-        return "left" if was_there else "absent"
+        hindrance = _hindrance(story, vote, person, close)
+        seconds = range(vote.start, close)
+        was_there = any(person in story.present(at) for at in seconds)
+        has_waited = any(wait.covers(person, at) for wait in story.waits for at in seconds)
+        if has_waited and not was_there and hindrance in ("", "disconnected"):
+            return "waiting"
+        return hindrance or ("left" if was_there else "absent")
     if vote.method == "paper":
         return "remote"
     for at in range(close, max(close - FAIR_TIME, vote.start) - 1, -1):

@@ -56,6 +56,10 @@ def locked_out() -> Meeting:
     return m
 
 
+def rang_in_vain(m: Meeting) -> Meeting:
+    return callers.hang_up(callers.dial(m, "p07").wait(30), "p07").wait(30)
+
+
 def at_main_site() -> Meeting:
     return in_hall().give("p01", "name-site", name="Điểm trường", people=[]).confirm(HALL)
 
@@ -75,6 +79,7 @@ class Case:
 LOST_LINK = f"Mất kết nối, không đủ thời gian biểu quyết: {LAST}."
 OUTAGE = f"Máy chủ ngừng hoạt động nên không đủ thời gian biểu quyết: {LAST}."
 NO_TIME = f"Có mặt nhưng không đủ thời gian biểu quyết: {LAST}."
+NOT_COUNTED = f"Chưa được tính có mặt nên không đủ thời gian biểu quyết: {LAST}."
 SILENT = f"Được tính có mặt, không biểu quyết: {LAST}."
 HINDERED = {
     "dropped during": Case(
@@ -117,12 +122,41 @@ HINDERED = {
     "caller not admitted": Case(
         lambda: voting(callers.dial(before_vote(browsers=6), "p07")).wait(60),
         "waiting",
-        f"Chưa được tính có mặt nên không đủ thời gian biểu quyết: {LAST}.",
+        NOT_COUNTED,
     ),
     "not checked in": Case(
         lambda: voting(before_vote(browsers=6).connect("p07")).wait(60),
         "waiting",
-        f"Chưa được tính có mặt nên không đủ thời gian biểu quyết: {LAST}.",
+        NOT_COUNTED,
+    ),
+    "closed the page before the close": Case(
+        lambda: voting(before_vote(browsers=6).connect("p07")).wait(60).drop("p07").wait(30),
+        "waiting",
+        NOT_COUNTED,
+    ),
+    "opened and closed the page during the vote": Case(
+        lambda: voting(before_vote(browsers=6)).connect("p07").wait(30).drop("p07").wait(30),
+        "waiting",
+        NOT_COUNTED,
+    ),
+    "rang and hung up during the vote": Case(
+        lambda: rang_in_vain(voting(before_vote(browsers=6))), "waiting", NOT_COUNTED
+    ),
+    "dropped before, rang and hung up": Case(
+        lambda: rang_in_vain(voting(before_vote().drop("p07"))), "waiting", NOT_COUNTED
+    ),
+    "waiting call cut by an outage": Case(
+        lambda: (
+            voting(callers.dial(before_vote(browsers=6), "p07"))
+            .server_down(40)
+            .alive(*people(1, 6))
+            .wait(180)
+        ),
+        "waiting",
+        NOT_COUNTED,
+    ),
+    "recovery lapsed before the close": Case(
+        lambda: voting(locked_out()).wait(16 * 60), "waiting", NOT_COUNTED
     ),
     "came ten seconds before the close": Case(
         lambda: (
@@ -134,7 +168,7 @@ HINDERED = {
     "came in time, checked in too late": Case(
         lambda: voting(before_vote(browsers=6)).wait(60).connect("p07").wait(30).check_in("p07"),
         "waiting",
-        f"Chưa được tính có mặt nên không đủ thời gian biểu quyết: {LAST}.",
+        NOT_COUNTED,
     ),
     "account not recovered": Case(
         lambda: voting(locked_out()).wait(60),
@@ -156,6 +190,20 @@ NOT_HINDERED = {
     ),
     "left": Case(
         lambda: voting(before_vote()).give("p07", "leave").wait(60),
+        "left",
+        f"Thôi dự họp giữa lúc biểu quyết, khi chưa có phiếu: {LAST}.",
+        is_refused=False,
+    ),
+    "closed the page before the vote": Case(
+        lambda: voting(before_vote(browsers=6).connect("p07").wait(300).drop("p07")).wait(60),
+        "absent",
+        f"Vắng lúc biểu quyết: {LAST}.",
+        is_refused=False,
+    ),
+    "waited, was checked in and left": Case(
+        lambda: (
+            voting(before_vote(browsers=6).connect("p07")).check_in("p07").give("p07", "leave")
+        ).wait(60),
         "left",
         f"Thôi dự họp giữa lúc biểu quyết, khi chưa có phiếu: {LAST}.",
         is_refused=False,
@@ -464,6 +512,22 @@ def test_console_tells_a_wait_from_a_lost_link():
 
     assert shown(voting(before_vote(browsers=6).connect("p07"))) == (1, 1, [True])
     assert shown(voting(before_vote()).drop("p07")) == (1, 0, [False])
+    assert shown(CASES["closed the page before the close"].play()) == (1, 0, [False])
+
+
+@pytest.mark.parametrize(("law", "outcome"), [(5, "waiting"), (4, "absent")])
+def test_wait_that_ended_in_the_vote_counts_from_law_5(law, outcome):
+    m = voting(before_vote(browsers=6, law=law).connect("p07")).wait(60).drop("p07")
+    ended(close(m.wait(30)))
+    assert SessionRecord(m.state).votes["m1"].those(outcome) == ["p07"]
+    cause = "(Đảng viên 07) đã chờ vào họp nhưng chưa được tính có mặt."
+    assert (cause in vote_grounds(m).get("hindered", "")) == (law == 5)
+
+
+def test_wait_in_a_vote_stands_when_the_drop_around_it_is_noted_as_leaving():
+    m = ended(explained(close(CASES["dropped before, rang and hung up"].play())))
+    assert NOT_COUNTED in sealed_texts(m)[0]
+    assert list(vote_grounds(m)) == ["hindered"]
 
 
 @pytest.mark.parametrize("had_attended", [False, True])

@@ -519,17 +519,17 @@ def test_annex_and_verdict_say_in_part_of_a_caller_who_also_attended_otherwise(
 
 
 @pytest.mark.parametrize(
-    ("steps", "is_named", "is_kept_out"),
+    ("steps", "is_kept_out"),
     [
-        ("open connect close drop", True, True),
-        ("connect open close drop", True, True),
-        ("open connect drop close", False, True),
-        ("connect open drop close", False, True),
-        ("connect drop open close", False, False),
-        ("open close connect drop", False, False),
+        ("open connect close drop", True),
+        ("connect open close drop", True),
+        ("open connect drop close", True),
+        ("connect open drop close", True),
+        ("connect drop open close", False),
+        ("open close connect drop", False),
     ],
 )
-def test_short_visit_counts_if_a_vote_is_open(steps: str, is_named: bool, is_kept_out: bool):
+def test_short_visit_counts_if_a_vote_is_open(steps: str, is_kept_out: bool):
     m = begun().to_vote()
     acts = {
         "open": lambda: [m.open_vote(), *(m.cast(person, "approve") for person in people(1, 6))],
@@ -543,7 +543,7 @@ def test_short_visit_counts_if_a_vote_is_open(steps: str, is_named: bool, is_kep
         acts[step]()
         m.wait(10)
     minutes, _ = sealed_texts(closed(m.give("p01", "announce", motion="m1")))
-    assert (f"không đủ thời gian biểu quyết: đồng chí {LAST}" in minutes) == is_named
+    assert (f"không đủ thời gian biểu quyết: đồng chí {LAST}" in minutes) == is_kept_out
     assert (f"Vắng không lý do: đồng chí {LAST}." in minutes) != is_kept_out
     assert attendance_points(m) == (3 if is_kept_out else 1)
     assert_score_is_verified(m)
