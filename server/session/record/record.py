@@ -395,6 +395,13 @@ class SessionRecord:
         causes = {span.cause for span in self.whereabouts(person.id)}
         return bool(causes & {"awaiting_check_in", "awaiting_admission"})
 
+    def waited_uncalled(self, person: Person) -> bool:
+        """Whether a member asked to take part, and the sitting ended before their turn came."""
+        if self.running or self.state.roll_at or not self.state.convened.under_law(5):
+            return False
+        is_uncalled = person.member.attendance is Attendance.EXPECTED
+        return is_uncalled and bool(person.stays_after_end or self._attempts(person))
+
     @cached_property
     def people(self) -> dict[str, Person]:
         """Everybody on the roster, in its order."""
@@ -541,7 +548,8 @@ class SessionRecord:
         if not self.state.convened.under_law(5) or (person.attended and not person.absences):
             return replace(person, stated_absences=person.absences)
         if not person.attended:
-            attempts = self._attempts(person)
+            is_uncalled = person.member.attendance is Attendance.EXPECTED
+            attempts = () if is_uncalled else self._attempts(person)
             came_after_end = None if attempts else self._arrival_after_approval(person.id)
             # Whoever first comes after the approval stays absent.
             stays = self._stays_after_end(person.id) if attempts or not self.approval else ()
@@ -574,9 +582,7 @@ class SessionRecord:
         spans = [*before_opening(self.state, person.id), *whereabouts(self.state, person.id, end)]
         is_approved = self.approval is not None
         votes = self.vote_periods.values()
-        return attempts_to_attend(
-            person.member, spans, votes, self.business_ended_at, is_approved, end
-        )
+        return attempts_to_attend(spans, votes, self.business_ended_at, is_approved, end)
 
     def _arrival_after_approval(self, person: str) -> datetime | None:
         if self.approval is None:

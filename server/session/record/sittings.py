@@ -219,17 +219,17 @@ def _members(record: SessionRecord) -> tuple[SittingMember, ...]:
         SittingMember(
             member_id=person.member.line.member_id,
             name=person.name,
-            participation="partly" if person.id in partly_ids else _participation(person),
+            participation="partly" if person.id in partly_ids else _participation(record, person),
             spoke=person.attended and person.id in record.speakers,
         )
         for person in record.expected
     )
 
 
-def _participation(person: Person) -> Participation:
+def _participation(record: SessionRecord, person: Person) -> Participation:
     if person.attended:
         return "present"
-    if person.kept_out:
+    if person.kept_out or record.waited_uncalled(person):
         return "kept_out"
     if person.excused:
         return "excused"

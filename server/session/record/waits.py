@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from server.session.log.history import BRIEF
-from server.session.log.state import Attendance, Member
+from server.session.log.state import Member
 from server.session.record.people import Absence, Wait
 from server.session.record.periods import Period, duration, whole_minutes, without
 from server.session.record.whereabouts import Span
@@ -30,7 +30,6 @@ def attendees_waits(
 
 
 def attempts_to_attend(
-    member: Member,
     spans: Iterable[Span],
     votes: Collection[Period],
     business_ended_at: datetime,
@@ -41,8 +40,6 @@ def attempts_to_attend(
 
     What begins after the approval of the minutes is no wait, because nothing is left to attend.
     """
-    if member.attendance is Attendance.EXPECTED:  # the roll call has not come to them
-        return ()
 
     def is_attempt(run: Sequence[Wait]) -> bool:
         if is_approved and run[0].period.start >= business_ended_at:

@@ -84,6 +84,18 @@ def test_member_who_joined_or_left_counts_for_their_sitting(
     assert_last_member_is(expected, after_joining)
 
 
+@pytest.mark.parametrize(("part", "expected"), PARTS[2:])
+def test_sitting_that_ends_in_its_roll_call_hands_on_who_waited(
+    part: Callable[[Meeting], Meeting], expected: str
+) -> None:
+    earlier = summoned().gather(*people(1, 3)).wait(10 * MINUTE).open()
+    earlier.give("p01", "start-roll-call")
+    for person in people(1, 3):
+        earlier.check_in(person)
+    later = begun(broken_off(part(earlier))).wait(2 * MINUTE)
+    assert_last_member_is(expected, closed(later))
+
+
 def test_guest_of_the_first_sitting_is_no_attendee_and_both_summonses_are_cited() -> None:
     earlier = begun()
     earlier.append([events.GuestAsked("g", "Hà Thị Mến", "Đảng ủy xã Thử", "d")], events.SYSTEM)
