@@ -325,3 +325,59 @@ def test_member_who_was_unreached_in_a_vote_is_not_blamed_after_the_call(
     assert ("Vắng không lý do: không." in minutes) == is_unreached
     assert any(line.forfeited for line in m.state.work.score.lines) != is_unreached
     assert_score_is_verified(m)
+
+
+UNKNOWN_SEAT = "(cuộc gọi đã kết thúc, không rõ có ngồi tại điểm cầu hay không)"
+
+
+def seated() -> Meeting:
+    m = with_sites_named(callers.TELEPHONE_RULING)
+    m.give("p03", "mark-all-in-room", people=MAIN + SCHOOL + STATION)
+    return m.give("p01", "finish-roll-call")
+
+
+def rang_until_link_returned(m: Meeting) -> Meeting:
+    """Member 7 attends by telephone for ten minutes, and hangs up when the school has a link."""
+    callers.join(cut_school(m.to_items()), "p07").wait(600)
+    return callers.hang_up(with_devices(m, *DEVICES), "p07").wait(600)
+
+
+def decided(m: Meeting) -> Meeting:
+    raise_hands(m.to_vote().open_vote(), "p03", MAIN + STATION).wait(60)
+    m.give("p01", "close-vote", motion="m1", despite_disconnected=True).wait(30)
+    return m.give("p01", "announce", motion="m1")
+
+
+@pytest.mark.parametrize(
+    ("roll_call", "may_sit_there"),
+    [
+        (seated, True),
+        (lambda: called_without_school(callers.TELEPHONE_RULING), True),
+        (lambda: seated().give("p07", "leave"), False),
+        (lambda: seated().connect("p07").check_in("p07").drop("p07"), False),
+    ],
+)
+def test_caller_who_hangs_up_may_still_sit_at_their_site(roll_call, may_sit_there: bool):
+    m = closed(decided(rang_until_link_returned(roll_call())))
+    points = " ".join(ground.sentence for ground in record_grounds(SessionRecord(m.state)))
+    for document in (*sealed_texts(m), points):
+        assert (UNKNOWN_SEAT in document) == may_sit_there
+    assert_score_is_verified(m)
+
+
+def test_caller_counts_at_their_site_again_from_the_mark_and_the_review_shows_the_gap():
+    m = rang_until_link_returned(seated())
+    assert "p07" not in read_history(verified(m.entries)).roll.present
+    mark = {"person": "p07", "all_along": True}
+    assert m.refused("p03", "mark-in-room", **mark).code == "not_marked_absent"
+    marked_at = m.give("p01", "mark-in-room", person="p07").now
+    assert "p07" in read_history(verified(m.entries)).roll.present
+
+    decided(m).give("p01", "finish-item", item="i2")
+    m.give("p01", "postpone-item", item="i3", reason="Để sau").give("p01", "conclude", text="Xong.")
+    gap = [away for away in closing_check(m.state).absences if away.person == "p07"][-1]
+    assert (gap.until, (gap.until - gap.since).seconds // 60) == (marked_at, 10)
+    note = {"since": gap.since, "cause": "disconnected", "reason": "Vẫn ngồi ở điểm trường"}
+    m.give("p03", "explain-absence", person="p07", **note).give("p01", "read-minutes")
+    m.give("p01", "agree-minutes", minutes_hash=m.state.minutes_hash).give("p01", "close")
+    assert UNKNOWN_SEAT in line_with("Vẫn ngồi ở điểm trường", sealed_texts(m)[1])
