@@ -102,6 +102,16 @@ test.each([true, false])(
   },
 );
 
+test.each(['hybrid', 'online'])(
+  'a member who has dropped out online can be marked in a room, if there is one: %s',
+  (mode) => {
+    const view = { ...discussionView(), mode, may: ['mark-in-room'] } as SessionView;
+    const person = { ...view.people[8], attendance: 'dropped', place: 'remote', connected: false };
+    show(RosterRow, view, { person, alone: true });
+    expect(document.body.textContent.includes('Có mặt tại phòng')).toBe(mode === 'hybrid');
+  },
+);
+
 test('the roll names the site of a member who is listed at another one', () => {
   const view = rollCallView();
   const awaited = { attendance: 'expected' as const, connected: false, reason: '' };

@@ -163,14 +163,14 @@
       }
     };
     /** Of somebody whose device is connected it is asked again: they may well be far away. */
-    const inRoom = () => {
+    const inRoom = (plain = !person.connected) => {
       const act = { code: 'mark_in_room', command: 'mark-in-room', body: { person: person.id } };
       if (!controller.may(act.command)) return;
       const press = () => {
         if (person.connected) controller.asking = { kind: 'confirm', act };
         else controller.press(act);
       };
-      found.push({ label: t('roll.in_room'), press, plain: !person.connected });
+      found.push({ label: t('roll.in_room'), press, plain });
     };
     if (person.attendance === 'removed') {
       offer('readmit', t('act.readmit'));
@@ -200,6 +200,8 @@
             offer('mark-absent', label, { with_reason: false, reason: '' });
           }
         }
+      } else if (person.place === 'remote' && controller.view.mode === 'hybrid') {
+        inRoom(false); // they may have hung up because they sit in a room
       }
     }
     if (!self && person.attendance === 'present') {
