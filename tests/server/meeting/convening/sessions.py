@@ -1,5 +1,6 @@
 """Convenes and holds sessions of each kind."""
 
+from datetime import timedelta
 from typing import Any
 
 from server.session.log.state import State
@@ -30,6 +31,7 @@ async def run_to_close(cell: Cell, state: State, *acts: tuple[str, dict[str, Any
         await give("mark-in-room", person=person)
     for command, body in (("finish-roll-call", {}), ("approve-agenda", {}), *acts):
         await give(command, **body)
+    cell.desk.now += timedelta(minutes=3)  # nobody is absent from a session that ends at once
     await give("postpone-item", item=next(iter(state.items)), reason="Hết giờ")
     await give("conclude", text="")
     await give("agree-minutes", minutes_hash=(await give("read-minutes")).minutes_hash)
