@@ -72,10 +72,10 @@ class ClosingCheck(Model):
     recorded: RecordedSeconds | None  # None: not recorded, or not measured
 
 
-def closing_check(state: State) -> ClosingCheck | None:
+def closing_check(record: SessionRecord) -> ClosingCheck | None:
+    state = record.logged
     if not _is_due(state):
         return None
-    record = SessionRecord(state)
     people = record.people.values()
     doubts = absence_doubts(record)
     return ClosingCheck(
@@ -99,11 +99,10 @@ def closing_check(state: State) -> ClosingCheck | None:
     )
 
 
-def unexcused_names(state: State) -> list[str]:
+def unexcused_names(record: SessionRecord) -> list[str]:
     """Returns who would be absent without a reason if the session ended now."""
-    if state.opened_at is None or state.ended_at is not None:
+    if not record.running:
         return []
-    record = SessionRecord(state)
     absentees = (m for m in record.state.members.values() if m.attendance is Attendance.ABSENT)
     people = map(record.person, absentees)
     return [person.name for person in people if person.expected and person.unexcused]

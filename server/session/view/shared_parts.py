@@ -21,6 +21,7 @@ from server.session.log.state import Attendance, Item, ItemStage, Member, Motion
 from server.session.minutes.minutes import minutes_to_read_out
 from server.session.record.media import lacks_picture, silent_step
 from server.session.record.people import with_distinct_names
+from server.session.record.record import SessionRecord
 from server.session.record.whereabouts import was_down_at_start
 from server.session.view import models
 from server.session.view.agenda_models import LabelledItem, Recess, ShownPlace
@@ -125,17 +126,21 @@ class SharedViewParts:
         return self.state.as_read_at(max(self.now, self.state.time))
 
     @cached_property
+    def _record_now(self) -> SessionRecord | None:
+        return SessionRecord(self._state_now) if self.state.opened_at else None
+
+    @cached_property
     def minutes(self) -> str:
         """The text of the minutes so far, shown to chair and secretary."""
         return minutes_to_read_out(self._state_now)
 
     @cached_property
     def check(self) -> ClosingCheck | None:
-        return closing_check(self._state_now)
+        return closing_check(self._record_now) if self._record_now else None
 
     @cached_property
     def unexcused(self) -> list[str]:
-        return unexcused_names(self._state_now)
+        return unexcused_names(self._record_now) if self._record_now else []
 
     def motion(self, motion: Motion, sight: MotionVisibility) -> models.Motion:
         """Returns the motion's view at this visibility level, cached."""

@@ -6,6 +6,7 @@ from datetime import timedelta
 import pytest
 
 from server.session.log.stages import Stage
+from server.session.record.record import SessionRecord
 from server.session.view.closing_check import closing_check
 from tests.server.session.record.points import officers_points
 from tests.support.hall import people
@@ -26,7 +27,7 @@ def without_fifth_member(mode: str) -> Meeting:
 
 
 def review_of(m: Meeting):
-    return closing_check(replace(m.state, stage=Stage.CONCLUDING))
+    return closing_check(SessionRecord(replace(m.state, stage=Stage.CONCLUDING)))
 
 
 def point_on_absence(m: Meeting) -> str:

@@ -203,7 +203,7 @@ def called_without_main_room() -> Meeting:
 
 
 def unreached_in_review(m: Meeting) -> list[str]:
-    review = closing_check(replace(m.state, stage=Stage.CONCLUDING))
+    review = closing_check(SessionRecord(replace(m.state, stage=Stage.CONCLUDING)))
     return [line.person for line in review.never_counted if line.unreached]
 
 
@@ -375,7 +375,9 @@ def test_caller_counts_at_their_site_again_from_the_mark_and_the_review_shows_th
 
     decided(m).give("p01", "finish-item", item="i2")
     m.give("p01", "postpone-item", item="i3", reason="Để sau").give("p01", "conclude", text="Xong.")
-    gap = [away for away in closing_check(m.state).absences if away.person == "p07"][-1]
+    gap = [away for away in closing_check(SessionRecord(m.state)).absences if away.person == "p07"][
+        -1
+    ]
     assert (gap.until, (gap.until - gap.since).seconds // 60) == (marked_at, 10)
     note = {"since": gap.since, "cause": "disconnected", "reason": "Vẫn ngồi ở điểm trường"}
     m.give("p03", "explain-absence", person="p07", **note).give("p01", "read-minutes")

@@ -221,7 +221,9 @@ def test_open_page_at_a_vote_is_a_hindrance_or_an_absence(mode: str, is_hindered
 
 def test_closing_review_names_whoever_was_never_counted() -> None:
     def named(m: Meeting) -> list[tuple[str, bool]]:
-        return [(row.name, row.waited) for row in closing_check(m.state).never_counted]
+        return [
+            (row.name, row.waited) for row in closing_check(SessionRecord(m.state)).never_counted
+        ]
 
     m = concluded(begun())
     assert named(m) == [(LAST, False)]
@@ -232,7 +234,7 @@ def test_closing_review_names_whoever_was_never_counted() -> None:
 def test_closing_review_tells_a_connected_member_from_one_who_could_not_get_in() -> None:
     listening = begun().connect("p07").wait(5 * MINUTE)
     for m, is_connected in ((listening, True), (call_that_nobody_admits(begun()), False)):
-        [row] = closing_check(concluded(m).state).never_counted
+        [row] = closing_check(SessionRecord(concluded(m).state)).never_counted
         assert (row.waited, row.connected) == (True, is_connected)
 
 
@@ -312,7 +314,9 @@ def test_members_with_the_same_excuse_share_it() -> None:
 
 def test_closing_review_ends_a_lost_connection_where_the_wait_begins() -> None:
     m = callers.dial(concluded(begun()).drop("p06").wait(2 * MINUTE), "p06")
-    (absence,) = closing_check(m.wait(30 * MINUTE).in_sound_and_picture().state).absences
+    (absence,) = closing_check(
+        SessionRecord(m.wait(30 * MINUTE).in_sound_and_picture().state)
+    ).absences
     assert absence.until - absence.since == timedelta(minutes=2)
 
 
