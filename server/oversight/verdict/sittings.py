@@ -59,12 +59,15 @@ def _vote_grounds(
 ) -> list[Ground]:
     """Follows each earlier sitting's voided votes, if its log and all later ones can be read."""
     grounds: list[Ground] = []
-    for index, sitting in enumerate(sittings):
-        if all(logs[index:]):
+    with suppress(*DATA_ERRORS):  # that sitting's own verdict reports such a log
+        later_histories = [read_history(logs[-1])]
+        for sitting, log in zip(reversed(sittings), reversed(logs[:-1]), strict=True):
+            if not log:
+                break
+            history = read_history(log)
             at = stamp_vi(from_text(sitting.opened_at))
-            with suppress(*DATA_ERRORS):  # that sitting's own verdict reports such a log
-                history, *later = map(read_history, logs[index:])
-                grounds += continued_vote_grounds(history, later, at)
+            grounds = [*continued_vote_grounds(history, later_histories, at), *grounds]
+            later_histories.insert(0, history)
     return grounds
 
 
