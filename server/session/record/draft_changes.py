@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from dataclasses import dataclass
+from datetime import date
 
 from server.session.log.drafts import Draft
 from server.session.log.events_sittings import DraftChange
@@ -54,7 +55,7 @@ def _all_words(text: ResolutionText) -> set[str]:
 
 def _words(row: Part | DraftTask) -> str:
     if isinstance(row, DraftTask):
-        due = "/".join(reversed(row.due.split("-"))) if row.due else ""
+        due = f"{date.fromisoformat(row.due):%d/%m/%Y}" if row.due else ""
         return " · ".join(filter(None, (row.text, due)))
     if row.rows:
         return "; ".join(" · ".join(cell.text for cell in cells) for cells in row.rows)
