@@ -12,7 +12,7 @@ from server.verify.findings import Finding, Findings, finding
 from server.verify.log.amendments import names_of
 from server.verify.log.sites import MAIN, Sites
 from server.verify.log.telephone import CallChecker
-from server.verify.log.waits import Attempts
+from server.verify.log.waits import Attempts, Links
 from server.verify.malformed import Known, Malformed
 from voting.attendance import Attendee
 from voting.electorate import Category, MemberStanding, barred_from_attending
@@ -206,7 +206,25 @@ class AttendanceChecker:
             for person_id, person in self.people.items()
             if person.connected and not person.removed
         ]
-        self.attempts.follow(entry, connected_members, self.telephones.calls)
+        links = Links(
+            at=entry.time,
+            connected=frozenset(connected_members),
+            callers=frozenset(self.telephones.calls),
+            present=frozenset(self.present),
+            waiting=self._waiting_members(),
+        )
+        self.attempts.follow(entry, links)
+
+    def _waiting_members(self) -> frozenset[str]:
+        """Returns those who are not counted, and have a page open or a call to be admitted."""
+        callers = {name for name, call in self.telephones.calls.items() if not call.identified}
+        callers.difference_update(self.telephones.barred)
+        return frozenset(
+            name
+            for name, person in self.people.items()
+            if name in callers or (person.connected and not person.gone)
+            if not (person.here or person.removed or person.barred)
+        )
 
     def _read_calls(self, entry: VerifiedEntry) -> None:
         """Updates the attendance of members whose call began or ceased to count at this entry."""

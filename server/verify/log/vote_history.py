@@ -88,8 +88,6 @@ class HeldVote:
     # Without a link at the end, back or come too late, or noticed as cut off just afterwards.
     hindered: frozenset[str] = frozenset()
     not_checked_in: frozenset[str] = frozenset()  # connected at the end, and never yet present
-    here_during: set[str] = field(default_factory=set)  # present at any time while it was open
-    waited: set[str] = field(default_factory=set)  # with a page or a call, while it was open
     stopped_waiting: frozenset[str] = frozenset()  # before the end, and never present in it
     noted_gone_later: frozenset[str] = frozenset()  # their lost link was since noted as leaving
     not_yet_due: frozenset[str] = frozenset()  # not come or excused, before the summoned time
@@ -267,13 +265,9 @@ def read_history(log: Sequence[VerifiedEntry]) -> History:
     proposals: dict[str, Data] = {}
     key_seqs: dict[str, int] = {}  # the entry that first certified each device key
     drops = Drops()
-    read_until = log[0].time
     for entry in log:
         if (data := entry.data) is None:
             continue
-        if history.has_fair_time and read_until < entry.time:
-            _follow_waits(history, read_until)
-        read_until = entry.time
         history.roll.read(entry, heads)
         drops.follow(entry, history.roll)
         if entry.type == "checkpointed" and data.get("media") is not None:
@@ -390,30 +384,6 @@ def _follow_links(history: History, vote: HeldVote, entry: VerifiedEntry) -> Non
             vote.hindered |= dropped_members - calls.kept_out - calls.barred
 
 
-def _follow_waits(history: History, since: datetime) -> None:
-    """Notes in an open vote who was present and who waited, from `since` to the next entry."""
-    for vote in (vote for vote in history.votes.values() if vote.state == "open"):
-        vote.here_during.update(history.roll.present)
-        # Whoever is outside the base missed the opening, and gets no ballot by coming later.
-        waiting = _waiting_members(history)
-        vote.waited |= waiting if since == vote.opening.time else waiting & {*vote.base.members}
-
-
-def _waiting_members(history: History) -> set[str]:
-    """Returns those who are not counted, and have a page open or a call that awaits admission."""
-    if history.terms["mode"] == ONE_ROOM:
-        return set()
-    telephones = history.roll.telephones
-    callers = {name for name, call in telephones.calls.items() if not call.identified}
-    callers.difference_update(telephones.barred)
-    return {
-        name
-        for name, person in history.roll.people.items()
-        if name in callers or (person.connected and not person.gone)
-        if not (person.here or person.removed or person.barred)
-    }
-
-
 def _add_open_ballot(history: History, seq: int, ballot: Data, key_seqs: Mapping[str, int]) -> None:
     vote = history.votes[ballot["motion"]]
     key = ballot["device"]
@@ -522,19 +492,12 @@ def _end_voting(vote: HeldVote, at: datetime, history: History) -> None:
         asking |= {name for name, person in people if person.connected}
     waiting = {name for name, person in people if name in asking and not person.gone} - vote.here
     vote.hindered = vote.there.difference(vote.linked_since) | short_of_time | waiting
-    if history.has_fair_time:
-        vote.stopped_waiting = _stopped_waiting(vote, history) - waiting
-        vote.hindered |= vote.stopped_waiting
+    waited = frozenset(history.roll.attempts.waited_in_vote())
+    vote.stopped_waiting = waited.difference(vote.here, waiting, history.roll.telephones.calls)
+    vote.hindered |= vote.stopped_waiting
     if history.has_fair_time and at < parse_log_time(history.terms["starts_at"]):
         missing = {name for name, person in people if not (person.attended or person.excused)}
         vote.not_yet_due = frozenset(missing) - vote.put_out
-
-
-def _stopped_waiting(vote: HeldVote, history: History) -> frozenset[str]:
-    """Returns those who waited during the vote and were never present, and have no call now."""
-    recovering = history.roll.attempts.awaited_recovery(vote.opening.time, vote.ended_at)
-    waited = vote.waited | recovering.intersection(vote.base.members)
-    return frozenset(waited).difference(vote.here_during, vote.here, history.roll.telephones.calls)
 
 
 def _lost_site_during(vote: HeldVote, history: History, person: str) -> bool:

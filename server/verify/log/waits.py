@@ -1,7 +1,7 @@
 """The verifier's independent account of who asked to take part, and when."""
 
-from collections.abc import Collection, Mapping
-from dataclasses import dataclass, replace
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -31,13 +31,28 @@ class _Recovery:
 
 
 @dataclass(frozen=True, slots=True)
-class _Links:
-    """Who has a page open or a call, from `at` on."""
+class Links:
+    """Who has a page open or a call, and who is counted, from `at` on."""
 
     at: datetime
     connected: frozenset[str]
     callers: frozenset[str]
-    is_in_vote: bool  # a vote is open, or ended at this moment
+    present: frozenset[str]
+    waiting: frozenset[str]  # to be checked in or admitted
+
+
+@dataclass(slots=True)
+class _Vote:
+    base: frozenset[str]
+    opened_at: datetime
+    ended_at: datetime | None = None
+    present: set[str] = field(default_factory=set)  # at any time while it was open
+    waited: set[str] = field(default_factory=set)
+
+    def pass_time(self, links: Links) -> None:
+        self.present |= links.present
+        # Whoever is outside the base missed the opening, and gets no ballot by coming later.
+        self.waited |= links.waiting if links.at == self.opened_at else links.waiting & self.base
 
 
 class Attempts:
@@ -52,11 +67,10 @@ class Attempts:
         self._began_at: datetime | None = None  # known from the opening on
         self._opened_at: datetime | None = None
         self._outages: list[tuple[datetime, datetime]] = []
-        self._before_opening: list[_Links] = []
-        self._links: _Links | None = None  # after the last entry, from the opening on
+        self._before_opening: list[Links] = []
+        self._links: Links | None = None  # after the last entry, from the opening on
         self._recoveries: list[_Recovery] = []
-        self._is_vote_open = False
-        self._vote_ended_at: datetime | None = None
+        self._vote: _Vote | None = None  # the last one that was opened
         self._running: dict[str, _Attempt] = {}
         self._finished: set[str] = set()
         self._at_approval: set[str] = set()
@@ -83,17 +97,23 @@ class Attempts:
     def awaiting_recovery(self, at: datetime) -> set[str]:
         return {row.person for row in self._recoveries if row.since <= at < row.until}
 
-    def awaited_recovery(self, since: datetime, until: datetime) -> set[str]:
-        return {row.person for row in self._recoveries if row.since < until and since < row.until}
+    def waited_in_vote(self) -> set[str]:
+        """Returns those who waited in the vote that has just ended, and were never present."""
+        vote = self._vote
+        if vote is None or vote.ended_at is None:
+            return set()
+        recovering = {
+            row.person
+            for row in self._recoveries
+            if row.since < vote.ended_at and vote.opened_at < row.until
+        }
+        return (vote.waited | (recovering & vote.base)) - vote.present
 
-    def follow(
-        self, entry: VerifiedEntry, connected: Collection[str], callers: Collection[str]
-    ) -> None:
-        """Takes in an entry, and who has a page open or a call after it."""
+    def follow(self, entry: VerifiedEntry, links: Links) -> None:
+        """Takes in an entry, and the links after it."""
         if not self._applies:
             return
         self._follow_recoveries(entry)
-        self._follow_votes(entry)
         if entry.type == "rescheduled" and entry.data:
             self._starts_at = entry.data["starts_at"]
         elif entry.type == "server-restarted" and entry.data:
@@ -101,12 +121,11 @@ class Attempts:
         elif entry.type == "opened":
             self._opened_at = entry.time
             self._begin(min(parse_log_time(self._starts_at), entry.time))
-        is_in_vote = self._is_vote_open or self._vote_ended_at == entry.time
-        links = _Links(entry.time, frozenset(connected), frozenset(callers), is_in_vote)
         if self._began_at is None:
             self._before_opening.append(links)
             return
         self._change(links)
+        self._follow_votes(entry)
         if entry.type == "minutes-agreed":
             self._at_approval = self.members
             self._approved_at = entry.time
@@ -124,17 +143,16 @@ class Attempts:
         for links in self._before_opening:
             self._change(replace(links, at=max(links.at, began_at)))
 
-    def _change(self, links: _Links) -> None:
+    def _change(self, links: Links) -> None:
         if self._links is not None and self._links.at < links.at:
             self._pass_time(self._links)
         self._links = links
 
     def _follow_votes(self, entry: VerifiedEntry) -> None:
-        if entry.type == "vote-opened":
-            self._is_vote_open = True
-        elif entry.type in ("vote-closed", "vote-voided") and self._is_vote_open:
-            self._is_vote_open = False
-            self._vote_ended_at = entry.time
+        if entry.type == "vote-opened" and entry.data:
+            self._vote = _Vote(frozenset(entry.data["base"]), entry.time)
+        elif entry.type in ("vote-closed", "vote-voided") and self._vote:
+            self._vote.ended_at = self._vote.ended_at or entry.time
 
     def _follow_recoveries(self, entry: VerifiedEntry) -> None:
         if entry.type == "recovery-awaited" and entry.data:
@@ -158,8 +176,12 @@ class Attempts:
             if max(recovery.since, self._began_at) < min(recovery.until, end)
         }
 
-    def _pass_time(self, links: _Links) -> None:
+    def _pass_time(self, links: Links) -> None:
         """Accounts for the time from the previous entry on, in which nothing changed."""
+        vote = self._vote
+        if vote and vote.ended_at is None:
+            vote.pass_time(links)
+        is_in_vote = vote is not None and vote.ended_at in (None, links.at)
         asking_members = links.connected | links.callers
         for person in self._running.keys() - asking_members:
             attempt = self._running.pop(person)
@@ -167,4 +189,4 @@ class Attempts:
                 self._finished.add(person)
         for person in asking_members:
             attempt = self._running.setdefault(person, _Attempt(links.at))
-            attempt.counts_if_brief |= links.is_in_vote or person in links.callers
+            attempt.counts_if_brief |= is_in_vote or person in links.callers
