@@ -9,6 +9,7 @@ from typing import Any
 from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.log.draft_tree import changed_besides, is_well_formed
+from server.verify.log.laws import under_law
 from server.verify.malformed import DATA_ERRORS, Known
 from voting.signing import statement_hash
 from voting.translatable import join
@@ -19,8 +20,6 @@ DRAFT_ENTRY_TYPES = frozenset(
 )
 _RESULTS = ("vote-announced", "count-announced")
 _MAX_NAMED = 5
-# From this law version on, the vote of a party group in a round assigns no task.
-_GROUP_WITHOUT_TASKS_LAW = 5
 _NO_TEXT: "Data" = {"title": "", "parts": [], "tasks": []}
 Data = Mapping[str, Any]
 
@@ -77,7 +76,7 @@ class DraftChecker:
             row["id"] for row in first["items"] if "state_secret" not in row.get("contents", ())
         }
         self.in_round = "round" in first  # a party group's vote adopts no resolution
-        self.assigns_tasks = not self.in_round or first.get("law", 0) < _GROUP_WITHOUT_TASKS_LAW
+        self.assigns_tasks = not (self.in_round and under_law(first, 5))
         self.versions: dict[str, Version] = {}  # the last one, by item
         self.withdrawn: set[str] = set()
         self.amendments = Known[Data]()

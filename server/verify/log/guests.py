@@ -13,9 +13,8 @@ from dataclasses import dataclass
 from typing import Any
 
 from server.verify.chain import VerifiedEntry
+from server.verify.log.laws import under_law
 
-_GUEST_SPEECH_LAW = 4  # in a log of an earlier law version, the guest list stays empty
-_GUEST_ENTRY_LAW = 5  # the first in which an online guest enters with an entry of its own
 # The only entries whose `person` may be a guest.
 SPEECH_ENTRY_TYPES = (
     *("floor-asked", "floor-withdrawn", "floor-given", "floor-ended"),
@@ -57,8 +56,8 @@ class GuestList:
     """Follows whom the chair admitted. The law's replay checks which parts were open to them."""
 
     def __init__(self, summons: Mapping[str, Any]) -> None:
-        self.may_speak = summons.get("law", 0) >= _GUEST_SPEECH_LAW
-        self._enters_by_page = summons.get("law", 0) >= _GUEST_ENTRY_LAW
+        self.may_speak = under_law(summons, 4)  # otherwise the list stays empty
+        self._enters_by_page = under_law(summons, 5)  # with an entry of their own
         self._seated_in_room: set[str] = set()
         self._admitted: set[str] = set()
         self._introduced: dict[str, str] = {}  # names by pseudonym, as first given

@@ -6,11 +6,10 @@ from typing import Any
 
 from server.verify.chain import VerifiedEntry
 from server.verify.log.authors import SYSTEM
+from server.verify.log.laws import under_law
 from server.verify.log.people import AttendanceChecker
 from server.verify.log.working_time import is_step
 from voting.rules import rules_of_log
-
-_IDLE_CLOSE_LAW = 5
 
 
 class IdlenessChecker:
@@ -19,7 +18,7 @@ class IdlenessChecker:
     def __init__(self, first: Mapping[str, Any], roll: AttendanceChecker) -> None:
         self.roll = roll
         self.rules = rules_of_log(first["rules"])
-        self.closes_itself = first.get("law", 0) >= _IDLE_CLOSE_LAW
+        self.closes_itself = under_law(first, 5)
         self.is_approved = False
         self.last_step_at: datetime | None = None
 

@@ -12,16 +12,13 @@ from server.verify.log.box_reader import CELL, COMMITTEE
 from server.verify.log.drafts import DraftChecker
 from server.verify.log.guests import SPEECH_ENTRY_TYPES, GuestList
 from server.verify.log.idleness import IdlenessChecker
+from server.verify.log.laws import under_law
 from server.verify.log.people import AttendanceChecker
 from server.verify.log.vacancy import BEFORE_OPENING, ChairVacancyChecker
 from server.verify.values import parse_log_time
 from voting.kinds import ONE_ROOM
 
 _RECESS_FROM = ("agenda", "items", "concluding", "minutes")
-# The first law versions in which the score may be claimed under an agenda item, and in which a
-# leaderless session may be closed.
-_SCORE_IN_ITEMS_LAW = 2
-_LEADERLESS_CLOSE_LAW = 4
 
 
 class _Move(NamedTuple):
@@ -106,12 +103,12 @@ class ProcedureChecker:
         self.vacancy = ChairVacancyChecker(first, roll)
         self.idleness = IdlenessChecker(first, roll)
         self.work = tasks.WorkChecker(first, roll, self.vacancy)
-        self.scores_in_items = first.get("law", 0) >= _SCORE_IN_ITEMS_LAW
-        self.closes_itself = first.get("law", 0) >= _LEADERLESS_CLOSE_LAW
+        self.scores_in_items = under_law(first, 2)
+        self.closes_itself = under_law(first, 4)  # when it is left without a chair
         self.drafts = DraftChecker(first)
         self.guests = GuestList(first)
         self.one_room = first["mode"] == ONE_ROOM
-        self.has_sites = first["mode"] == "hybrid" and first.get("law", 0) >= sites.FIRST_LAW
+        self.has_sites = first["mode"] == "hybrid" and under_law(first, 5)
         self.conveners = {CONVENER} if first.get("kind") == "group" else set()
         self.leaders = {*roll.people, *self.conveners}
         self.breaking_off = False  # somebody without the chair has begun to end the session

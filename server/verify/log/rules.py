@@ -8,6 +8,7 @@ from typing import Any
 from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Findings
+from server.verify.log.laws import under_law
 from voting.guidance import neutral_note, replaced_keys
 from voting.matter import OFFICES, PROCEDURE
 from voting.rules import UNSAID, Confidence, RuleSet, RuleValue, rules_at
@@ -85,7 +86,7 @@ def _kinds_voted_on(terms: Mapping[str, Any], motions: Sequence[Mapping[str, Any
     purposes = [(motion.get("matter") or {}).get("purpose") for motion in motions]
     is_decided = not all(map(_is_preliminary, motions))
     # Before law 5 they counted as an ordinary decision, and those sessions keep their verdict.
-    ignored = PROCEDURE if is_decided and terms.get("law", 0) >= 5 else ()
+    ignored = PROCEDURE if is_decided and under_law(terms, 5) else ()
     pairs = zip(motions, purposes, strict=True)
     return [motion["decision"] for motion, purpose in pairs if purpose not in ignored]
 
@@ -93,7 +94,7 @@ def _kinds_voted_on(terms: Mapping[str, Any], motions: Sequence[Mapping[str, Any
 def _is_unplanned_draft(terms: Mapping[str, Any], planned: str, motion: Mapping[str, Any]) -> bool:
     """Whether an ordinary item ended with a draft, which is always put as a resolution."""
     # Before law 5 this was doubted, and those sessions keep their verdict.
-    return terms.get("law", 0) >= 5 and planned == "ordinary" and bool(motion.get("draft"))
+    return under_law(terms, 5) and planned == "ordinary" and bool(motion.get("draft"))
 
 
 def _is_preliminary(motion: Mapping[str, Any]) -> bool:

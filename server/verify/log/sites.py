@@ -6,7 +6,6 @@ from typing import Any
 from server.verify.chain import VerifiedEntry
 
 MAIN = "main"  # every member and room device that no named site lists
-FIRST_LAW = 5
 # Without sites, attendance does not depend on these entries.
 LINK_ENTRY_TYPES = frozenset({"checkpointed", "chair-taken", "chair-handed"})
 

@@ -8,6 +8,7 @@ from typing import Any
 
 from server.verify.catalogue import phrase
 from server.verify.chain import VIETNAM, VerifiedEntry
+from server.verify.log.laws import under_law
 from server.verify.log.people import AttendanceChecker
 from server.verify.log.sittings import EarlierSittings
 from server.verify.log.vacancy import ChairVacancyChecker
@@ -22,13 +23,6 @@ WORK_ENTRY_TYPES = frozenset(
     """task-given task-withdrawn task-reviewed petition-made petition-withdrawn score-claimed
     score-agreed step-begun note-corrected""".split()  # noqa: SIM905
 )
-# From this law version on, the score leaves out idle time and members who were not expected, and
-# no paper counts as sent before the summons.
-_STRICT_SCORE_LAW = 4
-_EARLY_END_LAW = 5  # from it on, nobody is unexcused if the work ends before they are late
-_SUMMONS_LAW = 5  # from it on, a late summons without attachments counts as one late paper
-# From this law version on, whoever the minutes quote counts as a speaker.
-_QUOTED_SPEAKERS_LAW = 5
 # The letter with which the id of a task or a petition begins.
 _LETTERS = {"task-given": "t", "petition-made": "k"}
 Data = Mapping[str, Any]
@@ -41,7 +35,10 @@ class WorkChecker:
         self.roll = roll
         self.vacancy = vacancy
         self.kind = first.get("kind", "monthly")
-        self.law = first.get("law", 0)
+        self.summons = first
+        # A strict score leaves out idle time and members who were not expected, and no paper
+        # counts as sent before the summons.
+        self.is_strict = under_law(first, 4)
         self.brought = {row["id"]: row["due"] for row in first.get("tasks", ())}
         self.papers = {row["id"]: row for row in first["documents"]}
         self.earlier = EarlierSittings(first)
@@ -51,8 +48,8 @@ class WorkChecker:
         self.passed: set[str] = set()
         self.drafted: set[str] = set()  # motions about a draft, whose tasks drafts.py checks
         self.speakers: dict[str, str] = {}  # keyed by note or petition id, or else by person
-        self.time = WorkingTime(counts_idle=self.law < _STRICT_SCORE_LAW)
-        self.summoned_at: datetime | None = None  # only set from `_STRICT_SCORE_LAW` on
+        self.time = WorkingTime(counts_idle=not self.is_strict)
+        self.summoned_at: datetime | None = None  # only set for a strict score
         self.total: int | None = None
         self.is_concluded = False
         self.worked_until: datetime | None = None  # the conclusion, or else the last entry
@@ -115,12 +112,10 @@ class WorkChecker:
         earlier = self.earlier
         member_ids = self.roll.member_ids
         people = {member_ids[key]: person for key, person in self.roll.people.items()}
-        if self.law >= _STRICT_SCORE_LAW:
+        if self.is_strict:
             people = {key: p for key, p in people.items() if p.as_attendee(rules).expected}
         expected = {
-            key: p
-            for key, p in people.items()
-            if self.law >= _STRICT_SCORE_LAW or not not_expected(p.standing)
+            key: p for key, p in people.items() if self.is_strict or not not_expected(p.standing)
         }
         expected_ids = expected.keys() | earlier.expected
         attendees = {key for key, person in people.items() if person.attended} | earlier.attended
@@ -151,7 +146,8 @@ class WorkChecker:
                 sent_at = max(uploaded_at, self.summoned_at or uploaded_at)
                 leads.append(self.vacancy.starts_at - sent_at)
         least_lead = timedelta(days=self.vacancy.rules.number("materials.lead_days"))
-        if not leads and self.summoned_at and self.law >= _SUMMONS_LAW:
+        # A late summons without attachments counts as one late paper.
+        if not leads and self.summoned_at and under_law(self.summons, 5):
             notice = self.vacancy.starts_at - self.summoned_at
             if self.earlier.rows:
                 notice = self.earlier.first_lead("summoned_at")
@@ -169,10 +165,10 @@ class WorkChecker:
     def follow(self, entry: VerifiedEntry, data: Data) -> None:
         self.time.follow(entry, self.roll.people)
         self._follow_conclusion(entry)
-        if self.law >= _QUOTED_SPEAKERS_LAW:
+        if under_law(self.summons, 5):  # whoever the minutes quote counts as a speaker
             self._follow_quotation(entry, data)
         match entry.type:
-            case "convened" if self.law >= _STRICT_SCORE_LAW:
+            case "convened" if self.is_strict:
                 self.summoned_at = entry.time
             case "document-added":
                 self.papers[data["document"]["id"]] = data["document"]
@@ -211,7 +207,7 @@ class WorkChecker:
     def _is_ahead_of_summons(self) -> bool:
         late_from = self.vacancy.starts_at + BRIEF
         is_early = self.worked_until is not None and self.worked_until < late_from
-        return is_early and self.law >= _EARLY_END_LAW
+        return is_early and under_law(self.summons, 5)
 
     def _follow_quotation(self, entry: VerifiedEntry, data: Data) -> None:
         match entry.type:

@@ -7,6 +7,7 @@ from typing import Any
 
 from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
+from server.verify.log.laws import under_law
 from voting.kinds import ONE_ROOM
 from voting.rules import Confidence, RuleSet, rules_of_log
 from voting.telephone import barred_from_telephone
@@ -17,7 +18,6 @@ HOLD_ENTRY_TYPES = frozenset(
     {"document-added", "document-withdrawn", "concluded"}
     | {"item-added", "item-started", "item-finished", "item-postponed"}
 )
-_RECORD_LAW = 5  # from it on, only an item of which something was recorded causes a later hold
 _WORK_ON_CURRENT_ITEM = (
     *("floor-given", "vote-opened"),
     *("task-given", "task-reviewed", "petition-made"),
@@ -36,7 +36,7 @@ class BarredMatters:
         self.secret: set[str] = set()  # items at which the cell chose a secret ballot
         self.started: set[str] = set()
         self.heard: set[str] = set()  # the current item; after the conclusion, those in the minutes
-        self.law = 0
+        self.counts_all = True  # even the items of which nothing was recorded
         self.concluded = False
         self.summoned_motions: dict[str, str] = {}  # by item
         self.on_record: set[str] = set()
@@ -45,8 +45,7 @@ class BarredMatters:
         self._read_agenda(kind, data)
         self.on_record |= self._recorded_items(kind, data)
         if self.concluded:
-            counts_all = self.law < _RECORD_LAW
-            self.heard = set(self.started) if counts_all else self.started & self.on_record
+            self.heard = set(self.started) if self.counts_all else self.started & self.on_record
 
     def _recorded_items(self, kind: str, data: Data) -> set[str]:
         """Returns the items to which this entry adds something that the summons lacks."""
@@ -65,7 +64,7 @@ class BarredMatters:
         match kind:
             case "convened":
                 self.documents = {row["id"]: row for row in data["documents"]}
-                self.law = data.get("law", 0)
+                self.counts_all = not under_law(data, 5)
                 for item in data["items"]:
                     self.summoned_motions[item["id"]] = item.get("motion", "")
                     self.contents[item["id"]] = item.get("contents", [])

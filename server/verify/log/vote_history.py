@@ -8,6 +8,7 @@ from typing import Any, Literal
 
 from server.verify.chain import VerifiedEntry
 from server.verify.log.drops import Drop, Drops
+from server.verify.log.laws import under_law
 from server.verify.log.people import AttendanceChecker
 from server.verify.log.session import ENDS
 from server.verify.log.sites import Sites
@@ -20,8 +21,6 @@ from voting.threshold import Threshold
 
 TITLE_LENGTH = 80
 JUST_BEFORE = timedelta(minutes=5)  # before a vote opens
-# From this law version on, a result that voters without the fair time could change is in doubt.
-_FAIR_TIME_LAW = 5
 Data = Mapping[str, Any]
 
 
@@ -57,7 +56,7 @@ class HeldVote:
     threshold: Threshold
     secret: bool
     last: VerifiedEntry  # its announcement or voiding, if it has one
-    law: int
+    terms: Data  # of the session
     state: Literal["open", "closed", "announced", "voided"] = "open"
     casts: dict[str, list[Cast]] = field(default_factory=dict)
     sheet: Data = field(default_factory=dict)  # of a secret vote, once it is counted
@@ -166,7 +165,8 @@ class HeldVote:
         if not (self.seats and self.for_names):
             return False
         # Before law 5 an empty seat always counted, and those sessions keep their verdict.
-        if len(elected_counts) < min(self.seats, len(self.for_names)) and self.law < 5:
+        has_empty_seat = len(elected_counts) < min(self.seats, len(self.for_names))
+        if has_empty_seat and not under_law(self.terms, 5):
             return False
         keep_majority = all(count >= votes_needed for count in elected_counts)
         return keep_majority and not self.could_elect_another(more)
@@ -222,7 +222,8 @@ class History:
 
     @property
     def has_fair_time(self) -> bool:
-        return bool(self.terms.get("law", 0) >= _FAIR_TIME_LAW)
+        """Whether a result that voters without the fair time could change is in doubt."""
+        return under_law(self.terms, 5)
 
     @property
     def announced(self) -> list[HeldVote]:
@@ -339,7 +340,7 @@ def _open_vote(history: History, opening: VerifiedEntry, proposal: Data) -> Held
         threshold=Threshold(data["threshold"]),
         secret=bool(data.get("slip")),
         last=opening,
-        law=history.terms.get("law", 0),
+        terms=history.terms,
         here_at_opening=frozenset(history.roll.present),
         callers=history.roll.callers,
         callers_kept_out=_callers_kept_out(history),

@@ -6,10 +6,10 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from server.verify.chain import VerifiedEntry
+from server.verify.log.laws import under_law
 from server.verify.values import parse_log_time
 from voting.kinds import ONE_ROOM
 
-_WAITS_LAW = 5  # before it, a member who was never counted was absent like any other
 # A shorter visit is no attempt to attend, and a shorter outage keeps nobody out. After a restart,
 # lost connections are logged within this time.
 BRIEF = timedelta(minutes=2)
@@ -62,7 +62,8 @@ class Attempts:
     """
 
     def __init__(self, summons: Mapping[str, Any]) -> None:
-        self._applies = summons.get("law", 0) >= _WAITS_LAW and summons["mode"] != ONE_ROOM
+        # Before law 5, a member who was never counted was absent like any other.
+        self._applies = under_law(summons, 5) and summons["mode"] != ONE_ROOM
         self._starts_at: str = summons["starts_at"]
         self._began_at: datetime | None = None  # known from the opening on
         self._opened_at: datetime | None = None

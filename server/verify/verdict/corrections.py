@@ -3,10 +3,8 @@
 from collections.abc import Iterator
 
 from server.verify.answers import Ground, ground
+from server.verify.log.laws import under_law
 from server.verify.log.vote_history import History
-
-# From this law version on, an added item is named by its title, as its number is not its label.
-_ITEM_TITLE_LAW = 4
 
 
 def correction_grounds(history: History) -> Iterator[Ground]:
@@ -17,7 +15,7 @@ def correction_grounds(history: History) -> Iterator[Ground]:
         match entry.type:
             case "readmitted" | "hand-lowered":
                 yield ground(key, entry.seq, name=history.names([data["person"]]))
-            case "item-added" if history.terms.get("law", 0) >= _ITEM_TITLE_LAW:
+            case "item-added" if under_law(history.terms, 4):  # its number is not its label
                 numbers[data["item"]] = f"“{data['title']}”"
                 yield ground(key, entry.seq, item=numbers[data["item"]])
             case "item-added":

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from server.verify.answers import Ground, ground
 from server.verify.catalogue import Text, phrase
 from server.verify.chain import VerifiedEntry
+from server.verify.log.laws import under_law
 from server.verify.log.vote_history import HeldVote, History
 from server.verify.verdict.box_grounds import box_grounds, with_count
 from server.verify.verdict.lawful import final_restart, rough_length
@@ -14,7 +15,6 @@ from voting.texts import logged_text
 from voting.translatable import join
 
 RESEMBLING = 2 / 3  # share of common words from which two motions count as similar
-_CONTINUING_LAW = 5  # from this law on, a later sitting answers for the votes of an earlier one
 
 
 def vote_grounds(history: History) -> Iterator[Ground]:
@@ -96,7 +96,7 @@ def _was_ended_by_outage(history: History, vote: HeldVote) -> bool:
 def _may_be_continued(history: History) -> bool:
     """Whether a later sitting may repeat this one's votes. Earlier laws keep their verdict."""
     is_broken_off = history.end is not None and history.end.type != "closed"
-    return is_broken_off and history.terms.get("law", 0) >= _CONTINUING_LAW
+    return is_broken_off and under_law(history.terms, 5)
 
 
 def votes_left_to_next_sitting(history: History) -> Iterator[HeldVote]:

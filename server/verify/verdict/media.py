@@ -6,6 +6,7 @@ from itertools import pairwise
 
 from server.verify.answers import Ground, ground
 from server.verify.chain import VerifiedEntry
+from server.verify.log.laws import under_law
 from server.verify.log.session import ENDS
 from server.verify.log.session_times import (
     SessionTimeline,
@@ -22,8 +23,6 @@ from server.verify.log.vote_history import History
 from server.verify.log.working_time import IDLE, is_step
 from voting.ruleset import RuleSet
 
-_FIRST_LAW_WITH_MEDIA = 4  # earlier checkpoints do not say what was being recorded
-_FIRST_LAW_WITH_DOUBT = 5
 _ITEM_BEGINS = ("item-started", "item-reopened")
 _ITEM_ENDS = ("item-finished", "item-postponed")
 _NO_WORK = ("left", "floor-ended", "chair-asked", "vote-voided", *ENDS)
@@ -31,12 +30,13 @@ _NO_WORK = ("left", "floor-ended", "chair-asked", "vote-voided", *ENDS)
 
 def media_grounds(history: History, rules: RuleSet) -> Iterator[Ground]:
     """Yields a doubt for each part without sound or picture; under law 4, only a point."""
-    law = history.terms.get("law", 0)
+    if not under_law(history.terms, 4):  # earlier checkpoints do not say what was being recorded
+        return
     times = session_timeline(history.log)
-    if law < _FIRST_LAW_WITH_MEDIA or times is None or not rules.flag("recording.required"):
+    if times is None or not rules.flag("recording.required"):
         return
     for doubt in _doubts(history, times, rules):
-        if law >= _FIRST_LAW_WITH_DOUBT:
+        if under_law(history.terms, 5):
             yield doubt
         else:
             yield ground("media.earlier_law", doubt.seq or doubt.at, sentence=doubt.sentence)
