@@ -22,7 +22,7 @@ from server.session.minutes.corrections import correction_title
 from server.session.record.people import with_distinct_names
 from server.session.record.record import SessionRecord
 from server.verify.answers import Ground
-from server.verify.log.vote_history import short_title
+from server.verify.log.held_vote import short_title
 from voting.paper import PaperResult, Verdict
 from voting.tally import Tally
 

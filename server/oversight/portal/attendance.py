@@ -17,7 +17,7 @@ from server.session.record.people import Absence, Cause, Person, WaitCause, all_
 from server.session.record.periods import Period, within, without
 from server.session.record.record import SessionRecord, Vote
 from server.session.record.waits import parts_outside
-from server.verify.log.vote_history import short_title
+from server.verify.log.held_vote import short_title
 
 NeverCame = Literal["excused", "unexcused", "kept_out", "turned_away", "uncalled", "not_counted"]
 Standing = Literal["official", "probationary", "exempt", "visitor"]

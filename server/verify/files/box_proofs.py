@@ -15,9 +15,9 @@ from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding, Findings, box_code, finding
 from server.verify.log.amendments import names_of
 from server.verify.log.box_reader import CELL, COMMITTEE, LoggedBox, logged_boxes
+from server.verify.log.held_vote import short_title
 from server.verify.log.paper_ballots import sheet_of
 from server.verify.log.session import VIETNAM
-from server.verify.log.vote_history import short_title
 from server.verify.malformed import REFUSALS
 from server.verify.recording.destruction import months_after
 from voting import belenios

@@ -33,8 +33,9 @@ from server.verify.findings import (
     finding,
 )
 from server.verify.guard import not_checked
+from server.verify.log.history import History
 from server.verify.log.session import uncounted_types
-from server.verify.log.vote_history import History, read_history
+from server.verify.log.vote_history import read_history
 from server.verify.malformed import DATA_ERRORS, REFUSALS
 from server.verify.verdict.box_grounds import paper_count, secret_vote
 from server.verify.verdict.corrections import correction_grounds

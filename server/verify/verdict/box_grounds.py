@@ -6,9 +6,10 @@ from dataclasses import replace
 from server.verify.answers import BoxRow, Ground, PaperCount, SecretVote, ground, worst_first
 from server.verify.catalogue import phrase
 from server.verify.log.amendments import listed_names
+from server.verify.log.held_vote import HeldVote
+from server.verify.log.history import History
 from server.verify.log.paper_ballots import VERDICT_WORDS, slip_of
 from server.verify.log.session_times import format_duration, slip_pauses, total_seconds
-from server.verify.log.vote_history import HeldVote, History
 from voting.paper import Slip
 from voting.texts import logged_text
 from voting.translatable import join

@@ -4,7 +4,8 @@ from collections.abc import Iterator, Sequence
 
 from server.verify.answers import Ground, ground
 from server.verify.catalogue import phrase
-from server.verify.log.vote_history import HeldVote, History
+from server.verify.log.held_vote import HeldVote
+from server.verify.log.history import History
 from server.verify.verdict.lawful_votes import (
     has_same_words,
     repeat_phrase,

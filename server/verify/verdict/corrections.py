@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 
 from server.verify.answers import Ground, ground
+from server.verify.log.history import History
 from server.verify.log.laws import under_law
-from server.verify.log.vote_history import History
 
 
 def correction_grounds(history: History) -> Iterator[Ground]:

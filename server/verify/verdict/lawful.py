@@ -6,10 +6,11 @@ from datetime import date, datetime, timedelta
 from server.verify.answers import Ground, ground
 from server.verify.catalogue import Text, phrase
 from server.verify.chain import VerifiedEntry
+from server.verify.log.history import History
 from server.verify.log.session import VIETNAM
 from server.verify.log.sites import MAIN
 from server.verify.log.sittings import EarlierSittings
-from server.verify.log.vote_history import History, read_history
+from server.verify.log.vote_history import read_history
 from server.verify.log.waits import BRIEF
 from server.verify.log.working_time import WorkingTime, is_step, minutes_without_quorum
 from server.verify.values import parse_log_time

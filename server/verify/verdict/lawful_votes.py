@@ -6,8 +6,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from server.verify.answers import Ground, ground
 from server.verify.catalogue import Text, phrase
 from server.verify.chain import VerifiedEntry
+from server.verify.log.held_vote import HeldVote
+from server.verify.log.history import History
 from server.verify.log.laws import under_law
-from server.verify.log.vote_history import HeldVote, History
 from server.verify.verdict.box_grounds import box_grounds, with_count
 from server.verify.verdict.lawful import final_restart, rough_length
 from server.verify.verdict.paperless import paperless_grounds

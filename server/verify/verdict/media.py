@@ -6,6 +6,7 @@ from itertools import pairwise
 
 from server.verify.answers import Ground, ground
 from server.verify.chain import VerifiedEntry
+from server.verify.log.history import History
 from server.verify.log.laws import under_law
 from server.verify.log.session import ENDS
 from server.verify.log.session_times import (
@@ -19,7 +20,6 @@ from server.verify.log.session_times import (
     subtract_spans,
     total_seconds,
 )
-from server.verify.log.vote_history import History
 from server.verify.log.working_time import IDLE, is_step
 from voting.ruleset import RuleSet
 

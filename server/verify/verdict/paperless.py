@@ -3,7 +3,8 @@
 from collections.abc import Iterator, Sequence
 
 from server.verify.answers import Ground, ground
-from server.verify.log.vote_history import HeldVote, History
+from server.verify.log.held_vote import HeldVote
+from server.verify.log.history import History
 from voting.paper import class_verdict
 from voting.rules import rules_of_log
 

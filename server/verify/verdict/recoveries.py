@@ -9,8 +9,9 @@ from itertools import accumulate
 
 from server.verify.answers import Ground, ground
 from server.verify.catalogue import phrase
+from server.verify.log.held_vote import HeldVote
+from server.verify.log.history import History
 from server.verify.log.session import VIETNAM
-from server.verify.log.vote_history import HeldVote, History
 from voting.ballot import Choice
 
 

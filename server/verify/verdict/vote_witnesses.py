@@ -12,9 +12,10 @@ from typing import Any
 
 from server.verify.answers import Ground, Presence, Statement, Tone, VoteWitnesses, ground
 from server.verify.catalogue import phrase
+from server.verify.log.held_vote import HeldVote
+from server.verify.log.history import History
 from server.verify.log.session_times import Span, clip_spans, merge_spans, span_of
 from server.verify.log.sites import MAIN
-from server.verify.log.vote_history import HeldVote, History
 from server.verify.recording.manifest import is_voice, person_of
 from server.verify.verdict.recoveries import recovered_ballot_grounds
 from voting.ballot import Choice

@@ -14,7 +14,7 @@ from server.verify.answers import (
     worst_first,
 )
 from server.verify.catalogue import Text, phrase
-from server.verify.log.vote_history import History
+from server.verify.log.history import History
 from server.verify.verdict.box_grounds import pause_grounds
 from server.verify.verdict.vote_witnesses import ROOM, Recorded, WeighedVote, weigh_vote
 from voting.kinds import ONE_ROOM
