@@ -63,6 +63,7 @@ class HeldVote:
     there: frozenset[str] = frozenset()  # present, or cut off
     cut_off: frozenset[str] = frozenset()  # of those there, at any time while it was open
     in_room: frozenset[str] = frozenset()
+    online: frozenset[str] = frozenset()  # of those there, whoever sits in no room
     sites: Sites = field(default_factory=Sites)
     put_out: frozenset[str] = frozenset()  # removed by the chair, or noted as barred
     here: frozenset[str] = frozenset()  # present
@@ -95,6 +96,10 @@ class HeldVote:
     @property
     def on_devices(self) -> bool:
         return bool((self.opening.data or {}).get("box"))
+
+    @property
+    def on_paper(self) -> bool:
+        return self.secret and not self.on_devices
 
     @property
     def secret_voters(self) -> frozenset[str]:

@@ -65,6 +65,7 @@ def end_voting(vote: HeldVote, at: datetime, history: History) -> None:
     vote.came = frozenset(name for name, person in people if person.attended)
     vote.there = frozenset(name for name, person in people if person.here or person.dropped)
     vote.in_room = frozenset(name for name, person in people if person.here and person.in_room)
+    vote.online = vote.there.difference(name for name, person in people if person.in_room)
     vote.sites = deepcopy(history.roll.sites)
     vote.put_out = frozenset(
         name for name, person in people if person.barred or (person.removed and person.gone)

@@ -263,8 +263,11 @@ def missing_ballot_grounds(history: History) -> Iterator[Ground]:
         if is_marked_away:
             yield _marked_away_ground(history, vote, marked_members)
         yield from _early_vote_grounds(history, vote)
-        if vote.secret and not vote.on_devices:
+        if vote.on_paper:
             yield from paperless_grounds(history, vote)
+            hindrance = _hindrance_ground(history, vote, marked_members)
+            if hindrance and history.has_fair_time:
+                yield hindrance
             continue
         non_voters = (vote.came - voters - vote.put_out).intersection(vote.base.members)
         # The grounds on telephone calls already report a vote that lacks only these callers.
@@ -283,9 +286,8 @@ def _early_vote_grounds(history: History, vote: HeldVote) -> Iterator[Ground]:
     """Names the voters who had not come before the summoned time, if they could change a vote."""
     people = sorted(person for person in vote.not_yet_due if history.could_vote(vote, person))
     hindered = _hindered_voters(history, vote)
-    is_on_paper = vote.secret and not vote.on_devices
     # Another ground already doubts a result that hangs on those who tried to take part.
-    if hindered and not is_on_paper and vote.could_change(hindered):
+    if hindered and vote.could_change(hindered):
         people = [person for person in people if person not in hindered]
     if people and vote.could_change(people):
         yield ground(
@@ -301,6 +303,8 @@ def _hindered_voters(history: History, vote: HeldVote) -> list[str]:
     voters = vote.counted.keys() | vote.secret_voters
     # A rule, and no fault, keeps a caller from a barred matter.
     hindered = (vote.hindered | vote.callers_kept_out) - vote.callers_barred - vote.put_out
+    if vote.on_paper:  # whoever attends online gets no paper, with a link or without
+        hindered -= vote.online
     return sorted(person for person in hindered - voters if history.could_vote(vote, person))
 
 

@@ -11,7 +11,9 @@ from voting.rules import rules_of_log
 
 def paperless_grounds(history: History, vote: HeldVote) -> Iterator[Ground]:
     """Names them, callers included, if together they could have changed the result."""
-    online_voters = (vote.here - vote.in_room).intersection(vote.base.members)
+    # From law 5 on, those whose link is down are named too: it would have brought them no paper.
+    online_members = vote.online if history.has_fair_time else vote.online & vote.here
+    online_voters = online_members.intersection(vote.base.members)
     people = sorted(online_voters | vote.callers_barred.intersection(vote.base.members))
     # The grounds on telephone calls already report a vote that lacks only callers.
     if online_voters and _could_change(history, vote, people):

@@ -233,7 +233,7 @@ class _Support:
     def wanted(self, vouched: set[str]) -> int:
         """Returns how many of those who carry the result must confirm their part."""
         vote = self.vote
-        if vote.secret and not vote.on_devices:
+        if vote.on_paper:
             return CONFIRMATIONS
         base = int(vote.result["base"]) + len(self.uncounted - vouched)
         votes_needed = vote.threshold.needed(base)

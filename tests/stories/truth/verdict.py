@@ -89,7 +89,14 @@ def _hindered(story: Story, vote: Vote) -> set[str]:
     fates = outcomes(story, vote)
     on_the_line = (person for person in fates if fates[person] in ("on_hold", "waiting"))
     held = set(story.at_place("telephone", on_the_line) if is_secret else ())
-    return {person for person in fates if fates[person] in HINDRANCES} - held
+    hindered = {person for person in fates if fates[person] in HINDRANCES} - held
+    return hindered - _online(story, vote) if vote.method == "paper" else hindered
+
+
+def _online(story: Story, vote: Vote) -> set[str]:
+    """Those who attend from afar get no paper, with a link or without."""
+    came = (person for person, member in story.members.items() if member.came <= vote.end)
+    return {person for person in came if not story.members[person].in_hall}
 
 
 def _not_yet_due(story: Story, vote: Vote) -> set[str]:
@@ -99,8 +106,7 @@ def _not_yet_due(story: Story, vote: Vote) -> set[str]:
     voters = {person: story.members[person] for person in story.electorate(vote)}
     missing = {person for person, m in voters.items() if min(m.came, m.excused) > vote.end}
     hindered = _hindered(story, vote)
-    are_doubted_apart = vote.method != "paper" and _hangs_on(story, vote, hindered)
-    return missing - hindered if are_doubted_apart else missing
+    return missing - hindered if _hangs_on(story, vote, hindered) else missing
 
 
 def _hangs_on(story: Story, vote: Vote, people: set[str]) -> bool:

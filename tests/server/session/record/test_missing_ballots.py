@@ -462,6 +462,31 @@ def test_verdict_names_who_got_no_paper_if_they_could_have_changed_an_election(m
     assert all("1 đồng chí (Đảng viên 09) dự họp từ xa" in sentence for sentence in points)
 
 
+def awaits_recovery(m: Meeting) -> Meeting:
+    wait = events.RecoveryAwaited("p09", to_text(m.now), to_text(m.now + timedelta(days=1)))
+    m.append([wait], events.SYSTEM)
+    return m
+
+
+@pytest.mark.parametrize(
+    ("place", "mishap", "marks", "keys"),
+    [
+        ("absent", awaits_recovery, (8, 4, 3), {"votes.hindered"}),
+        ("absent", awaits_recovery, (8, 5, 2), set()),
+        ("afar", lambda m: m.drop("p09"), (8, 4, 3), {"votes.no_paper"}),
+    ],
+)
+def test_paper_ballot_is_doubted_if_a_hindered_voter_might_have_taken_a_deciding_paper(
+    place, mishap, marks, keys
+):
+    """Nine voters elect two of three, and five votes are needed. Eight are in the room."""
+    m = hall("elect_committee", 9, **{place: ("p09",)})
+    mishap(m.propose("delegates", "p02", "p04", "p05", seats=2).board())
+    m.on_paper(*([n] for n in marks))
+    stated = {point.key for point in answers(m.closed()).points}
+    assert stated & {"votes.hindered", "votes.no_paper"} == keys
+
+
 def test_counts_of_a_board_vote_add_up_to_those_present_and_a_barred_caller_is_named_as_such():
     m = hall("ordinary", 9, absent=("p09",), rules=callers.TELEPHONE_RULING)
     callers.join(m, "p09")
