@@ -251,7 +251,7 @@ def _group_absences(record: SessionRecord) -> list[_AbsenceGroup]:
                 continue
             minutes = _minute(absence.period.start), _minute(absence.period.end)
             cause = absence.cause, absence.follows_wait, absence.by_outage, absence.reason
-            key = minutes, absence.lasting, cause, absence.may_be_at_site, absence.missed
+            key = minutes, absence.lasting, cause, absence.missed
             group = groups.setdefault(key, _AbsenceGroup(absence, []))
             group.names.append(person.name)
     return list(groups.values())
@@ -294,11 +294,9 @@ def _working_length(record: SessionRecord, period: Period) -> str:
 
 def _absence_ground(record: SessionRecord, names: list[str], absence: Absence) -> Ground:
     period = _due_period(record, absence)
-    key: str = absence.cause if period == absence.period else "after_summoned_time"
+    key = absence.cause if period == absence.period else "after_summoned_time"
     if absence.follows_wait:
         key = "after_wait"
-    if absence.may_be_at_site:
-        key = "after_call"
     length = _working_length(record, period)
     if absence.lasting and not _is_outside_work(record, period):
         length = phrase("record.last", length=length)

@@ -17,6 +17,7 @@ class TelephoneCall:
     interrupted: bool = False
     held: bool = False
     entered_at: datetime | None = None  # when it was admitted, or last resumed
+    from_seat: bool = False  # the caller was checked in at a site or hall that had no link
 
     @property
     def stage(self) -> CallStage:

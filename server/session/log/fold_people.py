@@ -237,7 +237,7 @@ def _undo_check_in(member: Member, now: datetime) -> Member:
     restored_member = replace(
         member.unmarked,
         connected=member.connected,
-        call=member.call,
+        call=member.call and replace(member.call, from_seat=False),
         links=member.links,
         came_at=member.came_at,
         cut_off_at=member.cut_off_at,

@@ -9,7 +9,7 @@ from server.session.log.fold_people import start_presence, stop_presence
 from server.session.log.site_state import MAIN_SITE, SiteOutage
 from server.session.log.sites import awaited_at, is_cut_off, seated_at, site_of
 from server.session.log.stages import ENDED
-from server.session.log.state import Attendance, Interval, Member, State
+from server.session.log.state import Attendance, Interval, Member, Place, State
 
 
 def apply_site_event(state: State, logged: LoggedEvent) -> State | None:
@@ -53,6 +53,8 @@ def update_single_hall(before: State, state: State, logged: LoggedEvent) -> Stat
     if state.sites or state.opened_at is None or state.stage in ENDED:
         return state
     is_cut = is_cut_off(state, MAIN_SITE)
+    if is_cut:
+        state = _with_calls_from_seats(state, MAIN_SITE)
     if not (is_cut or state.site_outages):
         return state
     state = _update_unreached(before, state, logged)
@@ -108,7 +110,35 @@ def _update_site(state: State, site: str, now: datetime) -> State:
     }
     if changed_members:
         state = replace(state, members={**state.members, **changed_members})
+    if is_cut:
+        state = _with_calls_from_seats(state, site)
     return _with_outage(state, site, tuple(seated) if is_cut else None, now)
+
+
+def _with_calls_from_seats(state: State, site: str) -> State:
+    """Notes the calls of those who sit at a site that is cut off."""
+    callers = {
+        person: replace(state.members[person], call=replace(call, from_seat=True))
+        for person in seated_at(state, site)
+        if (call := state.members[person].call) and not call.from_seat
+    }
+    return replace(state, members={**state.members, **callers}) if callers else state
+
+
+def back_at_seat(state: State, person: str, logged: LoggedEvent) -> State:
+    """Puts a caller whose call is ending back into their room, if they rang for want of its link.
+
+    Whether they are present there depends on the site's link, like everybody else's presence.
+    """
+    member = state.members[person]
+    if not (member.call and member.call.from_seat and member.checked_in_by_telephone):
+        return state
+    seat = [arrival for arrival in member.arrivals if arrival.place is Place.IN_ROOM][-1]
+    arrivals = (*member.arrivals, replace(seat, at=logged.time, seq=logged.seq))
+    member = replace(member, place=seat.place, how=seat.how, arrivals=arrivals)
+    if not (member.present or state.sites):  # a single hall needs no link
+        member = _restore(member, logged.time)
+    return replace(state, members={**state.members, person: member})
 
 
 def _drop(member: Member, now: datetime) -> Member:

@@ -8,6 +8,7 @@ from server.session.log.call_state import CallStep, CallStepKind, TelephoneCall
 from server.session.log.copying import replace
 from server.session.log.events import LoggedEvent
 from server.session.log.fold_people import start_presence, stop_presence
+from server.session.log.fold_sites import back_at_seat
 from server.session.log.stages import ENDED
 from server.session.log.state import Attendance, CastChoice, State
 from server.session.log.telephone_hold import hold_of
@@ -32,7 +33,7 @@ def apply_telephone_event(state: State, logged: LoggedEvent) -> State | None:
         case events.CallEnded(person):
             if logged.actor != events.SYSTEM:
                 state = _note_call_step(state, "ended_by_chair", person, now)
-            return _end_call(state, person, now)
+            return _end_call(back_at_seat(state, person, logged), person, now)
         case events.TelephonesHeld(held):
             return replace(state, telephones_held=held)
         case events.TelephoneBallot(person, _, motion_id, choice):

@@ -49,8 +49,6 @@ class Absence:
     by_outage: Annotated[bool, Field(exclude_if=lambda is_set: not is_set)] = False
     # The rest of an absence after a wait, which is no new departure or loss; from law 5 on.
     follows_wait: Annotated[bool, Field(exclude_if=lambda is_set: not is_set)] = False
-    # Their call ended, and they may still sit at a site; from law 5 on.
-    may_be_at_site: Annotated[bool, Field(exclude_if=lambda is_set: not is_set)] = False
     missed: tuple[str, ...] = ()  # motions on which the member had a vote and cast none
 
 
@@ -194,22 +192,6 @@ def with_explanation(member: Member, absence: Absence) -> Absence:
         return absence
     reason = explanation.reason or absence.reason
     return replace(absence, cause=explanation.cause, reason=reason, explained=True)
-
-
-def may_be_at_site(state: State, member: Member, absence: Absence) -> bool:
-    """Whether the lost link is a call that the member may have made from their seat at a site."""
-    if not (state.sites and state.convened.under_law(5)) or absence.cause != "disconnected":
-        return False
-    start = absence.period.start
-    arrivals = [arrival for arrival in member.arrivals if arrival.at <= start]
-    if not arrivals or arrivals[-1].how != "telephone":
-        return False
-    if other_arrivals := [arrival for arrival in arrivals if arrival.how != "telephone"]:
-        last = other_arrivals[-1]
-        later_statuses = (status for status in member.statuses if last.at <= status.at <= start)
-        has_left = any(status.attendance is Attendance.LEFT for status in later_statuses)
-        return last.place is Place.IN_ROOM and not has_left
-    return member.unreached is not None
 
 
 def _late_arrival(state: State, member: Member, opened_at: datetime) -> datetime | None:

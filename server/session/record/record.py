@@ -21,7 +21,6 @@ from server.session.record.people import (
     Person,
     Wait,
     all_absences,
-    may_be_at_site,
     with_distinct_names,
     with_explanation,
 )
@@ -620,11 +619,7 @@ class SessionRecord:
                 vote.motion.id for vote in decided_votes if has_missed_vote(vote, absence.period)
             )
             explained = with_explanation(member, absence)
-            yield replace(
-                explained if explained.explained else noted,
-                missed=missed_motions,
-                may_be_at_site=may_be_at_site(self.state, member, explained),
-            )
+            yield replace(explained if explained.explained else noted, missed=missed_motions)
 
     def _is_worth_mentioning(self, person: str, absence: Absence) -> bool:
         """Whether to mention an absence. One that was read out stays mentioned."""

@@ -10,6 +10,7 @@ from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding, Findings, finding
 from server.verify.log.amendments import names_of
+from server.verify.log.laws import under_law
 from server.verify.log.sites import MAIN, Sites
 from server.verify.log.telephone import CallChecker
 from server.verify.log.waits import Attempts, Links
@@ -93,6 +94,7 @@ class AttendanceChecker:
         self.roll_seq = 0
         self.telephones = CallChecker(first)
         self.sites = Sites()
+        self._keeps_seats = under_law(first, 5)
         self.attempts = Attempts(first)
 
     @property
@@ -155,7 +157,8 @@ class AttendanceChecker:
         self.sites.read(entry)
         if entry.type == "call-vouched":  # a check-in online follows
             return
-        if not (self.sites.names or earlier_sites or entry.type == "marked-absent"):
+        calls = self.telephones.calls
+        if not (self.sites.names or earlier_sites or calls or entry.type == "marked-absent"):
             return
         seated = {
             person_id: person
@@ -170,6 +173,9 @@ class AttendanceChecker:
             is_lost = self.sites.lacks_hall_device(bool(seated)) and not (
                 connected or chair_is_in_room
             )
+            if is_lost and self._keeps_seats:
+                for person_id in seated.keys() & calls.keys():
+                    calls[person_id].from_seat = True
             self._read_unreached(entry, earlier_sites, set() if is_lost else {MAIN})
             return
         reachable_sites = self.sites.reachable(connected, chair_is_in_room)
@@ -177,6 +183,8 @@ class AttendanceChecker:
             is_reachable = self.sites.of(person_id) in reachable_sites
             if person.dropped or not is_reachable:
                 person.site_lost = entry.seq
+            if person_id in calls and not is_reachable:
+                calls[person_id].from_seat = True
             person.here = is_reachable
             person.dropped = not is_reachable
         self._read_unreached(entry, earlier_sites, reachable_sites)
@@ -273,6 +281,8 @@ class AttendanceChecker:
                     person.dropped = True
             case "checked-in" if person:
                 self._read_check_in(entry, person, data, heads)
+            case "call-ended" if person:
+                self._return_to_seat(person, data["person"])
             case "check-in-struck" if person:
                 self._undo_check_in(entry, person)
             case "standing-noted" if person:
@@ -288,6 +298,13 @@ class AttendanceChecker:
                 person.removed = entry.type == "removed"
             case _:
                 pass
+
+    def _return_to_seat(self, person: Person, person_id: str) -> None:
+        """Puts a caller back into the room that they rang from. `_read_sites` may drop them."""
+        call = self.telephones.calls.get(person_id)
+        if call and call.from_seat and person.by_telephone:
+            person.in_room = person.here = True
+            person.by_telephone = person.dropped = False
 
     def _read_readmission(self, entry: VerifiedEntry, person: Person) -> None:
         if not person.removed or person.barred:
@@ -408,6 +425,8 @@ class AttendanceChecker:
         person.unreached = previous_state.unreached
         person.gone = previous_state.gone
         person.unmarked = None
+        if call := self.telephones.calls.get(person.standing.member):
+            call.from_seat = False
 
     def _check_in_fault(
         self, entry: VerifiedEntry, person: Person, data: Mapping[str, Any], heads: list[str]

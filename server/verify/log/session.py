@@ -14,6 +14,7 @@ from server.verify.guard import checking, not_checked
 from server.verify.log import tasks
 from server.verify.log.amendments import AMENDED, amendment_note
 from server.verify.log.drafts import DRAFT_ENTRY_TYPES
+from server.verify.log.laws import under_law
 from server.verify.log.people import AttendanceChecker, report_passkey_alone, report_single_sign_on
 from server.verify.log.procedure import ProcedureChecker
 from server.verify.log.rules import note_decision_mismatches, note_rule_differences
@@ -69,7 +70,8 @@ def uncounted_types(log: Sequence[VerifiedEntry]) -> frozenset[str]:
     has_calls = any(entry.type == "call-arrived" for entry in log)
     has_sites = any(entry.type == "site-named" for entry in log)
     uncounted = UNCOUNTED - HOLD_ENTRY_TYPES if has_calls else UNCOUNTED
-    return uncounted - LINK_ENTRY_TYPES if has_sites else uncounted
+    keeps_seats = has_calls and under_law(log[0].data or {}, 5)
+    return uncounted - LINK_ENTRY_TYPES if has_sites or keeps_seats else uncounted
 
 
 def read_session(log: Sequence[VerifiedEntry], findings: Findings) -> RecomputedSession | None:

@@ -6,7 +6,7 @@ from typing import Any
 from server.verify.chain import VerifiedEntry
 
 MAIN = "main"  # every member and room device that no named site lists
-# Without sites, attendance does not depend on these entries.
+# Without sites and calls, attendance does not depend on these entries.
 LINK_ENTRY_TYPES = frozenset({"checkpointed", "chair-taken", "chair-handed"})
 
 

@@ -117,6 +117,7 @@ class Call:
     vouchers: set[str] = field(default_factory=set)
     identified: bool = False
     interrupted: bool = False
+    from_seat: bool = False  # the caller was checked in at a site that was not reachable
 
 
 class CallChecker:

@@ -275,8 +275,6 @@ def absence_clause(record: SessionRecord, absence: Absence, so_far: bool = False
         open_period_text if absence.lasting or is_held_to_end else closed_period_text(period)
     )
     cause = "after_wait" if absence.follows_wait else cause_key(record.state, absence.cause)
-    if absence.may_be_at_site:
-        cause = "after_call"
     clauses = [text(f"away.{cause}", when=period_words, end=time_in(record, period.end))]
     if absence.by_outage:
         clauses.append(text("cut_by_outage"))
