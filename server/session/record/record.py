@@ -16,6 +16,7 @@ from server.session.log.state import Attendance, Member, Motion, Place, State
 from server.session.record.early_quorum import first_on_record, marked_in_room_at, too_few_there
 from server.session.record.missing_ballots import MissingBallot, Outcome, missing_ballots
 from server.session.record.opinions import opinions
+from server.session.record.passing_links import joined_absences
 from server.session.record.people import (
     Absence,
     Person,
@@ -569,7 +570,9 @@ class SessionRecord:
         ]
         waits = attendees_waits(person.member, spans, missed_votes, self.business_ended_at)
         absences = stated_absences(person.absences, waits, spans, self.vote_periods)
-        return replace(person, waits=waits, stated_absences=tuple(absences))
+        return replace(
+            person, waits=waits, stated_absences=tuple(joined_absences(self.state, absences))
+        )
 
     def _stays_after_end(self, person: str) -> tuple[Period, ...]:
         stays = self.state.members[person].intervals

@@ -8,6 +8,7 @@ from datetime import datetime
 from server.session.log import events
 from server.session.log.site_state import MAIN_SITE, SiteOutage
 from server.session.log.state import Attendance, Interval, Member, Place, State
+from server.session.record.passing_links import joined_outages
 from server.session.record.people import Person
 from server.session.record.periods import Period
 from server.session.record.record import SessionRecord
@@ -120,7 +121,7 @@ def _site_after(named: events.SiteNamed, person: str, old_site: str) -> str:
 def lost_links(record: SessionRecord) -> list[LostLink]:
     """Returns the sites' outages that touched the roll call, a vote or a stated absence."""
     end = record.ended_at
-    outages = (outage for outage in record.state.site_outages if outage.start <= end)
+    outages = (outage for outage in joined_outages(record.state) if outage.start <= end)
     links = (_lost_link(record.state, outage, end) for outage in outages)
     stated_links = [link for link in links if _is_worth_mentioning(record, link)]
     if record.state.sites:

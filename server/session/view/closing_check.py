@@ -12,6 +12,7 @@ from server.session.log.state import Attendance, ItemStage, State
 from server.session.minutes.current.sentences import vote_names
 from server.session.record.absence_doubts import absence_doubts
 from server.session.record.opinions import unnoted_speakers
+from server.session.record.passing_links import is_joined
 from server.session.record.people import Absence, Cause, Person, all_absences
 from server.session.record.periods import duration
 from server.session.record.record import SessionRecord
@@ -127,6 +128,8 @@ def _absences(record: SessionRecord, person: Person) -> Iterator[AbsenceShown]:
             if period.start <= part.period.start and part.period.end <= period.end
             if part.cause == absence.cause
         ]
+        if not parts and is_joined(absence, person.stated_absences):
+            parts = [absence]
         if parts and not record.came_in_time(absence):
             yield _absence(record, person, absence, parts)
 

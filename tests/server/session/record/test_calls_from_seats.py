@@ -1,13 +1,16 @@
 """Tests where a member is who rang in, or went online, while their room had no link."""
 
 from collections.abc import Callable
+from dataclasses import replace
 
 import pytest
 
 from server.session.log.attendance import present
+from server.session.log.stages import Stage
 from server.session.record.record import SessionRecord
+from server.session.view.closing_check import closing_check
 from server.verify.log.vote_history import read_history
-from tests.server.session.record.absentees import assert_score_is_verified
+from tests.server.session.record.absentees import assert_score_is_verified, verdict_points
 from tests.support import callers
 from tests.support.evidence import verified
 from tests.support.meeting import Meeting, convened
@@ -128,3 +131,22 @@ def test_caller_who_hangs_up_at_their_site_votes_there_and_loses_no_more_time():
     assert record.people[CALLER].minutes == record.minutes - 10
     assert "Đảng viên 07 dự trực tuyến, từ" in sealed_texts(m)[0]
     assert_score_is_verified(m)
+
+
+@pytest.mark.parametrize(
+    ("steps", "seconds", "count"),
+    [("connect online", 20, 1), ("connect online", 120, 2), ("connect drop", 20, 2)],
+)
+def test_member_on_the_way_online_does_not_split_the_absence_of_the_site(
+    steps: str, seconds: int, count: int
+):
+    m = after(after(seated(), "cut").wait(300), steps, seconds)
+    decided(after(m, "link"), MAIN + STATION)
+    review = closing_check(SessionRecord(replace(m.state, stage=Stage.CONCLUDING)))
+    assert [absence.person for absence in review.absences].count("p08") == 2
+    closed(m)
+    minutes, report = sealed_texts(m)
+    for document in (minutes, report, verdict_points(m)):
+        assert document.count("Điểm cầu “Điểm trường bản” không có kết nối") == count
+    [annex_row] = [line for line in minutes.splitlines() if "8 · Đảng viên 08" in line]
+    assert annex_row.lower().count("mất kết nối") == count
