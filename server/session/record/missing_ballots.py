@@ -31,6 +31,7 @@ Hindrance = Literal[
 Outcome = Hindrance | Literal["silent", "remote", "left", "absent"]
 HINDRANCES: tuple[Hindrance, ...] = get_args(Hindrance)
 _REQUESTS = ("awaiting_admission", "awaiting_check_in", "awaiting_recovery")
+_AWAITING_ROLL = ("unreached", "site_cut_off")
 
 
 @dataclass(frozen=True, slots=True)
@@ -100,6 +101,8 @@ def _missing_ballot(state: State, motion: Motion, person: str, voting: Period) -
     was_there = any(stay.end > voting.start for stay in stays)
     if state.convened.under_law(5) and not was_there and _stopped_waiting(spans, at_close, voting):
         return MissingBallot(person, "waiting", stopped_waiting=True)
+    if state.convened.under_law(5) and not was_there and _hung_up_on_hold(spans, at_close, voting):
+        return MissingBallot(person, "on_hold")
     if at_close.presence == "absent":
         return MissingBallot(person, "left" if was_there else "absent")
     if at_close.presence != "present":
@@ -132,8 +135,15 @@ def _missing_ballot(state: State, motion: Motion, person: str, voting: Period) -
 
 def _stopped_waiting(spans: Sequence[Span], at_close: Span, voting: Period) -> bool:
     """Whether the voter asked to take part during the vote, and is away or unlinked at its end."""
-    has_waited = any(span.cause in _REQUESTS and span.period.overlaps(voting) for span in spans)
+    causes = (span.cause for span in spans if span.period.overlaps(voting))
+    has_waited = any(cause in (*_REQUESTS, *_AWAITING_ROLL) for cause in causes)
     return has_waited and (at_close.presence == "absent" or at_close.cause == "disconnected")
+
+
+def _hung_up_on_hold(spans: Sequence[Span], at_close: Span, voting: Period) -> bool:
+    """Whether the voter's call was on hold during the vote, and they are away at its end."""
+    was_held = any(span.cause == "on_hold" and span.period.overlaps(voting) for span in spans)
+    return was_held and at_close.presence == "absent"
 
 
 def _came_too_late(state: State, spans: Sequence[Span], wait: Span, voting: Period) -> bool:

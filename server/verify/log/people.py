@@ -224,13 +224,13 @@ class AttendanceChecker:
         self.attempts.follow(entry, links)
 
     def _waiting_members(self) -> frozenset[str]:
-        """Returns those who are not counted, and have a page open or a call to be admitted."""
+        """Returns those who are not counted, and have a page, a waiting call or an uncalled site."""
         callers = {name for name, call in self.telephones.calls.items() if not call.identified}
         callers.difference_update(self.telephones.barred)
         return frozenset(
             name
             for name, person in self.people.items()
-            if name in callers or (person.connected and not person.gone)
+            if name in callers or person.unreached or (person.connected and not person.gone)
             if not (person.here or person.removed or person.barred)
         )
 

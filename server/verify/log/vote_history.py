@@ -26,6 +26,7 @@ def read_history(log: Sequence[VerifiedEntry]) -> History:
     """
     first = log[0].data or {}
     history = History(log, AttendanceChecker(first), dict(first))
+    history.roll.attempts.read_recoveries(log)
     heads = [entry.hash for entry in log]
     proposals: dict[str, Data] = {}
     key_seqs: dict[str, int] = {}  # the entry that first certified each device key

@@ -83,16 +83,16 @@ def end_voting(vote: HeldVote, at: datetime, history: History) -> None:
         for name, entry in history.noted_gone.items()
         if vote.opening.time - entry.time < JUST_BEFORE
     }
-    not_checked_in = {name for name, person in people if person.connected and not person.attended}
+    # An open page is no request in one room. Sessions of earlier laws keep their verdict.
+    do_pages_ask = not (history.has_fair_time and history.terms["mode"] == ONE_ROOM)
+    with_page = {name for name, person in people if person.connected and do_pages_ask}
+    not_checked_in = with_page - vote.came
     vote.not_checked_in = frozenset(not_checked_in)
     vote.marked_away = frozenset(vote.why_gone.keys() | not_checked_in) - vote.there - vote.put_out
     fair_since = at - history.seconds("vote.fair_seconds")
     short_of_time = {name for name, since in vote.linked_since.items() if since > fair_since}
     asking = history.roll.attempts.awaiting_recovery(at)
-    asking |= history.roll.unreached
-    # An open page is no request in one room. Sessions of earlier laws keep their verdict.
-    if not (history.has_fair_time and history.terms["mode"] == ONE_ROOM):
-        asking |= {name for name, person in people if person.connected}
+    asking |= history.roll.unreached | with_page
     waiting = {name for name, person in people if name in asking and not person.gone} - vote.here
     vote.hindered = vote.there.difference(vote.linked_since) | short_of_time | waiting
     waited = frozenset(history.roll.attempts.waited_in_vote())

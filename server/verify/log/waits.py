@@ -1,6 +1,6 @@
 """The verifier's independent account of who asked to take part, and when."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import Any
@@ -71,6 +71,7 @@ class Attempts:
         self._before_opening: list[Links] = []
         self._links: Links | None = None  # after the last entry, from the opening on
         self._recoveries: list[_Recovery] = []
+        self._recoveries_seq = 0  # the last entry that they include
         self._vote: _Vote | None = None  # the last one that was opened
         self._running: dict[str, _Attempt] = {}
         self._finished: set[str] = set()
@@ -109,6 +110,11 @@ class Attempts:
             if row.since < vote.ended_at and vote.opened_at < row.until
         }
         return (vote.waited | (recovering & vote.base)) - vote.present
+
+    def read_recoveries(self, log: Sequence[VerifiedEntry]) -> None:
+        """Reads ahead, because a wait may be logged after a vote that it fell into."""
+        for entry in log if self._applies else ():
+            self._follow_recoveries(entry)
 
     def follow(self, entry: VerifiedEntry, links: Links) -> None:
         """Takes in an entry, and the links after it."""
@@ -156,6 +162,9 @@ class Attempts:
             self._vote.ended_at = self._vote.ended_at or entry.time
 
     def _follow_recoveries(self, entry: VerifiedEntry) -> None:
+        if entry.seq <= self._recoveries_seq:
+            return
+        self._recoveries_seq = entry.seq
         if entry.type == "recovery-awaited" and entry.data:
             since = parse_log_time(entry.data["since"])
             until = parse_log_time(entry.data["until"])
