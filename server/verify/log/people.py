@@ -224,7 +224,7 @@ class AttendanceChecker:
         self.attempts.follow(entry, links)
 
     def _waiting_members(self) -> frozenset[str]:
-        """Returns those who are not counted, and have a page, a waiting call or an uncalled site."""
+        """Returns the uncounted who have a page, a waiting call or an uncalled site."""
         callers = {name for name, call in self.telephones.calls.items() if not call.identified}
         callers.difference_update(self.telephones.barred)
         return frozenset(
