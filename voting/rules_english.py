@@ -264,6 +264,15 @@ _NOTES = {
     "recording.watching_minutes": (
         "How long an opened recording stays viewable, counted from entering that code."
     ),
+    "absence.short_losses_minutes": (
+        "A member's short losses of connection are stated once they add up to this time."
+    ),
+    "closing.words_minutes": (
+        "After the approval of the minutes, an act that follows a longer pause adds no time."
+    ),
+    "opening.roll_call_minutes": (
+        "Until a quorum is on record, a longer roll call or wait for it adds nothing to the length."
+    ),
     "recording.near_seconds": (
         "Sound recorded within this time before or after a roll call or a vote belongs to it."
     ),

@@ -25,6 +25,19 @@ ONCE_FIXED: tuple[Rule, ...] = (
         300,
         "Thời gian mỗi lượt phát biểu; màn hình chỉ nhắc giờ, không ngắt lời ai.",
     ),
+    _choice(
+        "absence.short_losses_minutes",
+        10,
+        "Các lần mất kết nối ngắn của một đảng viên cộng lại đến mức này thì biên bản nêu ra.",
+        adjustable=False,
+    ),
+    _choice(
+        "closing.words_minutes",
+        15,
+        "Sau khi thông qua biên bản, việc làm cách việc trước quá thời gian này không được tính "
+        "vào thời gian họp.",
+        adjustable=False,
+    ),
 )
 
 # These govern administration and storage, not what a session may do. A log may lack them.
@@ -160,6 +173,13 @@ FROM_LAW_5: tuple[Rule, ...] = (
         20,
         "Máy chủ nhận biết mất kết nối trong thời gian này sau khi kết thúc biểu quyết thì coi "
         "như có thể đã mất từ trước.",
+        adjustable=False,
+    ),
+    _choice(
+        "opening.roll_call_minutes",
+        10,
+        "Khi chưa ghi nhận đủ số lượng có mặt, việc chờ điểm danh hoặc việc điểm danh kéo dài quá "
+        "mức này thì không được tính vào thời lượng.",
         adjustable=False,
     ),
     _choice(

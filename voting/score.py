@@ -30,6 +30,7 @@ class Measure:
     part: int
     whole: int  # 0: there was nothing to measure
     forfeited: bool = False  # if true, the scale's lowest step applies whatever the share
+    credit: int = 0  # earns points like `part`, but was not achieved and is not stated
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,7 +71,7 @@ def _measured_line(
     reached_points = [
         points
         for least_percent, points in steps
-        if measure.part * 100 >= least_percent * measure.whole
+        if (measure.part + measure.credit) * 100 >= least_percent * measure.whole
     ]
     points = reached_points[-1 if measure.forfeited else 0]
     return ScoreLine(

@@ -135,6 +135,7 @@ _SITTING: Shape = {
     **dict.fromkeys(
         ("minutes", "minutes_without_quorum", "passed", "reserved", "petitions"), NUMBER
     ),
+    "outage_minutes?": COUNT,
     **dict.fromkeys(("quorate", "discussed", "lacks_media"), bool),
     "members": [_SITTING_MEMBER],
     "items": [_SITTING_ITEM],

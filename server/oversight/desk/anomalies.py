@@ -123,7 +123,7 @@ def _attendance_grounds(
 
 def _proceedings_grounds(stats: StoredFigures, limits: AnomalyThresholds) -> Iterator[Ground]:
     figures = stats.figures
-    if (missing_minutes := stats.least_minutes - figures.minutes) > 0:
+    if (missing_minutes := stats.least_minutes - figures.minutes) > stats.outage_minutes:
         yield ground(
             "figures.short",
             stats.ended_at,

@@ -38,6 +38,7 @@ class StoredFigures(Model):
     kept_out: int = 0  # waited to be let in, and were never counted
     # Did not attend, but are no absentees: never called, sent away, or not yet due.
     uncounted: int = 0
+    outage_minutes: int = 0  # that are not held against its length
     roll: Roll | None = None  # for the calendar
     whole_cell: bool = True  # only sessions of the whole cell are compared
     recorded: bool = True
@@ -87,6 +88,7 @@ def compute_figures(state: State) -> StoredFigures:
         excused=sum(member.excused for member in session.expected),
         kept_out=sum(member.kept_out for member in session.expected),
         uncounted=sum(member.uncounted for member in session.expected),
+        outage_minutes=session.outage_minutes,
         roll=roll_of(record),
         least_minutes=least_minutes(state.convened.kind, state.rules),
         whole_cell=state.convened.kind not in PARTIAL,

@@ -145,7 +145,8 @@ def length_grounds(session: SessionClaims, rules: RuleSet) -> Iterator[Ground]:
     """Yields a warning if a session was far shorter than the committee's minimum length."""
     minimum_minutes = least_minutes(session.kind, rules)
     shortest_credible = minimum_minutes * MINUTE * rules.number("desk.length_percent") / 100
-    if session.length is not None and session.length < shortest_credible:
+    outage = session.outage_minutes * MINUTE
+    if session.length is not None and session.length + outage < shortest_credible:
         yield ground(
             "committee_register.far_too_short",
             session.closed_seq,

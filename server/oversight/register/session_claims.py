@@ -11,7 +11,7 @@ from server.session.log.rosters import COUNTED_FIELDS
 from server.verify.chain import VerifiedEntry
 from server.verify.log.amendments import last_summons, roster_of
 from server.verify.log.vote_history import read_history
-from server.verify.verdict.lawful import working_time
+from server.verify.verdict.lawful import outage_minutes, working_time
 from voting.kinds import ONE_ROOM, PARTIAL
 from voting.rules import RuleSet, rules_of_log
 
@@ -31,6 +31,7 @@ class SessionClaims:
     kind: str
     length: timedelta | None  # its working time; None unless it was closed
     closed_seq: int | None
+    outage_minutes: int = 0  # that are not held against its length
 
 
 def read_claims(log: Sequence[VerifiedEntry]) -> SessionClaims:
@@ -39,6 +40,7 @@ def read_claims(log: Sequence[VerifiedEntry]) -> SessionClaims:
     appointments = [row.data for row in log if row.type in ("convened", "rescheduled") and row.data]
     rules = [data["rules"] for data in appointments if data.get("rules")]
     starts_at = datetime.fromisoformat(appointments[-1]["starts_at"])
+    history = read_history(log)
     return SessionClaims(
         cell_name=first["cell_name"],
         day=starts_at.astimezone(VIETNAM).date(),
@@ -51,7 +53,8 @@ def read_claims(log: Sequence[VerifiedEntry]) -> SessionClaims:
         permit=str(appointments[-1]["authorisation"]["number"]),
         margin=min(_margins(log), default=None),
         kind=str(first.get("kind", "monthly")),
-        length=working_time(read_history(log)),
+        length=working_time(history),
+        outage_minutes=outage_minutes(history),
         closed_seq=next((entry.seq for entry in log if entry.type == "closed"), None),
     )
 

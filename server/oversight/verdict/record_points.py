@@ -112,7 +112,8 @@ def _interruption_grounds(record: SessionRecord) -> Iterator[Ground]:
     gaps = [Period(gap.start, gap.end or end) for gap in record.state.recorder.gaps]
     outages = [*outages_before_opening(record), *record.outages, *outages_after_end(record)]
     if quorum_at := record.late_quorum_at:
-        yield ground("record.late_quorum", quorum_at, time=clock_vi(quorum_at))
+        late_key = "record.late_roll_call" if record.is_roll_call_late else "record.late_quorum"
+        yield ground(late_key, quorum_at, time=clock_vi(quorum_at))
     for key, periods in (
         ("record.server_down", outages),
         ("record.rejoining", record.rejoining),
@@ -324,13 +325,13 @@ def record_facts(record: SessionRecord) -> list[Fact]:
         length = rough_length(duration(record.working))
     if session.earlier:
         length = phrase("sittings.length", length=length, count=len(session.earlier) + 1)
+    notes = [uncounted_text(session.minutes_without_quorum)]
+    if session.is_short_by_outage(minimum_minutes):
+        notes.append(phrase("facts.enough_with_outage"))
     return [
         Fact(phrase("facts.summons"), _summons(record)),
         Fact(phrase("facts.present"), _lowest_count(record)),
-        Fact(
-            phrase("facts.length"),
-            join([length, uncounted_text(session.minutes_without_quorum)], ""),
-        ),
+        Fact(phrase("facts.length"), join([length, *notes], "")),
         Fact(phrase("facts.sound"), _sound(record)),
     ]
 

@@ -19,6 +19,7 @@ from server.session.record.periods import duration, without
 from server.session.record.record import SessionRecord
 from server.session.record.sittings import (
     WholeSession,
+    earlier_outage_minutes,
     earlier_working_time,
     first_summons_lead,
     paper_leads,
@@ -26,6 +27,8 @@ from server.session.record.sittings import (
 from voting.electorate import not_expected
 from voting.kinds import MONTHLY, least_minutes
 from voting.score import Measure, ScoreLine, grade, score_lines
+
+_MINUTE = timedelta(minutes=1)
 
 
 class ClaimScore(Command, Edit):
@@ -65,16 +68,26 @@ def minutes_without_quorum(state: State, now: datetime) -> int:
 
 
 def score_sheet(state: State, now: datetime, claimed: Mapping[str, int]) -> tuple[ScoreLine, ...]:
-    minutes = (now - duration_counted_from(state, now)) // timedelta(minutes=1)
-    minutes -= minutes_without_quorum(state, now)
     tasks = measured_tasks(state)
     measures = {
-        "length": Measure(max(0, minutes), least_minutes(state.convened.kind, state.rules)),
+        "length": _length(state, now),
         **_participation(state),
         "papers": _timely_papers(state),
         "tasks": Measure(sum(tasks.values()), len(tasks)),
     }
     return tuple(score_lines(state.rules, measures, claimed))
+
+
+def _length(state: State, now: datetime) -> Measure:
+    """Measures the length. From law 5 on, the time of our outages costs no points."""
+    worked = now - duration_counted_from(state, now)
+    minutes = worked // _MINUTE
+    credit = 0
+    if state.opened_at and state.convened.under_law(5):
+        down = duration(SessionRecord(state).outages_until(now))
+        credit = (worked + down) // _MINUTE - minutes + earlier_outage_minutes(state)
+    minutes -= minutes_without_quorum(state, now)
+    return Measure(max(0, minutes), least_minutes(state.convened.kind, state.rules), credit=credit)
 
 
 def _timely_papers(state: State) -> Measure:

@@ -86,6 +86,7 @@ class Sitting:
     resolution_number: int | None
     minutes: int  # of working time; 0 if it took up no item
     minutes_without_quorum: int  # of those; they do not count towards the session's length
+    outage_minutes: int = 0  # that `minutes` would gain without the server's outages
     quorate: bool  # at any moment
     discussed: bool  # it has an opinion on record that is not a guest's
     lacks_media: bool  # its recording lacks sound or picture, which puts its verdict in doubt

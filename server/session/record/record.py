@@ -50,8 +50,6 @@ from server.session.record.whereabouts import (
 )
 from voting.electorate import Exclusion
 
-LONG = timedelta(minutes=10)  # short reconnects or a roll call are stated once they take this long
-CLOSING_WORDS = timedelta(minutes=15)  # a later close was forgotten, and does not add time
 IDLE = timedelta(hours=4)  # longer than a half-day's work on one item
 _ENDING = (events.FloorEnded, events.VoteVoided, events.Abandoned, events.Closed)
 
@@ -102,6 +100,9 @@ class SessionRecord:
 
     # Time
 
+    def _limit(self, rule: str) -> timedelta:
+        return timedelta(minutes=self.state.rules.number(rule))
+
     @property
     def day(self) -> date:
         """The day on which the cell really met."""
@@ -130,7 +131,7 @@ class SessionRecord:
         end = self.approval.at
         closing_times = [] if state.leaderless_since else [state.ended_at]
         for act_time in (*act_times, *closing_times):
-            if end < act_time <= end + CLOSING_WORDS:
+            if end < act_time <= end + self._limit("closing.words_minutes"):
                 end = act_time
         return end
 
@@ -205,6 +206,13 @@ class SessionRecord:
     def minutes(self) -> int:
         return whole_minutes(self.working)
 
+    @property
+    def outage_minutes(self) -> int:
+        """How many more whole minutes it would have without our outages, from law 5 on."""
+        if not self.state.convened.under_law(5):
+            return 0
+        return whole_minutes(merged([*self.working, *self.outages])) - self.minutes
+
     # Quorum and votes
 
     def corrected(self, count: Headcount, at: datetime) -> Headcount:
@@ -263,16 +271,32 @@ class SessionRecord:
 
     @cached_property
     def late_quorum_at(self) -> datetime | None:
-        """When a long roll call first showed the quorum, if it may have been there earlier."""
+        """The end of the first minutes that do not count, because the quorum in them is unknown.
+
+        That is when a long roll call first showed the quorum, or else when a late one began.
+        """
         counts = self.state.history.counts
         roll_starts = self.steps(events.RollCallStarted)
         if not (counts and roll_starts and self.state.convened.under_law(5)):
             return None
         roll = counts[0]
         at = first_on_record(self.state, self._voters_whereabouts, roll.needed, roll.at)
-        is_late = duration(within(self.working, [Period(roll_starts[0].at, at)])) > LONG
-        is_unknown = bool(without(self._working_until(at), self.without_quorum))
-        return at if is_late and is_unknown else None
+        waited_until = min(at, roll_starts[0].at)
+        for period in (Period(waited_until, at), Period(self.opened_at, waited_until)):
+            is_long = duration(within(self.working, [period])) > self._roll_call_limit
+            if is_long and without(self._working_until(period.end), self.without_quorum):
+                return period.end
+        return None
+
+    @property
+    def is_roll_call_late(self) -> bool:
+        """Whether `late_quorum_at` ends the wait for the roll call, and not a long roll call."""
+        at = self.late_quorum_at
+        return at is not None and at <= self.steps(events.RollCallStarted)[0].at
+
+    @property
+    def _roll_call_limit(self) -> timedelta:
+        return self._limit("opening.roll_call_minutes")
 
     @property
     def _before_quorum_on_record(self) -> list[Period]:
@@ -286,7 +310,7 @@ class SessionRecord:
         """Whether somebody counts from the opening whom the roll call marked long after it."""
         members = (m for m in self.state.members.values() if not self.state.came_late(m))
         marks = filter(None, map(marked_in_room_at, members))
-        return any(at - self.opened_at > LONG for at in marks)
+        return any(at - self.opened_at > self._roll_call_limit for at in marks)
 
     def _too_few_until(self, end: datetime) -> list[Period]:
         counts = self.state.history.counts
@@ -452,7 +476,7 @@ class SessionRecord:
             lost_time = duration(within((absence.period for absence in absences), work))
             missed_votes = (self.vote_periods[vote] for away in absences for vote in away.missed)
             has_missed_vote = not all(map(self.is_before_summons, missed_votes))
-            has_dropped_often = duration(within(person.reconnects, due_work)) >= LONG
+            has_dropped_often = self._add_up(within(person.reconnects, due_work))
             return lost_time >= BRIEF or has_missed_vote or has_dropped_often
 
         return list(filter(has_missed_much, self.attendees))
@@ -521,13 +545,17 @@ class SessionRecord:
             for a in every_absence
             if a not in absences and self.before_approval(a) and not self._is_due_to_restart(a)
         )
-        reconnects = short_periods if duration(within(short_periods, self.working)) >= LONG else ()
+        reconnects = short_periods if self._add_up(within(short_periods, self.working)) else ()
         closing_losses = tuple(
             a for a in every_absence if a not in absences and self._is_closing_loss(a)
         )
         away_periods = merged([*(a.period for a in (*absences, *closing_losses)), *reconnects])
         minutes = whole_minutes(without(self.working, away_periods)) * member.attended
         return Person(member, minutes, absences, reconnects, closing_losses=closing_losses)
+
+    def _add_up(self, short_losses: list[Period]) -> bool:
+        """Whether a member's short losses of connection are long enough together to be stated."""
+        return duration(short_losses) >= self._limit("absence.short_losses_minutes")
 
     def _is_due_to_restart(self, absence: Absence) -> bool:
         # The documents of earlier laws were sealed with these as the member's own.

@@ -82,6 +82,14 @@ class WholeSession:
         """The session's length, which the rules' least length is compared with."""
         return self.working_minutes - self.minutes_without_quorum
 
+    @property
+    def outage_minutes(self) -> int:
+        """The time that our outages took. It is no length, but is not held against the cell."""
+        return earlier_outage_minutes(self.record.state) + self.record.outage_minutes
+
+    def is_short_by_outage(self, least_minutes: int) -> bool:
+        return self.minutes < least_minutes <= self.minutes + self.outage_minutes
+
     @cached_property
     def expected(self) -> list[SessionMember]:
         """The cell's own members who came to any sitting, or had to come."""
@@ -121,6 +129,10 @@ class WholeSession:
 def earlier_working_time(state: State) -> timedelta:
     lengths = (row.minutes - row.minutes_without_quorum for row in state.convened.sittings)
     return timedelta(minutes=sum(lengths))
+
+
+def earlier_outage_minutes(state: State) -> int:
+    return sum(sitting.outage_minutes for sitting in state.convened.sittings)
 
 
 def earlier_score(state: State) -> int | None:
@@ -175,6 +187,7 @@ def sitting_of(record: SessionRecord, numbers: Sequence[tuple[str, int]]) -> Sit
         resolution_number=dict(numbers).get("resolution"),
         minutes=record.minutes if items else 0,
         minutes_without_quorum=record.minutes_without_quorum if items else 0,
+        outage_minutes=record.outage_minutes if items else 0,
         quorate=any(count.quorate for count in state.history.counts),
         discussed=any(opinion.person not in state.guests for opinion in opinions(state)),
         lacks_media=state.convened.under_law(5) and missing_media(record) != MissingMedia(),

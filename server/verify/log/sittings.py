@@ -22,6 +22,7 @@ class EarlierSittings:
         self.minutes_without_quorum = sum(row["minutes_without_quorum"] for row in self.rows)
         working_minutes = sum(row["minutes"] for row in self.rows)
         self.worked = timedelta(minutes=working_minutes - self.minutes_without_quorum)
+        self.outage_minutes: int = sum(row.get("outage_minutes", 0) for row in self.rows)
         self.expected = {member["member_id"] for member in members}
         self.attended = _with_participation(members, "present", "partly")
         self.unexcused = _with_participation(members, "unexcused")

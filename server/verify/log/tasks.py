@@ -100,8 +100,13 @@ class WorkChecker:
         """Measures the session so far, with its earlier sittings."""
         minutes = (self.earlier.worked + self.time.until(entry.time)) // timedelta(minutes=1)
         minutes -= minutes_without_quorum(entry)
+        least = least_minutes(self.kind, self.vacancy.rules)
+        credit = 0
+        # From law 5 on, the time of an outage costs no points.
+        if under_law(self.summons, 5):
+            credit = self.earlier.outage_minutes + self.time.outage_minutes(entry.time)
         return {
-            "length": Measure(max(0, minutes), least_minutes(self.kind, self.vacancy.rules)),
+            "length": Measure(max(0, minutes), least, credit=credit),
             **self._participation(),
             "papers": self._timely_papers(),
             "tasks": self._done_tasks(),

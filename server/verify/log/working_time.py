@@ -10,6 +10,7 @@ from server.verify.malformed import DATA_ERRORS
 from server.verify.values import parse_log_time
 
 IDLE = timedelta(hours=4)  # so long without a step of the proceedings, the room was left open
+_MINUTE = timedelta(minutes=1)
 _NO_STEP = (
     *("device-certified", "checked-in", "ballot-cast", "box-ballot"),
     *("message-said", "paper-shown"),
@@ -37,6 +38,7 @@ class WorkingTime:
     worked: timedelta = timedelta()
     since: datetime | None = None  # the last step; None before the opening and in a recess
     down: timedelta = timedelta()  # since the last step
+    total_down: timedelta = timedelta()  # since the opening, outside recesses
 
     def follow(self, entry: VerifiedEntry, members: Container[str]) -> None:
         if entry.type in ("opened", "resumed"):
@@ -44,7 +46,9 @@ class WorkingTime:
             self.down = timedelta()
         elif entry.type == "server-restarted" and self.since and entry.data:
             with suppress(*DATA_ERRORS):  # the check of the course reports it
-                self.down += entry.time - parse_log_time(entry.data["since"])
+                outage = entry.time - parse_log_time(entry.data["since"])
+                self.down += outage
+                self.total_down += outage
         elif entry.type == "recess-begun":
             self.worked = self.until(entry.time)
             self.since = None
@@ -57,3 +61,8 @@ class WorkingTime:
         if self.since is None or (now - self.since >= IDLE and not self.counts_idle):
             return self.worked
         return self.worked + max(now - self.since - self.down, timedelta())
+
+    def outage_minutes(self, now: datetime) -> int:
+        """Returns how many more whole minutes there would be without the server's outages."""
+        worked = self.until(now)
+        return (worked + self.total_down) // _MINUTE - worked // _MINUTE

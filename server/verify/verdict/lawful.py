@@ -7,6 +7,7 @@ from server.verify.answers import Ground, ground
 from server.verify.catalogue import Text, phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.log.history import History
+from server.verify.log.laws import under_law
 from server.verify.log.session import VIETNAM
 from server.verify.log.sites import MAIN
 from server.verify.log.sittings import EarlierSittings
@@ -23,7 +24,6 @@ from voting.rules import RuleSet, rules_of_log
 
 FAR_TOO_EARLY = timedelta(hours=1)  # before the time in the summons
 A_LITTLE_LATE = timedelta(hours=3)  # an opening this late may fall on the next day
-CLOSING_WORDS = timedelta(minutes=15)  # a later close was forgotten, and does not add time
 _HOURS_FROM_MINUTES = 180  # a length of at least this many minutes is stated in hours
 _NO_WORK = ("left", "floor-ended", "chair-asked")
 
@@ -220,6 +220,9 @@ def _ending_grounds(history: History, rules: RuleSet) -> Iterator[Ground]:
             earlier = EarlierSittings(history.log[0].data or {})
             uncounted = uncounted_text(earlier.minutes_without_quorum + minutes_without_quorum(end))
             figures = {"minutes": minutes, "least": minimum_minutes}
+            if minutes + outage_minutes(history) >= minimum_minutes:
+                yield ground("session.short_by_outage", last.seq, **figures, uncounted=uncounted)
+                return
             outage = phrase("session.outage_uncounted") if _had_outage(history, last) else ""
             yield ground("session.short", last.seq, **figures, uncounted=uncounted, outage=outage)
 
@@ -257,26 +260,46 @@ def final_restart(history: History) -> VerifiedEntry | None:
 def working_time(history: History) -> timedelta | None:
     """Returns a closed session's length without recesses and time left open or without a quorum.
 
-    The work ends with the approval of the minutes. Each later step extends it only if it follows
-    within `CLOSING_WORDS`, so a session that nobody closed for hours does not count as long.
     The session's earlier sittings count too.
     """
     if (end := history.first("closed")) is None or history.first("opened") is None:
         return None
-    leaderless = (end.data or {}).get("leaderless_since")
+    time, ended_at = _time_to_end(history, end)
     uncounted = timedelta(minutes=minutes_without_quorum(end))
+    return EarlierSittings(history.log[0].data or {}).worked + time.until(ended_at) - uncounted
+
+
+def outage_minutes(history: History) -> int:
+    """Returns the minutes that outages took from a closed session, and that excuse its length."""
+    first = history.log[0].data or {}
+    # Sessions of earlier laws keep their verdict.
+    if (end := history.first("closed")) is None or not under_law(first, 5):
+        return 0
+    time, ended_at = _time_to_end(history, end)
+    return EarlierSittings(first).outage_minutes + time.outage_minutes(ended_at)
+
+
+def _time_to_end(history: History, end: VerifiedEntry) -> tuple[WorkingTime, datetime]:
+    """Follows the log to the end of the work, which is the approval of the minutes.
+
+    Each later step extends it only if it follows soon, so a session that nobody closed for hours
+    does not count as long.
+    """
+    rules = rules_of_log(history.terms["rules"])
+    longest_pause = timedelta(minutes=rules.number("closing.words_minutes"))
+    leaderless = (end.data or {}).get("leaderless_since")
     approval = _approval(history) or end
     later_entries = history.log[approval.seq : end.seq]
     end = approval
     for entry in later_entries:
         is_member_step = is_step(entry, history.roll.people) and entry.type not in _NO_WORK
         is_work = not leaderless if entry.type == "closed" else is_member_step
-        if is_work and entry.time - end.time <= CLOSING_WORDS:
+        if is_work and entry.time - end.time <= longest_pause:
             end = entry
     time = WorkingTime()
     for entry in history.log[: end.seq]:
         time.follow(entry, history.roll.people)
-    return EarlierSittings(history.log[0].data or {}).worked + time.until(end.time) - uncounted
+    return time, end.time
 
 
 def _notice_text(notice: timedelta) -> Text:

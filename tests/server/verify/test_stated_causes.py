@@ -38,7 +38,7 @@ def test_room_is_not_called_open_while_the_server_was_down() -> None:
 def test_short_session_names_the_outage_that_is_not_counted() -> None:
     meeting = Meeting(convened()).gather().open().roll_call().to_items()
     members = meeting.connected()
-    meeting.wait(1800).server_down(3600).alive(*members).to_vote()
+    meeting.wait(1800).server_down(1800).alive(*members).to_vote()
     meeting.voted(p01="approve", p02="approve", p03="approve").to_close()
     sentence = ground_of(answers(meeting).lawful, "short").sentence
     assert sentence.startswith("Họp 30 phút")

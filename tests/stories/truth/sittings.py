@@ -36,6 +36,13 @@ class Session:
         uncounted = sum(one.uncounted_minutes() for one in earlier if one.story.items)
         return self.working_minutes(until) - uncounted - last.uncounted_minutes(until)
 
+    def minutes_with_outages(self, until: int = NEVER) -> int:
+        """Returns the length that the session would have had if the server had never stopped."""
+        *earlier, last = (sitting.timeline for sitting in self.sittings)
+        clock_minutes = sum(one.minutes_outside_recesses() for one in earlier if one.story.items)
+        clock_minutes += last.minutes_outside_recesses(until)
+        return self.minutes(until) + clock_minutes - self.working_minutes(until)
+
     def working_minutes(self, until: int = NEVER) -> int:
         """Returns the working time up to a moment of the last sitting."""
         *earlier, last = (sitting.timeline for sitting in self.sittings)
@@ -69,7 +76,7 @@ class Session:
         expected, done = came + len(self.absent), sum(tasks.values())
         papers = first.papers or 1  # without papers, the first summons counts as one
         lost_points = (
-            _lost_points("length", minutes, 90)
+            _lost_points("length", self.minutes_with_outages(story.scored), 90)
             + _lost_points("present", 0 if has_unexcused else came, expected)
             + _lost_points("papers", papers * (first.notice.days > 0), papers)
             + _lost_points("speakers", speakers, came)
@@ -97,7 +104,7 @@ class Session:
             "speakers": len(self.speakers()),
             "undiscussed": [vote.item for vote in last.decided if vote.start < first_opinion],
             "score": self._score(),
-            "too short": story.approval != NEVER and self.minutes() < 90,
+            "too short": story.approval != NEVER and self.minutes_with_outages() < 90,
             "cited": [f"{sitting.opened:%H giờ %M ngày %d/%m/%Y}" for sitting in earlier],
             "totals of the sittings": totals if earlier else (),
             "tasks of earlier sittings": tasks,

@@ -22,6 +22,9 @@ class Timeline:
     def seconds(self, start: int, end: int) -> set[int]:
         return self.working.intersection(range(start, min(end, self.story.end)))
 
+    def minutes_outside_recesses(self, until: int = NEVER) -> int:
+        return len(set(range(min(until, self.story.end))).difference(*self.story.recesses)) // 60
+
     def _without_quorum(self) -> set[int]:
         """The quorum is needed from the roll call to the approval."""
         story = self.story

@@ -398,7 +398,8 @@ def interruption_sentences(record: SessionRecord, so_far: bool = False) -> Itera
     for outage in outages_before_opening(record):
         yield text("down_before_opening", when=closed_period_text(outage))
     if record.late_quorum_at:
-        yield text("late_quorum", time=time_in(record, record.late_quorum_at))
+        late_key = "late_roll_call" if record.is_roll_call_late else "late_quorum"
+        yield text(late_key, time=time_in(record, record.late_quorum_at))
     yield from lost_link_sentences(record, so_far)
     hall_key = "site.chairs_lost" if record.state.sites else "hall_lost"
     for key, periods, holds_now in (

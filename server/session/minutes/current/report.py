@@ -242,6 +242,8 @@ def _procedure_points(record: SessionRecord) -> Iterator[str]:
     session = WholeSession(record)
     if state.stage is Stage.CLOSED and session.minutes < least:
         key = "counted_too_short" if session.minutes_without_quorum else "too_short"
+        if session.is_short_by_outage(least):
+            key = "short_by_outage"
         yield text(key, minutes=session.minutes, least=least)
     if state.convened.sittings:
         yield from sittings.short_notice_sentences(state)

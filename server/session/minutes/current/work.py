@@ -106,6 +106,8 @@ def _ground(facts: SessionFacts, line: ScoreLine) -> str:
         earlier_minutes = sum(sitting.minutes_without_quorum for sitting in session.earlier)
         if uncounted_minutes := earlier_minutes + (claim.minutes_without_quorum or 0):
             clauses.append(text("ground.without_quorum", n=uncounted_minutes))
+        if line.part < line.whole and session.outage_minutes:
+            clauses.append(text("ground.outage"))
     same_people = line.key == "present" and line.part == len(session.attendees)
     if same_people and (partly := session.partly_present):
         clauses.append(text("partly_in_all", count=len(partly)))

@@ -12,9 +12,9 @@ def opened(people=ALL, notice=DUE_NOTICE, tracks=(MICROPHONE, CAMERA), **setting
     return m.gather(*people).wait(600).open().confirm(*tracks)
 
 
-def long_roll_call(seconds: int, first=3, mode="hybrid") -> Meeting:
+def long_roll_call(seconds: int, first=3, mode="hybrid", waited=0) -> Meeting:
     """The roll call marks the `first` voters in the room at once, and the others later."""
-    m = opened(ALL[:3], mode=mode).give("p01", "start-roll-call")
+    m = opened(ALL[:3], mode=mode).wait(waited).give("p01", "start-roll-call")
     for person in ALL[:first]:
         m.give("p01", "mark-in-room", person=person)
     m.wait(seconds)

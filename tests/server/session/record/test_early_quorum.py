@@ -90,6 +90,27 @@ def test_connected_voters_are_on_record_before_their_check_in(mode):
     assert SessionRecord(m.give("p01", "finish-roll-call").state).minutes_without_quorum == 0
 
 
+def late_roll_call(waited: int, marking: int, mode: str) -> Meeting:
+    return ended(long_roll_call(marking, first=1, mode=mode, waited=waited))
+
+
+@pytest.mark.parametrize("mode", ["in_room", "hybrid"])
+@pytest.mark.parametrize(
+    ("waited", "marking", "uncounted"), [(1200, 300, 20), (300, 540, 0), (1200, 660, 31)]
+)
+def test_long_wait_for_the_roll_call_does_not_count(waited, marking, uncounted, mode):
+    m = late_roll_call(waited, marking, mode)
+    assert SessionRecord(m.state).minutes_without_quorum == uncounted
+
+
+def test_late_roll_call_is_not_called_long():
+    m = late_roll_call(1200, 300, "in_room")
+    for document in sealed_texts(m):
+        assert "Trước 19 giờ 50, hội nghị chưa điểm danh." in document
+        assert "kéo dài" not in document
+    assert "record.late_roll_call" in {point.key for point in officers_points(m)}
+
+
 def test_earlier_law_has_no_late_quorum():
     state = long_roll_call(1200).state
     earlier_state = replace(state, convened=replace(state.convened, law=4))

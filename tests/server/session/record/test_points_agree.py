@@ -140,6 +140,16 @@ KINDS = {
     "long roll call": Kind(
         ("record.late_quorum",), "mới ghi nhận đủ số lượng", lambda: ended(long_roll_call(1200))
     ),
+    "late roll call": Kind(
+        ("record.late_roll_call",),
+        "hội nghị chưa điểm danh",
+        lambda: ended(long_roll_call(0, waited=1200)),
+    ),
+    "short by an outage": Kind(
+        ("session.short_by_outage",),
+        "không tính là họp thiếu giờ",
+        lambda: closed(decided(begun().server_down(5400).alive(*ALL), seconds=600)),
+    ),
     "server down": Kind(
         ("record.server_down", "record.rejoining"),
         "Máy chủ ngừng hoạt động",
