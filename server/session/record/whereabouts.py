@@ -167,7 +167,7 @@ def _member_spans(state: State, member: Member, session: Period) -> list[Span]:
         # A session in one room is attended by walking in, for which no device asks.
         if not state.convened.one_room and (wait := _wait(link, cause, is_recovering)):
             return _away(period, "server_down" if is_server_down else wait)
-        if is_server_down and cause not in (*_GONE, *_NOT_YET_THERE):
+        if is_server_down and cause not in (*_GONE, *_NOT_YET_COUNTED):
             return _away(period, "server_down")
         span = _away(period, cause)
         return replace(span, source="word") if absence and absence.explained else span

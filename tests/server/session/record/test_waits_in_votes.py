@@ -13,6 +13,7 @@ from tests.support import callers
 from tests.support.evidence import verified
 from tests.support.hall import people
 from tests.support.meeting import Meeting, convened
+from tests.support.sealed import sealed_texts
 from tests.support.sites import DEVICES, called_without_school, raise_hands, with_devices
 
 
@@ -73,3 +74,12 @@ def test_open_page_in_one_room_is_no_ground_for_doubting_a_vote():
     announced(raise_hands(m, "p03", people(1, 2)))
     assert outcome(m, "p05") == "absent"
     assert verified_vote(m).marked_away == set()
+
+
+def test_unreached_member_is_not_said_to_have_waited_for_the_server():
+    m = called_without_school().to_items().wait(60)
+    pages = m.connected()
+    with_devices(m.server_down(300).connect(*pages), *DEVICES).wait(60)
+    minutes, report = sealed_texts(m.give("p01", "abandon", reason="Mất điện"))
+    assert "Không điểm danh được vì điểm cầu không có kết nối" in minutes
+    assert "chờ máy chủ" not in (minutes + report).lower()
