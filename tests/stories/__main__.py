@@ -16,11 +16,12 @@ def problems_of(seed: int, show: bool) -> list[object]:
             print(f"{story.time(act.at):%T}", act.actor, act.name, act.body or "")
     try:
         m = play(story)
+        found = differences(story, m)  # which plays the other groups of a round
     except Unlawful as refusal:
         return [f"refused: {refusal.code}"]
     if show:
         print(*sealed_texts(m), sep="\n\n")
-    return [*differences(story, m).items(), *verdict_differences(story, m).items()]
+    return [*found.items(), *verdict_differences(story, m).items()]
 
 
 def main() -> int:

@@ -168,7 +168,7 @@ def _happen(m: Played, act: Act) -> None:
         case "make-key":
             m.keyed()
         case "send-slip":
-            m.send(body["person"], m.encrypted([body["column"]]))
+            m.send(body["person"], m.encrypted(body["marks"]))
         case "count-box":
             m.counted()
         case "time-out":

@@ -19,6 +19,7 @@ from tests.stories.episodes import (
     sites,
     summons,
     telephones,
+    visits,
     votes,
     work,
 )
@@ -28,11 +29,12 @@ from tests.stories.story import VIETNAM, Draft, Member, Round, Story
 
 QUICK_SAMPLE = range(len(ENDINGS))
 RARE_SEEDS = (
-    *(286, 1599, 1851),  # a vote between two outages, and votes before the summoned time
-    253,  # an election leaves a seat empty that a removed member could not have filled
-    343,  # in a round, an amendment that is taken and then restored
-    402,  # a readmission in one room
-    664,  # a withdrawn draft, and callers whom the chair puts on hold
+    *(161, 247),  # a vote between two outages, and a vote before the summoned time
+    80,  # an election leaves a seat empty while a member is removed
+    246,  # in a round, an amendment that is taken and then restored
+    *(191, 253),  # an unreached member, during an outage and in a paper ballot
+    *(398, 954),  # one member of an unreached site is checked in: by the roll, or with the code
+    1454,  # a member awaits a recovery during a paper ballot
 )
 SAMPLE = (*range(8 * len(ENDINGS)), *RARE_SEEDS)  # the seeds that CI plays
 DAYS = ((2026, 9, 3), (2026, 10, 31), (2026, 11, 1), (2026, 12, 31), (2028, 2, 29))
@@ -55,9 +57,12 @@ EPISODES: dict[Callable[[RandomWriter], None], int] = {
     attendance.suspend: 1,
     attendance.replace_device: 1,
     attendance.await_recovery: 2,
+    visits.open_page: 3,
+    visits.give_up: 2,
     telephones.keep_waiting: 4,
     telephones.disturb_call: 4,
     sites.cut_site: 3,
+    sites.reach_site: 2,
     outages.change_media: 1,
     outages.stop_recorder: 1,
     outages.cut_hall: 2,
@@ -197,6 +202,8 @@ def _write(w: RandomWriter) -> None:
     for person in callers:
         story.members[person].place, story.members[person].site = "telephone", ""
     missing = [person for person in unreliable if person not in callers or w.chance(0.4)]
+    if not story.one_room and story.ballots != "box" and w.chance(0.25):
+        sites.seat_out_of_reach(w, [person for person in missing if person not in callers])
     w.hall = any(member.in_hall for member in story.members.values())
     summons.prepare(w)
     summons.call_roll(w, [person for person in people if person not in missing])
@@ -260,7 +267,7 @@ def _debate(w: RandomWriter) -> None:
         episode(w)
     if story.draft and story.draft.item == w.item:
         drafts.debate_draft(w, story.draft)
-    elif story.ballots == "paper" and w.chance(0.5):
+    elif story.ballots and w.chance(0.5):
         elections.elect(w)
     elif story.ballots and w.chance(0.7):
         secret_ballots.vote_secretly(w)

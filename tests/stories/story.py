@@ -38,7 +38,8 @@ class Guest:
 @dataclass
 class Absence:
     person: str
-    cause: str  # late, disconnected, on_hold, call_ended, left, permitted, removed or barred
+    # late, unreached, disconnected, on_hold, call_ended, left, permitted, removed or barred
+    cause: str
     start: int
     end: int = NEVER
 
@@ -128,7 +129,8 @@ class Story:
     acts: list[Act] = field(default_factory=list)
     absences: list[Absence] = field(default_factory=list)
     votes: list[Vote] = field(default_factory=list)
-    waits: list[Absence] = field(default_factory=list)  # for an admission or a recovery
+    waits: list[Absence] = field(default_factory=list)  # the cause is call, page or recovery
+    unreached: list[Absence] = field(default_factory=list)  # by the roll call, at a site
     recoveries: list[tuple[int, str]] = field(default_factory=list)  # of accounts
     outages: list[range] = field(default_factory=list)  # of the server
     recesses: list[range] = field(default_factory=list)

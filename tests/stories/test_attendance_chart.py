@@ -56,7 +56,8 @@ def test_chart_shows_the_story(seed: int):
     assert chart.lowest
     assert chart.lowest.present - chart.lowest.needed == facts["fewest above the quorum"]
 
-    absent = {*facts["excused names"], *facts["unexcused names"], *facts["kept out names"]}
+    lists = ("excused", "unexcused", "kept out", "unreached")
+    absent = {name for title in lists for name in facts[f"{title} names"]}
     partly = {story.name(absence.person) for absence in attendance.absences}
     assert set(list(away)[: len(absent)]) == absent
     assert set(list(away)[len(absent) :][: len(partly)]) == partly

@@ -1,5 +1,6 @@
 """Writes a story step by step: each step adds its acts and what they mean."""
 
+from collections.abc import Sequence
 from typing import Any
 
 from tests.stories.story import NEVER, Absence, Act, Story, Vote
@@ -49,6 +50,11 @@ class Writer:
 
     def finish_roll_call(self) -> None:
         self.story.roll = self.command("finish-roll-call")
+        self.story.unreached = [
+            Absence(person, "unreached", self.now)
+            for person, member in self.story.members.items()
+            if member.site in self.cut_sites
+        ]
         self.command("approve-agenda")
 
     def remote(self, people: list[str]) -> list[str]:
@@ -71,11 +77,19 @@ class Writer:
             case _:
                 return self.command("check-in", person)
 
-    def is_waiting(self, person: str) -> bool:
-        return any(wait.person == person and wait.end == NEVER for wait in self.story.waits)
+    def is_waiting(self, person: str, cause: str = "") -> bool:
+        lasting = (wait for wait in self.story.waits if wait.end == NEVER)
+        return any(wait.person == person and cause in ("", wait.cause) for wait in lasting)
+
+    def visit(self, person: str) -> None:
+        self.story.waits.append(Absence(person, "page", self.happen("connect", people=[person])))
+
+    def give_up(self, person: str) -> None:
+        self.happen("drop", people=[person])
+        self.end_wait(person)
 
     def dial(self, person: str) -> None:
-        self.story.waits.append(Absence(person, "waiting", self.happen("dial", person=person)))
+        self.story.waits.append(Absence(person, "call", self.happen("dial", person=person)))
 
     def end_wait(self, person: str) -> None:
         for wait in self.story.waits:
@@ -96,18 +110,32 @@ class Writer:
         self.end_wait(person)
 
     def come_late(self, person: str) -> None:
-        if self.is_waiting(person) and self.story.members[person].place == "browser":
+        if self.is_waiting(person, "recovery"):
             self.recover_account(person)
         self.happen("connect", people=self.with_page([person]))
         self.story.members[person].came = self.check_in(person)
-        self.story.absences.append(Absence(person, "late", 0, self.now))
+        self.end_wait(person)
+        is_unreached = any(gap.covers(person, self.now) for gap in self.story.unreached)
+        cause = "unreached" if is_unreached else "late"
+        self.story.absences.append(Absence(person, cause, 0, self.now))
+        if not self.story.ballots:  # a check-in with the room's code calls no roll
+            self._call_roll_at(self.story.members[person].site)
+
+    def _call_roll_at(self, site: str) -> None:
+        """The minute-taker has marked somebody there, so the others on its list are absent."""
+        for gap in self.story.unreached:
+            if self.story.members[gap.person].site == site:
+                gap.end = min(gap.end, self.now)
 
     def excuse(self, person: str) -> None:
         excuse = {"person": person, "with_reason": True, "reason": "Nằm viện"}
         self.story.members[person].excused = self.command("mark-absent", SECRETARY, **excuse)
+        for gap in self.story.unreached:
+            if gap.person == person:
+                gap.end = min(gap.end, self.now)
 
-    def drop(self, *people: str) -> None:
-        self.happen("drop", people=people)
+    def drop(self, *people: str, uncounted: Sequence[str] = ()) -> None:
+        self.happen("drop", people=(*people, *uncounted))
         self.story.absences += [
             Absence(person, "disconnected", self.now) for person in self.remote(list(people))
         ]
@@ -142,7 +170,7 @@ class Writer:
         if absence.end != NEVER:  # their site's link has come back meanwhile
             return
         if self._is_at_cut_site(absence):
-            self._restore_site(self.story.members[person].site)
+            self.restore_site(self.story.members[person].site)
             return
         if absence.cause == "removed":
             self.command("readmit", person=person)
@@ -154,7 +182,7 @@ class Writer:
         if self.story.one_room:
             self.happen("connect", people=self.with_page([person]))
 
-    def _restore_site(self, site: str) -> None:
+    def restore_site(self, site: str) -> None:
         self.cut_sites.remove(site)
         self.record(self.story.media[-1][1], hall=True)
         for outage in self.story.site_outages:

@@ -84,7 +84,7 @@ def await_recovery(w: RandomWriter) -> None:
             w.happen("await-recovery", person=person)
     missing = w.story.at_place("browser", w.not_come())
     for person in w.one_of([person for person in missing if not w.is_waiting(person)]):
-        w.story.waits.append(Absence(person, "waiting", w.happen("await-recovery", person=person)))
+        w.story.waits.append(Absence(person, "recovery", w.happen("await-recovery", person=person)))
 
 
 def recess(w: RandomWriter) -> None:

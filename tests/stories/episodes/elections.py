@@ -1,9 +1,17 @@
-"""Delegates, or a committee and its secretary, are elected on paper."""
+"""Delegates, or a committee and its secretary, are elected on paper or on devices."""
 
 from collections import Counter
 from dataclasses import dataclass
 
-from tests.stories.episodes.secret_ballots import count_papers, elect_board, gather_voters
+from tests.stories.episodes.secret_ballots import (
+    count_papers,
+    elect_board,
+    fewest_for_box,
+    fill_and_count_box,
+    gather_voters,
+    open_box,
+)
+from tests.stories.episodes.visits import disturb_vote
 from tests.stories.random_writer import RandomWriter
 from tests.stories.story import Vote
 
@@ -28,6 +36,11 @@ class Election:
         title = TITLES[self.purpose].format(seats=self.seats)
         return f"{title}, vòng {self.round}" if self.round > 1 else title
 
+    @property
+    def is_unanimous(self) -> bool:
+        """The third round ends the election."""
+        return self.round > 2
+
 
 def elect(w: RandomWriter) -> None:
     story = w.story
@@ -40,7 +53,9 @@ def elect(w: RandomWriter) -> None:
             voters.remove(person)
     officials = [person for person, m in story.members.items() if m.standing == "official"]
     eligible = [person for person in officials if person not in board]
-    seats = w.random.randint(1, 3)
+    if len(eligible) < 2:
+        return
+    seats = w.random.randint(1, min(3, len(eligible) - 1))
     names = w.random.sample(eligible, seats + 1)
     if len(officials) >= COMMITTEE_FROM and w.chance(0.5):
         election = _propose(w, "committee", names, seats)
@@ -92,7 +107,12 @@ def _hold_rounds(
     story = w.story
     elected: list[str] = []
     while True:
-        vote = _on_paper(w, election, voters, board, is_unanimous=election.round > 2)
+        if story.ballots == "paper":
+            _on_paper(w, election, voters, board)
+        else:
+            _in_box(w, election, voters)
+        w.command("announce", motion=election.motion)
+        vote = story.votes[-1]
         elected += story.elected(vote)
         seats = election.seats - len(story.elected(vote))
         text = "Tiến hành thêm một vòng cho phần chưa có kết quả"
@@ -103,30 +123,52 @@ def _hold_rounds(
         election = Election(f"m{w.motions}", election.purpose, names, seats, election.round + 1)
 
 
-def _on_paper(
-    w: RandomWriter, election: Election, voters: list[str], board: list[str], is_unanimous: bool
-) -> Vote:
+def _on_paper(w: RandomWriter, election: Election, voters: list[str], board: list[str]) -> None:
     motion, names, seats = election.motion, election.names, election.seats
     w.command("open-vote", motion=motion, seconds=3600, on_devices=False)
     w.vote_opened(motion, election.text, method="paper", decision="election", seats=seats)
     vote = w.story.votes[-1]
-    invalid = vote.invalid = 0 if is_unanimous else w.random.choice((0, 0, 1))
-    valid = len(voters) - invalid
-    loyalty = 1 if is_unanimous else w.random.choice((0, 0.3, 0.8))
-    papers = [names[:seats] if w.chance(loyalty) else _marked(w, election) for _ in range(valid)]
-    counts = Counter(person for paper in papers for person in paper)
-    vote.choices = dict.fromkeys(voters, "cast")
-    vote.marks = {person: counts[person] for person in names}
+    vote.invalid = 0 if election.is_unanimous else w.random.choice((0, 0, 1))
+    valid = len(voters) - vote.invalid
+    _tally(vote, election, voters, _slips(w, election, valid))
+    disturb_vote(w)
     w.wait(200)
     w.close_vote()
     # With as many names as seats, each name has a box for and a box against.
     marks = [[n] if len(names) > seats else [n, valid - n] for n in vote.marks.values()]
-    totals = {"issued": len(voters), "returned": len(voters), "valid": valid, "invalid": invalid}
-    count_papers(w, {**totals, "marks": marks}, board)
-    w.command("announce", motion=motion)
-    return vote
+    totals = dict.fromkeys(("issued", "returned"), len(voters))
+    count_papers(w, {**totals, "valid": valid, "invalid": vote.invalid, "marks": marks}, board)
+
+
+def _in_box(w: RandomWriter, election: Election, voters: list[str]) -> None:
+    motion, names, seats = election.motion, election.names, election.seats
+    open_box(w, motion)
+    w.vote_opened(motion, election.text, method="box", decision="election", seats=seats)
+    vote = w.story.votes[-1]
+    if not election.is_unanimous and w.chance(0.4):
+        voters = fewest_for_box(w, voters)
+    slips = _slips(w, election, len(voters))
+    _tally(vote, election, voters, slips)
+    has_surplus = len(names) > seats
+    vote.invalid = slips.count([]) if has_surplus else 0  # every name is struck
+    against = None if has_surplus else 1
+    marks = ([0 if name in slip else against for name in names] for slip in slips)
+    fill_and_count_box(w, dict(zip(voters, marks, strict=True)))
+
+
+def _slips(w: RandomWriter, election: Election, count: int) -> list[list[str]]:
+    """Returns the names that each slip supports."""
+    loyalty = 1 if election.is_unanimous else w.random.choice((0, 0.3, 0.8))
+    favourites = election.names[: election.seats]
+    return [favourites if w.chance(loyalty) else _marked(w, election) for _ in range(count)]
+
+
+def _tally(vote: Vote, election: Election, voters: list[str], slips: list[list[str]]) -> None:
+    counts = Counter(person for slip in slips for person in slip)
+    vote.choices = dict.fromkeys(voters, "cast")
+    vote.marks = {person: counts[person] for person in election.names}
 
 
 def _marked(w: RandomWriter, election: Election) -> list[str]:
-    """Returns the names on one paper, which may leave a seat empty."""
+    """Returns the names on one slip, which may leave a seat empty."""
     return w.random.sample(election.names, election.seats - w.chance(0.2))

@@ -46,10 +46,11 @@ def stop_server(w: RandomWriter) -> None:
     story.outages.append(range(start, restarted))
     browsers = story.at_place("browser", story.present(w.now))
     slow = w.one_of(story.at_place("browser", w.ordinary())) if w.chance(0.3) else []
-    w.drop(*browsers)
+    visitors = [person for person in story.members if w.is_waiting(person, "page")]
+    w.drop(*browsers, uncounted=visitors)
     absences = story.absences[-len(browsers) :]
     w.wait(10)
-    w.happen("connect", people=[person for person in browsers if person not in slow])
+    w.happen("connect", people=[person for person in (*browsers, *visitors) if person not in slow])
     for absence in absences:
         if absence.person not in slow:
             absence.end = w.now

@@ -1,7 +1,9 @@
 """A reprimand is decided by secret ballot, on paper or on devices."""
 
 from collections import Counter
+from collections.abc import Mapping, Sequence
 
+from tests.stories.episodes.visits import disturb_vote
 from tests.stories.random_writer import RandomWriter
 
 COLUMNS = ("approve", "disapprove", "abstain")
@@ -52,6 +54,7 @@ def _on_paper(w: RandomWriter, motion: str, text: str, voters: list[str], board:
     w.vote_opened(motion, text, method="paper", decision="reprimand")
     choices = dict.fromkeys(voters, "abstain") | w.choices(voters)
     w.story.votes[-1].choices = choices
+    disturb_vote(w)
     w.wait(200)
     w.close_vote()
     counts = Counter(choices.values())
@@ -68,18 +71,31 @@ def count_papers(w: RandomWriter, sheet: dict[str, object], board: list[str]) ->
 
 
 def _in_box(w: RandomWriter, motion: str, text: str, voters: list[str]) -> None:
-    """The box opens only with a majority's ballots in it. The other voters may cast none."""
+    open_box(w, motion)
+    w.vote_opened(motion, text, method="box", decision="reprimand")
+    choices = dict.fromkeys(fewest_for_box(w, voters), "approve") | w.choices(voters)
+    w.story.votes[-1].choices = choices
+    fill_and_count_box(w, {person: [COLUMNS.index(choices[person])] for person in choices})
+
+
+def open_box(w: RandomWriter, motion: str) -> None:
     w.command("request-box", motion=motion)
     w.happen("make-key")
     w.command("open-vote", motion=motion, seconds=3600, despite_without_device=True)
-    w.vote_opened(motion, text, method="box", decision="reprimand")
-    fewest = max(3, len(w.story.voters(w.now)) // 2 + 1)
-    choices = dict.fromkeys(w.random.sample(voters, fewest), "approve") | w.choices(voters)
-    for person, choice in choices.items():
-        w.command("show-slip", person, motion=motion)
-        w.happen("send-slip", person=person, column=COLUMNS.index(choice))
-        w.command("hide-slip", person, motion=motion)
-    w.story.votes[-1].choices = choices
+
+
+def fewest_for_box(w: RandomWriter, voters: list[str]) -> list[str]:
+    """The box opens only with a majority's ballots in it. The other voters may cast none."""
+    return w.random.sample(voters, max(3, len(w.story.voters(w.now)) // 2 + 1))
+
+
+def fill_and_count_box(w: RandomWriter, slips: Mapping[str, Sequence[int | None]]) -> None:
+    """A slip has the marked column of each row, or None."""
+    for person, marks in slips.items():
+        w.command("show-slip", person, motion=w.motion)
+        w.happen("send-slip", person=person, marks=marks)
+        w.command("hide-slip", person, motion=w.motion)
+    disturb_vote(w)
     w.wait(60)
     w.close_vote()
     w.happen("count-box")

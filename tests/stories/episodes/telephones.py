@@ -12,8 +12,7 @@ def keep_waiting(w: RandomWriter) -> None:
         w.dial(person)
         w.pause()
         if w.chance(0.3):
-            w.happen("drop", people=[person])
-            w.end_wait(person)
+            w.give_up(person)
 
 
 def disturb_call(w: RandomWriter) -> None:

@@ -2,6 +2,7 @@
 
 from tests.stories.episodes.outages import cut_hall, stop_server
 from tests.stories.episodes.sites import cut_site
+from tests.stories.episodes.visits import disturb_vote
 from tests.stories.random_writer import RandomWriter
 from tests.stories.writer import SECRETARY
 
@@ -38,6 +39,7 @@ def take_ballots(w: RandomWriter) -> None:
         w.wait(w.random.choice((2, 200)))
         return
     _cast(w, choices)
+    disturb_vote(w)
     for absence in w.away():
         if absence.person in story.voters(story.votes[-1].start) and w.chance(0.1):
             w.come_back(absence)

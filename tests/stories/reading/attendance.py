@@ -8,6 +8,7 @@ from tests.stories.truth import Facts
 
 CAUSES = {
     "vào họp lúc": "late",
+    "được điểm danh lúc": "unreached",
     "mất kết nối": "disconnected",
     "bị tạm ngắt cuộc gọi": "on_hold",
     "vắng từ": "call_ended",
@@ -42,17 +43,24 @@ def _in_both(text: str) -> Facts:
         "disconnected": {a[0] for a in _stated_absences(text) if a[1] == "disconnected"},
         "waited": {name for who in every(rf"{SUBJECT} (?:{WAIT})", text) for name in names(who)},
         "no quorum": periods("không đủ số lượng có mặt", text),
+        "late quorum": last(rf"đến ({CLOCK})[^.]* mới ghi nhận đủ số lượng", text),
         "site outages": set(every(rf"Điểm cầu “(.*?)” không có kết nối \D*({CLOCK})", text)),
         "moved": (departed, *every(r"Danh sách triệu tập được sửa.* thêm đồng chí ([^.]+)", text)),
     }
+
+
+def _listed_apart(title: str, text: str) -> list[str]:
+    """Returns the last such list, unless the minutes withdraw it after the reading."""
+    line = rf"{title}[^:]*: (.*)\."
+    withdrawn = every(f"^Đoạn đã được sửa hoặc bỏ: {line}", text)
+    who = last(f"^(?:- |Đoạn(?! đã được sửa)[^:]*: ){line}", text)
+    return [] if who in withdrawn else names(who)
 
 
 def attendance_in_minutes(text: str) -> Facts:
     # A loss after the approval is checked by the minutes that it costs.
     annex = re.sub(r"Sau khi thông qua biên bản, [^.\n]*", "", text.partition("PHỤ LỤC")[2])
     rows = every(r"^\d+ · (.+?) · (\d+)(.*)", annex)
-    lead, kept_out = last(r"^(- |Đoạn[^:]*: )Đã kết nối hoặc xin[^:]*: (.*)\.", text) or ("", "")
-    is_withdrawn = "sửa hoặc bỏ" in lead  # after the reading
     seats = every(r"Dự tại điểm cầu “(.*?)” có \d+ đồng chí: ([^.]+)", text)
     return {
         **_in_both(text),
@@ -60,7 +68,8 @@ def attendance_in_minutes(text: str) -> Facts:
         "attendance": last(r"Dự họp: (\S+)", text),
         "excused names": names(last(r"^- Vắng có lý do: (.*)\.", text)),
         "unexcused names": names(last(r"^- Vắng không lý do: (.*)\.", text)),
-        "kept out names": [] if is_withdrawn else names(kept_out),
+        "kept out names": _listed_apart("Đã kết nối hoặc xin", text),
+        "unreached names": _listed_apart("Không điểm danh được vì", text),
         "minutes of each": {(name, int(minutes)) for name, minutes, _ in rows},
         "absences": {absence for name, _, notes in rows for absence in _absences(name, notes)},
     }
@@ -74,5 +83,6 @@ def attendance_in_report(text: str) -> Facts:
         "excused": number(r"vắng có lý do (\d+)", text),
         "unexcused": number(r"vắng không lý do (\d+)", text),
         "kept out": number(r"Dự họp có .* Có (\d+) đảng viên đã kết nối hoặc xin", text),
+        "unreached": number(r"Có (\d+) đảng viên không điểm danh được", text),
         "absences to note": _stated_absences(text),
     }

@@ -4,8 +4,9 @@ from tests.stories.reading.patterns import every
 
 VERDICTS = {"Trúng cử": "elected", "Bằng phiếu, chưa trúng cử": "tied", "Không trúng cử": ""}
 COUNT = (
-    r"(?:bỏ phiếu kín ở mục (.*?): .*|^Ở mục (.*), hội nghị bỏ phiếu kín\.)\n"
-    r"Ban kiểm phiếu.* Phát ra (\d+) phiếu.* (\d+) phiếu hợp lệ.*\nHọ và tên · .*\n((?:.* · .*\n)+)"
+    r"(?:bỏ phiếu kín(?: trên máy)? ở mục (.*?): .*|^Ở mục (.*), hội nghị bỏ phiếu kín[^.]*\.)\n"
+    r"Ban kiểm phiếu.* (?:Phát ra|Nhận được) (\d+) phiếu.* (\d+) phiếu hợp lệ.*\n"
+    r"Họ và tên · .*\n((?:.* · .*\n)+)"
     r"Kết quả: (\d+) đồng chí trúng cử \(số cần bầu: (\d+)\), cần (\d+)/(\d+) phiếu(.*)"
 )
 

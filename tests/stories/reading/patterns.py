@@ -28,7 +28,9 @@ def names(words: str) -> list[str]:
 
 def period(words: str) -> tuple[str, str]:
     start = last(rf"(?:(?<!vào lại )từ|một phút lúc) ({CLOCK})", words)
-    return start, last("chưa đầy một phút", words) or last(rf"(?:đến|họp lúc) ({CLOCK})", words)
+    return start, last("chưa đầy một phút", words) or last(
+        rf"(?:đến|họp lúc|được điểm danh lúc) ({CLOCK})", words
+    )
 
 
 def periods(lead: str, text: str) -> set[tuple[str, str]]:

@@ -23,6 +23,7 @@ SENTENCES = {
     "qua điện thoại nên không biểu quyết: ([^.]+)": "barred call",
     "Chưa được tính có mặt nên [^:]+: ([^.]+)": "waiting",
     "Còn chờ cấp lại tài khoản nên [^:]+: ([^.]+)": "recovery",
+    "Điểm cầu không có kết nối nên [^:]+: ([^.]+)": "unreached",
     "Có mặt nhưng không đủ [^:]+: ([^.]+)": "no time",
     "máy chủ nhận biết ([^.]+) mất kết nối": "late drop",
     "khi chưa có phiếu: ([^.]+)": "left",

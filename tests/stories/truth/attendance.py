@@ -20,10 +20,29 @@ class Attendance:
         due = [p for p in own if own[p].standing in ("official", "probationary")]
         self.absent = [p for p in due if p not in self.came]
         self.excused = [p for p in self.absent if own[p].excused != NEVER]
-        self.waits = [wait for wait in story.waits if wait.start < story.approval]
+        self.waits = [wait for wait in story.waits if self._is_attempt(wait)]
         waited = {wait.person for wait in self.waits}
         self.kept_out = [p for p in self.absent if p in waited and p not in self.excused]
-        self.unexcused = [p for p in self.absent if p not in (*self.excused, *self.kept_out)]
+        missed = {gap.person for gap in story.unreached if self.may_have_sat_there(gap)}
+        self.unreached = [p for p in self.absent if p in missed and p not in self.excused]
+        listed = (*self.excused, *self.kept_out, *self.unreached)
+        self.unexcused = [p for p in self.absent if p not in listed]
+
+    def _is_attempt(self, wait: Absence) -> bool:
+        """A brief visit of the page counts only in a vote, or if it lasts to the end."""
+        story = self.story
+        if wait.start >= story.approval:
+            return False
+        return (
+            wait.cause != "page"
+            or wait.end - wait.start >= BRIEF
+            or wait.end >= min(story.approval, story.end)
+            or any(wait.start < vote.end and vote.start < wait.end for vote in story.votes)
+        )
+
+    def may_have_sat_there(self, gap: Absence, at: int = NEVER) -> bool:
+        """Whether the roll was never called at the site, or only after a vote."""
+        return gap.end >= at or any(vote.start < gap.end for vote in self.story.votes)
 
     def _is_mentioned(self, absence: Absence) -> bool:
         story, lost = self.story, self.timeline.seconds(absence.start, absence.end)
@@ -68,7 +87,7 @@ class Attendance:
 
     def _stated(self, absence: Absence) -> tuple[str, ...]:
         story, timeline = self.story, self.timeline
-        if absence.cause == "late":
+        if absence.cause in ("late", "unreached"):
             when = "", timeline.clock(absence.end)
         elif absence.cause == "on_hold" and absence.end > story.end == story.acts[-1].at:
             when = timeline.period(absence.start, story.end)  # the session's end ends the call
@@ -147,7 +166,7 @@ class Attendance:
         """Returns what is stated of an absence: the parts in which the member did not wait."""
         waits = self._stated_waits(absence.person)
         waits = [run for run in waits if absence.start < run.stop and run.start < absence.end]
-        if absence.cause == "late" or not waits:
+        if absence.cause in ("late", "unreached") or not waits:
             return [absence]
         restarts = {outage.start: outage.stop for outage in self.story.outages}
         starts = [absence.start, *(restarts.get(run.stop, run.stop) for run in waits)]
@@ -167,7 +186,8 @@ class Attendance:
         return {
             (outage.person, self.timeline.clock(outage.start))
             for outage in story.site_outages
-            if outage.start in starts
+            if outage.cause == "unreached"
+            or outage.start in starts
             or any(outage.start < vote.end and vote.start < outage.end for vote in story.votes)
         }
 
@@ -190,6 +210,9 @@ class Attendance:
             "excused names": names(self.excused),
             "unexcused names": names(self.unexcused),
             "kept out names": names(self.kept_out),
+            "unreached": len(self.unreached),
+            "unreached names": names(self.unreached),
+            "late quorum": timeline.clock(timeline.late_quorum) if timeline.late_quorum else "",
             "waited": set(names(list(filter(self._stated_waits, story.members)))),
             "partly present": sum(map(self.attended_in_part, self.came)),
             "absences": set(map(self._stated, stated)),

@@ -25,7 +25,8 @@ class Session:
         self.sittings = [Attendance(Timeline(sitting)) for sitting in story.sittings]
         self.came = {person for sitting in self.sittings for person in sitting.came}
         self.absent = {person for sitting in self.sittings for person in sitting.absent} - self.came
-        self.kept_out = self.absent & {p for sitting in self.sittings for p in sitting.kept_out}
+        kept_out = {p for one in self.sittings for p in (*one.kept_out, *one.unreached)}
+        self.kept_out = self.absent & kept_out
         excused = {person for sitting in self.sittings for person in sitting.excused}
         self.excused = (self.absent & excused) - self.kept_out
         self.unexcused = self.absent - self.kept_out - self.excused
@@ -69,6 +70,9 @@ class Session:
         first = story.sittings[0]
         tasks = first.earlier_tasks
         waited = {wait.person for wait in last.waits}
+        waited |= {
+            gap.person for gap in story.unreached if last.may_have_sat_there(gap, story.scored)
+        }
         excused_later = {p for p in last.excused if story.members[p].excused > story.scored}
         excused_later -= {person for sitting in self.sittings[:-1] for person in sitting.excused}
         has_unexcused = bool(self.unexcused | (excused_later - waited - self.came - self.kept_out))

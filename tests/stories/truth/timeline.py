@@ -10,6 +10,7 @@ from tests.stories.truth.media import silent_votes
 
 Facts = dict[str, Any]
 BRIEF = 120  # a shorter loss of connection or wait is stated only if it cost something
+LONG_ROLL_CALL = 600
 
 
 class Timeline:
@@ -18,6 +19,7 @@ class Timeline:
         self.working = set(range(story.end)).difference(*story.recesses, *story.outages)
         self.decided = [vote for vote in story.votes if not vote.void]
         self.no_quorum = self._without_quorum()
+        self.late_quorum = self._late_quorum()
 
     def seconds(self, start: int, end: int) -> set[int]:
         return self.working.intersection(range(start, min(end, self.story.end)))
@@ -33,13 +35,26 @@ class Timeline:
         spans = pairwise((*times, story.approval))
         return set().union(*(self.seconds(a, b) for a, b in spans if not story.has_quorum(a)))
 
+    def _late_quorum(self) -> int:
+        """Returns when a long roll call first showed the quorum, or 0. Links show it too."""
+        story = self.story
+        roll_start = next(act.at for act in story.acts if act.name == "start-roll-call")
+        voters = story.voters(story.roll)
+        shown = {person: story.members[person].came for person in voters}
+        shown |= dict.fromkeys(story.at_place("browser", story.voters_present(story.roll)), 0)
+        for wait in story.waits:
+            if wait.person in shown:
+                shown[wait.person] = min(shown[wait.person], wait.start)
+        at = sorted(shown.values())[len(voters) // 2]
+        return at if at - roll_start > LONG_ROLL_CALL else 0
+
     def uncounted_minutes(self, until: int = NEVER) -> int:
         """Returns the minutes without a quorum, except those just after a restart."""
         story = self.story
         closing = {at for at in self.seconds(story.approval, until) if not story.has_quorum(at)}
         lasting = (run for run in self.runs(closing) if len(run) >= BRIEF)
         restarts = (range(outage.stop, outage.stop + BRIEF) for outage in story.outages)
-        seconds = self.no_quorum.union(*lasting).difference(*restarts)
+        seconds = self.no_quorum.union(*lasting, range(self.late_quorum)).difference(*restarts)
         return sum(at < until for at in seconds) // 60
 
     def recorded(self, source: str) -> set[int]:

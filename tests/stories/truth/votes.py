@@ -7,7 +7,10 @@ from tests.stories.truth.timeline import BRIEF, Facts, Timeline
 
 FAIR_TIME = 20  # with a link, without a break, up to the close
 NOTICED_WITHIN = 20  # a loss that is logged so soon after the close may have come before it
-HINDRANCES = ("disconnected", "outage", "on_hold", "waiting", "recovery", "late drop", "no time")
+HINDRANCES = (
+    *("disconnected", "outage", "on_hold", "waiting", "recovery"),
+    *("late drop", "no time", "unreached"),
+)
 
 
 def outcome(story: Story, vote: Vote, person: str) -> str:
@@ -20,7 +23,8 @@ def outcome(story: Story, vote: Vote, person: str) -> str:
         hindrance = _hindrance(story, vote, person, close)
         seconds = range(vote.start, close)
         was_there = any(person in story.present(at) for at in seconds)
-        has_waited = any(wait.covers(person, at) for wait in story.waits for at in seconds)
+        waits = (*story.waits, *story.unreached)
+        has_waited = any(wait.covers(person, at) for wait in waits for at in seconds)
         if has_waited and not was_there and hindrance in ("", "disconnected"):
             return "waiting"
         return hindrance or ("left" if was_there else "absent")
@@ -49,8 +53,13 @@ def _hindrance(story: Story, vote: Vote, person: str, at: int) -> str:
             return "outage"
     if "on_hold" in causes:
         return "on_hold"
-    if "waiting" in causes:
-        return "recovery" if story.at_place("browser", [person]) else "waiting"
+    if "recovery" in causes:
+        return "recovery"
+    if causes & {"call", "page"}:
+        return "waiting"
+    if any(gap.covers(person, at) for gap in story.unreached):
+        is_cut_off = any(lost.covers(story.members[person].site, at) for lost in story.site_outages)
+        return "unreached" if is_cut_off else "waiting"
     if "call_ended" in causes:
         return "on_hold"
     member = story.members[person]
