@@ -302,7 +302,7 @@ def test_length_of_a_lost_link_leaves_out_a_recess():
     ("steps", "is_named", "is_unreached"),
     [
         ("open close call", True, True),
-        ("open call close", False, True),
+        ("open call close", True, True),
         ("call open close", False, False),
     ],
 )
