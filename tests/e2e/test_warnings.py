@@ -173,8 +173,7 @@ async def test_closing_warnings_fold_and_the_review_doubts_an_absence(page: Page
     def with_doubted_absence(view: dict[str, Any]) -> None:
         offer(view, "close")
         absent_member = {"person": "p09", "name": view["people"][8]["name"], "waited": False}
-        outage = {"since": "2026-12-03T12:40:00Z", "until": "2026-12-03T12:45:00Z"}
-        view["check"].update(never_counted=[absent_member], outages=[outage], hall_unseen=True)
+        view["check"].update(never_counted=[absent_member], hall_unseen=True)
 
     session = Session(page)
     await session.enter("cham-diem", "chu-tri")

@@ -55,7 +55,6 @@ export function scoringView(): SessionView {
         },
       ],
       never_counted: [],
-      outages: [],
       hall_unseen: false,
       without_notes: ['m2'],
       unnoted_turns: [{ item: 'm3', person: 'p04', name: 'Sùng A Tủa' }],

@@ -34,7 +34,7 @@ export function baseView(): SessionView {
     end_reason: '',
     adjourned_until: null,
     recess: null,
-    was_down_at_start: false,
+    was_server_down: false,
     now: at('20:04:12'),
     me: 'p01',
     my_roles: ['chair', 'official'],

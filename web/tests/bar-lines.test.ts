@@ -42,7 +42,7 @@ test('the bar predicts no absence before the summoned time, or after an early ou
   const view = rollCallWithout({ name: 'An' });
   const early = Date.parse(view.starts_at) - 1000;
   expect(lineOf(view, 'finish_roll_call', early)).not.toContain('không lý do');
-  const afterOutage = { ...view, was_down_at_start: true };
+  const afterOutage = { ...view, was_server_down: true };
   expect(lineOf(afterOutage, 'finish_roll_call')).not.toContain('không lý do');
 });
 

@@ -30,7 +30,6 @@ test.each([
   const check = {
     absences: [],
     never_counted: [],
-    outages: [],
     hall_unseen: false,
     recorded: null,
     unnoted_turns: [],
@@ -65,7 +64,6 @@ test('the closing review says why an absent member may have tried to attend', ()
       { person: 'p09', name: 'An', waited: false, connected: false, unreached: false },
       { person: 'p10', name: 'Ba', waited: true, connected: true, unreached: false },
     ],
-    outages: [{ since: '2026-12-03T12:40:00Z', until: '2026-12-03T12:45:00Z' }],
     hall_unseen: true,
     recorded: null,
     unnoted_turns: [],
@@ -73,7 +71,6 @@ test('the closing review says why an absent member may have tried to attend', ()
   };
   show(ClosingCheck, { ...discussionView(), check }, {});
   expect(document.body.textContent).toContain('BaĐã kết nối, chưa điểm danh.');
-  expect(document.body.textContent).toContain('Từ 19:40 đến 19:45 máy chủ không chạy');
   expect(document.body.textContent).toContain('Không thấy kết nối nào từ phòng họp');
 });
 

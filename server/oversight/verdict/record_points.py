@@ -9,7 +9,6 @@ from server.session.log import events
 from server.session.log.state import ItemStage
 from server.session.minutes.current.minutes import is_changed_after_approval
 from server.session.minutes.current.sentences import vote_names
-from server.session.record.absence_doubts import absence_doubts
 from server.session.record.draft_changes import lost_changes
 from server.session.record.outages import outages_after_end, outages_before_opening
 from server.session.record.people import Absence, Person, Wait
@@ -17,6 +16,7 @@ from server.session.record.periods import Period, duration, within
 from server.session.record.record import SessionRecord
 from server.session.record.sites import cause_key, is_cut_by_outage, lost_links, other_hall_outages
 from server.session.record.sittings import WholeSession
+from server.session.record.unseen_hall import is_hall_unseen
 from server.verify.answers import Fact, Ground, ground
 from server.verify.catalogue import phrase
 from server.verify.verdict.lawful import rough_length, uncounted_text
@@ -84,7 +84,7 @@ def _unexcused_grounds(record: SessionRecord, repeated: RepeatedAbsence) -> Iter
     people = WholeSession(record).unexcused
     repeaters = [member.name for member in people if member.member_id in repeated.member_ids]
     roll_at = record.state.roll_at
-    doubts = join(list(_doubt_phrases(record)), "")
+    doubts = phrase("record.doubt_hall") if is_hall_unseen(record) else ""
     if repeaters:
         names = ", ".join(repeaters)
         yield ground(
@@ -97,14 +97,6 @@ def _unexcused_grounds(record: SessionRecord, repeated: RepeatedAbsence) -> Iter
     if people:
         names = ", ".join(member.name for member in people)
         yield ground("record.unexcused", roll_at, names=names, doubts=doubts)
-
-
-def _doubt_phrases(record: SessionRecord) -> Iterator[str]:
-    doubts = absence_doubts(record)
-    for outage in doubts.outages:
-        yield phrase("record.doubt_outage", when=_period_phrase(outage))
-    if doubts.is_hall_unseen:
-        yield phrase("record.doubt_hall")
 
 
 def _interruption_grounds(record: SessionRecord) -> Iterator[Ground]:

@@ -69,7 +69,7 @@ class Person:
     reconnects: tuple[Period, ...]  # those, if they add up to much
     waits: tuple[Wait, ...] = ()  # from law 5 on
     is_ahead_of_summons: bool = False  # the session's work ended before anybody was late
-    was_server_down: bool = False  # when members were to come
+    was_server_down: bool = False  # while members could come
     stated_absences: tuple[Absence, ...] = ()  # the parts of `absences` that were no wait
     # Connections lost after the approval of the minutes. They cost minutes, and nothing else.
     closing_losses: tuple[Absence, ...] = ()

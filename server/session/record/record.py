@@ -45,7 +45,7 @@ from server.session.record.whereabouts import (
     Span,
     before_opening,
     is_reconnection,
-    was_down_at_start,
+    may_have_kept_out,
     whereabouts,
 )
 from voting.electorate import Exclusion
@@ -436,7 +436,7 @@ class SessionRecord:
         return replace(
             self._with_waits(self._without_waits(member)),
             is_ahead_of_summons=self.ended_ahead,
-            was_server_down=was_down_at_start(self.state),
+            was_server_down=may_have_kept_out(self.state),
             is_recess_only=self._is_recess_only(member),
         )
 

@@ -10,6 +10,7 @@ from itertools import pairwise
 from typing import Literal
 
 from server.base.times import from_text
+from server.session.log.events import MinutesAgreed
 from server.session.log.history import BRIEF
 from server.session.log.sites import site_of
 from server.session.log.state import Attendance, Guest, Interval, Link, Member, Place, State
@@ -74,16 +75,23 @@ def before_opening(state: State, person: str) -> list[Span]:
     return _member_spans(state, replace(state.members[person], intervals=(), arrivals=()), delay)
 
 
-def was_down_at_start(state: State) -> bool:
-    """Whether the server was down when members were to come, so that nobody knows who tried.
+def may_have_kept_out(state: State) -> bool:
+    """Whether the server was down while members could come, so that nobody knows who tried.
 
-    That is from the summoned time until a later opening.
+    That is from the summoned time until the approval of the minutes. A session in one room needs
+    the server only to open.
     """
     if state.opened_at is None or not state.convened.under_law(5):
         return False
-    start = max(state.starts_at, state.opened_at)
-    early_outages = (outage for outage in _outages(state) if outage.start <= start)
-    return any(outage.end - max(outage.start, state.starts_at) >= BRIEF for outage in early_outages)
+    outages = _outages(state)
+    if state.convened.one_room:
+        start = max(state.starts_at, state.opened_at)
+        outages = [outage for outage in outages if outage.start <= start]
+    elif outages and state.minutes_agreed:
+        approvals = (s.at for s in state.history.steps if isinstance(s.event, MinutesAgreed))
+        approved_at = max(approvals)
+        outages = [outage for outage in outages if outage.start < approved_at]
+    return any(outage.end - max(outage.start, state.starts_at) >= BRIEF for outage in outages)
 
 
 def periods_of(spans: Iterable[Span], presence: Presence) -> list[Period]:

@@ -10,12 +10,12 @@ from server.session.log.events import Medium, StatedCause, TaskReviewed
 from server.session.log.stages import Stage
 from server.session.log.state import Attendance, ItemStage, State
 from server.session.minutes.current.sentences import vote_names
-from server.session.record.absence_doubts import absence_doubts
 from server.session.record.opinions import unnoted_speakers
 from server.session.record.passing_links import is_joined
 from server.session.record.people import Absence, Cause, Person, all_absences
 from server.session.record.periods import duration
 from server.session.record.record import SessionRecord
+from server.session.record.unseen_hall import is_hall_unseen
 from server.session.view.closing_items import (
     is_only_minutes,
     is_time_to_score,
@@ -51,11 +51,6 @@ class NeverCounted(Model):
     unreached: bool  # the room in which they may have sat had no link at the roll call
 
 
-class OutageShown(Model):
-    since: datetime
-    until: datetime
-
-
 class RecordedSeconds(Model):
     working: int
     sound: int
@@ -65,8 +60,6 @@ class RecordedSeconds(Model):
 class ClosingCheck(Model):
     absences: list[AbsenceShown]
     never_counted: list[NeverCounted]
-    # Why those who are absent without a reason may have tried to attend:
-    outages: list[OutageShown]  # nobody could enter, because the server was down
     hall_unseen: bool  # the only hall had neither a device nor a check-in
     without_notes: list[str]  # ids of items
     unnoted_turns: list[UnnotedTurn]
@@ -78,7 +71,6 @@ def closing_check(record: SessionRecord) -> ClosingCheck | None:
     if not _is_due(state):
         return None
     people = record.people.values()
-    doubts = absence_doubts(record)
     return ClosingCheck(
         absences=[shown for person in people for shown in _absences(record, person)],
         never_counted=[
@@ -92,8 +84,7 @@ def closing_check(record: SessionRecord) -> ClosingCheck | None:
             for person in record.expected
             if person.unexcused or person.kept_out
         ],
-        outages=[OutageShown(since=outage.start, until=outage.end) for outage in doubts.outages],
-        hall_unseen=doubts.is_hall_unseen,
+        hall_unseen=is_hall_unseen(record),
         without_notes=_without_notes(state),
         unnoted_turns=_unnoted_turns(record.state),
         recorded=_recorded_seconds(record),

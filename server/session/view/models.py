@@ -310,7 +310,7 @@ class SessionView(Model):
     end_reason: str = ""  # why it was adjourned or abandoned
     adjourned_until: datetime | None = None
     recess: Recess | None = None
-    was_down_at_start: bool = False  # the server was, so nobody is absent without a reason
+    was_server_down: bool = False  # so nobody is absent without a reason
     now: datetime
     me: str | None  # my person id; None for an officer
     my_roles: list[ViewerRole]

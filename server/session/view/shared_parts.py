@@ -22,7 +22,7 @@ from server.session.minutes.minutes import minutes_to_read_out
 from server.session.record.media import lacks_picture, silent_step
 from server.session.record.people import with_distinct_names
 from server.session.record.record import SessionRecord
-from server.session.record.whereabouts import was_down_at_start
+from server.session.record.whereabouts import may_have_kept_out
 from server.session.view import models
 from server.session.view.agenda_models import LabelledItem, Recess, ShownPlace
 from server.session.view.closing_check import ClosingCheck, closing_check, unexcused_names
@@ -79,7 +79,7 @@ class SharedViewParts:
             else None,
             "recess": _recess(state, context),
             "now": self.now,
-            "was_down_at_start": was_down_at_start(state),
+            "was_server_down": may_have_kept_out(state),
             "chair": state.chair,
             "secretary": state.secretary,
             "planned_secretary": state.planned_secretary,

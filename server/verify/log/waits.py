@@ -87,13 +87,14 @@ class Attempts:
 
     @property
     def are_unknown(self) -> bool:
-        """Whether the server was down from the summoned time on, or before a later opening."""
+        """Whether the server was down between the summoned time and the approval of the minutes."""
         if self._opened_at is None:
             return False
         starts_at = parse_log_time(self._starts_at)
         return any(
-            since <= max(starts_at, self._opened_at) and until - max(since, starts_at) >= BRIEF
+            until - max(since, starts_at) >= BRIEF
             for since, until in self._outages
+            if self._approved_at is None or since < self._approved_at
         )
 
     def awaiting_recovery(self, at: datetime) -> set[str]:

@@ -26,7 +26,8 @@ class Attendance:
         missed = {gap.person for gap in story.unreached if self.may_have_sat_there(gap)}
         self.unreached = [p for p in self.absent if p in missed and p not in self.excused]
         listed = (*self.excused, *self.kept_out, *self.unreached)
-        self.unexcused = [p for p in self.absent if p not in listed]
+        others = [p for p in self.absent if p not in listed]
+        self.unexcused = [] if self.was_server_down(story.approval) else others
 
     def _is_attempt(self, wait: Absence) -> bool:
         """A brief visit of the page counts only in a vote, or if it lasts to the end."""
@@ -43,6 +44,11 @@ class Attendance:
     def may_have_sat_there(self, gap: Absence, at: int = NEVER) -> bool:
         """Whether the roll was never called at the site, or only after a vote."""
         return gap.end >= at or any(vote.start < gap.end for vote in self.story.votes)
+
+    def was_server_down(self, before: int) -> bool:
+        """Whether an outage may have kept out anybody who did not come."""
+        outages = (outage for outage in self.story.outages if outage.start < before)
+        return any(outage.stop - max(outage.start, self.due) >= BRIEF for outage in outages)
 
     def _is_mentioned(self, absence: Absence) -> bool:
         story, lost = self.story, self.timeline.seconds(absence.start, absence.end)

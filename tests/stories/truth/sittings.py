@@ -29,7 +29,8 @@ class Session:
         self.kept_out = self.absent & kept_out
         excused = {person for sitting in self.sittings for person in sitting.excused}
         self.excused = (self.absent & excused) - self.kept_out
-        self.unexcused = self.absent - self.kept_out - self.excused
+        unexcused = {person for sitting in self.sittings for person in sitting.unexcused}
+        self.unexcused = (self.absent & unexcused) - self.kept_out - self.excused
 
     def minutes(self, until: int = NEVER) -> int:
         """Returns the length: the working time in which the sittings had a quorum."""
@@ -75,7 +76,11 @@ class Session:
         }
         excused_later = {p for p in last.excused if story.members[p].excused > story.scored}
         excused_later -= {person for sitting in self.sittings[:-1] for person in sitting.excused}
-        has_unexcused = bool(self.unexcused | (excused_later - waited - self.came - self.kept_out))
+        unexcused = self.absent - self.kept_out - self.excused
+        unexcused |= excused_later - waited - self.came - self.kept_out
+        if last.was_server_down(story.scored):
+            unexcused &= {person for sitting in self.sittings[:-1] for person in sitting.unexcused}
+        has_unexcused = bool(unexcused)
         minutes, speakers = self.minutes(story.scored), len(self.speakers(story.scored))
         expected, done = came + len(self.absent), sum(tasks.values())
         papers = first.papers or 1  # without papers, the first summons counts as one

@@ -54,6 +54,7 @@ from server.session.record.people import Person
 from server.session.record.periods import Period, duration
 from server.session.record.record import SessionRecord
 from server.session.record.sites import cause_key
+from server.session.record.unseen_hall import is_hall_unseen
 from voting.decision import DecisionKind
 
 _NOT_ATTENDED = {
@@ -117,6 +118,8 @@ def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
         _absence_key(record, person) if is_counted else "not_counted": not person.attended,
     }
     yield from (say(f"issuing.roll.{key}") for key, applies in facts.items() if applies)
+    if person.expected and person.unexcused and is_hall_unseen(record):
+        yield text("doubt.hall_briefly")
     yield from outside_work_clauses(record, person)
     yield from move_clauses(member)
     if member.reason and not person.attended:

@@ -42,7 +42,6 @@ from server.session.minutes.current.sites import (
 from server.session.minutes.document import Paragraph, paragraph, time_vi
 from server.session.minutes.origins import cite, noted
 from server.session.minutes.phrases import comrade, manner_of, quoted
-from server.session.record.absence_doubts import absence_doubts
 from server.session.record.outages import outages_before_opening
 from server.session.record.people import Absence, Person, Wait
 from server.session.record.periods import Period, duration, whole_minutes, within
@@ -54,6 +53,7 @@ from server.session.record.sites import (
     other_hall_outages,
 )
 from server.session.record.sittings import WholeSession
+from server.session.record.unseen_hall import is_hall_unseen
 
 # A removal that was undone sooner, and touched no vote or quorum, appears only in the annex.
 BRIEF_REMOVAL = timedelta(minutes=5)
@@ -175,10 +175,7 @@ def _attendance_lists(record: SessionRecord) -> Iterator[str]:
 
 
 def _doubt_sentences(record: SessionRecord) -> Iterator[str]:
-    doubts = absence_doubts(record)
-    for outage in doubts.outages:
-        yield text("doubt.outage", when=closed_period_text(outage))
-    if doubts.is_hall_unseen:
+    if is_hall_unseen(record):
         yield text("doubt.hall")
 
 

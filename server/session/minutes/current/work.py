@@ -11,6 +11,7 @@ from server.session.minutes.document import Block, Table, paragraph, sentence
 from server.session.minutes.facts import SessionFacts, note_text
 from server.session.minutes.origins import Origin
 from server.session.record.sittings import WholeSession
+from server.session.record.unseen_hall import is_hall_unseen
 from voting.score import FRAME, Measure, ScoreLine
 
 
@@ -111,7 +112,11 @@ def _ground(facts: SessionFacts, line: ScoreLine) -> str:
     same_people = line.key == "present" and line.part == len(session.attendees)
     if same_people and (partly := session.partly_present):
         clauses.append(text("partly_in_all", count=len(partly)))
-    return ", ".join([*clauses, text("ground.unexcused")] if line.forfeited else clauses)
+    if line.forfeited:
+        clauses.append(text("ground.unexcused"))
+    if line.forfeited and is_hall_unseen(facts.record):
+        clauses.append(text("doubt.hall_briefly"))
+    return ", ".join(clauses)
 
 
 def outdated_score_sentences(facts: SessionFacts) -> Iterator[str]:

@@ -193,7 +193,7 @@ def test_member_who_stayed_away_is_absent_without_reason(seconds_online: int) ->
     m = begun()
     if seconds_online:
         m.connect("p07").wait(seconds_online).drop("p07")
-    closed(m.wait(MINUTE).server_down(5 * MINUTE).alive(*people(1, 6)))
+    closed(m.wait(MINUTE).server_down(MINUTE).alive(*people(1, 6)))
     for document in sealed_texts(m):
         assert f"Vắng không lý do: đồng chí {LAST}." in document
     assert compute_figures(m.state).unexcused == ["member7"]
@@ -416,7 +416,7 @@ def held_by_six(m: Meeting) -> Meeting:
 def test_outage_before_anybody_connected_is_stated_and_blames_nobody(since, minutes, period):
     m = held_by_six(unattended(timedelta(minutes=since)).server_down(minutes * MINUTE))
     record, report = sealed_texts(m)
-    cause = "không tính vắng do máy chủ ngừng hoạt động lúc đầu giờ họp"
+    cause = "không tính vắng vì có thể đã thử vào họp lúc máy chủ không chạy"
     for document in (record, report):
         assert f"Trước khi khai mạc, máy chủ ngừng hoạt động {period}." in document
     assert "Vắng không lý do: không." in record

@@ -9,8 +9,6 @@ export const t = {
   'absent.unreached': 'Could not be checked in: the room had no link.',
   'absent.connected': 'Connected, not checked in.',
   'absent.waited': 'Could not get in, and was not counted.',
-  'absent.outage':
-    'From {since} to {until} the server was down, and nobody could enter online. Excuse anybody who tried then.',
   'absent.hall':
     'No connection from the meeting room was seen, and nobody was checked in there. Those absent may have come to it.',
   absences: 'People who left',

@@ -12,8 +12,6 @@ export const t = texts({
   'absent.unreached': 'Không điểm danh được: nơi họp không có kết nối.',
   'absent.connected': 'Đã kết nối, chưa điểm danh.',
   'absent.waited': 'Chưa vào họp được, chưa được điểm danh.',
-  'absent.outage':
-    'Từ {since} đến {until} máy chủ không chạy, không ai vào họp trực tuyến được. Ai đã thử vào lúc đó thì bấm “Ghi lý do”.',
   'absent.hall':
     'Không thấy kết nối nào từ phòng họp, và chưa ai được điểm danh tại đó. Người vắng có thể đã đến phòng họp.',
   absences: 'Người rời họp',

@@ -50,7 +50,7 @@ function standing(late: readonly Person[], motion: Motion | null, me: string | n
 
 /** Those whom the end of the roll call marks absent without a reason. */
 function unexcusedAtRoll({ view, now }: ConsoleController): Person[] {
-  if (view.was_down_at_start || now < Date.parse(view.starts_at)) return [];
+  if (view.was_server_down || now < Date.parse(view.starts_at)) return [];
   // Somebody who is connected waits to be counted, which is no absence without a reason.
   return view.people
     .filter((person) => person.attendance === 'expected' && !person.connected)

@@ -130,9 +130,6 @@
     <!-- Last, because these lists can be long. -->
     {#if check.never_counted.length}
       <CheckRow title={t('absent')} open>
-        {#each check.outages as { since, until } (since)}
-          <p>{t('absent.outage', { since: clock(since), until: clock(until) })}</p>
-        {/each}
         {#if check.hall_unseen}<p>{t('absent.hall')}</p>{/if}
         {#each check.never_counted as { person, name, waited, connected, unreached } (person)}
           {@const wait = connected ? 'absent.connected' : 'absent.waited'}
