@@ -110,7 +110,10 @@ def _interruption_grounds(record: SessionRecord) -> Iterator[Ground]:
         ("record.server_down", outages),
         ("record.rejoining", record.rejoining),
         ("record.no_quorum", record.quorum_lost),
-        ("record.hall_lost", other_hall_outages(record)),
+        (
+            "record.chairs_site_lost" if record.state.sites else "record.hall_lost",
+            other_hall_outages(record),
+        ),
         ("record.idle", record.idle),
         ("record.outage", within(gaps, [Period(record.opened_at, end)])),
     ):

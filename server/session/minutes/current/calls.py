@@ -15,8 +15,11 @@ def call_sentences(state: State) -> Iterator[str]:
     # A hold is stated among the absences.
     other_steps = (step for step in state.call_steps if step.kind not in ("held", "resumed"))
     for (kind, time), steps in groupby(other_steps, lambda s: (s.kind, time_vi(s.at))):
-        who = comrades(dict.fromkeys(state.name(step.person) for step in steps))
-        yield say(f"reports.telephone.{kind}", names=who, time=time)
+        names = [state.name(step.person) for step in steps]
+        # The sentence on an unidentified call speaks of one call.
+        groups = [[name] for name in names] if kind == "unidentified" else [names]
+        for group in groups:
+            yield say(f"reports.telephone.{kind}", names=comrades(dict.fromkeys(group)), time=time)
     for member in state.members.values():
         for clause in move_clauses(member):
             yield capital(f"{comrades([member.line.name])} {clause}.")

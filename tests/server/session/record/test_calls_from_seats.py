@@ -150,3 +150,20 @@ def test_member_on_the_way_online_does_not_split_the_absence_of_the_site(
         assert document.count("Điểm cầu “Điểm trường bản” không có kết nối") == count
     [annex_row] = [line for line in minutes.splitlines() if "8 · Đảng viên 08" in line]
     assert annex_row.lower().count("mất kết nối") == count
+
+
+def test_each_call_that_nobody_vouched_for_has_its_own_sentence():
+    m = callers.with_callers()
+    for person in ("p04", "p05"):
+        callers.dial(m, person).give("p01", "admit-call", **callers.call(m, person))
+        callers.hang_up(m, person)
+    minutes, _ = sealed_texts(m)
+    assert minutes.count("Một cuộc gọi dùng mã của đồng chí Đảng viên 0") == 2
+
+
+def test_verdict_does_not_take_the_site_of_the_chair_for_the_meeting_room():
+    m = seated()
+    m.give("p01", "name-site", name="Nhà bí thư", people=["p01"], devices=[]).drop("p01")
+    assert "Điểm cầu của chủ trì không có kết nối 5 phút" in verdict_points(
+        m.wait(300).connect("p01")
+    )

@@ -25,6 +25,7 @@ from tests.server.verify.answering import ALL, CAMERA, FULL_LENGTH, MICROPHONE
 from tests.support import callers, sites
 from tests.support.meeting import AGENDA, DUE_NOTICE, Meeting, convened
 from tests.support.sealed import sealed_texts
+from tests.support.sites import at_three_sites, with_devices
 
 SIX = ALL[:6]
 
@@ -52,6 +53,12 @@ def silent_vote() -> Meeting:
 def postponed() -> Meeting:
     m = begun().wait(FULL_LENGTH).give("p01", "finish-item", item="i1")
     return closed(m.give("p01", "postpone-item", item="i2", reason="Thiếu hồ sơ"))
+
+
+def chairs_site_lost() -> Meeting:
+    m = with_devices(at_three_sites().drop("p01", "p03"), "school-device", "station-device")
+    m.wait(300).connect("p01").give("p01", "close-vote", motion="m1", despite_disconnected=True)
+    return m.wait(30).give("p01", "announce", motion="m1").to_close()
 
 
 def hall_lost() -> Meeting:
@@ -156,6 +163,9 @@ KINDS = {
         lambda: ended(begun().server_down(300).alive(*ALL)),
     ),
     "hall lost": Kind(("record.hall_lost",), "Phòng họp không có kết nối", hall_lost),
+    "chair's site lost": Kind(
+        ("record.chairs_site_lost",), "Điểm cầu của chủ trì không có kết nối", chairs_site_lost
+    ),
     "site lost": Kind(("record.site_lost",), "ở đó không được tính có mặt", site_lost),
     "left open": Kind(
         ("record.idle",),
