@@ -290,7 +290,7 @@ def _working_length(record: SessionRecord, period: Period) -> str:
 
 def _absence_ground(record: SessionRecord, names: list[str], absence: Absence) -> Ground:
     period = _due_period(record, absence)
-    key = absence.cause if period == absence.period else "after_summoned_time"
+    key: str = absence.cause if period == absence.period else "after_summoned_time"
     if absence.follows_wait:
         key = "after_wait"
     length = _working_length(record, period)
