@@ -111,7 +111,9 @@ _ANSWER_LINE: Shape = {"id": str, "text": str, "answer": str}
 _SITTING_MEMBER: Shape = {
     "member_id": str,
     "name": str,
-    "participation": one_of("present", "partly", "kept_out", "excused", "unexcused", "absent"),
+    "participation": one_of(
+        "present", "partly", "kept_out", "outage", "excused", "unexcused", "absent"
+    ),
     "spoke": bool,
 }
 _OPEN_AMENDMENT: Shape = {

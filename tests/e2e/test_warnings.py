@@ -27,7 +27,7 @@ WAITS = {
     "awaiting_admission": "Cuộc gọi chờ xác nhận",
     "awaiting_check_in": "Chờ điểm danh",
     "awaiting_recovery": "Chờ cấp lại tài khoản",
-    "server_down": "Chờ máy chủ",
+    "server_down": "Máy chủ ngừng",
 }
 
 

@@ -10,6 +10,7 @@ from server.oversight.desk.figures import StoredFigures
 from server.oversight.desk.models import Anomaly
 from server.session.minutes.document import percent_vi
 from server.verify.answers import Ground, ground
+from server.verify.catalogue import phrase
 from voting.ruleset import RuleSet
 from voting.translatable import with_english
 
@@ -89,12 +90,14 @@ def _attendance_grounds(
     attendees = stats.figures.attended
     expected_count = stats.figures.expected
     roll_at = stats.roll_at or stats.opened_at
+    waived_count = stats.kept_out + stats.uncounted
     if attendees * 100 < limits.attendance * expected_count:
         yield ground(
             "figures.attendance",
             roll_at,
             share=_share(attendees, expected_count),
             limit=limits.attendance,
+            waived=phrase("figures.waived", count=waived_count) if waived_count else "",
         )
     baseline_attendees = sum(session.figures.attended for session in baseline)
     baseline_expected = sum(session.figures.expected for session in baseline)

@@ -108,12 +108,14 @@ def compute_figures(state: State) -> StoredFigures:
 
 
 def _departures(record: SessionRecord) -> list[datetime]:
+    """Returns when members went for good, unless our outage cut them off."""
     end = record.business_ended_at
     return sorted(
         absence.period.start
         for person in record.partly_present
         for absence in person.absences
         if absence.lasting and absence.cause in _DEPARTURES and absence.period.start <= end
+        if not absence.by_outage
     )
 
 

@@ -57,7 +57,7 @@ class ChartVote(ChartSpan):
 
 
 class ChartAbsence(ChartSpan):
-    cause: Cause | WaitCause | NeverCame
+    cause: Cause | WaitCause | NeverCame | Literal["not_present"]
     reason: str = ""
     missed: InterfaceText = ""  # names of votes
     brief: bool = False  # the minutes do not list it, but the headcount shows it
@@ -201,11 +201,19 @@ def _absences(record: SessionRecord, person: Person) -> Iterator[ChartAbsence]:
     for absence in person.absences:
         for part in parts_outside(absence, wait_periods, record.vote_periods):
             missed = vote_names(record, part.missed)
-            yield ChartAbsence.from_row(part, **_times(record, part.period), missed=missed)
+            times = _times(record, part.period)
+            yield ChartAbsence.from_row(part, **times, cause=_cause(absence, part), missed=missed)
     listed = {absence.period for absence in person.absences}
     for absence in all_absences(record.state, person.member, record.ended_at):
         if absence.period not in listed and not record.is_reconnection(absence):
             yield ChartAbsence(**_times(record, absence.period), cause=absence.cause, brief=True)
+
+
+def _cause(absence: Absence, part: Absence) -> Cause | Literal["not_present"]:
+    """A wait that failed is followed by no new departure or loss, and its start is no arrival."""
+    if absence.cause == "late":
+        return "late" if part.period.end == absence.period.end else "not_present"
+    return "not_present" if part.follows_wait and part.cause != "unreached" else part.cause
 
 
 def _missed_in(record: SessionRecord, absences: Iterable[Absence], period: Period) -> str:

@@ -108,7 +108,7 @@ def _interruption_grounds(record: SessionRecord) -> Iterator[Ground]:
         yield ground(late_key, quorum_at, time=clock_vi(quorum_at))
     for key, periods in (
         ("record.server_down", outages),
-        ("record.rejoining", record.rejoining),
+        ("record.rejoining", record.rejoining_to_note),
         ("record.no_quorum", record.quorum_lost),
         (
             "record.chairs_site_lost" if record.state.sites else "record.hall_lost",

@@ -7,7 +7,8 @@ from server.session.log.events_drafts import AmendmentAction
 from server.session.log.events_work import TaskLine, TaskOutcome
 
 # `absent` is none of the others, as when the roll call did not reach the member.
-Participation = Literal["present", "partly", "kept_out", "excused", "unexcused", "absent"]
+# "outage": the server was down when members were to come, so nobody knows whether this one tried.
+Participation = Literal["present", "partly", "kept_out", "outage", "excused", "unexcused", "absent"]
 
 
 @dataclass(frozen=True, slots=True)

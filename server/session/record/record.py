@@ -343,6 +343,11 @@ class SessionRecord:
         return without(self.without_quorum, self.quorum_lost)
 
     @property
+    def rejoining_to_note(self) -> list[Period]:
+        """Those that are points. Every restart is followed by some seconds without the quorum."""
+        return [p for p in self.rejoining if whole_minutes([p]) or self.votes_during(p)]
+
+    @property
     def lowest_count(self) -> Headcount | None:
         """The fewest voters present at work, from the roll call to the approval of the minutes.
 
@@ -626,7 +631,9 @@ class SessionRecord:
             # The documents of earlier laws were sealed with the judgement below.
             if self.state.convened.under_law(5):
                 was_there = vote.those("silent", "remote", "late_drop")
-                return member.line.id in vote.not_cast and member.line.id not in was_there
+                excused_voters = left_out(vote.motion, Exclusion.EXCUSED_THROUGHOUT)
+                without_ballot = (*vote.not_cast, *excused_voters)
+                return member.line.id in without_ballot and member.line.id not in was_there
             gets_ballot = not vote.motion.on_paper or member.place is Place.IN_ROOM
             was_mostly_away = 2 * duration(within([absence_period], [vote.period])) > duration(
                 [vote.period]

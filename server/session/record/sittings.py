@@ -37,7 +37,9 @@ class SessionMember:
 
     @property
     def partly_present(self) -> bool:
-        return self.attended and self._ever("partly", "kept_out", "excused", "unexcused", "absent")
+        return self.attended and any(
+            row.participation != "present" for row in self.sittings.values()
+        )
 
     @property
     def kept_out(self) -> bool:
@@ -45,7 +47,16 @@ class SessionMember:
 
     @property
     def unexcused(self) -> bool:
-        return not (self.attended or self.kept_out or self.excused) and self._ever("unexcused")
+        return not (self.attended or self.is_waived or self.excused) and self._ever("unexcused")
+
+    @property
+    def is_waived(self) -> bool:
+        """Whether the member came to no sitting, and one kept them out or may have."""
+        return self.kept_out or (not (self.attended or self.excused) and self._ever("outage"))
+
+    def was_hindered(self, sitting: int) -> bool:
+        row = self.sittings.get(sitting)
+        return row is not None and row.participation in ("kept_out", "outage")
 
     @property
     def excused(self) -> bool:
@@ -246,6 +257,8 @@ def _participation(record: SessionRecord, person: Person) -> Participation:
         return "kept_out"
     if person.excused:
         return "excused"
+    if person.excused_by_outage:
+        return "outage"
     return "unexcused" if person.unexcused else "absent"
 
 

@@ -27,7 +27,7 @@ class EarlierSittings:
         self.attended = _with_participation(members, "present", "partly")
         self.unexcused = _with_participation(members, "unexcused")
         self.excused = _with_participation(members, "excused")
-        self.kept_out = _with_participation(members, "kept_out")
+        self.kept_out = _with_participation(members, "kept_out", "outage")
         self.speakers = {member["member_id"] for member in members if member["spoke"]}
 
     def first_lead(self, since: str) -> timedelta:

@@ -130,11 +130,14 @@ class WorkChecker:
             for key, p in expected.items()
             if not (p.excused or p.removed or p.standing.member in kept_out)
         }
+        earlier_unexcused = earlier.unexcused
+        if self.roll.attempts.are_unknown and not self._is_ahead_of_summons():
+            earlier_unexcused = earlier_unexcused - unexcused
         if self._is_ahead_of_summons() or self.roll.attempts.are_unknown:
             unexcused.clear()
         kept_out_ids = {member_ids[key] for key in kept_out if key in member_ids} | earlier.kept_out
         excused = {key for key, p in expected.items() if p.excused} | earlier.excused
-        has_unexcused = bool((unexcused | earlier.unexcused) - attendees - kept_out_ids - excused)
+        has_unexcused = bool((unexcused | earlier_unexcused) - attendees - kept_out_ids - excused)
         quoted = {member_ids.get(person) for person in self.speakers.values()}
         speakers = {key for key, p in people.items() if p.attended and key in quoted}
         return {

@@ -317,6 +317,15 @@ def test_election_base_includes_absent_but_not_excused_members():
     assert (shown.base, shown.needed, shown.paper.without) == (11, 6, ["p10", "p11"])
 
 
+def test_excused_latecomer_has_missed_the_election_too():
+    m = committee(official=12, kind="monthly", excused=("p12",)).board()
+    m.on_paper([6], [4], [4], [2])
+    m.wait(1800).give("p01", "mark-in-room", person="p12").wait(60)
+    m.give("p01", "adjourn", reason="Hết giờ.", until=m.now + timedelta(days=1))
+    (line,) = (line for line in sealed_texts(m)[1].splitlines() if "12 vào họp lúc" in line)
+    assert "(lượt 2)" in line
+
+
 def test_documents_name_the_excused_member_whom_an_elections_base_leaves_out():
     m = committee(official=12, kind="monthly", absent=("p11",), excused=("p12",)).board()
     m.on_paper([6], [4], [4], [2])

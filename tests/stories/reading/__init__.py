@@ -75,7 +75,9 @@ def read_minutes(text: str) -> Facts:
         "speeches": every("Đồng chí (?!Khách )(.*?) phát biểu: “(.*?)”", text),
         "speeches of guests": every(r"Đồng chí (.*?) \(khách mời\) phát biểu: “(.*?)”", text),
         "guests left": every(rf"Khách mời ([^.]*?) ra phòng chờ lúc ({CLOCK})", text),
-        "guests gone": every(rf"Khách mời ([^.]*?) rời họp lúc ({CLOCK})", text),
+        "guests gone": every(
+            rf"Khách mời ([^.]*?) (?:rời họp|thôi dự họp trực tuyến) lúc ({CLOCK})", text
+        ),
         "amendments": [(name, f"{words}.") for name, words in amendments],
         "tasks": every("ghi việc giao đồng chí (.*?), không qua biểu quyết: “(.*?)”", text),
     }

@@ -19,7 +19,7 @@ CAUSES = {
     "thôi dự họp": "barred",
 }
 CAUSE = "|".join(CAUSES)
-WAIT = "có cuộc gọi chờ|đã kết nối, chưa|chờ được cấp lại|chờ máy chủ"
+WAIT = "có cuộc gọi chờ|đã kết nối, chưa|chờ được cấp lại|không thể dự trực tuyến"
 SUBJECT = r"^(?:- )?((?:Các đ|Đ)ồng chí [^:\n]*?)"
 
 

@@ -85,8 +85,10 @@ class Attendance:
     def _cost_ballot(self, absence: Absence, vote: Vote) -> bool:
         story, person = self.story, absence.person
         overlap = min(absence.end, vote.end) - max(absence.start, vote.start)
-        if overlap <= 0 or person not in story.electorate(vote):
+        if overlap <= 0:
             return False
+        if person not in story.electorate(vote):  # an election leaves out the excused
+            return person in story.electorate(replace(vote, seats=0))
         if self.is_reconnection(absence):  # the outage has cost it
             return False
         return outcome(story, vote, person) in {*HINDRANCES, "left", "absent"} - {"late drop"}

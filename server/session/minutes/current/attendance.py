@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Callable, Iterator
 from dataclasses import replace
-from datetime import timedelta
+from datetime import datetime, timedelta
 from itertools import groupby
 from typing import Literal
 
@@ -60,6 +60,8 @@ BRIEF_REMOVAL = timedelta(minutes=5)
 
 Office = Literal["chair", "secretary"]
 
+_TimedClause = tuple[datetime, str, str]  # its start, its words, and the member's name
+
 
 def attendance_paragraphs(record: SessionRecord) -> Iterator[Paragraph]:
     for line in office_sentences(record):
@@ -100,8 +102,7 @@ def _circumstance_sentences(record: SessionRecord) -> Iterator[str]:
     # therefore say that an absent member is "not back yet", not away "until the end".
     so_far = record.running or record.approval is not None
     yield from early_opening_sentences(record)
-    yield from absence_sentences(record, is_worth_mention, so_far)
-    yield from wait_sentences(record, so_far)
+    yield from _absence_and_wait_sentences(record, is_worth_mention, so_far)
     yield from _outside_work_sentences(record)
     yield from too_late_sentences(record)
     yield from departure_sentences(record)
@@ -285,15 +286,15 @@ def absence_clause(record: SessionRecord, absence: Absence, so_far: bool = False
     return "; ".join(clauses)
 
 
-def absence_sentences(
+def _absence_and_wait_sentences(
     record: SessionRecord, is_wanted: Callable[[Absence], bool], so_far: bool = False
 ) -> Iterator[str]:
-    """Yields the absences in time order. Those who were away together share a sentence."""
+    """Yields absences and waits in time order. Those who were away together share a sentence."""
     people = record.people.values()
     absences = ((a, p) for p in people for a in p.stated_absences if is_wanted(a))
     read_out = _open_at_reading(record)
-    names_by_clause = defaultdict(list)
-    for absence, person in sorted(absences, key=lambda pair: pair[0].period.start):
+    clauses: list[_TimedClause] = []
+    for absence, person in absences:
         clause = absence_clause(record, absence, so_far)
         open_clause = absence_clause(record, replace(absence, lasting=True), so_far)
         # To what was read out, only the member's return is added.
@@ -302,9 +303,8 @@ def absence_sentences(
                 continue
             if any(stay.start == absence.period.end for stay in person.member.intervals):
                 clause = text("back", time=time_in(record, absence.period.end))
-        names_by_clause[clause].append(person.name)
-    for clause, group in names_by_clause.items():
-        yield capital(f"{comrades(dict.fromkeys(group))} {clause}.")
+        clauses.append((absence.period.start, clause, person.name))
+    yield from _shared_sentences([*clauses, *_wait_clauses(record, so_far)])
     for person in (person for person in record.people.values() if person.reconnects):
         yield capital(f"{comrade(person.name)} {reconnects_clause(record, person)}.")
 
@@ -336,12 +336,23 @@ def wait_clause(record: SessionRecord, person: Person, wait: Wait, so_far: bool 
     return clause
 
 
-def wait_sentences(record: SessionRecord, so_far: bool = False) -> Iterator[str]:
-    """Yields the waits in time order. Those who waited together share a sentence."""
-    waits = ((wait, person) for person in record.people.values() for wait in person.waits)
+def wait_sentences(record: SessionRecord) -> Iterator[str]:
+    return _shared_sentences(_wait_clauses(record, so_far=False))
+
+
+def _wait_clauses(record: SessionRecord, so_far: bool) -> list[_TimedClause]:
+    return [
+        (wait.period.start, wait_clause(record, person, wait, so_far), person.name)
+        for person in record.people.values()
+        for wait in person.waits
+    ]
+
+
+def _shared_sentences(clauses: list[_TimedClause]) -> Iterator[str]:
+    """Yields the clauses in time order. Members with the same clause share a sentence."""
     names_by_clause = defaultdict(list)
-    for wait, person in sorted(waits, key=lambda pair: pair[0].period.start):
-        names_by_clause[wait_clause(record, person, wait, so_far)].append(person.name)
+    for _, clause, name in sorted(clauses, key=lambda row: row[0]):
+        names_by_clause[clause].append(name)
     for clause, group in names_by_clause.items():
         yield capital(f"{comrades(dict.fromkeys(group))} {clause}.")
 
@@ -391,7 +402,9 @@ def reconnects_clause(record: SessionRecord, person: Person) -> str:
     return text("reconnects", count=len(person.reconnects), minutes=minutes)
 
 
-def interruption_sentences(record: SessionRecord, so_far: bool = False) -> Iterator[str]:
+def interruption_sentences(
+    record: SessionRecord, so_far: bool = False, as_points: bool = False
+) -> Iterator[str]:
     for outage in outages_before_opening(record):
         yield text("down_before_opening", when=closed_period_text(outage))
     if record.late_quorum_at:
@@ -401,7 +414,7 @@ def interruption_sentences(record: SessionRecord, so_far: bool = False) -> Itera
     hall_key = "site.chairs_lost" if record.state.sites else "hall_lost"
     for key, periods, holds_now in (
         ("server_down", record.outages, False),
-        ("rejoining", record.rejoining, False),
+        ("rejoining", record.rejoining_to_note if as_points else record.rejoining, False),
         ("no_quorum", record.quorum_lost, record.lacks_quorum_now),
         (hall_key, other_hall_outages(record), record.state.history.hall_cut_off),
         ("idle", record.idle, False),

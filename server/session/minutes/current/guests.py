@@ -49,7 +49,7 @@ def waiting_room_sentences(record: SessionRecord) -> list[str]:
 
 def _moves(record: SessionRecord) -> list[_Move]:
     guests = record.state.guests
-    moves = [move for guest in guests.values() for move in _moves_of(guest)]
+    moves = [move for guest in guests.values() for move in _moves_of(record.state, guest)]
     moves += [wait for guest_id in guests for wait in _waits_of(record, guest_id)]
     return sorted((move for move in moves if move.at <= record.ended_at), key=lambda move: move.at)
 
@@ -77,17 +77,31 @@ def _waits_of(record: SessionRecord, guest_id: str) -> Iterator[_Move]:
             yield _Move(period.start, sentence, is_wait=True)
 
 
-def _moves_of(guest: Guest) -> Iterator[_Move]:
+def _moves_of(state: State, guest: Guest) -> Iterator[_Move]:
     def move(key: str, at: datetime, *, is_wait: bool) -> _Move:
         return _Move(at, text(key, name=guest.name, time=time_vi(at)), is_wait)
 
-    departure_key = "guest.left" if guest.invitation else "guest_left"
-    return_key = "guest.back" if guest.invitation else "guest_back"
+    prefix = "guest." if guest.invitation else "guest_"
     bars = dict(guest.barred)
     for index, stay in enumerate(guest.stays):
         if index:
-            yield move(return_key, stay.start, is_wait=index - 1 in bars)
+            yield move(f"{prefix}back", stay.start, is_wait=index - 1 in bars)
         if stay.end and index in bars:
             yield move(f"guest.barred.{bars[index]}", stay.end, is_wait=True)
-        elif stay.end:
-            yield move(departure_key, stay.end, is_wait=False)
+        elif stay.end and guest.in_room:
+            yield move("guest.left", stay.end, is_wait=False)
+        elif stay.end and (cut_at := _cut_off_at(state, Period(stay.start, stay.end))):
+            times = {"time": time_vi(cut_at), "until": time_vi(stay.end)}
+            yield _Move(stay.end, text(f"{prefix}cut_off", name=guest.name, **times), is_wait=False)
+        elif stay.end:  # the log does not tell leaving from a lost link
+            yield move(f"{prefix}gone", stay.end, is_wait=False)
+
+
+def _cut_off_at(state: State, stay: Period) -> datetime | None:
+    """Returns the start of the outage after which the guest's page may never have come back."""
+    noticed_within = 2 * BRIEF  # the time for reconnecting, and that for missing the page
+    outages = state.history.outages
+    cuts = (
+        start for start, end in outages if stay.start <= start <= stay.end <= end + noticed_within
+    )
+    return next(cuts, None)

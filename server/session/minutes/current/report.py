@@ -206,7 +206,7 @@ def _points_to_note(facts: SessionFacts) -> Iterator[str]:
     if record.approval and is_changed_after_approval(record):
         yield text("changed_after_approval", time=time_in(record, record.approval.at))
     yield from _procedure_points(record)
-    yield from attendance.interruption_sentences(record)
+    yield from attendance.interruption_sentences(record, as_points=True)
     for vote, vote_details in votes.held_votes(record):
         yield from votes.hindrance_sentences(record, vote)
         yield from votes.remarks_on(record, vote, vote_details)

@@ -124,9 +124,16 @@ def attendance_sentences(record: SessionRecord) -> Iterator[str]:
         text("sittings.only", n=", ".join(map(str, attended)), who=comrades(names))
         for attended, names in sorted(names_by_sittings.items())
     )
-    kept_out_names = [member.name for member in session.expected if member.kept_out]
+    kept_out_names = [member.name for member in session.expected if member.is_waived]
     kept_out = text("sittings.kept_out", who=comrades(kept_out_names)) if kept_out_names else ""
-    yield joined(totals, kept_out, *some_sittings)
+    yield joined(totals, kept_out, *some_sittings, *_waived_sentences(session))
+
+
+def _waived_sentences(session: WholeSession) -> Iterator[str]:
+    """Names the attendees who missed a sitting, and are not to blame for that."""
+    for n in range(1, len(session.earlier) + 2):
+        if names := [member.name for member in session.attendees if member.was_hindered(n)]:
+            yield text("sittings.waived", n=n, who=comrades(names))
 
 
 def length_sentences(record: SessionRecord) -> Iterator[str]:

@@ -88,7 +88,9 @@ async def test_reported_session_appears_in_statistics_and_exports(pair: Pair, re
     async with await pair[1].officer() as officer:
         (row,) = ok(await officer.get(f"{CELL}/figures"))["sessions"]
         assert [row["figures"][name] for name in ("expected", "attended", "speakers")] == [6, 4, 1]
-        assert row["anomalies"][0]["sentence"] == "Dự họp 4/6 = 66,66%, dưới mức 85%."
+        assert row["anomalies"][0]["sentence"] == (
+            "Dự họp 4/6 = 66,66%, dưới mức 85%. Trong số không dự, 2 đồng chí không tính vắng."
+        )
         assert datetime.fromisoformat(row["anomalies"][0]["at"]) == reported.state.roll_at
         for path in (month, f"{DOSSIER}/figures"):
             assert ok(await officer.get(path))["sessions"] == [row]

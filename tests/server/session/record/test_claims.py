@@ -68,8 +68,8 @@ def test_restart_in_the_roll_call_is_no_loss_of_the_quorum_of_its_own():
     for person in ALL[4:]:
         m.check_in(person)
     m.give("p01", "finish-roll-call").to_items().item("i1")
-    for document in documents(ended(m)):
-        assert "Khi máy chủ chạy lại" in document
+    assert "Khi máy chủ chạy lại" in sealed_texts(ended(m))[0]
+    for document in documents(m):
         assert "không đủ số lượng" not in document.lower()
 
 

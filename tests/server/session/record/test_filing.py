@@ -72,7 +72,7 @@ def test_conclusion_of_a_reopened_item_stands_where_it_was_given(again, is_after
     m = after("report, at 19:40, finish-item i1 conclusion='Nhất trí', start-item i2")
     m.play(f"at 19:50, reopen-item i1, note i1, finish-item i1 conclusion='{again}'")
     before, later = body_and_annex(m)[0].split(RETURN)
-    conclusion = f"không đưa ra biểu quyết: “{again}"
+    conclusion = f"(không biểu quyết riêng): “{again}"
     assert (conclusion in before, conclusion in later) == (
         not is_after_the_return,
         is_after_the_return,

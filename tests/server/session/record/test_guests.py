@@ -86,7 +86,10 @@ def test_departures_are_ordered_by_time() -> None:
     m = let_in(let_in(asks(asks(at_first_item()), "g2"), "g1"), "g2")
     leaves(leaves(m.wait(5 * MINUTE), "g2").wait(5 * MINUTE), "g1")
     minutes, _ = sealed_texts(closed(m))
-    first, second = "Vũ Văn Tư rời họp lúc 19 giờ 35", "Bế Thị Cán rời họp lúc 19 giờ 40"
+    first, second = (
+        "Vũ Văn Tư thôi dự họp trực tuyến lúc 19 giờ 35",
+        "Bế Thị Cán thôi dự họp trực tuyến lúc 19 giờ 40",
+    )
     assert minutes.index(first) < minutes.index(second)
 
 
@@ -95,7 +98,7 @@ def test_departure_of_an_announced_officer_is_stated() -> None:
     request = events.GuestAsked("g1", NAMES["g1"], "Đảng ủy xã Thử", "dispatch")
     m.append(guests.request_admission(m.state, request), events.SYSTEM)
     for document in sealed_texts(closed(leaves(let_in(m, "g1").wait(MINUTE)))):
-        assert "Đồng chí Bế Thị Cán của cấp trên rời họp lúc 19 giờ 31." in document
+        assert "Đồng chí Bế Thị Cán của cấp trên thôi dự họp trực tuyến lúc 19 giờ 31." in document
 
 
 def test_time_in_the_waiting_room_is_only_in_the_annex() -> None:
@@ -139,3 +142,12 @@ def test_guest_who_gives_up_before_a_late_opening_is_in_the_annex(is_first: bool
     minutes, _ = sealed_texts(closed(m.open().roll_call().to_items().item("i1")))
     assert "ở phòng chờ từ 19 giờ 30 đến 20 giờ 05, và không dự họp." in minutes
     assert faults(m.entries) == []
+
+
+def test_guest_whom_an_outage_cuts_off_has_not_left() -> None:
+    m = let_in(asks(at_first_item()), "g1").wait(10 * MINUTE)
+    members = m.connected()
+    page_is_closed(m.server_down(4 * MINUTE).alive(*members))
+    for document in sealed_texts(closed(m)):
+        assert "Bế Thị Cán bị ngắt kết nối lúc 19 giờ 40 do máy chủ ngừng hoạt động" in document
+        assert "rời họp" not in document

@@ -126,9 +126,9 @@ def test_waiting_for_a_quorum_in_vain_is_no_working_time() -> None:
     m = closed(begun(broken_off(earlier.wait(59 * MINUTE))).wait(33 * MINUTE))
     for document in sealed_texts(m):
         assert "Lần họp 1 chưa vào nội dung nào" in document
-        assert "Chưa điểm danh được đủ số đảng viên để họp." in document
+        assert "Chưa có kết quả điểm danh ghi nhận đủ số lượng có mặt." in document
         assert "Tính chung 2 lần họp, hội nghị làm việc 34 phút." in document
-    assert "Chưa điểm danh được" not in sealed_texts(closed(begun(broken_off(begun()))))[0]
+    assert "Chưa có kết quả điểm danh" not in sealed_texts(closed(begun(broken_off(begun()))))[0]
     assert_score_is_verified(m)
 
 

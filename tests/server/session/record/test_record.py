@@ -414,11 +414,9 @@ def test_server_outage_is_stated_once_and_is_nobodys_absence():
     everybody = m.connected()
     m = reconnect_one_by_one(m.server_down(41), everybody)
     m = voted(m).to_close()
-    in_both(
-        m,
-        "Máy chủ ngừng hoạt động trong chưa đầy một phút lúc 19 giờ 40",
-        "chạy lại, hội nghị chưa đủ số lượng có mặt trong chưa đầy một phút",
-    )
+    in_both(m, "Máy chủ ngừng hoạt động trong chưa đầy một phút lúc 19 giờ 40")
+    minutes, _ = sealed_texts(m)
+    assert "chạy lại, hội nghị chưa đủ số lượng có mặt trong chưa đầy một phút" in minutes
     record = SessionRecord(m.state)
     assert [person.absences for person in record.attendees] == [()] * 9
     assert record.lowest_count.present == 9

@@ -81,7 +81,7 @@ WAITS = [
     (call_that_nobody_admits, "có cuộc gọi chờ chủ trì và thư ký xác nhận", 55),
     (call_that_nobody_vouches_for, "có cuộc gọi chờ chủ trì và thư ký xác nhận", 38),
     (page_that_is_never_checked_in, "đã kết nối, chưa điểm danh", 55),
-    (page_that_an_outage_cuts_off, "chờ máy chủ chạy lại", 55),
+    (page_that_an_outage_cuts_off, "không thể dự trực tuyến do máy chủ ngừng hoạt động", 55),
 ]
 
 
@@ -285,7 +285,10 @@ def test_wait_through_an_outage_is_stated_once() -> None:
     m = begun().connect("p07").wait(30).server_down(20 * MINUTE).alive(*people(1, 6))
     _, report = sealed_texts(closed(m))
     assert report.count(LAST) == 1
-    assert f"{LAST} chờ máy chủ chạy lại từ 19 giờ 35 đến 19 giờ 55." in report
+    assert (
+        f"{LAST} không thể dự trực tuyến do máy chủ ngừng hoạt động từ 19 giờ 35 đến 19 giờ 55."
+        in report
+    )
 
 
 def test_minutes_that_are_read_right_after_an_admission_leave_nobody_waiting():
@@ -385,7 +388,9 @@ def test_outage_over_the_summoned_time_is_stated_as_the_servers(has_called: bool
     if has_called:
         callers.hang_up(m, "p07")
     closed(opened_late(m.alive(*people(1, 6))))
-    assert_is_kept_out(m, "chờ máy chủ chạy lại từ 19 giờ 30 đến 19 giờ 45.")
+    assert_is_kept_out(
+        m, "không thể dự trực tuyến do máy chủ ngừng hoạt động từ 19 giờ 30 đến 19 giờ 45."
+    )
     for document in sealed_texts(m):
         assert "Trước khi khai mạc, máy chủ ngừng hoạt động từ 19 giờ 25 đến 19 giờ 45." in document
         assert "đã kết nối, chưa điểm danh" not in document
