@@ -51,6 +51,7 @@ export function people(): Person[] {
       checked_in: !away,
       entered: false,
       unreached: false,
+      too_late: false,
       barred: false,
       excused_by_standing: false,
       site_cut_off: false,

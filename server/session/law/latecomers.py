@@ -5,11 +5,13 @@ from server.session.log.state import State
 from server.session.minutes.minutes import must_read_again
 
 
+def has_work_ended(state: State) -> bool:
+    """Whether the minutes stand approved. Before law 5, a first check-in could undo that."""
+    return state.minutes_agreed and state.convened.under_law(5) and not must_read_again(state)
+
+
 def is_too_late(state: State, person: str) -> bool:
-    """Whether the member has not attended, and the minutes stand approved. From law 5 on."""
-    if not state.minutes_agreed or not state.convened.under_law(5):
-        return False
-    return not state.members[person].attended and not must_read_again(state)
+    return not state.members[person].attended and has_work_ended(state)
 
 
 def require_in_time(state: State, person: str) -> None:

@@ -81,6 +81,8 @@ class Person(Model):
     entered: bool = False
     # The room in which the member may sit had no link at the roll call, so they are not absent.
     unreached: bool = False
+    # The minutes stand approved and the member has not attended, so nobody can check them in.
+    too_late: bool = False
     vouched_by: list[str]  # The ids of those who vouched. Both chair and secretary must do so.
     reason: InterfaceText
     line: Literal["good", "fair", "poor", "none"]  # The quality of the member's connection.

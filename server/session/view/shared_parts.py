@@ -10,6 +10,7 @@ from server.base.times import from_text
 from server.session.law import recording
 from server.session.law.chair import answer_due, chair_away_since
 from server.session.law.commands import FINAL_COMMANDS
+from server.session.law.latecomers import has_work_ended
 from server.session.law.leaderless import closes_without_chair, leaderless_notice
 from server.session.law.report import open_return
 from server.session.log.attendance import needed_now, quorum_now
@@ -62,6 +63,7 @@ class SharedViewParts:
         state = self.named
         context = self.context
         convening = self.state.convened
+        is_over = state.stage not in ENDED and has_work_ended(self.state)
         return {
             "id": state.session,
             "cell_name": convening.cell_name,
@@ -86,7 +88,7 @@ class SharedViewParts:
             "chair_away_since": chair_away_since(state) if state.stage not in ENDED else None,
             "chair_asked_until": answer_due(state) if state.stage not in ENDED else None,
             "leaderless": _leaderless(state, context, self.now),
-            "people": [_person(state, member, context) for member in state.members.values()],
+            "people": [_person(state, m, context, is_over) for m in state.members.values()],
             "quorum": _quorum(state),
             "items": _items(state),
             "current_item": state.current,
@@ -174,7 +176,7 @@ def _title(state: State, member: Member) -> str:
     return stored_text(member.line.title, "office_title.")
 
 
-def _person(state: State, member: Member, context: ViewContext) -> models.Person:
+def _person(state: State, member: Member, context: ViewContext, is_over: bool) -> models.Person:
     line = member.line
     is_reachable = member.connected or (member.call and member.call.in_room)
     connection = context.people.get(line.id, _NOT_LIVE) if is_reachable else _NOT_LIVE
@@ -194,6 +196,7 @@ def _person(state: State, member: Member, context: ViewContext) -> models.Person
         checked_in=member.checked_in,
         entered=member.present and member.unmarked is not None,
         unreached=member.is_unreached,
+        too_late=is_over and not member.attended,
         vouched_by=list(member.vouched_by),
         # Pages send a reason back unless the member is barred, so only a bar is translatable.
         reason=exclusion.text_vi if exclusion else str(member.reason) or _excuse(member, context),

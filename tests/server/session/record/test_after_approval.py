@@ -164,6 +164,14 @@ def test_member_who_first_comes_after_the_approval_stays_absent(step):
     assert not m.state.members["p05"].attended
 
 
+@pytest.mark.parametrize(
+    ("script", "is_too_late"), [("p04 leave", True), ("p04 leave, petition", False)]
+)
+def test_chair_is_shown_who_can_no_longer_be_checked_in(script, is_too_late):
+    too_late = {person.id: person.too_late for person in approved(script).view("p01").people}
+    assert (too_late["p04"], too_late["p05"]) == (False, is_too_late)
+
+
 def test_latecomer_is_told_that_the_work_has_ended_and_is_offered_no_check_in():
     view = approved("connect p05").view("p05")
     assert (view.next.act, view.next.others) == (None, [])

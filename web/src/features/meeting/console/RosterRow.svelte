@@ -132,6 +132,8 @@
     /** What one press in the row may do: nothing that could record a false place or put out. */
     plain?: boolean;
   }
+  const may = (command: string) =>
+    controller.may(command) && !(person.too_late && /in-room|vouch|admit-/.test(command));
   function callActs(): Choice[] {
     if (!call) return [];
     const body = { person: person.id, call: call.call };
@@ -142,7 +144,7 @@
       { code: 'vouch_call', command: 'vouch', body, due: heard && !vouched },
       { code: 'end_call', command: 'end-call', body, due: true },
     ]
-      .filter((act) => act.due && controller.may(act.command))
+      .filter((act) => act.due && may(act.command))
       .map((act) => ({
         label: labelsOf(controller, act).button,
         press: () => controller.press(act),
@@ -157,7 +159,7 @@
       body: Record<string, unknown> = {},
       plain = true,
     ) => {
-      if (controller.may(command)) {
+      if (may(command)) {
         const press = () => controller.do(command, { person: person.id, ...body });
         found.push({ label, press, plain });
       }
@@ -165,7 +167,7 @@
     /** Of somebody whose device is connected it is asked again: they may well be far away. */
     const inRoom = (plain = !person.connected) => {
       const act = { code: 'mark_in_room', command: 'mark-in-room', body: { person: person.id } };
-      if (!controller.may(act.command)) return;
+      if (!may(act.command)) return;
       const press = () => {
         if (person.connected) controller.asking = { kind: 'confirm', act };
         else controller.press(act);
