@@ -83,15 +83,20 @@ def may_have_kept_out(state: State) -> bool:
     """
     if state.opened_at is None or not state.convened.under_law(5):
         return False
-    outages = _outages(state)
+    outages = [Period(*outage) for outage in outages_before_approval(state)]
     if state.convened.one_room:
         start = max(state.starts_at, state.opened_at)
         outages = [outage for outage in outages if outage.start <= start]
-    elif outages and state.minutes_agreed:
-        approvals = (s.at for s in state.history.steps if isinstance(s.event, MinutesAgreed))
-        approved_at = max(approvals)
-        outages = [outage for outage in outages if outage.start < approved_at]
     return any(outage.end - max(outage.start, state.starts_at) >= BRIEF for outage in outages)
+
+
+def outages_before_approval(state: State) -> tuple[tuple[datetime, datetime], ...]:
+    """Returns the server's outages, without those that began once the minutes stood approved."""
+    outages = state.history.outages
+    if not (outages and state.minutes_agreed):
+        return outages
+    approved_at = max(s.at for s in state.history.steps if isinstance(s.event, MinutesAgreed))
+    return tuple((start, end) for start, end in outages if start < approved_at)
 
 
 def periods_of(spans: Iterable[Span], presence: Presence) -> list[Period]:

@@ -43,6 +43,7 @@ from server.session.minutes.facts import SessionFacts
 from server.session.minutes.numbers import cited_number, format_document_number
 from server.session.minutes.phrases import footer, quoted, within_sentence
 from server.session.record.record import SessionRecord
+from server.session.record.whereabouts import outages_before_approval
 
 
 def minutes_document(facts: SessionFacts) -> Document:
@@ -90,9 +91,11 @@ def read_out(state: State) -> str:
 
 def substance(state: State) -> list[Block]:
     """Returns the part of the minutes that only the cell can approve."""
-    # An absent member's wait after the approval is appended, and needs no second reading.
+    # An outage or an absent member's wait after the approval needs no second reading.
     read_at = state.at_reading.time if state.minutes_agreed and state.at_reading else None
-    record = SessionRecord(replace(state, minutes_agreed=False), attempts_until=read_at)
+    history = replace(state.history, outages=outages_before_approval(state))
+    unapproved = replace(state, minutes_agreed=False, history=history)
+    record = SessionRecord(unapproved, attempts_until=read_at)
     return [block for block in _body(record) if not isinstance(block, Circumstance)]
 
 

@@ -232,6 +232,16 @@ def test_report_and_verdict_have_a_point_on_what_needed_another_approval(script)
     assert ("record.changed_after_approval" in points) == is_expected
 
 
+def test_outage_after_the_approval_makes_no_point_of_an_appended_line():
+    work = "announced, at 21:00, finish-item i2, postpone-item i3, conclude"
+    m = Session(summons()).play(
+        f"{work}, read-minutes, agree-minutes, at 21:01, dial p05, at 21:02"
+    )
+    timed_out(m.server_down(600))
+    assert APPENDIX in sealed_texts(m)[0]
+    assert POINT not in sealed_texts(m)[1]
+
+
 @pytest.mark.parametrize(("script", "words"), IN_REPORT.items())
 def test_report_marks_an_addition_unless_the_minutes_were_approved_again(script, words):
     report = sealed_texts(timed_out(approved(script)))[1]
