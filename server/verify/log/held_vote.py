@@ -68,6 +68,7 @@ class HeldVote:
     put_out: frozenset[str] = frozenset()  # removed by the chair, or noted as barred
     here: frozenset[str] = frozenset()  # present
     here_at_opening: frozenset[str] = frozenset()
+    trying_at_opening: frozenset[str] = frozenset()  # to attend, whether present or not
     callers: frozenset[str] = frozenset()  # present only by telephone at the opening
     callers_kept_out: frozenset[str] = frozenset()  # by the chair, at the opening or the end
     callers_barred: frozenset[str] = frozenset()  # on hold for a barred matter, at the end

@@ -49,6 +49,7 @@ class Person:
     dropped: bool = False
     gone: bool = False
     in_room: bool = False  # Their last check-in was in a room, so they drop only with their site.
+    sat_in_room: bool = False  # They checked in in a room at some time.
     site_lost: int = 0  # The last entry before or after which their site was cut off; else 0.
     unreached: bool = False  # Their site had no link at the roll call, and is still to be called.
     was_unreached_in_vote: bool = False
@@ -405,6 +406,7 @@ class AttendanceChecker:
         person.here = person.attended = True
         person.dropped = person.gone = False
         person.in_room = data["place"] == "in_room"
+        person.sat_in_room |= person.in_room
         person.by_telephone = data["how"] == "telephone"
         person.attended_otherwise |= not person.by_telephone
 
@@ -420,6 +422,7 @@ class AttendanceChecker:
         person.here = previous_state.dropped and is_back_online
         person.dropped = previous_state.dropped and not is_back_online
         person.in_room = previous_state.in_room
+        person.sat_in_room = previous_state.sat_in_room
         person.attended = previous_state.attended
         person.attended_otherwise = previous_state.attended_otherwise
         person.unreached = previous_state.unreached

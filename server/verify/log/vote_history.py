@@ -13,6 +13,7 @@ from server.verify.log.vote_presence import (
     follow_links,
     linked_members,
     take_as_leaving,
+    trying_to_attend,
 )
 from voting.ballot import Choice
 from voting.electorate import Base, voting_base
@@ -90,6 +91,7 @@ def _open_vote(history: History, opening: VerifiedEntry, proposal: Data) -> Held
         last=opening,
         terms=history.terms,
         here_at_opening=frozenset(history.roll.present),
+        trying_at_opening=trying_to_attend(history, opening.time),
         callers=history.roll.callers,
         callers_kept_out=callers_kept_out(history),
         linked_since=dict.fromkeys(linked_members(history), opening.time),

@@ -55,6 +55,14 @@ def callers_kept_out(history: History) -> frozenset[str]:
     return frozenset(history.roll.telephones.kept_out).difference(history.roll.present)
 
 
+def trying_to_attend(history: History, at: datetime) -> frozenset[str]:
+    """Returns whoever has a page or a call, has lost one, or waits for a recovery or the roll."""
+    roll = history.roll
+    with_page = (name for name, person in roll.people.items() if person.connected or person.dropped)
+    waiting = roll.attempts.awaiting_recovery(at) | roll.unreached
+    return frozenset(with_page).union(roll.telephones.calls, waiting)
+
+
 def end_voting(vote: HeldVote, at: datetime, history: History) -> None:
     """Records in the vote who was present, absent or kept out when the voting ended."""
     people = history.roll.people.items()
@@ -76,6 +84,8 @@ def end_voting(vote: HeldVote, at: datetime, history: History) -> None:
             member = (step.data or {})["person"]
             if step.seq > vote.opening.seq or member not in vote.here_at_opening:
                 vote.put_out |= {member}
+    if history.has_fair_time:  # a caller on hold has been let in again
+        vote.put_out -= vote.callers_barred
     vote.cut_off = (vote.there - vote.in_room) & _disconnected_members(vote, history)
     vote.cut_off |= {name for name in vote.there if _lost_site_during(vote, history, name)}
     vote.why_gone = {
@@ -98,6 +108,8 @@ def end_voting(vote: HeldVote, at: datetime, history: History) -> None:
     waited = frozenset(history.roll.attempts.waited_in_vote())
     vote.stopped_waiting = waited.difference(vote.here, waiting, history.roll.telephones.calls)
     vote.hindered |= vote.stopped_waiting
+    if history.has_fair_time:  # whoever is outside the base gets no ballot by coming later
+        vote.hindered &= {*vote.base.members, *vote.base.if_voting, *vote.trying_at_opening}
     if history.has_fair_time and at < parse_log_time(history.terms["starts_at"]):
         missing = {name for name, person in people if not (person.attended or person.excused)}
         vote.not_yet_due = frozenset(missing) - vote.put_out

@@ -93,7 +93,6 @@ def _permit_ground(history: History, rules: RuleSet) -> Ground:
 
 def _eligibility_ground(history: History, rules: RuleSet) -> Ground:
     claim = history.terms["eligibility"]
-    people = history.roll.people
     claimed_count = claim["cannot_meet"]
     needed_count = claim["needed"]
     share = {"claimed": claimed_count, "members": claim["denominator"], "needed": needed_count}
@@ -106,7 +105,7 @@ def _eligibility_ground(history: History, rules: RuleSet) -> Ground:
     hindered_members = eligibility(roster, rules).cannot_meet_members
     # Sitting at another site does not show that a member could have come to the meeting room.
     unlisted = (person for person in hindered_members if history.roll.sites.of(person) == MAIN)
-    in_room_count = sum(people[person].attended and people[person].in_room for person in unlisted)
+    in_room_count = sum(_sat_in_room(history, person) for person in unlisted)
     if not in_room_count:
         return ground("session.eligible", 1, **share)
     if claimed_count - in_room_count >= needed_count:
@@ -115,6 +114,14 @@ def _eligibility_ground(history: History, rules: RuleSet) -> Ground:
     return ground(
         "session.eligibility_contradicted", 1, **share, came=in_room_count, left=remaining_count
     )
+
+
+def _sat_in_room(history: History, person_id: str) -> bool:
+    """Sessions of earlier laws keep their verdict, which goes by a member's last place."""
+    person = history.roll.people[person_id]
+    if under_law(history.terms, 5):
+        return person.sat_in_room
+    return person.attended and person.in_room
 
 
 def _notice_grounds(history: History, rules: RuleSet) -> Iterator[Ground]:

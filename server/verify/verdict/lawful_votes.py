@@ -234,10 +234,13 @@ def _missed_votes_ground(
     entries = []
     for person in people:
         earlier_entries = [
-            entry for entry in history.put_out[person] if entry.seq < named_vote.last.seq
+            entry
+            for entry in history.put_out[person]
+            if entry.seq < named_vote.last.seq and entry.time <= named_vote.ended_at
         ]
         entries.append(earlier_entries[-1])
     ways = {"removed" if entry.type == "removed" else "barred" for entry in entries}
+    times = {"before" if entry.seq < named_vote.opening.seq else "during" for entry in entries}
     logged_reasons = (str((entry.data or {}).get("reason", "")).rstrip(". ") for entry in entries)
     reasons = "; ".join(dict.fromkeys(filter(None, logged_reasons)))
     finding = ground(
@@ -246,6 +249,7 @@ def _missed_votes_ground(
         count=len(people),
         names=history.names(people),
         how=phrase(f"votes.how_{'_'.join(sorted(ways, reverse=True))}"),
+        when=phrase(f"votes.when_{'_'.join(sorted(times))}"),
         title=named_vote.title,
         why=reasons and phrase("votes.why_removed", reasons=reasons),
         more=phrase("votes.more", count=len(votes) - 1) if votes[1:] else "",

@@ -298,6 +298,33 @@ def test_verdict_names_members_removed_before_vote_and_effect(out, yes, tone, ef
     assert all(f"Đảng viên {person[1:]}" in sentence for person in out)
 
 
+@pytest.mark.parametrize(
+    ("before", "during", "words"),
+    [
+        (["p07"], [], "bị mời ra trước khi biểu quyết"),
+        ([], ["p07"], "bị mời ra trong lúc biểu quyết"),
+        (["p06"], ["p07"], "bị mời ra trước hoặc trong lúc biểu quyết"),
+    ],
+)
+def test_verdict_says_whether_a_removal_preceded_the_vote(before, during, words):
+    m = seven()
+    for person in before:
+        m.give("p01", "remove", person=person, reason="Gây mất trật tự")
+    cast(m.open_vote(), split(3, 5))
+    for person in during:
+        m.give("p01", "remove", person=person, reason="Gây mất trật tự")
+    m.wait(60).give("p01", "close-vote", motion="m1").give("p01", "announce", motion="m1")
+    assert words in ground_of(answers(m.to_close()).lawful, "put_out").sentence
+
+
+def test_member_who_sat_in_the_hall_could_meet_even_after_going_online():
+    m = seven(in_room=["p02", "p07"], hindered=4)
+    m.give("p01", "mark-absent", person="p07", with_reason=True, reason="Về nhà")
+    m.connect("p07").check_in("p07")
+    m.voted(**{person: YES for person in ALL if person != "p02"}).to_close()
+    assert "nhưng 1 người trong số đó dự tại phòng họp. Còn 3" in answers(m).lawful.sentence
+
+
 def test_in_room_attendance_contradicting_online_eligibility_is_flagged(five_hands: Meeting):
     lawful = answers(five_hands).lawful
     assert lawful.tone == "doubt"
