@@ -35,6 +35,9 @@ RARE_SEEDS = (
     *(191, 253),  # an unreached member, during an outage and in a paper ballot
     *(398, 954),  # one member of an unreached site is checked in: by the roll, or with the code
     1454,  # a member awaits a recovery during a paper ballot
+    390,  # an excused member connects during an election that leaves them out
+    738,  # an outage in the second sitting, and a member who comes to neither
+    780,  # a removed caller is let in again, and put on hold for an election
 )
 SAMPLE = (*range(8 * len(ENDINGS)), *RARE_SEEDS)  # the seeds that CI plays
 DAYS = ((2026, 9, 3), (2026, 10, 31), (2026, 11, 1), (2026, 12, 31), (2028, 2, 29))

@@ -40,7 +40,6 @@ def _in_both(text: str) -> Facts:
     return {
         "chairs": every(chair, last(r"Chủ trì: ([^.]+)", text)),
         "roll": last(rf"điểm danh xong lúc ({CLOCK}), có mặt (\S+)", text),
-        "disconnected": {a[0] for a in _stated_absences(text) if a[1] == "disconnected"},
         "waited": {name for who in every(rf"{SUBJECT} (?:{WAIT})", text) for name in names(who)},
         "no quorum": periods("không đủ số lượng có mặt", text),
         "late quorum": last(rf"đến ({CLOCK})[^.]* mới ghi nhận đủ số lượng", text),
@@ -72,6 +71,7 @@ def attendance_in_minutes(text: str) -> Facts:
         "unreached names": _listed_apart("Không điểm danh được vì", text),
         "minutes of each": {(name, int(minutes)) for name, minutes, _ in rows},
         "absences": {absence for name, _, notes in rows for absence in _absences(name, notes)},
+        "disconnected": {a[0] for a in _stated_absences(text) if a[1] == "disconnected"},
     }
 
 

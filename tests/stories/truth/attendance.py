@@ -27,7 +27,8 @@ class Attendance:
         self.unreached = [p for p in self.absent if p in missed and p not in self.excused]
         listed = (*self.excused, *self.kept_out, *self.unreached)
         others = [p for p in self.absent if p not in listed]
-        self.unexcused = [] if self.was_server_down(story.approval) else others
+        self.may_have_tried = others if self.was_server_down(story.approval) else []
+        self.unexcused = [p for p in others if p not in self.may_have_tried]
 
     def _is_attempt(self, wait: Absence) -> bool:
         """A brief visit of the page counts only in a vote, or if it lasts to the end."""

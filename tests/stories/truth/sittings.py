@@ -29,7 +29,9 @@ class Session:
         self.kept_out = self.absent & kept_out
         excused = {person for sitting in self.sittings for person in sitting.excused}
         self.excused = (self.absent & excused) - self.kept_out
-        unexcused = {person for sitting in self.sittings for person in sitting.unexcused}
+        may_have_tried = {person for one in self.sittings for person in one.may_have_tried}
+        self.may_have_tried = (self.absent & may_have_tried) - self.kept_out - self.excused
+        unexcused = {p for one in self.sittings for p in one.unexcused} - may_have_tried
         self.unexcused = (self.absent & unexcused) - self.kept_out - self.excused
 
     def minutes(self, until: int = NEVER) -> int:
@@ -78,9 +80,8 @@ class Session:
         excused_later -= {person for sitting in self.sittings[:-1] for person in sitting.excused}
         unexcused = self.absent - self.kept_out - self.excused
         unexcused |= excused_later - waited - self.came - self.kept_out
-        if last.was_server_down(story.scored):
-            unexcused &= {person for sitting in self.sittings[:-1] for person in sitting.unexcused}
-        has_unexcused = bool(unexcused)
+        unexcused -= {person for one in self.sittings[:-1] for person in one.may_have_tried}
+        has_unexcused = bool(unexcused) and not last.was_server_down(story.scored)
         minutes, speakers = self.minutes(story.scored), len(self.speakers(story.scored))
         expected, done = came + len(self.absent), sum(tasks.values())
         papers = first.papers or 1  # without papers, the first summons counts as one
@@ -97,7 +98,7 @@ class Session:
     def facts(self) -> Facts:
         story, last = self.story, self.sittings[-1].timeline
         attendance = f"{len(self.came)}/{len(self.came) + len(self.absent)}"
-        absentees = map(len, (self.excused, self.unexcused, self.kept_out))
+        absentees = map(len, (self.excused, self.unexcused, self.kept_out | self.may_have_tried))
         totals = attendance, *absentees, self.working_minutes()
         earlier = story.sittings[:-1]
         tasks = [(s.name(person), words) for s in earlier for person, words in s.tasks]
