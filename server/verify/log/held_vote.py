@@ -71,6 +71,7 @@ class HeldVote:
     trying_at_opening: frozenset[str] = frozenset()  # to attend, whether present or not
     callers: frozenset[str] = frozenset()  # present only by telephone at the opening
     callers_kept_out: frozenset[str] = frozenset()  # by the chair, at the opening or the end
+    turned_away_earlier: frozenset[str] = frozenset()  # of those, whoever had no call during it
     callers_barred: frozenset[str] = frozenset()  # on hold for a barred matter, at the end
     came: frozenset[str] = frozenset()  # present at any time so far
     # Noted by another as gone just before or during the vote, or connected and not checked in.

@@ -94,6 +94,7 @@ def _open_vote(history: History, opening: VerifiedEntry, proposal: Data) -> Held
         trying_at_opening=trying_to_attend(history, opening.time),
         callers=history.roll.callers,
         callers_kept_out=callers_kept_out(history),
+        turned_away_earlier=callers_kept_out(history).difference(history.roll.telephones.calls),
         linked_since=dict.fromkeys(linked_members(history), opening.time),
     )
 

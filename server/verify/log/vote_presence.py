@@ -39,6 +39,9 @@ def follow_links(history: History, vote: HeldVote, entry: VerifiedEntry) -> None
     """Notes who gains or loses their link while a vote is open, or loses it just afterwards."""
     people = history.roll.people
     if vote.state == "open":
+        vote.turned_away_earlier = vote.turned_away_earlier.difference(
+            history.roll.telephones.calls, history.roll.present
+        )
         unbroken_links = {} if entry.type == "server-restarted" else vote.linked_since
         vote.linked_since = {
             person: unbroken_links.get(person, entry.time) for person in linked_members(history)

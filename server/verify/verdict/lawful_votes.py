@@ -315,7 +315,8 @@ def _hindered_voters(history: History, vote: HeldVote) -> list[str]:
 def _with_causes(history: History, vote: HeldVote, people: list[str], usual_cause: str) -> str:
     """Names each voter once: with what they waited for, or with the usual cause."""
     locked_out = history.roll.attempts.awaiting_recovery(vote.ended_at) - vote.here
-    causes = dict.fromkeys(vote.not_checked_in, "votes.not_checked_in")
+    causes = dict.fromkeys(vote.turned_away_earlier, "votes.turned_away")
+    causes |= dict.fromkeys(vote.not_checked_in, "votes.not_checked_in")
     causes |= dict.fromkeys(vote.stopped_waiting, "votes.waited")
     causes |= dict.fromkeys(locked_out - vote.callers_kept_out, "votes.awaiting_recovery")
     groups = {
@@ -324,6 +325,7 @@ def _with_causes(history: History, vote: HeldVote, people: list[str], usual_caus
             usual_cause,
             "votes.not_checked_in",
             "votes.waited",
+            "votes.turned_away",
             "votes.awaiting_recovery",
         )
     }

@@ -125,6 +125,15 @@ def test_decisive_caller_whom_the_chair_cut_off_is_a_doubt() -> None:
     assert ground_of(verdict.lawful, "callers_kept_out").tone == "doubt"
 
 
+def test_caller_whom_the_chair_cut_off_before_a_vote_is_named_apart_from_lost_links() -> None:
+    m = dial(with_callers(browsers="p01 p02 p03 p05"), "p04")
+    m.give("p01", "end-call", **call(m, "p04")).wait(600)
+    m = two_in_favour(m).drop("p02")
+    sentence = ground_of(answers(announced(m)).lawful, "hindered").sentence
+    assert "1 đồng chí (Đảng viên 02) không có kết nối" in sentence
+    assert "1 đồng chí (Đảng viên 04) đã gọi vào trước đó" in sentence
+
+
 def test_decisive_caller_whose_call_ended_without_vouches_is_a_doubt() -> None:
     m = dial(two_in_favour(with_callers()), "p04")
     hang_up(m.give("p01", "admit-call", **call(m, "p04")), "p04")
