@@ -9,7 +9,7 @@ from server.session.log.sites import site_of
 from server.session.log.state import Motion, Place, State
 from server.session.log.telephone_hold import was_barred_at
 from server.session.record.periods import Period, duration, within
-from server.session.record.whereabouts import Span, periods_of, span_at, whereabouts
+from server.session.record.whereabouts import REQUESTS, Span, periods_of, span_at, whereabouts
 from voting.electorate import Exclusion
 
 # The voter lacked the fair time with a link. `late_drop`: the loss was logged just after the close.
@@ -30,7 +30,6 @@ Hindrance = Literal[
 # `silent` could have voted. `remote` attended online, where no ballot paper is handed out.
 Outcome = Hindrance | Literal["silent", "remote", "left", "absent"]
 HINDRANCES: tuple[Hindrance, ...] = get_args(Hindrance)
-_REQUESTS = ("awaiting_admission", "awaiting_check_in", "awaiting_recovery")
 _AWAITING_ROLL = ("unreached", "site_cut_off")
 
 
@@ -136,7 +135,7 @@ def _missing_ballot(state: State, motion: Motion, person: str, voting: Period) -
 def _stopped_waiting(spans: Sequence[Span], at_close: Span, voting: Period) -> bool:
     """Whether the voter asked to take part during the vote, and is away or unlinked at its end."""
     causes = (span.cause for span in spans if span.period.overlaps(voting))
-    has_waited = any(cause in (*_REQUESTS, *_AWAITING_ROLL) for cause in causes)
+    has_waited = any(cause in (*REQUESTS, *_AWAITING_ROLL) for cause in causes)
     return has_waited and (at_close.presence == "absent" or at_close.cause == "disconnected")
 
 

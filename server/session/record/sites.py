@@ -4,12 +4,13 @@ from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from datetime import datetime
+from itertools import zip_longest
 
 from server.session.log import events
 from server.session.log.site_state import MAIN_SITE, SiteOutage
-from server.session.log.state import Attendance, Interval, Member, Place, State
+from server.session.log.state import Arrival, Attendance, Interval, Member, Place, State
 from server.session.record.passing_links import joined_outages
-from server.session.record.people import Person
+from server.session.record.people import Person, all_absences
 from server.session.record.periods import Period
 from server.session.record.record import SessionRecord
 
@@ -44,6 +45,21 @@ def seating(record: SessionRecord) -> dict[str, list[str]]:
         if person.attended and (site := last_seat(state, person.id, record.ended_at)):
             people_by_site[site].append(person.id)
     return {site: people for site, people in people_by_site.items() if people}
+
+
+def attended_moves(record: SessionRecord, member: Member) -> Iterator[tuple[Arrival, datetime]]:
+    """Yields each change of place, with the time from which the member counted as present there.
+
+    A caller who hangs up at a site without a link is present only once the link returns.
+    """
+    absences = list(all_absences(record.state, member, record.ended_at))
+    moves = member.moves
+    for move, next_move in zip_longest(moves, moves[1:]):
+        gap = next((one for one in absences if one.period.start == move.at), None)
+        if gap is None or move.place is not Place.IN_ROOM:
+            yield move, move.at
+        elif not gap.lasting and (next_move is None or gap.period.end < next_move.at):
+            yield move, gap.period.end
 
 
 def sites_in_use(state: State, at: datetime) -> list[str]:

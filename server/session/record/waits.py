@@ -8,7 +8,7 @@ from server.session.log.history import BRIEF
 from server.session.log.state import Member
 from server.session.record.people import Absence, Wait
 from server.session.record.periods import Period, duration, whole_minutes, without
-from server.session.record.whereabouts import Span
+from server.session.record.whereabouts import REQUESTS, Span
 
 
 def attendees_waits(
@@ -22,10 +22,16 @@ def attendees_waits(
         waits = [replace(wait, lasting=False) for wait in waits]
     # An outage is stated once for all who attended.
     own_waits = (wait for wait in waits if wait.cause != "server_down")
+
+    def is_stated_alone(wait: Wait) -> bool:
+        return _is_long([wait]) or any(map(wait.period.overlaps, missed_votes))
+
+    runs = (run for run in _unbroken_runs(own_waits) if any(map(is_stated_alone, run)))
     return tuple(
         wait
-        for wait in own_waits
-        if _is_long([wait]) or any(map(wait.period.overlaps, missed_votes))
+        for run in runs
+        for wait in run
+        if is_stated_alone(wait) or whole_minutes([wait.period])
     )
 
 
@@ -95,9 +101,10 @@ def _cuts_by_outage(waits: Sequence[Wait], spans: Sequence[Span]) -> Iterator[da
 
 
 def _is_part_of(wait: Wait, span: Span) -> bool:
-    """Whether the span is this wait, or an outage that continues it."""
-    is_outage_after = span.cause == "server_down" and span.period.start == wait.period.end
-    return is_outage_after or wait.period.overlaps(span.period)
+    """Whether the span is this wait, or an outage or another wait that continues it."""
+    is_next = span.period.start == wait.period.end
+    is_continued = is_next and span.cause in (*REQUESTS, "server_down")
+    return is_continued or wait.period.overlaps(span.period)
 
 
 def parts_outside(

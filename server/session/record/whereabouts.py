@@ -40,6 +40,7 @@ _BY_CAUSE: dict[SpanCause, tuple[Presence, Source]] = {
     "awaiting_check_in": ("waiting", "device"),
     "awaiting_recovery": ("waiting", "word"),
 }
+REQUESTS = ("awaiting_admission", "awaiting_check_in", "awaiting_recovery")  # to take part
 _EXCLUDED = ("removed", "barred")
 _GONE = ("left", "permitted", "unpermitted")
 _NOT_YET_THERE = ("never_came", "late")

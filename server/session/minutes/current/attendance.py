@@ -47,6 +47,7 @@ from server.session.record.people import Absence, Person, Wait
 from server.session.record.periods import Period, duration, whole_minutes, within
 from server.session.record.record import SessionRecord
 from server.session.record.sites import (
+    attended_moves,
     cause_key,
     has_undeducted_loss,
     listed_site,
@@ -439,8 +440,8 @@ def _place_sentences(record: SessionRecord) -> Iterator[str]:
     elif in_room_count and not record.state.convened.one_room:
         yield text("in_room", count=in_room_count)
     for member in members:
-        for move in member.moves:
-            time = time_vi(move.at)
+        for move, present_from in attended_moves(record, member):
+            time = time_vi(present_from)
             if record.state.sites:
                 site = seat_words(record.state, member.line.id, move.at)
                 yield text(f"site.to_{move.place}", name=member.line.name, time=time, site=site)

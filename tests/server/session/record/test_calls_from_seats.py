@@ -1,5 +1,6 @@
 """Tests where a member is who rang in, or went online, while their room had no link."""
 
+import re
 from collections.abc import Callable
 from dataclasses import replace
 
@@ -131,6 +132,17 @@ def test_caller_who_hangs_up_at_their_site_votes_there_and_loses_no_more_time():
     assert record.people[CALLER].minutes == record.minutes - 10
     assert "Đảng viên 07 dự trực tuyến, từ" in sealed_texts(m)[0]
     assert_score_is_verified(m)
+
+
+@pytest.mark.parametrize("has_link_again", [False, True])
+def test_caller_who_hangs_up_at_a_site_without_a_link_attends_there_only_with_it(has_link_again):
+    m = after(seated(), "cut dial admit hang").wait(600)
+    if has_link_again:
+        after(m, "link")
+    minutes = sealed_texts(closed(decided(m, MAIN + STATION)))[0]
+    returns = re.findall(r"07 dự trực tuyến, từ (\d+ giờ \d+)", minutes)
+    loss_ends = re.findall(r"Đảng viên 07 mất kết nối từ .* đến (\d+ giờ \d+)", minutes)
+    assert returns == (loss_ends[-1:] if has_link_again else [])
 
 
 @pytest.mark.parametrize(

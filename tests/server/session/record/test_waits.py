@@ -253,6 +253,18 @@ def test_member_who_rings_after_a_lost_connection_is_in_one_state_at_a_time() ->
     assert SessionRecord(m.state).people["p06"].minutes == 5
 
 
+@pytest.mark.parametrize("seconds", [30, 105])
+def test_short_call_that_continues_a_wait_is_no_absence_after_it(seconds: int) -> None:
+    m = begun().give("p06", "leave").drop("p06").wait(2 * MINUTE)
+    wait = events.RecoveryAwaited("p06", to_text(m.now), to_text(m.now + timedelta(minutes=15)))
+    m.append(recovery_wait_events(m.state, wait), events.SYSTEM)
+    call = callers.call(callers.dial(m.wait(3 * MINUTE), "p06").wait(seconds), "p06")
+    m.give("p01", "admit-call", **call).give("p01", "vouch", **call).give("p03", "vouch", **call)
+    for document in sealed_texts(m.give("p01", "abandon", reason="Mưa")):
+        assert "vẫn không có mặt" not in document
+        assert ("có cuộc gọi chờ" in document) == (seconds > 60)
+
+
 def test_attendee_who_still_waits_at_the_approval_is_not_back_yet() -> None:
     m = callers.dial(concluded(begun()).drop("p06").wait(30), "p06").wait(5 * MINUTE)
     m.in_sound_and_picture()
