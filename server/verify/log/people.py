@@ -49,7 +49,7 @@ class Person:
     dropped: bool = False
     gone: bool = False
     in_room: bool = False  # Their last check-in was in a room, so they drop only with their site.
-    sat_in_room: bool = False  # They checked in in a room at some time.
+    sat_in_hall: bool = False  # At some time they sat in a room, and no named site listed them.
     site_lost: int = 0  # The last entry before or after which their site was cut off; else 0.
     unreached: bool = False  # Their site had no link at the roll call, and is still to be called.
     was_unreached_in_vote: bool = False
@@ -144,6 +144,8 @@ class AttendanceChecker:
         self._read_attendance(entry, heads)
         self._read_calls(entry)
         self._read_sites(entry)
+        if entry.type in ("checked-in", "site-named", "readmitted"):
+            self._note_hall_seats()
         self._read_attempts(entry)
 
     def may_enter_hand(self, teller: str, person_id: str) -> bool:
@@ -151,6 +153,11 @@ class AttendanceChecker:
         if not self.sites.is_teller_for(teller, person_id):
             return False
         return self.people[teller].here and self.people[teller].in_room
+
+    def _note_hall_seats(self) -> None:
+        for person_id, person in self.people.items():
+            is_seated = person.in_room and (person.here or person.dropped)
+            person.sat_in_hall |= is_seated and self.sites.of(person_id) == MAIN
 
     def _read_sites(self, entry: VerifiedEntry) -> None:
         """Makes those who are checked in to a room present exactly if their site is reachable."""
@@ -406,7 +413,6 @@ class AttendanceChecker:
         person.here = person.attended = True
         person.dropped = person.gone = False
         person.in_room = data["place"] == "in_room"
-        person.sat_in_room |= person.in_room
         person.by_telephone = data["how"] == "telephone"
         person.attended_otherwise |= not person.by_telephone
 
@@ -422,7 +428,7 @@ class AttendanceChecker:
         person.here = previous_state.dropped and is_back_online
         person.dropped = previous_state.dropped and not is_back_online
         person.in_room = previous_state.in_room
-        person.sat_in_room = previous_state.sat_in_room
+        person.sat_in_hall = previous_state.sat_in_hall
         person.attended = previous_state.attended
         person.attended_otherwise = previous_state.attended_otherwise
         person.unreached = previous_state.unreached

@@ -57,6 +57,8 @@ def read_history(log: Sequence[VerifiedEntry]) -> History:
                 history.corrections.append(entry)
             case "left" if entry.actor != data["person"]:
                 history.noted_gone[data["person"]] = entry
+            case "left" if history.has_fair_time:  # an earlier note is not the cause of this
+                history.noted_gone.pop(data["person"], None)
             case "motion-proposed":
                 proposals[data["motion"]] = data
             case "vote-opened":

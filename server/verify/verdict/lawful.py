@@ -120,7 +120,7 @@ def _sat_in_room(history: History, person_id: str) -> bool:
     """Sessions of earlier laws keep their verdict, which goes by a member's last place."""
     person = history.roll.people[person_id]
     if under_law(history.terms, 5):
-        return person.sat_in_room
+        return person.sat_in_hall
     return person.attended and person.in_room
 
 

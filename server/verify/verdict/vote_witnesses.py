@@ -6,7 +6,7 @@ counters of a vote on paper.
 """
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass
 from typing import Any
 
@@ -160,6 +160,12 @@ def _vote_ground(vote: HeldVote, name: str, seq: int = 0, **params: object) -> G
     return ground(f"vote_witnesses.{name}", seq or vote.last.seq, title=vote.title, **params)
 
 
+def _besides_confirmed(people: Set[str], confirmed: Set[str]) -> str:
+    """Says how many of these people's ballots a count leaves out, if any."""
+    count = len(people & confirmed)
+    return phrase("vote_witnesses.besides_confirmed", count=count) if count else ""
+
+
 def _in_favour(vote: HeldVote) -> set[str]:
     return {member for member, cast in vote.counted.items() if cast.choice is Choice.APPROVE}
 
@@ -284,6 +290,7 @@ class _Ballots:
         self.history = history
         self.vote = vote
         self.direct = direct
+        self.vouched = vouched
         self.passed = bool(vote.result["passed"])
         self.base = int(vote.result["base"])
         self.needed = int(vote.result["needed"])
@@ -299,14 +306,13 @@ class _Ballots:
         seen_in_room = {
             member for member in vote.in_room | self.hands if vote.sites.of(member) in shown_sites
         }
-        self.room_recorded = self.hands <= seen_in_room
+        self.unrecorded_hands = self.hands - seen_in_room
+        self.is_any_room_recorded = bool(shown_sites)
         self.room_expected = recorded.known and history.terms["mode"] != ONE_ROOM
         self.unseen = {
             member for member in counted_ballots if recorded.known and not recorded.shows(member)
         } - seen_in_room
-        self.bare_hands = {
-            member for member in self.hands - seen_in_room if not recorded.shows(member)
-        }
+        self.bare_hands = {member for member in self.unrecorded_hands if not recorded.shows(member)}
         self.new_keys = vote.only_from_new_key - direct
         unvouched_voters = (self.unseen | self.bare_hands | self.callers) - direct
         recovered_voters = vote.recovered_voters - direct
@@ -332,18 +338,22 @@ class _Ballots:
                 "box_new_key",
                 count=len(new_key_voters),
                 names=self.history.names(new_key_voters),
+                besides=_besides_confirmed(vote.box_new_keys, self.direct),
             )
         if vote.replaced:
             yield self._replaced_ballots_ground()
         if self.new_keys and self.decided_by(self.new_keys):
-            yield self._share_ground("new_key", self.new_keys, True)
+            besides = _besides_confirmed(vote.only_from_new_key, self.direct)
+            yield self._share_ground("new_key", self.new_keys, True, besides=besides)
         if self.hands:
             yield self._hands_ground()
         if self.callers:
             yield self._telephone_ground()
         if (unseen := self.unseen - self.direct) - self.hands:
             decides = self.decided_by(unseen)
-            yield self._share_ground("unseen_decided" if decides else "unseen", unseen, decides)
+            name = "unseen_decided" if decides else "unseen"
+            besides = _besides_confirmed(self.unseen, self.direct)
+            yield self._share_ground(name, unseen, decides, besides=besides)
 
     def _telephone_ground(self) -> Ground:
         if self.decided_by(self.callers - self.direct):
@@ -356,9 +366,11 @@ class _Ballots:
     def _replaced_ballots_ground(self) -> Ground:
         vote = self.vote
         unconfirmed_ballots = self.changed
+        if not unconfirmed_ballots:
+            return _vote_ground(vote, "replaced_confirmed", count=len(vote.replaced))
         if vote.count(unconfirmed_ballots).passed == self.passed:
-            name = "replaced" if unconfirmed_ballots else "replaced_confirmed"
-            return _vote_ground(vote, name, count=len(vote.replaced))
+            besides = _besides_confirmed(vote.replaced.keys(), self.vouched)
+            return _vote_ground(vote, "replaced", count=len(unconfirmed_ballots), besides=besides)
         counted_ballots = [vote.counted[member] for member in unconfirmed_ballots]
         all_keys_new = all(cast.new_key for cast in counted_ballots)
         device = phrase(
@@ -371,15 +383,19 @@ class _Ballots:
 
     def _hands_ground(self) -> Ground:
         decides = self.decided_by(self.bare_hands - self.direct)
-        if self.room_recorded:
+        if not self.unrecorded_hands:
             name = "hands_recorded"
         elif self.room_expected:
             name = "hands_decided" if decides else "hands_unrecorded"
         else:
             name = "hands_unconfirmed" if decides else "hands"
-        return self._share_ground(name, self.hands, decides)
+        place = "place" if self.is_any_room_recorded else "room"
+        unrecorded = phrase(f"vote_witnesses.{place}_unrecorded", count=len(self.unrecorded_hands))
+        return self._share_ground(name, self.hands, decides, unrecorded=unrecorded)
 
-    def _share_ground(self, name: str, people: set[str], decides: bool) -> Ground:
+    def _share_ground(self, name: str, people: set[str], decides: bool, **more: Any) -> Ground:
         effect_code = "fails_without" if self.passed else "decisive"
         effect = phrase(f"vote_witnesses.{effect_code if decides else 'stands_without'}")
-        return _vote_ground(self.vote, name, count=len(people), cast=self.cast, effect=effect)
+        return _vote_ground(
+            self.vote, name, count=len(people), cast=self.cast, effect=effect, **more
+        )

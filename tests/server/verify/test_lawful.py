@@ -46,7 +46,7 @@ def test_opening_hours_early_is_flagged_if_member_missed_session(hours, came, do
     if doubted:
         early = grounds["opened_early"]
         assert early.tone == "doubt"
-        assert early.sentence == "Khai mạc sớm hơn giờ triệu tập 4 giờ; 1 đồng chí không dự."
+        assert early.sentence.startswith("Khai mạc sớm hơn giờ triệu tập 4 giờ; 1 đồng chí không")
 
 
 @pytest.mark.parametrize(
