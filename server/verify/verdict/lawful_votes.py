@@ -195,7 +195,8 @@ def _exclusion_grounds(history: History) -> Iterator[Ground]:
     """Reports members removed or barred from a session, grouped by the votes that they missed."""
     votes_by_absentees: dict[tuple[str, ...], list[HeldVote]] = {}
     for vote in history.announced:
-        excluded_members = sorted(vote.put_out - vote.counted.keys() - vote.box_voters)
+        secret_voters = vote.secret_voters if history.has_fair_time else vote.box_voters
+        excluded_members = sorted(vote.put_out - vote.counted.keys() - secret_voters)
         if voters := tuple(
             person for person in excluded_members if history.could_vote(vote, person)
         ):

@@ -19,6 +19,7 @@ from tests.server.verify.answering import (
     seven,
     split,
 )
+from tests.support.hall import hall
 from tests.support.meeting import START, Meeting, convened
 
 
@@ -124,3 +125,11 @@ def test_correction_after_a_vote_is_not_dated_to_that_vote():
         "Đồng chí Đảng viên 07 bị ghi nhầm là có mặt, trùng lúc biểu quyết mục 2; "
         "điểm danh này đã được đính chính."
     ) in verdict_points(m)
+
+
+def test_member_who_is_readmitted_during_a_paper_ballot_has_not_missed_it():
+    m = hall("classify_member", 7).propose("classify", "p01", "p02").board().press()
+    m.give("p01", "remove", person="p05", reason="Gây mất trật tự")
+    m.give("p01", "readmit", person="p05").press()
+    m.entered([4, 3, 0, 0], [4, 3, 0, 0]).confirm().press()
+    assert "Số phiếu ấy" not in sentences(m.closed())
