@@ -330,12 +330,12 @@ class Meeting:
         )
         return self
 
-    def server_down(self, seconds: float) -> "Meeting":
-        """Restarts the application so much later, which disconnects everybody."""
+    def server_down(self, seconds: float, heard: Iterable[str] = ()) -> "Meeting":
+        """Restarts the application so much later, which disconnects all but the `heard`."""
         heard_at = self.now
         self.now += timedelta(seconds=seconds)
         self.append(system.restart_events(self.state, self.now, heard_at, LEASE), log_events.SYSTEM)
-        return self.alive()
+        return self.alive(*heard)
 
     # ---- people
 

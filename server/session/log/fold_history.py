@@ -63,7 +63,7 @@ def history_after(before: State, after: State, logged: LoggedEvent) -> History:
     if before.stage in ENDED:
         return history
     event = logged.event
-    history = _with_media(history, logged)
+    history = _with_first_report(_with_media(history, logged), logged)
     if isinstance(event, events.ServerRestarted):
         history = _with_outage(history, from_text(event.since), logged.time)
     if _needs_recount(before, after, event):
@@ -85,6 +85,16 @@ def _with_media(history: History, logged: LoggedEvent) -> History:
     if media is None or media == history.media_now:
         return history
     return replace(history, media=(*history.media, (logged.time, media)))
+
+
+def _with_first_report(history: History, logged: LoggedEvent) -> History:
+    """Adds the time of the recorder's first report on the media since the last outage."""
+    if not history.outages or _reported_media(logged.event) is None:
+        return history
+    _, restarted_at = history.outages[-1]
+    if any(at >= restarted_at for at in history.first_reports):
+        return history
+    return replace(history, first_reports=(*history.first_reports, logged.time))
 
 
 def _needs_recount(before: State, after: State, event: events.Event) -> bool:

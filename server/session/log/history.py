@@ -6,6 +6,7 @@ from datetime import datetime, timedelta
 from server.session.log.events import Event
 
 BRIEF = timedelta(minutes=2)  # a shorter interruption is mentioned only if it cost something
+LEASE = timedelta(seconds=15)  # a device counts as connected for this long after it was heard
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,6 +48,7 @@ class History:
     media: tuple[tuple[datetime, tuple[str, ...]], ...] = ()  # each change of `Checkpointed.media`
     hall_link: tuple[datetime, ...] = ()  # when it was lost and restored, alternately
     outages: tuple[tuple[datetime, datetime], ...] = ()  # when the server stopped, and was back
+    first_reports: tuple[datetime, ...] = ()  # of the recorder on the media, after each outage
 
     @property
     def hall_cut_off(self) -> bool:

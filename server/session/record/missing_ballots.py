@@ -9,6 +9,7 @@ from server.session.log.sites import site_of
 from server.session.log.state import Motion, Place, State
 from server.session.log.telephone_hold import was_barred_at
 from server.session.record.periods import Period, duration, within
+from server.session.record.restarts import is_lost_in
 from server.session.record.whereabouts import REQUESTS, Span, periods_of, span_at, whereabouts
 from voting.electorate import Exclusion
 
@@ -169,6 +170,11 @@ def _lost_to_outage(state: State, stays: Sequence[Period], voting: Period) -> bo
     outages = [Period(*outage) for outage in state.history.outages]
     outage = next((outage for outage in reversed(outages) if outage.overlaps(voting)), None)
     if outage is None or not any(stay.start <= outage.start <= stay.end for stay in stays):
+        return False
+    losses = (stay.end for stay in stays if outage.end <= stay.end <= voting.end)
+    has_own_loss = not all(is_lost_in(state, outage, lost_at) for lost_at in losses)
+    # The documents of earlier laws were sealed with the outage as the cause of these too.
+    if has_own_loss and state.convened.under_law(5):
         return False
     return duration(within(stays, [Period(outage.end, voting.end)])) < fair_time(state)
 

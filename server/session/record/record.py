@@ -602,7 +602,7 @@ class SessionRecord:
             if person.id in vote.not_cast and person.id not in vote.those("late")
         ]
         waits = attendees_waits(person.member, spans, missed_votes, self.business_ended_at)
-        absences = stated_absences(person.absences, waits, spans, self.vote_periods)
+        absences = stated_absences(self.state, person.absences, waits, spans, self.vote_periods)
         return replace(
             person, waits=waits, stated_absences=tuple(joined_absences(self.state, absences))
         )

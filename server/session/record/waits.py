@@ -3,11 +3,13 @@
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
+from itertools import pairwise
 
 from server.session.log.history import BRIEF
-from server.session.log.state import Member
+from server.session.log.state import Member, State
 from server.session.record.people import Absence, Wait
 from server.session.record.periods import Period, duration, whole_minutes, without
+from server.session.record.restarts import is_lost_in
 from server.session.record.whereabouts import REQUESTS, Span
 
 
@@ -69,6 +71,7 @@ def first_arrival(spans: Iterable[Span], since: datetime) -> datetime | None:
 
 
 def stated_absences(
+    state: State,
     absences: Iterable[Absence],
     waits: Sequence[Wait],
     spans: Sequence[Span],
@@ -79,7 +82,7 @@ def stated_absences(
     waiting_periods = [
         span.period for span in spans if any(_is_part_of(wait, span) for wait in waits)
     ]
-    cut_times = set(_cuts_by_outage(waits, spans))
+    cut_times = set(_cuts_by_outage(state, waits, spans))
     for absence in absences:
         # Of a latecomer, only the arrival is stated.
         if absence.cause in ("late", "unreached") or not any(
@@ -92,11 +95,16 @@ def stated_absences(
                 yield replace(part, by_outage=part.by_outage or part.period.start in cut_times)
 
 
-def _cuts_by_outage(waits: Sequence[Wait], spans: Sequence[Span]) -> Iterator[datetime]:
+def _cuts_by_outage(
+    state: State, waits: Sequence[Wait], spans: Sequence[Span]
+) -> Iterator[datetime]:
     """Yields the end of each outage that cut the call or the page of a waiting member."""
     wait_ends = {wait.period.end for wait in waits if wait.cause != "awaiting_recovery"}
-    for span in spans:
-        if span.cause == "server_down" and span.period.start in wait_ends:
+    for span, following in pairwise(spans):
+        if span.cause != "server_down" or span.period.start not in wait_ends:
+            continue
+        is_still_waiting = following.presence == "waiting"
+        if not is_still_waiting or is_lost_in(state, span.period, following.period.end):
             yield span.period.end
 
 

@@ -16,6 +16,7 @@ from server.session.log.sites import site_of
 from server.session.log.state import Attendance, Guest, Interval, Link, Member, Place, State
 from server.session.record.people import Absence, Cause, WaitCause, all_absences, with_explanation
 from server.session.record.periods import Period
+from server.session.record.restarts import is_gap_after
 
 Presence = Literal["present", "waiting", "unreachable", "absent"]
 # The person's own device or call, what somebody entered about them, or the server's outage.
@@ -154,7 +155,7 @@ def _member_spans(state: State, member: Member, session: Period) -> list[Span]:
     logged_absences = all_absences(state, member, session.end)
     absences = [with_explanation(member, absence) for absence in logged_absences]
     outages = _outages(state)
-    reconnections = list(_reconnections(outages, absences))
+    reconnections = list(_reconnections(state, absences))
     downtimes = [*outages, *reconnections]
     recovery_waits = _recovery_waits(state, member)
     reached_at = (member.unreached.end or session.end) if member.unreached else session.start
@@ -199,10 +200,10 @@ def _member_spans(state: State, member: Member, session: Period) -> list[Span]:
     return _spans(session, changes, span_of)
 
 
-def _reconnections(outages: Sequence[Period], absences: Sequence[Absence]) -> Iterator[Period]:
+def _reconnections(state: State, absences: Sequence[Absence]) -> Iterator[Period]:
     """Yields the time from each outage until the member was back, and their next short losses."""
-    for outage in outages:
-        periods = [absence.period for absence in absences if _follows(outage, absence)]
+    for outage in _outages(state):
+        periods = [absence.period for absence in absences if _follows(state, outage, absence)]
         if periods:
             yield Period(outage.start, periods[0].end)
             yield from periods[1:]
@@ -210,12 +211,11 @@ def _reconnections(outages: Sequence[Period], absences: Sequence[Absence]) -> It
 
 def is_reconnection(state: State, absence: Absence) -> bool:
     """Whether a restart disconnected a member, who was soon back."""
-    return any(_follows(outage, absence) for outage in _outages(state))
+    return any(_follows(state, outage, absence) for outage in _outages(state))
 
 
-def _follows(outage: Period, absence: Absence) -> bool:
-    period = absence.period
-    was_soon_back = outage.start <= period.start and period.end <= outage.end + BRIEF
+def _follows(state: State, outage: Period, absence: Absence) -> bool:
+    was_soon_back = is_gap_after(state, outage, absence.period)
     return was_soon_back and absence.cause == "disconnected" and not absence.lasting
 
 

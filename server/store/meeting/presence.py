@@ -12,11 +12,11 @@ from typing import NamedTuple
 from sqlalchemy import Connection, bindparam, delete, select, text
 from sqlalchemy.dialects import postgresql, sqlite
 
+from server.session.log.history import LEASE as LEASE
 from server.store.meeting import rehearsals
 from server.store.rows import KEYS, fetch_grouped
 from server.store.tables.meeting import presence, reminder
 
-LEASE = timedelta(seconds=15)
 _EXTENDED = "extended"  # the `instance` of a lease that `resume` has made twice as long
 _KEY = ("session_id", "person", "device")
 _UPDATED_COLUMNS = ("instance", "line", "microphone", "camera", "expires_at")

@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from tests.stories.story import NEVER, Absence, Vote
-from tests.stories.truth.timeline import BRIEF, Facts, Timeline
+from tests.stories.truth.timeline import BRIEF, LEASE, Facts, Timeline
 from tests.stories.truth.votes import HINDRANCES, outcome
 
 MUCH = 600  # brief losses of connection are stated if they add up to this
@@ -75,7 +75,8 @@ class Attendance:
     def is_reconnection(self, absence: Absence) -> bool:
         """Whether the member was back soon after a restart of the server."""
         return absence.cause == "disconnected" and any(
-            outage.start <= absence.start and absence.end <= outage.stop + BRIEF
+            outage.start <= absence.start < outage.stop + LEASE
+            and absence.end <= outage.stop + BRIEF
             for outage in self.story.outages
         )
 

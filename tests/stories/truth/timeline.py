@@ -9,6 +9,7 @@ from tests.stories.story import NEVER, Story, Vote
 from tests.stories.truth.media import silent_votes
 
 Facts = dict[str, Any]
+LEASE = 15  # a device heard after a restart is not missed sooner
 BRIEF = 120  # a shorter loss of connection or wait is stated only if it cost something
 LONG_ROLL_CALL = 600
 

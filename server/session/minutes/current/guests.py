@@ -11,6 +11,7 @@ from server.session.minutes.current.sentences import closed_period_text, text
 from server.session.minutes.document import time_vi
 from server.session.record.periods import Period, duration, without
 from server.session.record.record import SessionRecord
+from server.session.record.restarts import cutting_outage
 from server.session.record.whereabouts import before_opening, periods_of
 
 
@@ -90,18 +91,8 @@ def _moves_of(state: State, guest: Guest) -> Iterator[_Move]:
             yield move(f"guest.barred.{bars[index]}", stay.end, is_wait=True)
         elif stay.end and guest.in_room:
             yield move("guest.left", stay.end, is_wait=False)
-        elif stay.end and (cut_at := _cut_off_at(state, Period(stay.start, stay.end))):
-            times = {"time": time_vi(cut_at), "until": time_vi(stay.end)}
+        elif stay.end and (outage := cutting_outage(state, Period(stay.start, stay.end))):
+            times = {"time": time_vi(outage.start), "until": time_vi(stay.end)}
             yield _Move(stay.end, text(f"{prefix}cut_off", name=guest.name, **times), is_wait=False)
         elif stay.end:  # the log does not tell leaving from a lost link
             yield move(f"{prefix}gone", stay.end, is_wait=False)
-
-
-def _cut_off_at(state: State, stay: Period) -> datetime | None:
-    """Returns the start of the outage after which the guest's page may never have come back."""
-    noticed_within = 2 * BRIEF  # the time for reconnecting, and that for missing the page
-    outages = state.history.outages
-    cuts = (
-        start for start, end in outages if stay.start <= start <= stay.end <= end + noticed_within
-    )
-    return next(cuts, None)

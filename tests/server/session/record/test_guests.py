@@ -147,7 +147,8 @@ def test_guest_who_gives_up_before_a_late_opening_is_in_the_annex(is_first: bool
 def test_guest_whom_an_outage_cuts_off_has_not_left() -> None:
     m = let_in(asks(at_first_item()), "g1").wait(10 * MINUTE)
     members = m.connected()
-    page_is_closed(m.server_down(4 * MINUTE).alive(*members))
+    m.server_down(4 * MINUTE).alive(*members)
+    m.append(guests.timeout_events(m.state, [], m.now), events.SYSTEM)
     for document in sealed_texts(closed(m)):
         assert "Bế Thị Cán bị ngắt kết nối lúc 19 giờ 40 do máy chủ ngừng hoạt động" in document
         assert "rời họp" not in document
