@@ -249,7 +249,9 @@ def add_note(context: CommandContext[AddNote]) -> Events:
             raise Unlawful("guest_note_kind")
     elif body.person is not None:
         member_of(state, body.person)
-    return [_note(state, body.item, body.person, body.text, body.kind)]
+    # Before law 5, a note that named no item was logged without one.
+    item = body.item or (state.current if state.convened.under_law(5) else None)
+    return [_note(state, item, body.person, body.text, body.kind)]
 
 
 def _note(

@@ -115,7 +115,7 @@ class NoteStanding(PersonCommand):
 
 
 class AddNote(Command):
-    item: str | None = None
+    item: str | None = None  # None: the item under way, if any
     person: str | None = None
     text: Paragraphs = Field(max_length=4000)
     kind: NoteKind = "opinion"
