@@ -21,7 +21,7 @@ from server.session.record.sittings import (
     WholeSession,
     earlier_outage_minutes,
     earlier_working_time,
-    first_summons_lead,
+    has_only_late_summons,
     paper_leads,
 )
 from voting.electorate import not_expected
@@ -94,8 +94,8 @@ def _timely_papers(state: State) -> Measure:
     least_lead = timedelta(days=state.rules.number("materials.lead_days"))
     leads = paper_leads(state)
     # From law 5 on, a late first summons without attachments is itself the one late paper.
-    if not leads and state.convened.under_law(5):
-        return Measure(0, int(first_summons_lead(state) < least_lead))
+    if state.convened.under_law(5) and has_only_late_summons(state):
+        return Measure(0, 1)
     return Measure(sum(lead >= least_lead for lead in leads), len(leads))
 
 

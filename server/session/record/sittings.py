@@ -163,6 +163,12 @@ def first_summons_lead(state: State) -> timedelta:
     return state.starts_at - state.convened_at
 
 
+def has_only_late_summons(state: State) -> bool:
+    """Whether no paper was sent, and the first summons was later than a paper may be."""
+    least_lead = timedelta(days=state.rules.number("materials.lead_days"))
+    return not paper_leads(state) and first_summons_lead(state) < least_lead
+
+
 def paper_leads(state: State) -> list[timedelta]:
     """Returns how long before its hour each paper was sent, for the first sitting that had it."""
     earlier_leads: dict[str, timedelta] = {}

@@ -10,7 +10,7 @@ from server.session.minutes.current.unapproved import marked
 from server.session.minutes.document import Block, Table, paragraph, sentence
 from server.session.minutes.facts import SessionFacts, note_text
 from server.session.minutes.origins import Origin
-from server.session.record.sittings import WholeSession
+from server.session.record.sittings import WholeSession, has_only_late_summons
 from server.session.record.unseen_hall import is_hall_unseen
 from voting.score import FRAME, Measure, ScoreLine
 
@@ -101,6 +101,8 @@ def score_blocks(facts: SessionFacts) -> Iterator[Block]:
 
 
 def _ground(facts: SessionFacts, line: ScoreLine) -> str:
+    if line.key == "papers" and has_only_late_summons(facts.record.state):
+        return text("ground.late_summons")
     clauses = [text(f"ground.{line.key}", part=line.part, whole=line.whole)]
     session = WholeSession(facts.record)
     if line.key == "length" and (claim := facts.record.state.work.score):

@@ -19,6 +19,7 @@ from tests.server.session.law.drafted import logged, offered, suspended
 from tests.server.session.showing import REPORT
 from tests.server.verify.answering import answers
 from tests.support.meeting import AGENDA, START, Meeting, at_vote, convened, meeting, refusal_code
+from tests.support.sealed import sealed_texts
 from tests.support.working import BROUGHT
 
 
@@ -161,3 +162,14 @@ def test_late_summons_without_attachments_earns_no_points_for_papers(law, notice
     assert refusal == ("score_is_measured" if expected[1] else None)
     m.give("p03", "claim-score", points=zeros(m), revision=score_revision(m.state))
     assert answers(m.give("p01", "abandon", reason="Hết giờ")).intact.tone == "good"
+
+
+def test_report_names_the_late_summons_where_there_was_no_paper():
+    m = Meeting(convened(items=AGENDA[:1]), notice=timedelta(minutes=14))
+    m.gather().open().roll_call().to_items().item("i1")
+    m.give("p01", "finish-item", item="i1").give("p01", "conclude", text="")
+    m.give("p03", "claim-score", points=zeros(m))
+    m.give("p01", "agree-score", total=m.state.work.score.total)
+    _, report = sealed_texts(m.give("p01", "abandon", reason="Hết giờ"))
+    assert "hông báo triệu tập gửi muộn, không kèm tài liệu" in report
+    assert "0/1 tài liệu" not in report

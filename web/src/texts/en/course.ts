@@ -73,7 +73,7 @@ export const course = {
   'measured.length': 'Log: {part}/{whole} min',
   'measured.present': 'Log: {part}/{whole} {whole|member|members}',
   'measured.unexcused': 'Log: {part}/{whole} {whole|member|members}, with unexcused absence',
-  'measured.papers': 'Log: {part}/{whole} {whole|attachment|attachments}',
+  'measured.papers': 'Log: {part}/{whole} on time (attachments, or else the summons)',
   'measured.speakers': 'Log: {part}/{whole} {whole|member|members}',
   'measured.tasks': 'The meeting’s own review: {part}/{whole} {whole|task|tasks} done',
   'note.correct': 'Edit',

@@ -74,7 +74,8 @@ export const course = {
   'measured.length': 'Nhật ký: {part}/{whole} phút',
   'measured.present': 'Nhật ký: {part}/{whole} đồng chí',
   'measured.unexcused': 'Nhật ký: {part}/{whole} đồng chí, có vắng không lý do',
-  'measured.papers': 'Nhật ký: {part}/{whole} tài liệu',
+  'measured.papers':
+    'Nhật ký: {part}/{whole} đúng hạn (tài liệu; nếu không có thì thông báo triệu tập)',
   'measured.speakers': 'Nhật ký: {part}/{whole} đồng chí',
   'measured.tasks': 'Hội nghị tự kiểm điểm: xong {part}/{whole} việc',
 
