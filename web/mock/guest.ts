@@ -16,7 +16,12 @@ export function guestScreen(): GuestScreen {
     chair: 'p01',
     turn: {
       me: 'g1',
-      floor: { person: 'p05', since: at('20:06:00'), limit_seconds: 300 },
+      floor: {
+        person: 'p05',
+        since: at('20:06:00'),
+        counted_from: at('20:06:00'),
+        limit_seconds: 300,
+      },
       all_muted: null,
       my_mutes: {},
       stage: 'items',

@@ -25,7 +25,12 @@ export function discussionView(): SessionView {
     now: at('19:56:00'),
     items: items(2),
     current_item: 'm3',
-    floor: { person: 'p02', since: at('19:53:50'), limit_seconds: 300 },
+    floor: {
+      person: 'p02',
+      since: at('19:53:50'),
+      counted_from: at('19:53:50'),
+      limit_seconds: 300,
+    },
     quorum: { ...view.quorum, needed_now: 11 },
     may: [
       ...view.may,

@@ -58,7 +58,12 @@ export function baseView(): SessionView {
     },
     items: items(3),
     current_item: 'm4',
-    floor: { person: 'p02', since: at('20:01:58'), limit_seconds: 300 },
+    floor: {
+      person: 'p02',
+      since: at('20:01:58'),
+      counted_from: at('20:01:58'),
+      limit_seconds: 300,
+    },
     queue: ['p03', 'p05'],
     spoke_on_item: 4,
     contributions: [

@@ -181,6 +181,7 @@ class Motion(Model):
 class Speaking(Model):
     person: str
     since: datetime
+    counted_from: datetime  # `since` plus the time for which the server was down in this turn
     limit_seconds: int
 
 

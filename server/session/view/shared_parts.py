@@ -22,6 +22,7 @@ from server.session.log.state import Attendance, Item, ItemStage, Member, Motion
 from server.session.minutes.minutes import minutes_to_read_out
 from server.session.record.media import lacks_picture, silent_step
 from server.session.record.people import with_distinct_names
+from server.session.record.periods import Period, duration, within
 from server.session.record.record import SessionRecord
 from server.session.record.whereabouts import may_have_kept_out
 from server.session.view import models
@@ -302,9 +303,12 @@ def mute_order(state: State) -> models.MuteOrder | None:
 def floor_view(state: State) -> models.Speaking | None:
     if state.floor is None:
         return None
+    outages = [Period(*outage) for outage in state.history.outages]
+    downtime = duration(within(outages, [Period(state.floor.began_at, state.time)]))
     return models.Speaking(
         person=state.floor.person,
         since=state.floor.began_at,
+        counted_from=state.floor.began_at + downtime,
         limit_seconds=state.rules.number("floor.seconds"),
     )
 

@@ -574,6 +574,16 @@ def test_speaking_time_limit_follows_session_rules():
     assert m.view("p01").floor.limit_seconds == 600
 
 
+def test_speaking_time_leaves_out_the_outages_within_the_turn():
+    m = meeting().gather().open().roll_call().to_items()
+    m.server_down(50, heard=m.connected()).give("p01", "give-floor", person="p02")
+    given_at = m.state.floor.began_at
+    m.wait(5).server_down(136, heard=m.connected())
+    floor = m.view("p01").floor
+    assert floor.since == given_at
+    assert floor.counted_from == given_at + timedelta(seconds=136)
+
+
 def test_waiting_room_opens_at_configured_time_before_start():
     m = meeting(rules={"waiting.opens_minutes": 15})
     m.now = m.state.starts_at - timedelta(minutes=16)

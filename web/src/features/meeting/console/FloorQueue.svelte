@@ -15,7 +15,7 @@
   let { controller }: { controller: ConsoleController } = $props();
   const floor = $derived(controller.view.floor);
   const dropped = $derived(floor && controller.person(floor.person)?.attendance === 'dropped');
-  const spent = $derived(floor ? secondsSince(floor.since, controller.now) : 0);
+  const spent = $derived(floor ? secondsSince(floor.counted_from, controller.now) : 0);
   const left = $derived(floor ? floor.limit_seconds - spent : 0);
 
   function waited(person: Person): string {

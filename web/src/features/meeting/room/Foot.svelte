@@ -88,7 +88,7 @@
   const floorTime = $derived.by(() => {
     if (now.kind !== 'floor' || !view.floor) return '';
     reactiveNow();
-    const spent = duration((live.now() - Date.parse(view.floor.since)) / 1000);
+    const spent = duration((live.now() - Date.parse(view.floor.counted_from)) / 1000);
     return t('floorTime', { spent, limit: duration(view.floor.limit_seconds) });
   });
 </script>

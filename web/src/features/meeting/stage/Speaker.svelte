@@ -62,7 +62,7 @@
   );
   const time = $derived.by(() => {
     reactiveNow();
-    return view.floor ? duration((now() - Date.parse(view.floor.since)) / 1000) : '';
+    return view.floor ? duration((now() - Date.parse(view.floor.counted_from)) / 1000) : '';
   });
 </script>
 

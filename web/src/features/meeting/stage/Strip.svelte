@@ -35,7 +35,7 @@
   const { large, strip, others } = $derived(layout(view, seats, Math.max(1, places - 1), pinned));
   const time = $derived.by(() => {
     reactiveNow();
-    return view.floor ? duration((now() - Date.parse(view.floor.since)) / 1000) : '';
+    return view.floor ? duration((now() - Date.parse(view.floor.counted_from)) / 1000) : '';
   });
 </script>
 
