@@ -172,7 +172,7 @@ def test_paper_vote_appears_in_minutes_report_and_recount(tmp_path, capsys):
     for name in ("minutes.html", "report.html"):
         page = package.files[name].decode()
         assert "Phát ra 8 phiếu, thu về 8 phiếu; 7 phiếu hợp lệ, 1 phiếu không hợp lệ." in page
-        assert "1 không ở phòng họp nên không nhận phiếu, vẫn tính trong tổng số" in page
+        assert "1 còn lại không được tính nhận phiếu, vẫn tính trong tổng số" in page
     assert "Đảng viên 04\t2\tKhông trúng cử" in m.state.minutes_text
     votes = json.loads(package.files["report.json"])["items"][0]["votes"]
     assert [vote["matter"]["purpose"] for vote in votes] == ["board", "committee"]
