@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from operator import itemgetter
 
 from server.base.texts import say
 from server.session.log import events
@@ -124,8 +125,11 @@ def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
     yield from move_clauses(member)
     if member.reason and not person.attended:
         yield text("noted_reason", reason=in_quotes(member.reason))
-    yield from (absence_clause(record, absence) for absence in person.stated_absences)
-    yield from (wait_clause(record, person, wait) for wait in person.waits)
+    timed_clauses = [
+        *((away.period.start, absence_clause(record, away)) for away in person.stated_absences),
+        *((wait.period.start, wait_clause(record, person, wait)) for wait in person.waits),
+    ]
+    yield from (clause for _, clause in sorted(timed_clauses, key=itemgetter(0)))
     yield from too_late_clauses(record, person)
     if person.reconnects:
         yield reconnects_clause(record, person)

@@ -111,13 +111,14 @@ def _ground(facts: SessionFacts, line: ScoreLine) -> str:
             clauses.append(text("ground.without_quorum", n=uncounted_minutes))
         if line.part < line.whole and session.outage_minutes:
             clauses.append(text("ground.outage"))
-    same_people = line.key == "present" and line.part == len(session.attendees)
-    if same_people and (partly := session.partly_present):
-        clauses.append(text("partly_in_all", count=len(partly)))
     if line.forfeited:
         clauses.append(text("ground.unexcused"))
     if line.forfeited and is_hall_unseen(facts.record):
         clauses.append(text("doubt.hall_briefly"))
+    # Last, because only this clause speaks of the session's end.
+    same_people = line.key == "present" and line.part == len(session.attendees)
+    if same_people and (partly := session.partly_present):
+        clauses.append(text("partly_in_all", count=len(partly)))
     return ", ".join(clauses)
 
 

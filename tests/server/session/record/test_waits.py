@@ -587,7 +587,7 @@ def test_absence_after_a_wait_is_no_new_departure_or_loss(cause: str, is_cut_by_
     outage = "kết nối bị ngắt do máy chủ ngừng hoạt động"
     for document in map(str.lower, sealed_texts(m)):
         assert set(re.findall(rf"{cause} (từ [^.]*)", document)) == {"từ 19 giờ 35 đến 19 giờ 45"}
-        (rest,) = set(re.findall(r"sau khi chờ vẫn không có mặt từ 19 giờ 54([^.]*)", document))
+        (rest,) = set(re.findall(r"sau khi chờ vẫn không có mặt từ 19 giờ 54([^.\n]*)", document))
         assert (outage in rest) == is_cut_by_outage
     points = verdict_points(m)
     assert re.findall(rf"06 {cause} ([^.]*)", points) == ["10 phút"]
