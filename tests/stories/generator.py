@@ -38,6 +38,10 @@ RARE_SEEDS = (
     390,  # an excused member connects during an election that leaves them out
     738,  # an outage in the second sitting, and a member who comes to neither
     780,  # a removed caller is let in again, and put on hold for an election
+    847,  # a site is missing from the recorder's first report after a restart
+    1776,  # a recovered account votes in a close election on devices
+    1846,  # an exempt member awaits a recovery during a close vote
+    1892,  # a group's second sitting drops a change that the first made
 )
 SAMPLE = (*range(8 * len(ENDINGS)), *RARE_SEEDS)  # the seeds that CI plays
 DAYS = ((2026, 9, 3), (2026, 10, 31), (2026, 11, 1), (2026, 12, 31), (2028, 2, 29))

@@ -80,6 +80,9 @@ class Draft:
     withdrawn: bool = False
     open_amendment: tuple[str, str] | None = None  # its author and words
 
+    def __post_init__(self) -> None:
+        self.circulated = dict(self.points)
+
 
 @dataclass
 class Change:

@@ -38,4 +38,5 @@ def score(w: RandomWriter) -> None:
     """The cell gives itself full marks wherever it is the judge."""
     w.restore_quorum()
     w.story.scored = w.command("claim-score", SECRETARY)
+    w.now -= 1  # in the same second, so that the length cannot reach another grade meanwhile
     w.command("agree-score")

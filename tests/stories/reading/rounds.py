@@ -46,7 +46,7 @@ def read_summary(summary: Json) -> Facts:
         "month": [(summary["month"], summary["met"])],
         "groups": list(map(_group, summary["groups"])),
         "attendance": [_attendance(summary["attendance"])],
-        "warnings": summary["warnings"],
+        "warnings": list(map(_warning, summary["warnings"])),
         "votes": list(map(_vote, summary["votes"])),
         "opinions": [_opinion(row) for row in rows if not last(CHANGE, row["source"])],
         "changes": [_change(row) for row in rows if last(CHANGE, row["source"])],
@@ -55,6 +55,12 @@ def read_summary(summary: Json) -> Facts:
 
 def _label(group: str) -> tuple[int, bool]:
     return number(r"Tổ (\d)", group), "dừng giữa chừng" not in group
+
+
+def _warning(text: str) -> tuple[int, ...] | str:
+    """Returns the group and the count of a warning on lost changes; any other as it is."""
+    numbers = last(r"^Tổ (\d+): .* không giữ (\d+) thay đổi", text)
+    return tuple(map(int, numbers)) if numbers else text
 
 
 def _attendance(counts: Json | None) -> Row | None:

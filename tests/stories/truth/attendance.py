@@ -75,10 +75,14 @@ class Attendance:
     def is_reconnection(self, absence: Absence) -> bool:
         """Whether the member was back soon after a restart of the server."""
         return absence.cause == "disconnected" and any(
-            outage.start <= absence.start < outage.stop + LEASE
-            and absence.end <= outage.stop + BRIEF
+            self._is_lost_in(outage, absence.start) and absence.end <= outage.stop + BRIEF
             for outage in self.story.outages
         )
+
+    def _is_lost_in(self, outage: range, at: int) -> bool:
+        """Nothing tells of a site's device until the recorder's first report after the restart."""
+        later_reports = (report for report, _ in self.story.media if report > outage.stop)
+        return outage.start <= at < outage.stop + LEASE or at == next(later_reports, None)
 
     def missed(self, absence: Absence) -> list[Vote]:
         """Returns the votes that the absence cost. A voided vote costs nobody a ballot."""
@@ -193,9 +197,13 @@ class Attendance:
     def _site_outages(self) -> set[tuple[str, str]]:
         """A site's loss of its link is stated if it touched a vote, or its members' absence is."""
         story, starts = self.story, {absence.start for absence in self.absences}
+        reconnections = {
+            absence.start for absence in story.absences if self.is_reconnection(absence)
+        }
         return {
             (outage.person, self.timeline.clock(outage.start))
             for outage in story.site_outages
+            if outage.cause == "unreached" or outage.start not in reconnections
             if outage.cause == "unreached"
             or outage.start in starts
             or any(outage.start < vote.end and vote.start < outage.end for vote in story.votes)

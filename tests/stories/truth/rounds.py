@@ -18,7 +18,7 @@ def round_facts(round_: Round) -> Facts:
         "month": [(f"{held[0].summoned:%Y-%m}", len(closed) == len(round_.groups))],
         "groups": [_group(group, attendance.get(group.group)) for group in round_.groups],
         "attendance": [tuple(totals)],
-        "warnings": [],
+        "warnings": [(one.group + 1, count) for one in closed if (count := _lost_changes(one))],
         "votes": list(_votes(round_, closed)),
         "opinions": [(*_label(story), *row) for story in held for row in _opinions(story)],
         "changes": [(*_label(s), *_change(s, change)) for s in held for change in s.changes],
@@ -27,6 +27,21 @@ def round_facts(round_: Round) -> Facts:
 
 def _is_closed(story: Story) -> bool:
     return story.approval != NEVER
+
+
+def _lost_changes(story: Story) -> int:
+    """Counts the earlier sittings' changes to a draft that the last sitting's text lacks."""
+    if story.draft is None or story.draft.withdrawn:
+        return 0
+    final_words = story.draft.points.values()
+    count = 0
+    for draft in (sitting.draft for sitting in story.sittings[:-1]):
+        if draft and not draft.withdrawn:
+            new_words = set(draft.points.values()) - set(draft.circulated.values())
+            deleted_words = {w for key, w in draft.circulated.items() if key not in draft.points}
+            count += len(new_words.difference(final_words))
+            count += len(deleted_words.intersection(final_words))
+    return count
 
 
 def _label(story: Story) -> tuple[int, bool]:

@@ -1,6 +1,7 @@
 """The breaches of a story, which the verdict must state."""
 
 from dataclasses import replace
+from itertools import product
 
 from tests.stories.story import NEVER, Story, Vote
 from tests.stories.truth.attendance import Attendance
@@ -90,7 +91,15 @@ def _hindered(story: Story, vote: Vote) -> set[str]:
     on_the_line = (person for person in fates if fates[person] in ("on_hold", "waiting"))
     held = set(story.at_place("telephone", on_the_line) if is_secret else ())
     hindered = {person for person in fates if fates[person] in HINDRANCES} - held
+    hindered |= _waiting_exempt_members(story, vote) - fates.keys()
     return hindered - _online(story, vote) if vote.method == "paper" else hindered
+
+
+def _waiting_exempt_members(story: Story, vote: Vote) -> set[str]:
+    """An exempt member who comes may vote, so a wait during a vote can cost their ballot."""
+    waits = (wait for wait in story.waits if wait.start < vote.end and vote.start < wait.end)
+    members = ((wait.person, story.members[wait.person]) for wait in waits)
+    return {person for person, m in members if m.standing == "exempt" and m.came != NEVER}
 
 
 def _online(story: Story, vote: Vote) -> set[str]:
@@ -129,11 +138,23 @@ def _hangs_on_recovery(story: Story, vote: Vote) -> bool:
     """Whether the ballots of recovered accounts could have decided. Secret ones are unknown."""
     recovered = {person for at, person in story.recoveries if at < vote.start} & {*vote.choices}
     ayes, needed = [*vote.choices.values()].count("approve"), len(story.base(vote)) // 2 + 1
+    if vote.method == "box" and vote.seats:
+        return _could_turn_election(story, vote, len(recovered))
     if vote.method != "open":
         return vote.method == "box" and ayes - len(recovered) < needed <= ayes + len(recovered)
     recovered &= vote.on_devices  # a raised hand needs no account
     others = ayes - sum(vote.choices[person] == "approve" for person in recovered)
     return others < needed <= others + len(recovered)
+
+
+def _could_turn_election(story: Story, vote: Vote, ballots: int) -> bool:
+    """Whether other marks on so many ballots would change who is elected."""
+    for shifts in product((-ballots, 0, ballots), repeat=len(vote.marks)):
+        shifted = zip(vote.marks.items(), shifts, strict=True)
+        marks = {name: count + shift for (name, count), shift in shifted}
+        if {*story.elected(replace(vote, marks=marks))} != {*story.elected(vote)}:
+            return True
+    return False
 
 
 def voiding_mattered(story: Story, void: Vote) -> bool:
