@@ -34,18 +34,15 @@
     const x = clientX - (scale?.getBoundingClientRect().left ?? 0);
     const row = (target as Element).closest<HTMLElement>('[data-member]');
     const member = chart.members[Number(row?.dataset.member)];
+    const pressed = Math.round((x * length) / width);
     const label = (target as Element).closest('span')?.textContent ?? '';
     const labelled = scale?.contains(target as Element)
       ? marks.find(({ texts }) => texts.includes(label))?.at
       : member?.attended &&
-        listed(member).find(({ text, short }) => label && [text, short].includes(label))?.start_ms;
+        labelsOf(member).find(({ start_ms, end_ms }) => start_ms <= pressed && pressed < end_ms)
+          ?.at;
     if (typeof labelled === 'number') return labelled;
-    const time = snapped(
-      chart,
-      Math.round((x * length) / width),
-      (SNAP_PX * length) / width,
-      member,
-    );
+    const time = snapped(chart, pressed, (SNAP_PX * length) / width, member);
     return time >= 0 && time <= length ? time : undefined;
   }
 
@@ -73,13 +70,20 @@
   const listed = (member: Member) =>
     member.absences
       .filter(({ brief }) => !brief)
-      // A gap that cost a ballot is labelled first, and in fewer words if it must be.
+      // A gap that cost a ballot is labelled first.
       .sort((a, b) => Number(!!b.missed) - Number(!!a.missed))
       .map((absence) => ({
         ...absence,
         text: absenceLabel(chart, member, absence),
-        short: absence.missed || isWait(absence) ? t(absence.cause) : '',
+        short: absence.cause === 'late' ? '' : t(absence.cause),
       }));
+  const gapsOf = ({ attended, absences }: Member) =>
+    attended ? absences : absences.filter(isWait);
+  const labelsOf = (member: Member) =>
+    axis.beside(listed(member), [
+      ...gapsOf(member).filter(({ brief }) => !brief),
+      ...chart.server_outages,
+    ]);
 
   const most = $derived(Math.max(1, ...chart.counts.map(({ base }) => base)));
   /** An SVG path in a unit square. It breaks at a pause. */
@@ -144,7 +148,10 @@
           <Track
             {length}
             spans={{ away: chart.hall_outages }}
-            labels={axis.beside(named(chart.hall_outages, t('disconnected')))}
+            labels={axis.beside(named(chart.hall_outages, t('disconnected')), [
+              ...chart.hall_outages,
+              ...chart.server_outages,
+            ])}
           />
         </div>
       </div>
@@ -169,12 +176,12 @@
             pause: [...chart.pauses, ...chart.server_outages],
             away: member.absences,
           }
-        : { absent: [whole], away: member.absences.filter(isWait) }}
+        : { absent: [whole], away: gapsOf(member) }}
       <div class={['row', { marked: absences.length }]} data-member={index}>
         <span class="name">{nameOf(member)}</span>
         <span class="figure">{member.minutes}</span>
         <div class={['track', { thin: !absences.length }]}>
-          <Track {length} {spans} labels={axis.beside(absences)} />
+          <Track {length} {spans} labels={labelsOf(member)} />
         </div>
       </div>
     {/each}

@@ -23,8 +23,8 @@ export class Axis {
   });
 
   /** Of each list, the first label that is free. Earlier lists take precedence. */
-  #place(choices: Label[][]): Label[] {
-    const placed: Label[] = [];
+  #place<T extends Label>(choices: T[][]): T[] {
+    const placed: T[] = [];
     const free = (label: Label) =>
       label.start_ms >= 0 &&
       Math.floor(label.end_ms) <= this.length &&
@@ -53,22 +53,27 @@ export class Axis {
     });
   }
 
-  /** Inside their spans, or else next to them. Where neither has room, the `short` text. */
-  beside(spans: (Label & { short?: string })[]): Label[] {
-    const choices = (span: Span, text: string) =>
-      this.#fits(span, text)
-        ? [{ ...span, text }]
-        : [span.end_ms, span.start_ms - this.#width(text) - 1]
-            .map((start) => this.#from(start, text))
-            .filter((label) => !spans.some((other) => overlap(label, other)));
-    const over = (span: Span, text: string) =>
-      this.centred([{ at: (span.start_ms + span.end_ms) / 2, texts: [text] }]);
-    return this.#place(
-      spans.map((span) => [
-        ...choices(span, span.text),
-        ...(span.short ? [...choices(span, span.short), ...over(span, span.short)] : []),
-      ]),
-    );
+  /**
+   * Inside their spans, in full or `short`. Only where neither fits, next to them with an arrow,
+   * and never over a span that is `taken`. `at` is the start of the span.
+   */
+  beside(spans: (Label & { short?: string })[], taken: Span[]): (Label & { at: number })[] {
+    const isClear = (label: Label) => !taken.some((other) => overlap(label, other));
+    const pointing = (span: Span, text: string) => [
+      this.#from(span.end_ms, `← ${text}`),
+      this.#from(span.start_ms - this.#width(`${text} →`) - 1, `${text} →`),
+    ];
+    const choices = spans.map((span) => {
+      const texts = span.short ? [span.text, span.short] : [span.text];
+      const inside = texts.filter((text) => this.#fits(span, text));
+      return [
+        ...inside.map((text) =>
+          this.#from((span.start_ms + span.end_ms - this.#width(text)) / 2, text),
+        ),
+        ...texts.flatMap((text) => pointing(span, text)).filter(isClear),
+      ].map((label) => ({ ...label, at: span.start_ms }));
+    });
+    return this.#place(choices);
   }
 
   /** Both ends, then the round times of the clock between them. */
