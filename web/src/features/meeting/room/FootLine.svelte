@@ -55,7 +55,11 @@
   }
   .acts {
     display: flex;
+    flex-wrap: wrap;
     gap: 10px;
+  }
+  .acts > :global(*) {
+    flex: 1 7em;
   }
   .acts > :global(.primary) {
     flex: 1 0 auto;

@@ -95,11 +95,7 @@
   <Lazy of={() => import('../recovery/RecoveryInSession.svelte')} given={{ view, media, above }} />
 {/if}
 {#if moved}
-  <div>
-    <Button kind="quiet" small wide onclick={here ? oncode : oncheckin}>
-      {s(here ? 'cameToTheRoom' : 'leftTheRoom')}
-    </Button>
-  </div>
+  <button onclick={here ? oncode : oncheckin}>{s(here ? 'cameToTheRoom' : 'leftTheRoom')}</button>
 {/if}
 {#if view.chair_asked_until && office === 'chair'}
   <PresencePrompt
@@ -137,6 +133,14 @@
     gap: 8px;
     padding: 8px 14px;
     background: var(--paper);
+  }
+  button {
+    width: 100%;
+    min-height: 48px;
+    border: 0;
+    background: var(--paper);
+    color: var(--ink-2);
+    text-decoration: underline;
   }
   p {
     font-weight: 600;
