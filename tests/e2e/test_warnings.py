@@ -185,3 +185,34 @@ async def test_closing_warnings_fold_and_the_review_doubts_an_absence(page: Page
     await look(page, "doubts", hall_doubt)
     await page.get_by_text("điều cần lưu ý").click()
     await look(page, "unfolded", folded_warning)
+
+
+async def test_review_states_a_cut_site_and_an_outage_and_asks_for_nothing(page: Page):
+    def with_lost_links(view: dict[str, Any]) -> None:
+        names = [person["name"] for person in view["people"]]
+        site = {"name": "Lán Pù Luông", "since": view["now"], "until": None, "names": names[3:8]}
+        outage = {"since": view["opened_at"], "until": view["now"]}
+        view["check"].update(
+            absences=[], cut_sites=[site], excused_by_outage=names[8:10], outages=[outage]
+        )
+
+    session = Session(page)
+    await session.enter("cham-diem", "chu-tri")
+    await session.move_to("cham-diem", with_lost_links)
+    await expect(page.get_by_text("Biên bản sẽ ghi riêng, không tính vắng")).to_be_visible()
+    site_line = page.get_by_text("Lán Pù Luông không có kết nối từ")
+    await site_line.evaluate("line => line.scrollIntoView({block: 'center'})")
+    await look(page, "cut-site", site_line)
+    await expect(page.get_by_role("button", name="Ghi lý do")).to_have_count(0)
+
+
+async def test_both_check_ins_of_a_teller_fit(page: Page):
+    def as_teller(view: dict[str, Any]) -> None:
+        labels = {"site": "Có mặt tại điểm cầu", "online": "Tôi dự trực tuyến"}
+        act = {"code": "check_in", "command": "check-in", "body": {}, "params": labels}
+        view["next"]["others"] = [act]
+
+    session = Session(page)
+    await session.enter("dang-vien-vao-muon", "phong")
+    await session.move_to("dang-vien-vao-muon", as_teller)
+    await look(page, "teller", page.get_by_role("button", name="Tôi dự trực tuyến"))

@@ -7,6 +7,7 @@ from server.base.interface_text import InterfaceText
 from server.base.model import Model
 from server.session.law.absences import STATED_CAUSES
 from server.session.log.events import Medium, StatedCause, TaskReviewed
+from server.session.log.sites import site_name
 from server.session.log.stages import Stage
 from server.session.log.state import Attendance, ItemStage, State
 from server.session.minutes.current.sentences import vote_names
@@ -15,7 +16,9 @@ from server.session.record.passing_links import is_joined
 from server.session.record.people import Absence, Cause, Person, all_absences
 from server.session.record.periods import duration
 from server.session.record.record import SessionRecord
+from server.session.record.sites import LostLink, lost_links
 from server.session.record.unseen_hall import is_hall_unseen
+from server.session.record.whereabouts import outages_before_approval
 from server.session.view.closing_items import (
     is_only_minutes,
     is_time_to_score,
@@ -33,6 +36,20 @@ class AbsenceShown(Model):
     explained: bool
     choices: tuple[StatedCause, ...]  # that `explain-absence` accepts
     missed: list[InterfaceText]  # the votes that the member missed, named as in the minutes
+
+
+class CutSite(Model):
+    """A site's lost link. It stands for the absences that it caused, which need no reason."""
+
+    name: InterfaceText
+    since: datetime
+    until: datetime | None  # None: still without a link
+    names: list[str]
+
+
+class OutageShown(Model):
+    since: datetime
+    until: datetime
 
 
 class UnnotedTurn(Model):
@@ -59,7 +76,12 @@ class RecordedSeconds(Model):
 
 class ClosingCheck(Model):
     absences: list[AbsenceShown]
+    cut_sites: list[CutSite]
     never_counted: list[NeverCounted]
+    # The names of those who never came, and whom the minutes will list apart from the absent.
+    excused_by_outage: list[str]
+    not_yet_due: list[str]
+    outages: list[OutageShown]  # of the server, since the summoned time
     hall_unseen: bool  # the only hall had neither a device nor a check-in
     without_notes: list[str]  # ids of items
     unnoted_turns: list[UnnotedTurn]
@@ -71,8 +93,11 @@ def closing_check(record: SessionRecord) -> ClosingCheck | None:
     if not _is_due(state):
         return None
     people = record.people.values()
+    absences = [shown for person in people for shown in _absences(record, person)]
+    links = lost_links(record) if state.sites else []
     return ClosingCheck(
-        absences=[shown for person in people for shown in _absences(record, person)],
+        absences=[away for away in absences if not any(_is_due_to(away, link) for link in links)],
+        cut_sites=list(_cut_sites(state, links, absences)),
         never_counted=[
             NeverCounted(
                 person=person.id,
@@ -83,6 +108,13 @@ def closing_check(record: SessionRecord) -> ClosingCheck | None:
             )
             for person in record.expected
             if person.unexcused or person.kept_out
+        ],
+        excused_by_outage=[person.name for person in record.expected if person.excused_by_outage],
+        not_yet_due=[person.name for person in record.expected if person.not_yet_due],
+        outages=[
+            OutageShown(since=start, until=end)
+            for start, end in outages_before_approval(state)
+            if end > state.starts_at
         ],
         hall_unseen=is_hall_unseen(record),
         without_notes=_without_notes(state),
@@ -107,6 +139,28 @@ def _is_due(state: State) -> bool:
     return state.pending is None and (
         is_time_to_score(state) or all(map(is_only_minutes, waiting_lines))
     )
+
+
+def _is_due_to(absence: AbsenceShown, link: LostLink) -> bool:
+    """Whether the site's lost link accounts for the whole absence."""
+    if absence.explained or absence.cause != "disconnected" or absence.person not in link.people:
+        return False
+    ends_in_time = link.lasting if absence.until is None else absence.until <= link.period.end
+    return link.period.start <= absence.since and ends_in_time
+
+
+def _cut_sites(
+    state: State, links: Sequence[LostLink], absences: Sequence[AbsenceShown]
+) -> Iterator[CutSite]:
+    for link in links:
+        name_by_person = {away.person: away.name for away in absences if _is_due_to(away, link)}
+        if name_by_person:
+            yield CutSite(
+                name=site_name(state, link.site),
+                since=link.period.start,
+                until=None if link.lasting else link.period.end,
+                names=list(name_by_person.values()),
+            )
 
 
 def _absences(record: SessionRecord, person: Person) -> Iterator[AbsenceShown]:

@@ -58,6 +58,22 @@ def test_nobody_is_blamed_whom_a_later_outage_may_have_kept_out(seconds: int, is
     assert_score_is_verified(m)
 
 
+@pytest.mark.parametrize(("seconds", "names"), [(119, []), (120, ["Đảng viên 07"])])
+def test_review_names_the_outage_and_whom_it_excuses(seconds: int, names: list[str]):
+    m = without_last_member("online")
+    stopped_at = m.now
+    review = review_of(m.server_down(seconds).alive(*ONLINE).wait(60))
+    assert review.excused_by_outage == names
+    assert bool(review.never_counted) != bool(names)
+    [outage] = review.outages
+    assert (outage.since, outage.until) == (stopped_at, stopped_at + timedelta(seconds=seconds))
+
+
+def test_review_names_who_is_not_yet_due():
+    m = Meeting(convened(official=7, probationary=0, mode="online")).gather(*ONLINE)
+    assert review_of(m.open().roll_call().to_items()).not_yet_due == ["Đảng viên 07"]
+
+
 def test_annex_and_score_state_the_doubt_about_an_unseen_hall():
     minutes, report = sealed_texts(closed(without_last_member("hybrid")))
     doubt = "không rõ người vắng có đến phòng họp hay không"

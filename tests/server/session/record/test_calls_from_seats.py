@@ -155,7 +155,7 @@ def test_member_on_the_way_online_does_not_split_the_absence_of_the_site(
     m = after(after(seated(), "cut").wait(300), steps, seconds)
     decided(after(m, "link"), MAIN + STATION)
     review = closing_check(SessionRecord(replace(m.state, stage=Stage.CONCLUDING)))
-    assert [absence.person for absence in review.absences].count("p08") == 2
+    assert ["Đảng viên 08" in site.names for site in review.cut_sites] == [True] * count
     closed(m)
     minutes, report = sealed_texts(m)
     for document in (minutes, report, verdict_points(m)):

@@ -207,6 +207,20 @@ def unreached_in_review(m: Meeting) -> list[str]:
     return [line.person for line in review.never_counted if line.unreached]
 
 
+@pytest.mark.parametrize("is_back", [False, True])
+def test_review_has_one_line_for_a_cut_site_and_asks_only_about_who_left(is_back: bool):
+    m = after_roll_call(*MAIN, *SCHOOL, *STATION).wait(60).give("p09", "leave")
+    cut_school(m.wait(60)).wait(300).to_vote()
+    if is_back:
+        with_devices(m, *DEVICES).wait(300)
+    review = closing_check(SessionRecord(replace(m.state, stage=Stage.CONCLUDING)))
+    [site] = review.cut_sites
+    assert site.name == "Điểm trường bản"
+    assert site.names == ["Đảng viên 06", "Đảng viên 07", "Đảng viên 08"]
+    assert (site.until is not None) == is_back
+    assert [absence.person for absence in review.absences] == ["p09"]
+
+
 def test_nobody_is_blamed_who_may_have_sat_in_a_main_room_without_a_link():
     m = called_without_main_room()
     raise_hands(m.to_vote().open_vote(), "p03", SCHOOL + STATION).wait(180)

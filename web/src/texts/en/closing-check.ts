@@ -11,7 +11,15 @@ export const t = {
   'absent.waited': 'Could not get in, and was not counted.',
   'absent.hall':
     'No connection from the meeting room was seen, and nobody was checked in there. Those absent may have come to it.',
-  absences: 'People who left',
+  'absent.outage':
+    'The server was down {times}. The minutes will list apart, not as absent, those who may have tried to join then: {names}.',
+  'absent.early':
+    'If the session ends now, before or just after its summoned time, the minutes will list apart, not as absent: {names}.',
+  absences: 'Away for a time',
+  'site.since': '{name} has had no link since {since}',
+  'site.at': '{name} had no link at {since}',
+  'site.between': '{name} had no link {since}–{until}',
+  'site.people': 'Not counted as present then: {names}.',
   'absences.none': 'No absence during the session needs recording.',
   since: '{name} absent from {since}',
   at: '{name} absent at {since}',

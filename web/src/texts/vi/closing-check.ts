@@ -14,7 +14,15 @@ export const t = texts({
   'absent.waited': 'Chưa vào họp được, chưa được điểm danh.',
   'absent.hall':
     'Không thấy kết nối nào từ phòng họp, và chưa ai được điểm danh tại đó. Người vắng có thể đã đến phòng họp.',
-  absences: 'Người rời họp',
+  'absent.outage':
+    'Máy chủ ngừng {times}. Biên bản sẽ ghi riêng, không tính vắng, vì có thể đã thử vào họp lúc đó: {names}.',
+  'absent.early':
+    'Nếu kết thúc lúc này, trước hoặc ngay sau giờ triệu tập, biên bản sẽ ghi riêng, không tính vắng: {names}.',
+  absences: 'Vắng giữa buổi',
+  'site.since': '{name} không có kết nối từ {since}',
+  'site.at': '{name} không có kết nối lúc {since}',
+  'site.between': '{name} không có kết nối {since}–{until}',
+  'site.people': 'Không tính có mặt lúc đó: {names}.',
   'absences.none': 'Không có lần vắng giữa buổi nào cần ghi.',
   since: '{name} vắng từ {since}',
   at: '{name} vắng lúc {since}',

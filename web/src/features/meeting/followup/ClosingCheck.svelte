@@ -43,13 +43,10 @@
 
   const length = (seconds: number) =>
     seconds < 120 ? t('seconds', { n: seconds }) : t('minutes', { n: Math.floor(seconds / 60) });
-  function titleOf(away: Absence): string {
+  function titleOf(away: Pick<Absence, 'name' | 'since' | 'until'>, prefix: '' | 'site.' = '') {
     const [since, until] = [clock(away.since), away.until ? clock(away.until) : ''];
-    return t(!until ? 'since' : since === until ? 'at' : 'between', {
-      name: away.name,
-      since,
-      until,
-    });
+    const ended = since === until ? 'at' : 'between';
+    return t(`${prefix}${until ? ended : 'since'}`, { name: away.name, since, until });
   }
 </script>
 
@@ -128,8 +125,22 @@
       </CheckRow>
     {/if}
     <!-- Last, because these lists can be long. -->
-    {#if check.never_counted.length}
-      <CheckRow title={t('absent')} open>
+    {#if check.never_counted.length || check.excused_by_outage.length || check.not_yet_due.length}
+      <CheckRow title={t('absent')} open={check.never_counted.length > 0}>
+        {#if check.excused_by_outage.length}
+          {@const times = check.outages.map(
+            ({ since, until }) => `${clock(since)}–${clock(until)}`,
+          )}
+          <p>
+            {t('absent.outage', {
+              times: times.join(', '),
+              names: check.excused_by_outage.join(', '),
+            })}
+          </p>
+        {/if}
+        {#if check.not_yet_due.length}
+          <p>{t('absent.early', { names: check.not_yet_due.join(', ') })}</p>
+        {/if}
         {#if check.hall_unseen}<p>{t('absent.hall')}</p>{/if}
         {#each check.never_counted as { person, name, waited, connected, unreached } (person)}
           {@const wait = connected ? 'absent.connected' : 'absent.waited'}
@@ -150,6 +161,12 @@
       </CheckRow>
     {/if}
     <CheckRow title={t('absences')} open={check.absences.some(isUnexplained)}>
+      {#each check.cut_sites as site, at (at)}
+        <p>
+          <b>{titleOf(site, 'site.')}</b><br />
+          {t('site.people', { names: site.names.join(', ') })}
+        </p>
+      {/each}
       {#each absences as away, at (at)}
         {@const title = titleOf(away)}
         <div>
@@ -165,7 +182,8 @@
             })}
           {/if}
         </div>
-      {:else}{t('absences.none')}{/each}
+      {/each}
+      {#if !absences.length && !check.cut_sites.length}{t('absences.none')}{/if}
     </CheckRow>
   </Panel>
 {/if}
