@@ -105,6 +105,9 @@ def _missing_ballot(state: State, motion: Motion, person: str, voting: Period) -
         return MissingBallot(person, "on_hold")
     if at_close.presence == "absent":
         return MissingBallot(person, "left" if was_there else "absent")
+    is_online = _last_place(state, person, voting.end) is Place.REMOTE
+    if motion.on_paper and is_online and state.convened.under_law(5):
+        return MissingBallot(person, "remote")  # with a link or without
     if at_close.presence != "present":
         is_outage = _lost_to_outage(state, stays, voting) and at_close.presence == "unreachable"
         return MissingBallot(person, "outage" if is_outage else _hindrance(at_close))
@@ -133,6 +136,11 @@ def _missing_ballot(state: State, motion: Motion, person: str, voting: Period) -
     return MissingBallot(person, _hindrance(before_return), fair_at)
 
 
+def _last_place(state: State, person: str, at: datetime) -> Place | None:
+    arrivals = reversed(state.members[person].arrivals)
+    return next((arrival.place for arrival in arrivals if arrival.at <= at), None)
+
+
 def _stopped_waiting(spans: Sequence[Span], at_close: Span, voting: Period) -> bool:
     """Whether the voter asked to take part during the vote, and is away or unlinked at its end."""
     causes = (span.cause for span in spans if span.period.overlaps(voting))
@@ -156,8 +164,7 @@ def _came_too_late(state: State, spans: Sequence[Span], wait: Span, voting: Peri
 
 def _hall_link_changes(state: State, person: str, end: datetime) -> list[datetime]:
     """When the chair's hall lost and regained its link, alternately, if the person sits there."""
-    places = [arrival.place for arrival in state.members[person].arrivals if arrival.at <= end]
-    if places[-1:] != [Place.IN_ROOM]:
+    if _last_place(state, person, end) is not Place.IN_ROOM:
         return []
     chair = next(step.chair for step in reversed(state.history.steps) if step.at <= end)
     if site_of(state, person) != site_of(state, chair):  # the members of other sites drop out

@@ -27,6 +27,9 @@ def outcome(story: Story, vote: Vote, person: str) -> str:
         has_waited = any(wait.covers(person, at) for wait in waits for at in seconds)
         if has_waited and not was_there and hindrance in ("", "disconnected"):
             return "waiting"
+        member = story.members[person]
+        if hindrance and vote.method == "paper" and member.came <= close and not member.in_hall:
+            return "remote"
         return hindrance or ("left" if was_there else "absent")
     if vote.method == "paper":
         return "remote"

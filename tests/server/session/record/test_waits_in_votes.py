@@ -11,7 +11,7 @@ from server.session.record.record import SessionRecord
 from server.verify.log.vote_history import HeldVote, read_history
 from tests.support import callers
 from tests.support.evidence import verified
-from tests.support.hall import people
+from tests.support.hall import hall, people
 from tests.support.meeting import Meeting, convened
 from tests.support.sealed import sealed_texts
 from tests.support.sites import DEVICES, called_without_school, raise_hands, with_devices
@@ -83,3 +83,11 @@ def test_unreached_member_is_not_said_to_have_waited_for_the_server():
     minutes, report = sealed_texts(m.give("p01", "abandon", reason="Mất điện"))
     assert "Không điểm danh được vì điểm cầu không có kết nối" in minutes
     assert "chờ máy chủ" not in (minutes + report).lower()
+
+
+def test_online_voter_who_drops_out_of_a_paper_ballot_lacked_a_paper_and_no_link():
+    m = hall("classify_member", 7, afar=("p05",)).propose("classify", "p01", "p02").board().press()
+    m.drop("p05").wait(60).press().entered([4, 2, 0, 0], [4, 2, 0, 0]).confirm().press()
+    for document in sealed_texts(m.closed()):
+        assert "Dự trực tuyến nên không nhận phiếu: đồng chí Đảng viên 05" in document
+        assert "không đủ thời gian biểu quyết" not in document
