@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from datetime import datetime
 from operator import itemgetter
 
 from server.base.texts import say
@@ -51,7 +52,7 @@ from server.session.minutes.phrases import group_hex_digits
 from server.session.minutes.table_layout import document_table
 from server.session.record.media import missing_media
 from server.session.record.outages import recess_outages
-from server.session.record.people import Person
+from server.session.record.people import Absence, Person
 from server.session.record.periods import Period, duration
 from server.session.record.record import SessionRecord
 from server.session.record.sites import cause_key
@@ -95,6 +96,11 @@ def attendance_list(facts: SessionFacts) -> Iterator[Block]:
     yield Table((2, 9, 5, 17), head("n", "name", "minutes", "remarks"), rows)
 
 
+def _stated_at(absence: Absence) -> datetime:
+    """Of a latecomer only the arrival is stated, which follows their wait."""
+    return absence.period.end if absence.cause in ("late", "unreached") else absence.period.start
+
+
 def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
     state = record.state
     member = person.member
@@ -126,7 +132,7 @@ def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
     if member.reason and not person.attended:
         yield text("noted_reason", reason=in_quotes(member.reason))
     timed_clauses = [
-        *((away.period.start, absence_clause(record, away)) for away in person.stated_absences),
+        *((_stated_at(away), absence_clause(record, away)) for away in person.stated_absences),
         *((wait.period.start, wait_clause(record, person, wait)) for wait in person.waits),
     ]
     yield from (clause for _, clause in sorted(timed_clauses, key=itemgetter(0)))
