@@ -405,6 +405,8 @@ def _non_voters_ground(vote: HeldVote, non_voters: frozenset[str]) -> Ground:
         if away_count
         else ""
     )
+    excluded_attendees = (vote.put_out & vote.came) - vote.counted.keys() - vote.secret_voters
+    exclusion_note = phrase("votes.besides_put_out") if excluded_attendees else ""
     outcome = phrase("votes.decided" if vote.for_names else "votes.lost")
     return ground(
         "votes.not_voted",
@@ -412,5 +414,5 @@ def _non_voters_ground(vote: HeldVote, non_voters: frozenset[str]) -> Ground:
         title=vote.title,
         outcome=outcome,
         count=len(non_voters),
-        why=absence_note,
+        why=join([absence_note, exclusion_note], ""),
     )

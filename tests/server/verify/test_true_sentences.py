@@ -133,3 +133,9 @@ def test_member_who_is_readmitted_during_a_paper_ballot_has_not_missed_it():
     m.give("p01", "readmit", person="p05").press()
     m.entered([4, 3, 0, 0], [4, 3, 0, 0]).confirm().press()
     assert "Số phiếu ấy" not in sentences(m.closed())
+
+
+def test_count_of_attendees_without_a_ballot_says_that_it_omits_the_removed():
+    m = seven().give("p01", "remove", person="p07", reason="Gây mất trật tự")
+    announced(cast(m.open_vote(), split(2, 4)).wait(60))
+    assert "2 đồng chí dự họp không có phiếu, không kể người bị mời ra" in sentences(m)
