@@ -63,6 +63,7 @@ class HeldVote:
     there: frozenset[str] = frozenset()  # present, or cut off
     cut_off: frozenset[str] = frozenset()  # of those there, at any time while it was open
     in_room: frozenset[str] = frozenset()
+    in_room_at_opening: frozenset[str] = frozenset()  # from law 5 on
     online: frozenset[str] = frozenset()  # of those there, whoever sits in no room
     sites: Sites = field(default_factory=Sites)
     put_out: frozenset[str] = frozenset()  # removed by the chair, or noted as barred
@@ -105,10 +106,17 @@ class HeldVote:
 
     @property
     def secret_voters(self) -> frozenset[str]:
-        """The members who cast a secret ballot; on paper, all who were in the room."""
+        """The members who cast a secret ballot; on paper, all who were in the room at the end.
+
+        Those who were there only at the opening count too, unless papers are missing for them.
+        """
         if self.on_devices:
             return frozenset(self.box_voters)
-        return self.in_room if self.secret else frozenset()
+        if not self.secret:
+            return frozenset()
+        ever_in_room = self.in_room | self.in_room_at_opening
+        voter_count = len(ever_in_room.intersection(self.base.members))
+        return ever_in_room if int(self.sheet.get("returned", 0)) >= voter_count else self.in_room
 
     @property
     def result(self) -> Data:

@@ -84,6 +84,7 @@ def read_history(log: Sequence[VerifiedEntry]) -> History:
 
 def _open_vote(history: History, opening: VerifiedEntry, proposal: Data) -> HeldVote:
     data = opening.data or {}
+    in_room = (person for person in history.roll.present if history.roll.people[person].in_room)
     return HeldVote(
         proposal=proposal,
         opening=opening,
@@ -93,6 +94,7 @@ def _open_vote(history: History, opening: VerifiedEntry, proposal: Data) -> Held
         last=opening,
         terms=history.terms,
         here_at_opening=frozenset(history.roll.present),
+        in_room_at_opening=frozenset(in_room if history.has_fair_time else ()),
         trying_at_opening=trying_to_attend(history, opening.time),
         callers=history.roll.callers,
         callers_kept_out=callers_kept_out(history),

@@ -4,6 +4,7 @@ from datetime import timedelta
 
 import pytest
 
+from server.session.law.context import ROOM, TrackFact
 from server.verify.answers import Outside
 from tests.server.session.record.absentees import verdict_points
 from tests.server.verify.answering import (
@@ -139,3 +140,14 @@ def test_count_of_attendees_without_a_ballot_says_that_it_omits_the_removed():
     m = seven().give("p01", "remove", person="p07", reason="Gây mất trật tự")
     announced(cast(m.open_vote(), split(2, 4)).wait(60))
     assert "2 đồng chí dự họp không có phiếu, không kể người bị mời ra" in sentences(m)
+
+
+@pytest.mark.parametrize(("marks", "is_doubted"), [([4, 3, 0, 0], False), ([3, 2, 0, 0], True)])
+def test_site_that_is_cut_off_in_a_paper_ballot_lacks_only_papers_not_counted(marks, is_doubted):
+    m = hall("classify_member", 7).propose("classify", "p01", "p02").board()
+    m.give("p01", "name-site", name="Điểm trường", people=["p04", "p05"], devices=["school"])
+    m.press().drop("p04", "p05")
+    Meeting.confirm(m.wait(60), TrackFact(ROOM, "microphone", False, True, "main"))
+    papers = dict.fromkeys(("issued", "returned", "valid"), sum(marks))
+    m.press().entered(marks, marks, **papers).confirm().press()
+    assert ("(Đảng viên 04, Đảng viên 05) không có kết nối" in sentences(m.closed())) == is_doubted
