@@ -39,6 +39,7 @@ from server.session.record.waits import (
     attempts_to_attend,
     attendees_waits,
     first_arrival,
+    is_deliberate,
     stated_absences,
 )
 from server.session.record.whereabouts import (
@@ -583,7 +584,9 @@ class SessionRecord:
             return replace(person, stated_absences=person.absences)
         if not person.attended:
             is_uncalled = person.member.attendance is Attendance.EXPECTED
-            attempts = () if is_uncalled else self._attempts(person)
+            attempts = (
+                self._requests_in_roll_call(person) if is_uncalled else self._attempts(person)
+            )
             came_after_end = None if attempts else self._arrival_after_approval(person.id)
             # Whoever first comes after the approval stays absent.
             stays = self._stays_after_end(person.id) if attempts or not self.approval else ()
@@ -619,6 +622,12 @@ class SessionRecord:
         is_approved = self.approval is not None
         votes = self.vote_periods.values()
         return attempts_to_attend(spans, votes, self.business_ended_at, is_approved, end)
+
+    def _requests_in_roll_call(self, person: Person) -> tuple[Wait, ...]:
+        """Returns the unanswered calls and recoveries of a roll call that never ended."""
+        if not self.waited_uncalled(person):
+            return ()
+        return tuple(wait for wait in self._attempts(person) if is_deliberate(wait))
 
     def _arrival_after_approval(self, person: str) -> datetime | None:
         if self.approval is None:

@@ -54,7 +54,7 @@ def attempts_to_attend(
             return False
         outlasted_business = run[0].period.start < business_ended_at <= run[-1].period.end
         met_vote = any(_meets_vote(wait, vote) for wait in run for vote in votes)
-        return outlasted_business or met_vote or _is_long(run) or _was_deliberate(run)
+        return outlasted_business or met_vote or _is_long(run) or any(map(is_deliberate, run))
 
     runs = _unbroken_runs(_joined(_waits(spans, end)))
     return tuple(wait for run in filter(is_attempt, runs) for wait in _main_parts(run))
@@ -185,6 +185,6 @@ def _meets_vote(wait: Wait, vote: Period) -> bool:
     return wait.period.overlaps(vote) or wait.period.start == vote.end
 
 
-def _was_deliberate(run: Iterable[Wait]) -> bool:
+def is_deliberate(wait: Wait) -> bool:
     """A page may be opened in passing. A call or a recovery asks somebody else to act."""
-    return any(wait.cause in ("awaiting_admission", "awaiting_recovery") for wait in run)
+    return wait.cause in ("awaiting_admission", "awaiting_recovery")

@@ -183,6 +183,17 @@ def test_wait_of_a_member_who_is_admitted_in_the_end_is_stated() -> None:
     assert f"{LAST} đã kết nối, chưa điểm danh từ 19:35 đến 19:55." in verdict_points(m)
 
 
+def test_unanswered_call_in_a_roll_call_that_never_ends_is_stated_with_its_times() -> None:
+    m = meeting(official=7, probationary=0, mode="online", rules=callers.TELEPHONE_RULING)
+    m.gather(*people(1, 3)).wait(10 * MINUTE).open().give("p01", "start-roll-call").check_in("p01")
+    call_that_nobody_admits(m).give("p01", "abandon", reason="Thiếu người")
+    for document in sealed_texts(m):
+        assert (
+            "07 có cuộc gọi chờ chủ trì và thư ký xác nhận từ 19 giờ 30 đến 19 giờ 50" in document
+        )
+    assert "07 có cuộc gọi chờ được xác nhận từ 19:30 đến 19:50" in verdict_points(m)
+
+
 def test_moment_that_a_latecomers_check_in_takes_is_no_wait() -> None:
     m = closed(begun().connect("p07").wait(30).check_in("p07"))
     assert "đã kết nối, chưa điểm danh" not in "".join(sealed_texts(m))
