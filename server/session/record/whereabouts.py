@@ -16,7 +16,7 @@ from server.session.log.sites import site_of
 from server.session.log.state import Attendance, Guest, Interval, Link, Member, Place, State
 from server.session.record.people import Absence, Cause, WaitCause, all_absences, with_explanation
 from server.session.record.periods import Period
-from server.session.record.restarts import is_gap_after
+from server.session.record.restarts import cutting_outage, is_gap_after
 
 Presence = Literal["present", "waiting", "unreachable", "absent"]
 # The person's own device or call, what somebody entered about them, or the server's outage.
@@ -271,7 +271,11 @@ def _wait(link: Link, cause: SpanCause, is_recovering: bool) -> SpanCause | None
 def _guest_spans(state: State, guest: Guest, session: Period) -> list[Span]:
     stays = _closed(guest.stays, session.end)
     waits = _closed(guest.waits, session.end)
-    outages = [] if guest.in_room else _outages(state)
+    # A page that never returns after a restart is missed only a moment later.
+    ended_periods = (period for period in (*stays, *waits) if period.end < session.end)
+    cuts = ((cutting_outage(state, period), period) for period in ended_periods)
+    unnoticed = [Period(outage.start, period.end) for outage, period in cuts if outage]
+    outages = [] if guest.in_room else [*_outages(state), *unnoticed]
 
     def span_of(period: Period) -> Span:
         source: Source = "word" if guest.in_room else "device"

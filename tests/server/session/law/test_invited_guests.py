@@ -69,7 +69,11 @@ def test_guest_loses_media_and_text_with_the_entry_that_ends_their_part(script, 
             "private",
             "để hội nghị làm việc nội bộ",
         ),
-        ("report, invite g1 speaker remote i1, let_in g1, finish-item i1", "over", "vì hết phần"),
+        (
+            "report, invite g1 speaker remote i1, let_in g1, finish-item i1",
+            "over",
+            "vì không được mời",
+        ),
     ],
 )
 def test_guest_and_minutes_are_told_of_a_closed_part(script, closed, why):

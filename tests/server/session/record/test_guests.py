@@ -144,6 +144,14 @@ def test_guest_who_gives_up_before_a_late_opening_is_in_the_annex(is_first: bool
     assert faults(m.entries) == []
 
 
+def test_wait_of_a_guest_whom_an_outage_cuts_off_ends_with_the_outage() -> None:
+    m = asks(at_first_item()).wait(10 * MINUTE)
+    members = m.connected()
+    m.server_down(4 * MINUTE).alive(*members)
+    m.append(guests.timeout_events(m.state, [], m.now), events.SYSTEM)
+    assert "đến 19 giờ 40, và không dự họp" in sealed_texts(closed(m))[0]
+
+
 def test_guest_whom_an_outage_cuts_off_has_not_left() -> None:
     m = let_in(asks(at_first_item()), "g1").wait(10 * MINUTE)
     members = m.connected()
