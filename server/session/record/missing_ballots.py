@@ -106,7 +106,8 @@ def _missing_ballot(state: State, motion: Motion, person: str, voting: Period) -
     if at_close.presence == "absent":
         return MissingBallot(person, "left" if was_there else "absent")
     is_online = _last_place(state, person, voting.end) is Place.REMOTE
-    if motion.on_paper and is_online and state.convened.under_law(5):
+    is_barred = _hindrance(at_close) == "on_hold" and was_barred_at(state, motion)
+    if motion.on_paper and is_online and not is_barred and state.convened.under_law(5):
         return MissingBallot(person, "remote")  # with a link or without
     if at_close.presence != "present":
         is_outage = _lost_to_outage(state, stays, voting) and at_close.presence == "unreachable"

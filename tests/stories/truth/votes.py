@@ -28,7 +28,9 @@ def outcome(story: Story, vote: Vote, person: str) -> str:
         if has_waited and not was_there and hindrance in ("", "disconnected"):
             return "waiting"
         member = story.members[person]
-        if hindrance and vote.method == "paper" and member.came <= close and not member.in_hall:
+        is_online = member.came <= close and not member.in_hall
+        is_barred = hindrance == "on_hold" and is_secret_matter(story, vote)
+        if hindrance and vote.method == "paper" and is_online and not is_barred:
             return "remote"
         return hindrance or ("left" if was_there else "absent")
     if vote.method == "paper":
