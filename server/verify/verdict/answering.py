@@ -263,7 +263,7 @@ def _lawful_answer(
 
 def _permit_state(history: History, grounds: Sequence[Ground]) -> str:
     if history.terms["mode"] == ONE_ROOM:
-        return "one_room"
+        return "one_room_this_sitting" if history.terms.get("sittings") else "one_room"
     if any(row.code.startswith("permit") and row.tone == "good" for row in grounds):
         return "permitted"
     return "permit_cited" if history.terms["authorisation"]["number"] else "online"
