@@ -11,7 +11,7 @@ from server.base.texts import say
 from server.base.times import from_text
 from server.session.log import events
 from server.session.log.history import Step
-from server.session.log.state import Attendance, Place, State
+from server.session.log.state import Arrival, Attendance, Member, Place, State
 from server.session.minutes.amendments import amendment_sentence
 from server.session.minutes.corrections import correction_sentence
 from server.session.minutes.current.calls import call_sentences
@@ -442,14 +442,20 @@ def _place_sentences(record: SessionRecord) -> Iterator[str]:
         yield text("in_room", count=in_room_count)
     for member in members:
         for move, present_from in attended_moves(record, member):
-            time = time_vi(present_from)
-            if record.state.sites:
-                site = seat_words(record.state, member.line.id, move.at)
-                yield text(f"site.to_{move.place}", name=member.line.name, time=time, site=site)
-            else:
-                yield say(f"reports.minutes.to_{move.place}", name=member.line.name, time=time)
+            yield _move_sentence(record.state, member, move, present_from)
     if vouched_names := [member.line.name for member in members if member.vouched]:
         yield say("reports.minutes.vouched", names=comrades(vouched_names))
+
+
+def _move_sentence(state: State, member: Member, move: Arrival, present_from: datetime) -> str:
+    previous = member.arrivals[member.arrivals.index(move) - 1]
+    key = f"site.to_{move.place}"
+    if move.how == "telephone":
+        key = "site.to_call"
+    elif previous.how == "telephone":
+        key = "site.from_call"
+    site = seat_words(state, member.line.id, move.at) if state.sites else text("site.only")
+    return text(key, name=member.line.name, time=time_vi(present_from), site=site)
 
 
 def standing_sentences(state: State) -> Iterator[str]:

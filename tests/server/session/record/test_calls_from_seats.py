@@ -130,7 +130,7 @@ def test_caller_who_hangs_up_at_their_site_votes_there_and_loses_no_more_time():
     m = closed(decided(m.wait(600), MAIN + SCHOOL + STATION))
     record = SessionRecord(m.state)
     assert record.people[CALLER].minutes == record.minutes - 10
-    assert "Đảng viên 07 dự trực tuyến, từ" in sealed_texts(m)[0]
+    assert "Đảng viên 07 dự qua cuộc gọi điện thoại, từ" in sealed_texts(m)[0]
     assert_score_is_verified(m)
 
 
@@ -140,7 +140,7 @@ def test_caller_who_hangs_up_at_a_site_without_a_link_attends_there_only_with_it
     if has_link_again:
         after(m, "link")
     minutes = sealed_texts(closed(decided(m, MAIN + STATION)))[0]
-    returns = re.findall(r"07 dự trực tuyến, từ (\d+ giờ \d+)", minutes)
+    returns = re.findall(r"07 dự qua cuộc gọi điện thoại, từ (\d+ giờ \d+)", minutes)
     loss_ends = re.findall(r"Đảng viên 07 mất kết nối từ .* đến (\d+ giờ \d+)", minutes)
     assert returns == (loss_ends[-1:] if has_link_again else [])
 
