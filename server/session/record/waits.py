@@ -50,13 +50,14 @@ def attempts_to_attend(
     """
 
     def is_attempt(run: Sequence[Wait]) -> bool:
-        if is_approved and run[0].period.start >= business_ended_at:
-            return False
         outlasted_business = run[0].period.start < business_ended_at <= run[-1].period.end
         met_vote = any(_meets_vote(wait, vote) for wait in run for vote in votes)
         return outlasted_business or met_vote or _is_long(run) or any(map(is_deliberate, run))
 
-    runs = _unbroken_runs(_joined(_waits(spans, end)))
+    waits = _joined(_waits(spans, end))
+    if is_approved:
+        waits = [wait for wait in waits if wait.period.start < business_ended_at]
+    runs = _unbroken_runs(waits)
     return tuple(wait for run in filter(is_attempt, runs) for wait in _main_parts(run))
 
 

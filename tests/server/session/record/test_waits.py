@@ -399,6 +399,14 @@ def test_member_who_comes_after_the_approval_stays_absent(come: Callable[[Meetin
     assert_score_is_verified(m)
 
 
+def test_outage_after_the_approval_does_not_continue_a_wait() -> None:
+    m = approved(callers.dial(begun(), "p07").wait(5 * MINUTE))
+    m.wait(MINUTE).server_down(20 * MINUTE).alive(*people(1, 6)).give("p01", "close")
+    for document in (*sealed_texts(m), verdict_points(m)):
+        assert "07 có cuộc gọi chờ" in document
+        assert "không thể dự trực tuyến" not in document
+
+
 def test_glance_after_the_approval_is_no_wait() -> None:
     m = approved(begun()).wait(MINUTE).connect("p07").wait(30).drop("p07").wait(MINUTE)
     assert compute_figures(m.give("p01", "close").state).unexcused == ["member7"]
