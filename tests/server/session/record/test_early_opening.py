@@ -41,7 +41,7 @@ def test_early_opening_without_a_member_is_a_point() -> None:
     m = closed(gathered(4))
     assert all(SENTENCE in document for document in sealed_texts(m))
     assert early_grounds(m) == [
-        "Khai mạc sớm 10 phút so với giờ triệu tập 19:30, khi chưa có 1 đồng chí."
+        "Khai mạc sớm 10 phút so với giờ triệu tập 19:30, khi còn 1 đồng chí chưa vào họp."
     ]
 
 
@@ -61,5 +61,5 @@ def test_members_of_a_site_without_a_link_were_not_there_either() -> None:
     m = with_devices(called_without_school().to_items().wait(300), *DEVICES)
     m.give("p03", "mark-all-in-room", people=list(SCHOOL))
     assert early_grounds(m) == [
-        "Khai mạc sớm 10 phút so với giờ triệu tập 19:30, khi chưa có 4 đồng chí."
+        "Khai mạc sớm 10 phút so với giờ triệu tập 19:30, khi còn 4 đồng chí chưa vào họp."
     ]
