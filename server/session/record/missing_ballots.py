@@ -112,6 +112,8 @@ def _missing_ballot(state: State, motion: Motion, person: str, voting: Period) -
     if at_close.presence != "present":
         is_outage = _lost_to_outage(state, stays, voting) and at_close.presence == "unreachable"
         return MissingBallot(person, "outage" if is_outage else _hindrance(at_close))
+    if state.convened.under_law(5) and _was_missed_by_roll(state, person, voting):
+        return MissingBallot(person, "waiting", stopped_waiting=True)
     if motion.on_paper:
         return MissingBallot(person, "remote")
     # Somebody in the hall stays present without its link or the server, but cannot be counted.
@@ -140,6 +142,14 @@ def _missing_ballot(state: State, motion: Motion, person: str, voting: Period) -
 def _last_place(state: State, person: str, at: datetime) -> Place | None:
     arrivals = reversed(state.members[person].arrivals)
     return next((arrival.place for arrival in arrivals if arrival.at <= at), None)
+
+
+def _was_missed_by_roll(state: State, person: str, voting: Period) -> bool:
+    """Whether a correction of the roll shows the voter present, but came too late for the vote."""
+    member = state.members[person]
+    checked_in_at = member.arrivals[0].at
+    is_backdated = member.intervals[0].start < checked_in_at
+    return is_backdated and checked_in_at > max(voting.start, voting.end - fair_time(state))
 
 
 def _stopped_waiting(spans: Sequence[Span], at_close: Span, voting: Period) -> bool:

@@ -85,6 +85,7 @@ class HeldVote:
     hindered: frozenset[str] = frozenset()
     not_checked_in: frozenset[str] = frozenset()  # connected at the end, and never yet present
     stopped_waiting: frozenset[str] = frozenset()  # before the end, and never present in it
+    missed_by_roll: frozenset[str] = frozenset()  # marked only afterwards as there all along
     noted_gone_later: frozenset[str] = frozenset()  # their lost link was since noted as leaving
     not_yet_due: frozenset[str] = frozenset()  # not come or excused, before the summoned time
 

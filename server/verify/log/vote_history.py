@@ -59,6 +59,10 @@ def read_history(log: Sequence[VerifiedEntry]) -> History:
                 history.noted_gone[data["person"]] = entry
             case "left" if history.has_fair_time:  # an earlier note is not the cause of this
                 history.noted_gone.pop(data["person"], None)
+            case "checked-in" if data.get("all_along") and history.has_fair_time:
+                for vote in (vote for vote in history.votes.values() if vote.state != "open"):
+                    vote.missed_by_roll |= {data["person"]}
+                    vote.hindered |= {data["person"]}
             case "motion-proposed":
                 proposals[data["motion"]] = data
             case "vote-opened":

@@ -320,6 +320,7 @@ def _with_causes(history: History, vote: HeldVote, people: list[str], usual_caus
     causes |= dict.fromkeys(vote.not_checked_in, "votes.not_checked_in")
     causes |= dict.fromkeys(vote.stopped_waiting, "votes.waited")
     causes |= dict.fromkeys(locked_out - vote.callers_kept_out, "votes.awaiting_recovery")
+    causes |= dict.fromkeys(vote.missed_by_roll, "votes.missed_by_roll")
     groups = {
         cause: [person for person in people if causes.get(person, usual_cause) == cause]
         for cause in (
@@ -327,6 +328,7 @@ def _with_causes(history: History, vote: HeldVote, people: list[str], usual_caus
             "votes.not_checked_in",
             "votes.waited",
             "votes.turned_away",
+            "votes.missed_by_roll",
             "votes.awaiting_recovery",
         )
     }

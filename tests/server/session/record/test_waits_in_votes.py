@@ -9,6 +9,7 @@ from server.session.law import devices
 from server.session.log.events import SYSTEM, RecoveryAwaited
 from server.session.record.record import SessionRecord
 from server.verify.log.vote_history import HeldVote, read_history
+from tests.server.verify.answering import answers, ground_of
 from tests.support import callers
 from tests.support.evidence import verified
 from tests.support.hall import hall, people
@@ -91,3 +92,15 @@ def test_online_voter_who_drops_out_of_a_paper_ballot_lacked_a_paper_and_no_link
     for document in sealed_texts(m.closed()):
         assert "Dự trực tuyến nên không nhận phiếu: đồng chí Đảng viên 05" in document
         assert "không đủ thời gian biểu quyết" not in document
+
+
+def test_member_whom_the_roll_missed_could_not_vote_before_its_correction():
+    m = Meeting(convened()).gather(*people(1, 4)).open().roll_call().to_items().wait(3600).to_vote()
+    announced(m.open_vote().cast("p01", "approve").cast("p02", "approve"))
+    m.give("p03", "mark-in-room", person="p05", all_along=True)
+    for person in ("p03", "p04"):
+        assert outcome(m, person) == "silent"
+    assert outcome(m, "p05") == "waiting"
+    doubt = ground_of(answers(m.to_close()).lawful, "hindered")
+    assert doubt.tone == "doubt"
+    assert "(Đảng viên 05) có mặt nhưng bị điểm danh sót" in doubt.sentence
