@@ -392,7 +392,7 @@ def unexcused_sentences(record: SessionRecord) -> Iterator[str]:
     session = WholeSession(record)
     if session.earlier and session.unexcused:
         names = comrades(member.name for member in session.unexcused)
-        yield text("sittings.unexcused", sittings=len(session.earlier) + 1, who=names)
+        yield text("sittings.unexcused", who=names)
     elif session.unexcused:
         yield text("unexcused", who=_with_reasons([p for p in record.expected if p.unexcused]))
     if session.unexcused:

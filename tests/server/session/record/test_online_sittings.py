@@ -55,7 +55,8 @@ def assert_last_member_is(expected: str, m: Meeting) -> None:
     minutes, report = sealed_texts(m)
     for document in (minutes, report):
         assert (
-            f"không lý do {int(is_unexcused)}." in document.partition("vắng tất cả các lần đó")[2]
+            f"không lý do {int(is_unexcused)}."
+            in document.partition("trong số không dự lần nào")[2]
         )
     assert (f"không lý do: đồng chí {LAST}" in report) == is_unexcused
     assert (f"Không dự lần nào, không tính vắng: đồng chí {LAST}" in minutes) == (
