@@ -115,7 +115,7 @@ class Writer:
         self.happen("connect", people=self.with_page([person]))
         self.story.members[person].came = self.check_in(person)
         self.end_wait(person)
-        is_unreached = any(gap.covers(person, self.now) for gap in self.story.unreached)
+        is_unreached = any(gap.person == person for gap in self.story.unreached)
         cause = "unreached" if is_unreached else "late"
         self.story.absences.append(Absence(person, cause, 0, self.now))
         if not self.story.ballots:  # a check-in with the room's code calls no roll

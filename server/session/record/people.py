@@ -169,8 +169,8 @@ def all_absences(state: State, member: Member, end: datetime) -> Iterator[Absenc
     if state.opened_at and (came := _late_arrival(state, member, state.opened_at)):
         last_said = [status for status in member.statuses if status.at < came][-1:]
         excuses = (s.reason for s in last_said if s.attendance is Attendance.ABSENT_REASON)
-        reached_at = member.unreached.end if member.unreached else None
-        cause: Cause = "unreached" if reached_at and came - reached_at < BRIEF else "late"
+        # The log cannot know since when an unreached member sat at their site.
+        cause: Cause = "unreached" if member.unreached else "late"
         yield Absence(Period(state.opened_at, came), cause, next(excuses, ""))
     for stay, following in zip_longest(member.intervals, member.intervals[1:]):
         if stay.end is None or stay.end > end or (member.present and following is None):

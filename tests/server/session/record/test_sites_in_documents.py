@@ -147,6 +147,14 @@ def test_members_of_a_site_that_gets_its_link_after_the_roll_call_are_not_late()
     assert not [point for point in points(m) if "vào họp sau" in point]
 
 
+def test_unreached_member_who_is_marked_well_after_the_others_is_not_called_late():
+    m = with_devices(called_without_school().to_items().wait(24 * 60), *DEVICES)
+    m.give("p03", "mark-all-in-room", people=["p06", "p07", "p08"]).wait(300)
+    m.give("p03", "mark-in-room", person="p09").give("p01", "abandon", reason="Mưa")
+    assert "vào họp lúc" not in sealed_texts(m)[0]
+    assert not [point for point in points(m) if "vào họp sau" in point]
+
+
 def test_only_those_in_the_main_room_contradict_the_claim_that_they_cannot_meet():
     grounds = answers(voted_without_school()).lawful.grounds
     assert [ground.params["came"] for ground in grounds if "came" in ground.params] == [len(MAIN)]
