@@ -88,6 +88,7 @@ class AttendanceChecker:
         self.convened = {person_id: person.standing for person_id, person in self.people.items()}
         self.member_ids = {row["id"]: row["member_id"] for row in first["roster"]}
         self.former: dict[str, Person] = {}  # whom an amendment took off the roster
+        self.not_back: set[str] = set()  # readmitted after a removal, and not present since
         self.faults: list[Finding] = []
         self.certificates = 0
         self.revocations = 0
@@ -259,6 +260,8 @@ class AttendanceChecker:
                     person.call_lost = entry.seq
         if self.telephones.turned_away:
             self.telephones.turned_away.difference_update(self.present)
+        if self.not_back:
+            self.not_back.difference_update(self.present)
 
     def _add_fault(self, key: str, entry: VerifiedEntry, **params: object) -> None:
         self.faults.append(finding(key, entry.seq, seq=entry.seq, **params))
@@ -323,6 +326,7 @@ class AttendanceChecker:
             person.here = person.in_room
             person.dropped = not person.in_room
             person.gone = False
+            self.not_back.add(person.standing.member)
 
     def _read_amendment(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
         rows = data["roster"]

@@ -75,6 +75,8 @@ def end_voting(vote: HeldVote, at: datetime, history: History) -> None:
     vote.callers_barred = frozenset(history.roll.telephones.barred) - vote.here
     vote.came = frozenset(name for name, person in people if person.attended)
     vote.there = frozenset(name for name, person in people if person.here or person.dropped)
+    if history.has_fair_time:  # the minutes count them as absent, and not as cut off
+        vote.there -= history.roll.not_back - vote.here
     vote.in_room = frozenset(name for name, person in people if person.here and person.in_room)
     vote.online = vote.there.difference(name for name, person in people if person.in_room)
     vote.sites = deepcopy(history.roll.sites)

@@ -151,3 +151,13 @@ def test_site_that_is_cut_off_in_a_paper_ballot_lacks_only_papers_not_counted(ma
     papers = dict.fromkeys(("issued", "returned", "valid"), sum(marks))
     m.press().entered(marks, marks, **papers).confirm().press()
     assert ("(Đảng viên 04, Đảng viên 05) không có kết nối" in sentences(m.closed())) == is_doubted
+
+
+@pytest.mark.parametrize("came_back", [False, True])
+def test_readmitted_member_has_lost_a_link_only_after_coming_back(came_back):
+    m = seven().give("p01", "remove", person="p07", reason="Gây mất trật tự")
+    m.wait(300).give("p01", "readmit", person="p07")
+    if came_back:
+        m.connect("p07").drop("p07")
+    announced(cast(m.wait(600).open_vote(), split(3, 6)).wait(60))
+    assert ("(Đảng viên 07) không có kết nối" in sentences(m)) == came_back
