@@ -80,7 +80,7 @@ def attendance_in_report(text: str) -> Facts:
         **_in_both(text),
         "attendance": last(r"Dự họp có (\S+)", text),
         "partly present": number(r"trong đó (\d+) đồng chí không dự trọn buổi", text),
-        "excused": number(r"vắng có lý do (\d+)", text),
+        "excused": number(r"; vắng có lý do (\d+)", text),
         "unexcused": number(r"vắng không lý do (\d+)", text),
         "kept out": number(r"Dự họp có .* Có (\d+) đảng viên đã kết nối hoặc xin", text),
         "unreached": number(r"Có (\d+) đảng viên không điểm danh được", text),

@@ -64,7 +64,7 @@ def test_outage_at_the_start_of_any_sitting_leaves_nobody_unexcused(sitting: int
         m = closed(after_an_outage(broken_off(begun())))
     report = sealed_texts(m)[1]
     assert "Không dự lần nào, không tính vắng: đồng chí Đảng viên 07." in report
-    assert "có lần vắng không lý do" not in report
+    assert "được tính là vắng không lý do" not in report
     assert compute_figures(m.state).unexcused == []
     assert faults(m.entries) == []
 
