@@ -21,6 +21,9 @@ class History:
     roll: AttendanceChecker
     terms: dict[str, Any]  # entry 1, with what was rescheduled or amended since
     votes: dict[str, HeldVote] = field(default_factory=dict)
+    roll_voters: tuple[str, ...] = ()  # the base at the end of the roll call
+    # Each member who was checked in by mistake, with the entries from then until the strike.
+    struck: list[tuple[str, range]] = field(default_factory=list)
     put_out: dict[str, list[VerifiedEntry]] = field(default_factory=dict)  # by member
     noted_gone: dict[str, VerifiedEntry] = field(default_factory=dict)  # when last noted as gone
     corrections: list[VerifiedEntry] = field(default_factory=list)

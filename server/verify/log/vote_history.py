@@ -31,6 +31,7 @@ def read_history(log: Sequence[VerifiedEntry]) -> History:
     heads = [entry.hash for entry in log]
     proposals: dict[str, Data] = {}
     key_seqs: dict[str, int] = {}  # the entry that first certified each device key
+    check_in_seqs: dict[str, int] = {}  # each member's last
     drops = Drops()
     for entry in log:
         if (data := entry.data) is None:
@@ -42,6 +43,8 @@ def read_history(log: Sequence[VerifiedEntry]) -> History:
         if entry.type not in ("ballot-cast", "box-ballot"):
             for vote in history.votes.values():
                 follow_links(history, vote, entry)
+        if entry.type == "checked-in":
+            check_in_seqs[data["person"]] = entry.seq
         match entry.type:
             case "rescheduled" | "summons-amended":
                 history.terms |= {name: value for name, value in data.items() if value}
@@ -69,8 +72,14 @@ def read_history(log: Sequence[VerifiedEntry]) -> History:
                 history.votes[data["motion"]] = _open_vote(
                     history, entry, proposals[data["motion"]]
                 )
-            case "roll-call-finished" if history.roll.callers:
-                history.roll_without_callers = _without_callers(history.roll)
+            case "check-in-struck" if data["person"] not in history.roll.present:
+                marked_seq = check_in_seqs.get(data["person"], entry.seq)
+                history.struck.append((data["person"], range(marked_seq, entry.seq)))
+            case "roll-call-finished":
+                base, present_without_callers = _without_callers(history.roll)
+                history.roll_voters = base.members
+                if history.roll.callers:
+                    history.roll_without_callers = base, present_without_callers
             case "ballot-cast":
                 _add_open_ballot(history, entry.seq, data["ballot"], key_seqs)
             case "box-ballot":

@@ -1,6 +1,6 @@
 """Assesses a session's lawfulness: permit, eligibility to meet online, notice and quorum."""
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from datetime import date, datetime, timedelta
 
 from server.verify.answers import Ground, ground
@@ -67,11 +67,17 @@ def _most_voters(history: History) -> tuple[int, int] | None:
     roll = history.first("roll-call-finished")
     if roll is None or roll.data is None:
         return None
-    counts = [(int(roll.data["present"]), int(roll.data["base"]))]
+    counts = [(_truly_present(history, roll, history.roll_voters), int(roll.data["base"]))]
     for vote in history.votes.values():
-        present = int((vote.opening.data or {})["present"])
+        present = _truly_present(history, vote.opening, vote.base.members)
         counts.append((present, max(vote.base.size, counts[0][1])))
     return max(counts, key=lambda count: count[0])
+
+
+def _truly_present(history: History, count: VerifiedEntry, voters: Collection[str]) -> int:
+    """Returns an entry's count of voters, without those whose check-in was struck afterwards."""
+    mistakes = {person for person, seqs in history.struck if count.seq in seqs and person in voters}
+    return int((count.data or {})["present"]) - len(mistakes)
 
 
 def _starts_at(history: History) -> datetime:

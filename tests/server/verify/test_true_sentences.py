@@ -161,3 +161,9 @@ def test_readmitted_member_has_lost_a_link_only_after_coming_back(came_back):
         m.connect("p07").drop("p07")
     announced(cast(m.wait(600).open_vote(), split(3, 6)).wait(60))
     assert ("(Đảng viên 07) không có kết nối" in sentences(m)) == came_back
+
+
+def test_greatest_attendance_leaves_out_a_check_in_that_was_struck():
+    m = seven(in_room=["p07"]).give("p03", "strike-check-in", person="p07")
+    announced(cast(m.open_vote(), split(6, 6)).wait(60))
+    assert "6 trong 7 đồng chí được biểu quyết có mặt cùng lúc" in sentences(m)
