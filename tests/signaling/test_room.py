@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 import itertools
 import time
 from typing import Any
@@ -202,9 +203,13 @@ def test_permission_list_cost_does_not_scale_with_room_size(room: Room) -> None:
     allowed = SubscriptionPermission(track_permissions=rules)
 
     def cost() -> float:
-        began = time.thread_time()
-        room.restrict(lan.sid, allowed)
-        return time.thread_time() - began
+        gc.disable()  # one full collection in a large test process costs more than the call
+        try:
+            began = time.thread_time()
+            room.restrict(lan.sid, allowed)
+            return time.thread_time() - began
+        finally:
+            gc.enable()
 
     for_few = cost()
     others = [*few, *(enter(room, f"p{n}") for n in range(8, 100))]

@@ -71,7 +71,7 @@ async def test_sms_refusal_outage_and_timeout_raise_distinct_error_codes(
             assert (error.code, error.personal) == ("sms_refused", personal)
             assert str(status) in str(error)
     assert (await refusal(gateway.port)).code == "sms_away"
-    monkeypatch.setattr(sender, "SECONDS", 0.3)
+    monkeypatch.setattr(sender, "SECONDS", 2)  # also the limit for connecting
     with socket.create_server(("127.0.0.1", 0)) as silent:
         before = time.monotonic()
         error = await refusal(silent.getsockname()[1])
