@@ -24,6 +24,7 @@ class History:
     roll_voters: tuple[str, ...] = ()  # the base at the end of the roll call
     # Each member who was checked in by mistake, with the entries from then until the strike.
     struck: list[tuple[str, range]] = field(default_factory=list)
+    missed_by_roll: dict[str, int] = field(default_factory=dict)  # the correcting entry, by member
     put_out: dict[str, list[VerifiedEntry]] = field(default_factory=dict)  # by member
     noted_gone: dict[str, VerifiedEntry] = field(default_factory=dict)  # when last noted as gone
     corrections: list[VerifiedEntry] = field(default_factory=list)

@@ -63,9 +63,7 @@ def read_history(log: Sequence[VerifiedEntry]) -> History:
             case "left" if history.has_fair_time:  # an earlier note is not the cause of this
                 history.noted_gone.pop(data["person"], None)
             case "checked-in" if data.get("all_along") and history.has_fair_time:
-                for vote in (vote for vote in history.votes.values() if vote.state != "open"):
-                    vote.missed_by_roll |= {data["person"]}
-                    vote.hindered |= {data["person"]}
+                _note_missed_by_roll(history, data["person"], entry.seq)
             case "motion-proposed":
                 proposals[data["motion"]] = data
             case "vote-opened":
@@ -75,6 +73,7 @@ def read_history(log: Sequence[VerifiedEntry]) -> History:
             case "check-in-struck" if data["person"] not in history.roll.present:
                 marked_seq = check_in_seqs.get(data["person"], entry.seq)
                 history.struck.append((data["person"], range(marked_seq, entry.seq)))
+                history.missed_by_roll.pop(data["person"], None)
             case "roll-call-finished":
                 base, present_without_callers = _without_callers(history.roll)
                 history.roll_voters = base.members
@@ -93,6 +92,15 @@ def read_history(log: Sequence[VerifiedEntry]) -> History:
             for vote in history.announced:
                 take_as_leaving(history, vote, drop)
     return history
+
+
+def _note_missed_by_roll(history: History, person: str, seq: int) -> None:
+    """The member was there from the roll call on, but could take part in no vote so far."""
+    history.missed_by_roll[person] = seq
+    for vote in history.votes.values():
+        if vote.state != "open":
+            vote.missed_by_roll |= {person}
+            vote.hindered |= {person}
 
 
 def _open_vote(history: History, opening: VerifiedEntry, proposal: Data) -> HeldVote:

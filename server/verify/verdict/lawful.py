@@ -75,9 +75,11 @@ def _most_voters(history: History) -> tuple[int, int] | None:
 
 
 def _truly_present(history: History, count: VerifiedEntry, voters: Collection[str]) -> int:
-    """Returns an entry's count of voters, without those whose check-in was struck afterwards."""
-    mistakes = {person for person, seqs in history.struck if count.seq in seqs and person in voters}
-    return int((count.data or {})["present"]) - len(mistakes)
+    """Returns an entry's count of voters, with the later corrections of the roll."""
+    struck = {person for person, seqs in history.struck if count.seq in seqs}
+    missed = {person for person, seq in history.missed_by_roll.items() if count.seq < seq}
+    logged_count = int((count.data or {})["present"])
+    return logged_count - len(struck.intersection(voters)) + len(missed.intersection(voters))
 
 
 def _starts_at(history: History) -> datetime:

@@ -101,6 +101,8 @@ def test_member_whom_the_roll_missed_could_not_vote_before_its_correction():
     for person in ("p03", "p04"):
         assert outcome(m, person) == "silent"
     assert outcome(m, "p05") == "waiting"
-    doubt = ground_of(answers(m.to_close()).lawful, "hindered")
+    lawful = answers(m.to_close()).lawful
+    assert ground_of(lawful, "quorum").sentence.startswith("5 trong 5 đồng chí")
+    doubt = ground_of(lawful, "hindered")
     assert doubt.tone == "doubt"
     assert "(Đảng viên 05) có mặt nhưng bị điểm danh sót" in doubt.sentence
