@@ -5,6 +5,10 @@ from server.session.record.record import SessionRecord
 from server.verify.answers import Ground, Outside
 from tests.server.verify.answering import ALL, CAMERA, FULL_LENGTH, MICROPHONE, YES, answers
 from tests.support.meeting import AGENDA, DUE_NOTICE, Meeting, convened
+from tests.support.sealed import sealed_texts
+
+CUT_BY_OUTAGE = "kết nối bị ngắt do máy chủ ngừng hoạt động"
+OTHERS = ALL[:-1]
 
 
 def opened(people=ALL, notice=DUE_NOTICE, tracks=(MICROPHONE, CAMERA), **settings) -> Meeting:
@@ -41,3 +45,16 @@ def ended(m: Meeting) -> Meeting:
 def officers_points(m: Meeting, *repeated: RepeatedAbsence) -> tuple[Ground, ...]:
     grounds = list(record_grounds(SessionRecord(m.state), *repeated))
     return answers(m, Outside(grounds=grounds, asked=True)).points
+
+
+def documents(m: Meeting) -> list[str]:
+    return [*sealed_texts(m), " ".join(str(point.sentence) for point in officers_points(m))]
+
+
+def at_item(m: Meeting) -> Meeting:
+    m.give("p01", "start-roll-call")
+    for person in OTHERS:
+        m.check_in(person)
+    if "p07" in m.connected():
+        m.give("p01", "mark-absent", person="p07", with_reason=False)
+    return m.give("p01", "finish-roll-call").to_items().item("i1")

@@ -5,7 +5,14 @@ import pytest
 from server.session.law import guests
 from server.session.log import events
 from server.session.record.record import SessionRecord
-from tests.server.session.record.points import ended, officers_points, opened
+from tests.server.session.record.points import (
+    CUT_BY_OUTAGE,
+    OTHERS,
+    at_item,
+    documents,
+    ended,
+    opened,
+)
 from tests.server.verify.answering import ALL
 from tests.support import callers
 from tests.support.guests import let_in
@@ -22,22 +29,6 @@ from tests.support.sites import (
     raise_hands,
     with_devices,
 )
-
-CUT_BY_OUTAGE = "kết nối bị ngắt do máy chủ ngừng hoạt động"
-OTHERS = ALL[:-1]
-
-
-def documents(m: Meeting) -> list[str]:
-    return [*sealed_texts(m), " ".join(str(point.sentence) for point in officers_points(m))]
-
-
-def at_item(m: Meeting) -> Meeting:
-    m.give("p01", "start-roll-call")
-    for person in OTHERS:
-        m.check_in(person)
-    if "p07" in m.connected():
-        m.give("p01", "mark-absent", person="p07", with_reason=False)
-    return m.give("p01", "finish-roll-call").to_items().item("i1")
 
 
 @pytest.mark.parametrize("was_connected_from_start", [True, False])

@@ -9,12 +9,11 @@ from server.session.law import guests
 from server.session.log import events
 from tests.server.verify.answering import answers
 from tests.support.evidence import faults
-from tests.support.guests import let_in
+from tests.support.guests import NAMES, asks, leaves, let_in
 from tests.support.meeting import Meeting, meeting
 from tests.support.sealed import sealed_texts
 
 MINUTE = 60
-NAMES = {"g1": "Bế Thị Cán", "g2": "Vũ Văn Tư"}
 
 
 def at_first_item() -> Meeting:
@@ -22,20 +21,8 @@ def at_first_item() -> Meeting:
     return meeting().gather().wait(10 * MINUTE).open().roll_call().to_items().item("i1")
 
 
-def asks(m: Meeting, guest: str = "g1", kind: events.GuestKind = "officer") -> Meeting:
-    who = guest, NAMES[guest], "Đảng ủy xã Thử"
-    m.append(guests.invite(m.state, events.GuestInvited(*who, kind, "remote", ())), "p01")
-    m.append(guests.request_admission(m.state, events.GuestAsked(*who, "")), events.SYSTEM)
-    return m
-
-
 def page_is_closed(m: Meeting) -> Meeting:
     m.wait(125).append(guests.timeout_events(m.state, [], m.now), events.SYSTEM)
-    return m
-
-
-def leaves(m: Meeting, guest: str = "g1") -> Meeting:
-    m.append(guests.leave(m.state, guest), events.SYSTEM)
     return m
 
 

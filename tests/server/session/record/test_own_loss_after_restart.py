@@ -5,12 +5,17 @@ from collections.abc import Callable
 import pytest
 
 from server.session.record.record import SessionRecord
-from tests.server.session.record.points import ended, opened
-from tests.server.session.record.test_claims import CUT_BY_OUTAGE, OTHERS, at_item, documents
-from tests.server.session.record.test_guests import asks, leaves
+from tests.server.session.record.points import (
+    CUT_BY_OUTAGE,
+    OTHERS,
+    at_item,
+    documents,
+    ended,
+    opened,
+)
 from tests.server.verify.answering import ALL, YES
 from tests.support import callers
-from tests.support.guests import let_in
+from tests.support.guests import asks, leaves, let_in
 from tests.support.meeting import Meeting
 from tests.support.sites import DEVICES, at_three_sites, cut_school, with_devices
 
