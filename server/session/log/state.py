@@ -167,6 +167,13 @@ class Member:
     explanations: Mapping[str, AbsenceExplained] = field(default_factory=dict)  # by `since`
 
     @property
+    def was_missed_by_roll(self) -> bool:
+        """Whether a correction of the roll says that the member was in the room all along."""
+        return (
+            bool(self.arrivals and self.intervals) and self.intervals[0].start < self.arrivals[0].at
+        )
+
+    @property
     def is_unreached(self) -> bool:
         return self.unreached is not None and self.unreached.end is None
 

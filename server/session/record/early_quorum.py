@@ -44,8 +44,9 @@ def _is_on_record(state: State, person: str, spans: Sequence[Span], at: datetime
     span = span_at(spans, at)
     if span is None or span.cause == "unreached" or not _count_there([span]):
         return False
-    marked_at = marked_in_room_at(state.members[person])
-    if marked_at is None or marked_at <= at:
+    member = state.members[person]
+    marked_at = marked_in_room_at(member)
+    if marked_at is None or marked_at <= at or member.was_missed_by_roll:
         return True
     # A connected device does not show that its owner is in the only room.
     return span.source == "device" and not state.convened.one_room

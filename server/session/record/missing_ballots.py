@@ -147,9 +147,8 @@ def _last_place(state: State, person: str, at: datetime) -> Place | None:
 def _was_missed_by_roll(state: State, person: str, voting: Period) -> bool:
     """Whether a correction of the roll shows the voter present, but came too late for the vote."""
     member = state.members[person]
-    checked_in_at = member.arrivals[0].at
-    is_backdated = member.intervals[0].start < checked_in_at
-    return is_backdated and checked_in_at > max(voting.start, voting.end - fair_time(state))
+    last_chance = max(voting.start, voting.end - fair_time(state))
+    return member.was_missed_by_roll and member.arrivals[0].at > last_chance
 
 
 def _stopped_waiting(spans: Sequence[Span], at_close: Span, voting: Period) -> bool:

@@ -42,6 +42,15 @@ def test_slow_roll_call_is_no_time_without_a_quorum(mode):
     assert SessionRecord(m.give("p01", "finish-roll-call").state).without_quorum == []
 
 
+@pytest.mark.parametrize("all_along", [False, True])
+def test_member_whom_the_roll_missed_completes_the_quorum_of_its_first_minutes(all_along):
+    m = opened(ALL[:3], mode="in_room").give("p01", "start-roll-call")
+    m.give("p01", "mark-all-in-room", people=ALL[:3]).wait(20 * 60)
+    m.give("p01", "mark-in-room", person="p05").give("p01", "finish-roll-call").wait(300)
+    m.give("p01", "mark-in-room", person="p04", all_along=all_along)
+    assert (SessionRecord(m.state).late_quorum_at is None) == all_along
+
+
 def test_brief_wait_is_not_stated():
     assert SessionRecord(joined_by_fourth(opened(ALL[:3]), 90).state).without_quorum == []
 

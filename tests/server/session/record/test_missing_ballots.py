@@ -493,7 +493,9 @@ def test_counts_of_a_board_vote_add_up_to_those_present_and_a_barred_caller_is_n
     m.propose("delegates", "p02", "p04", "p05", seats=2).board().on_paper([8], [6], [2])
     minutes, report = sealed_texts(m.closed())
     assert "\n8/8 (100%) · 0 · 0 · 0 · 0\n" in minutes
-    assert "theo 8 đảng viên có mặt khi bắt đầu biểu quyết, không gồm 1 đồng chí" in minutes
+    assert (
+        "theo 8 đảng viên được tính có mặt khi bắt đầu biểu quyết, không gồm 1 đồng chí" in minutes
+    )
     cause = (
         "Không được nghe nội dung này qua điện thoại nên không biểu quyết: đồng chí Đảng viên 09."
     )
