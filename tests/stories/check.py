@@ -33,7 +33,10 @@ DOUBTS = {
     "half could come together": {"session.eligibility_contradicted"},
     "too short": {"session.short"},
     "removal decided": {"votes.put_out"},
-    "hindrance decided": {"votes.hindered", "votes.closed_early", "session.callers_kept_out"},
+    "hindrance decided": {
+        *("votes.hindered", "votes.hindered_in_part"),
+        *("votes.closed_early", "session.callers_kept_out"),
+    },
     "early vote decided": {"votes.before_time"},
     "recovery decided": {"recoveries.recovered_decided"},
     "not in the summons": {"log_rules.other_majority"},

@@ -119,6 +119,14 @@ class HeldVote:
         voter_count = len(ever_in_room.intersection(self.base.members))
         return ever_in_room if int(self.sheet.get("returned", 0)) >= voter_count else self.in_room
 
+    def papers_known_from(self, people: Collection[str]) -> int:
+        """Returns how many of the returned papers nobody but these people can have cast."""
+        if not self.on_paper:
+            return 0
+        holders = (self.in_room | self.in_room_at_opening).intersection(self.base.members)
+        unexplained_count = int(self.sheet.get("returned", 0)) - len(holders.difference(people))
+        return max(0, min(unexplained_count, len(holders.intersection(people))))
+
     @property
     def result(self) -> Data:
         return self.last.data or {}

@@ -386,16 +386,22 @@ def _hindrance_ground(
     people = _hindered_voters(history, vote)
     # Other grounds already doubt a result that hangs on these people alone.
     are_marked = len(marked_members) > 1 and set(people) <= set(marked_members)
-    if set(people) <= vote.callers_kept_out or are_marked or not vote.could_change(people):
+    # Nobody knows whose papers came back, and any voter who held one stands for any other.
+    paper_count = vote.papers_known_from(people)
+    holders = sorted(vote.in_room_at_opening.intersection(people, vote.base.members))
+    without_ballot = set(people).difference(holders[:paper_count])
+    if set(people) <= vote.callers_kept_out or are_marked or not vote.could_change(without_ballot):
         return None
     is_lost = not (vote.for_names or vote.result["passed"])
-    return ground(
-        "votes.hindered" if history.has_fair_time else "votes.hindered_earlier",
-        vote.last.seq,
-        title=vote.title,
-        outcome=phrase("votes.lost" if is_lost else "votes.decided"),
-        who=_with_causes(history, vote, people, "votes.no_link_or_time"),
-    )
+    words = {
+        "title": vote.title,
+        "outcome": phrase("votes.lost" if is_lost else "votes.decided"),
+        "who": _with_causes(history, vote, people, "votes.no_link_or_time"),
+    }
+    if paper_count:
+        return ground("votes.hindered_in_part", vote.last.seq, count=len(without_ballot), **words)
+    key = "votes.hindered" if history.has_fair_time else "votes.hindered_earlier"
+    return ground(key, vote.last.seq, **words)
 
 
 def _non_voters_ground(vote: HeldVote, non_voters: frozenset[str]) -> Ground:

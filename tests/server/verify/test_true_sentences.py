@@ -142,15 +142,36 @@ def test_count_of_attendees_without_a_ballot_says_that_it_omits_the_removed():
     assert "2 đồng chí dự họp không có phiếu, không kể người bị mời ra" in sentences(m)
 
 
-@pytest.mark.parametrize(("marks", "is_doubted"), [([4, 3, 0, 0], False), ([3, 2, 0, 0], True)])
-def test_site_that_is_cut_off_in_a_paper_ballot_lacks_only_papers_not_counted(marks, is_doubted):
+@pytest.mark.parametrize(
+    ("marks", "doubt"),
+    [
+        ([4, 3, 0, 0], None),
+        ([3, 2, 0, 0], "Số phiếu ấy có thể làm đổi kết quả"),
+        ([3, 3, 0, 0], "Có thể thiếu tới 1 phiếu"),
+    ],
+)
+def test_site_that_is_cut_off_in_a_paper_ballot_lacks_only_papers_not_counted(marks, doubt):
     m = hall("classify_member", 7).propose("classify", "p01", "p02").board()
     m.give("p01", "name-site", name="Điểm trường", people=["p04", "p05"], devices=["school"])
     m.press().drop("p04", "p05")
     Meeting.confirm(m.wait(60), TrackFact(ROOM, "microphone", False, True, "main"))
     papers = dict.fromkeys(("issued", "returned", "valid"), sum(marks))
     m.press().entered(marks, marks, **papers).confirm().press()
-    assert ("(Đảng viên 04, Đảng viên 05) không có kết nối" in sentences(m.closed())) == is_doubted
+    stated = sentences(m.closed())
+    assert ("(Đảng viên 04, Đảng viên 05) không có kết nối" in stated) == bool(doubt)
+    assert doubt is None or doubt in stated
+
+
+@pytest.mark.parametrize(("marks", "is_doubted"), [((8, 4, 3), True), ((8, 5, 3), False)])
+def test_election_is_doubted_only_for_the_papers_that_a_cut_off_site_lacks(marks, is_doubted):
+    """Nine voters elect two of three. Two are cut off, and one of their papers comes back."""
+    m = hall("elect_committee", 9).propose("delegates", "p02", "p04", "p05", seats=2).board()
+    m.give("p01", "name-site", name="Điểm trường", people=["p08", "p09"], devices=["school"])
+    m.press().drop("p08", "p09")
+    Meeting.confirm(m.wait(60), TrackFact(ROOM, "microphone", False, True, "main"))
+    papers = dict.fromkeys(("issued", "returned", "valid"), 8)
+    m.press().entered(*([n] for n in marks), **papers).confirm().press()
+    assert ("(Đảng viên 08, Đảng viên 09) không có kết nối" in sentences(m.closed())) == is_doubted
 
 
 @pytest.mark.parametrize("came_back", [False, True])
