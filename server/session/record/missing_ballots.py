@@ -9,7 +9,7 @@ from server.session.log.sites import site_of
 from server.session.log.state import Motion, Place, State
 from server.session.log.telephone_hold import was_barred_at
 from server.session.record.periods import Period, duration, within
-from server.session.record.restarts import is_lost_in
+from server.session.record.restarts import is_lost_in, is_unlinked_since_outage
 from server.session.record.whereabouts import REQUESTS, Span, periods_of, span_at, whereabouts
 from voting.electorate import Exclusion
 
@@ -99,10 +99,8 @@ def _missing_ballot(state: State, motion: Motion, person: str, voting: Period) -
     assert at_close is not None
     stays = [stay for stay in periods_of(spans, "present") if stay.start <= voting.end]
     was_there = any(stay.end > voting.start for stay in stays)
-    if state.convened.under_law(5) and not was_there and _stopped_waiting(spans, at_close, voting):
-        return MissingBallot(person, "waiting", stopped_waiting=True)
-    if state.convened.under_law(5) and not was_there and _hung_up_on_hold(spans, at_close, voting):
-        return MissingBallot(person, "on_hold")
+    if not was_there and (kept_out := _kept_out(state, person, spans, at_close, voting)):
+        return kept_out
     if at_close.presence == "absent":
         return MissingBallot(person, "left" if was_there else "absent")
     is_online = _last_place(state, person, voting.end) is Place.REMOTE
@@ -137,6 +135,22 @@ def _missing_ballot(state: State, motion: Motion, person: str, voting: Period) -
     if _came_too_late(state, spans, before_return, voting):
         return MissingBallot(person, "late", fair_at)
     return MissingBallot(person, _hindrance(before_return), fair_at)
+
+
+def _kept_out(
+    state: State, person: str, spans: Sequence[Span], at_close: Span, voting: Period
+) -> MissingBallot | None:
+    """Returns the outcome of a voter who tried to take part, and was never present in the vote."""
+    if not state.convened.under_law(5):
+        return None
+    if _stopped_waiting(spans, at_close, voting):
+        return MissingBallot(person, "waiting", stopped_waiting=True)
+    if _hung_up_on_hold(spans, at_close, voting):
+        return MissingBallot(person, "on_hold")
+    is_still_to_come = at_close.cause in ("never_came", "late") and not state.convened.one_room
+    if is_still_to_come and is_unlinked_since_outage(state, state.members[person], voting.end):
+        return MissingBallot(person, "outage")
+    return None
 
 
 def _last_place(state: State, person: str, at: datetime) -> Place | None:

@@ -58,19 +58,34 @@ def with_outage_noted(state: State, member: Member, absence: Absence) -> Absence
 
 def _was_cut_before_late(state: State, member: Member, lateness: Period) -> bool:
     """Whether a latecomer was there in time, until an outage cut their link before the roll."""
-    links = [link for link in member.links if link.at <= lateness.end]
+    last_link = _last_lost_link(member, lateness.end)
+    if last_link is None:
+        return False
+    late_from = max(lateness.start, state.starts_at) + BRIEF
+    roll_ended_at = state.roll_at or state.time
+    is_in_time = last_link.start < late_from and last_link.end <= max(late_from, roll_ended_at)
+    return is_in_time and cutting_outage(state, last_link) is not None
+
+
+def is_unlinked_since_outage(state: State, member: Member, at: datetime) -> bool:
+    """Whether an outage in the session's time cut the member's page or call, and none followed."""
+    last_link = _last_lost_link(member, at)
+    if last_link is None:
+        return False
+    if any(_is_up(link) for link in member.links if last_link.end <= link.at <= at):
+        return False
+    outage = cutting_outage(state, last_link)
+    return outage is not None and outage.end > min(state.starts_at, state.opened_at or at)
+
+
+def _last_lost_link(member: Member, end: datetime) -> Period | None:
+    links = [link for link in member.links if link.at <= end]
     lost_links = [
         Period(link.at, following.at)
         for link, following in pairwise(links)
         if _is_up(link) and not _is_up(following)
     ]
-    if not lost_links:
-        return False
-    last_link = lost_links[-1]
-    late_from = max(lateness.start, state.starts_at) + BRIEF
-    roll_ended_at = state.roll_at or state.time
-    is_in_time = last_link.start < late_from and last_link.end <= max(late_from, roll_ended_at)
-    return is_in_time and cutting_outage(state, last_link) is not None
+    return lost_links[-1] if lost_links else None
 
 
 def _is_up(link: Link) -> bool:

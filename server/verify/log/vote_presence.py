@@ -63,7 +63,13 @@ def trying_to_attend(history: History, at: datetime) -> frozenset[str]:
     roll = history.roll
     with_page = (name for name, person in roll.people.items() if person.connected or person.dropped)
     waiting = roll.attempts.awaiting_recovery(at) | roll.unreached
-    return frozenset(with_page).union(roll.telephones.calls, waiting)
+    return frozenset(with_page).union(roll.telephones.calls, waiting, _cut_before_check_in(roll))
+
+
+def _cut_before_check_in(roll: AttendanceChecker) -> set[str]:
+    """Returns those whom an outage cut off while they waited to be counted for the first time."""
+    people = ((name, roll.people.get(name)) for name in roll.attempts.unlinked_since_outage)
+    return {name for name, person in people if person and not (person.attended or person.gone)}
 
 
 def end_voting(vote: HeldVote, at: datetime, history: History) -> None:
@@ -112,7 +118,7 @@ def end_voting(vote: HeldVote, at: datetime, history: History) -> None:
     vote.hindered = vote.there.difference(vote.linked_since) | short_of_time | waiting
     waited = frozenset(history.roll.attempts.waited_in_vote())
     vote.stopped_waiting = waited.difference(vote.here, waiting, history.roll.telephones.calls)
-    vote.hindered |= vote.stopped_waiting
+    vote.hindered |= vote.stopped_waiting | _cut_before_check_in(history.roll)
     if history.has_fair_time:  # whoever is outside the base gets no ballot by coming later
         vote.hindered &= {*vote.base.members, *vote.base.if_voting, *vote.trying_at_opening}
     if history.has_fair_time and at < parse_log_time(history.terms["starts_at"]):

@@ -13,6 +13,8 @@ from voting.kinds import ONE_ROOM
 # A shorter visit is no attempt to attend, and a shorter outage keeps nobody out. After a restart,
 # lost connections are logged within this time.
 BRIEF = timedelta(minutes=2)
+# A page or call that is lost this soon after a restart has not been heard since the outage.
+LEASE = timedelta(seconds=15)
 
 
 @dataclass(slots=True)
@@ -70,6 +72,8 @@ class Attempts:
         self._outages: list[tuple[datetime, datetime]] = []
         self._before_opening: list[Links] = []
         self._links: Links | None = None  # after the last entry, from the opening on
+        self._linked_since: dict[str, datetime] = {}  # of those with a page or a call
+        self._lost_links: dict[str, tuple[datetime, datetime]] = {}  # the last of each other member
         self._recoveries: list[_Recovery] = []
         self._recoveries_seq = 0  # the last entry that they include
         self._vote: _Vote | None = None  # the last one that was opened
@@ -97,6 +101,17 @@ class Attempts:
             if self._approved_at is None or since < self._approved_at
         )
 
+    @property
+    def unlinked_since_outage(self) -> set[str]:
+        """Those whose page or call an outage cut since the account began, and who have no other."""
+        return {
+            person
+            for person, (linked_at, lost_at) in self._lost_links.items()
+            for since, until in self._outages
+            if self._began_at is not None and self._began_at < until
+            if linked_at <= since <= lost_at < until + LEASE
+        }
+
     def awaiting_recovery(self, at: datetime) -> set[str]:
         return {row.person for row in self._recoveries if row.since <= at < row.until}
 
@@ -122,6 +137,7 @@ class Attempts:
         if not self._applies:
             return
         self._follow_recoveries(entry)
+        self._follow_links(links)
         if entry.type == "rescheduled" and entry.data:
             self._starts_at = entry.data["starts_at"]
         elif entry.type == "server-restarted" and entry.data:
@@ -139,6 +155,14 @@ class Attempts:
             self._approved_at = entry.time
         elif entry.type in ("minutes-read", "item-reopened"):
             self._approved_at = None
+
+    def _follow_links(self, links: Links) -> None:
+        linked_members = links.connected | links.callers
+        for person in self._linked_since.keys() - linked_members:
+            self._lost_links[person] = (self._linked_since.pop(person), links.at)
+        for person in linked_members - self._linked_since.keys():
+            self._linked_since[person] = links.at
+            self._lost_links.pop(person, None)
 
     def _add_outage(self, since: datetime, until: datetime) -> None:
         if self._outages and since <= self._outages[-1][1]:  # the earlier outage goes on

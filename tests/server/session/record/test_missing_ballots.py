@@ -60,6 +60,16 @@ def rang_in_vain(m: Meeting) -> Meeting:
     return callers.hang_up(callers.dial(m, "p07").wait(30), "p07").wait(30)
 
 
+def restarted(m: Meeting) -> Meeting:
+    """Six members are back at once after an outage."""
+    return m.wait(60).server_down(300).alive(*people(1, 6)).wait(180)
+
+
+def call_cut(m: Meeting) -> Meeting:
+    m.wait(60).server_down(300).alive(*people(1, 6))
+    return callers.hang_up(m, "p07").wait(180)
+
+
 def at_main_site() -> Meeting:
     return in_hall().give("p01", "name-site", name="Điểm trường", people=[]).confirm(HALL)
 
@@ -100,6 +110,14 @@ HINDERED = {
     ),
     "not back from an outage": Case(
         lambda: voting(before_vote()).server_down(300).alive(*people(1, 6)).wait(60),
+        "outage",
+        OUTAGE,
+    ),
+    "page cut by an outage before the check-in": Case(
+        lambda: voting(restarted(before_vote(browsers=6).connect("p07"))).wait(60), "outage", OUTAGE
+    ),
+    "call cut by an outage before the admission": Case(
+        lambda: voting(call_cut(callers.dial(before_vote(browsers=6), "p07"))).wait(60),
         "outage",
         OUTAGE,
     ),
@@ -196,6 +214,14 @@ NOT_HINDERED = {
     ),
     "closed the page before the vote": Case(
         lambda: voting(before_vote(browsers=6).connect("p07").wait(300).drop("p07")).wait(60),
+        "absent",
+        f"Vắng lúc biểu quyết: {LAST}.",
+        is_refused=False,
+    ),
+    "closed the page after coming back from an outage": Case(
+        lambda: voting(
+            restarted(before_vote(browsers=6).connect("p07")).connect("p07").wait(9).drop("p07")
+        ).wait(60),
         "absent",
         f"Vắng lúc biểu quyết: {LAST}.",
         is_refused=False,
