@@ -307,7 +307,8 @@ def test_short_wait_in_a_vote_is_stated_only_if_no_ballot_followed(has_voted: bo
 def test_wait_through_an_outage_is_stated_once() -> None:
     m = begun().connect("p07").wait(30).server_down(20 * MINUTE).alive(*people(1, 6))
     _, report = sealed_texts(closed(m))
-    assert report.count(LAST) == 1
+    assert report.count(LAST) == 2  # the wait, and the ballot that it cost
+    assert f"Máy chủ ngừng hoạt động nên không đủ thời gian biểu quyết: đồng chí {LAST}." in report
     assert (
         f"{LAST} không thể dự trực tuyến do máy chủ ngừng hoạt động từ 19 giờ 35 đến 19 giờ 55."
         in report
