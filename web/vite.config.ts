@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vite';
+import { brotliCopies } from './scripts/brotli.js';
 import { englishTexts } from './scripts/english.js';
 import { guidePages } from './scripts/guide.js';
 import { plainIcons } from './scripts/icons.js';
@@ -95,6 +96,7 @@ export default defineConfig({
     guidePages(),
     english.plugin,
     pages(at('./svelte.config.js')),
+    brotliCopies(),
     // Its English comes from the browser's cache, so that the worker downloads none.
     offlinePage((configFile) => [english.reader, ...pages(configFile)]),
   ],

@@ -1,7 +1,7 @@
 """Static file serving for the web bundle.
 
 The bundle is read into memory once and served with its hash. Each file is compressed
-once.
+once, unless the build has put a Brotli copy beside it and the browser accepts that.
 """
 
 import asyncio
@@ -47,6 +47,7 @@ class Asset:
     media_type: str
     etag: str
     cache: str
+    brotli: bytes | None
     _compressed: bytes | None = None
     _compressing: asyncio.Lock = field(default_factory=asyncio.Lock)
 
@@ -84,7 +85,7 @@ class Bundle:
                 body = path.read_bytes()
                 digest = hashlib.sha256(body).hexdigest()
                 total.update(f"{name}\0{digest}\n".encode())
-                assets[name] = _asset(name, body, digest)
+                assets[name] = _asset(name, body, digest, _brotli_copy(path))
         return cls(assets, total.hexdigest() if assets else "")
 
     async def respond(self, request: Request) -> Response:
@@ -103,6 +104,10 @@ class Bundle:
             headers["Content-Security-Policy"] = SEGMENTER_POLICY
         if _etag_matches(request.headers.get("if-none-match", ""), asset.etag):
             return Response(status_code=304, headers=headers)
+        encodings = request.headers.get("accept-encoding", "").replace(" ", "").split(",")
+        if asset.brotli and "br" in encodings:
+            headers["Content-Encoding"] = "br"
+            return Response(asset.brotli, headers=headers, media_type=asset.media_type)
         if asset.packs and "gzip" in request.headers.get("accept-encoding", ""):
             headers["Content-Encoding"] = "gzip"
             return Response(await asset.compressed(), headers=headers, media_type=asset.media_type)
@@ -114,9 +119,16 @@ def _etag_matches(tags: str, etag: str) -> bool:
     return any(tag.strip().removeprefix("W/") in (etag, "*") for tag in tags.split(","))
 
 
-def _asset(name: str, body: bytes, digest: str) -> Asset:
+def _brotli_copy(path: Path) -> bytes | None:
+    """Reads the build's copy. The bundle's hash omits it, as it depends on Node.js's version."""
+    copy = path.with_name(f"{path.name}.br")
+    return copy.read_bytes() if copy.is_file() else None
+
+
+def _asset(name: str, body: bytes, digest: str, brotli: bytes | None) -> Asset:
     suffix = Path(name).suffix
     guessed = TYPES.get(suffix) or mimetypes.guess_type(name)[0] or "application/octet-stream"
     packs = len(body) > SMALL and suffix not in ALREADY_COMPRESSED
     hashed = name.startswith("assets/")  # the build puts a hash into these names
-    return Asset(body, packs, guessed, f'"{digest[:32]}"', FOREVER if hashed else "no-cache")
+    cache = FOREVER if hashed else "no-cache"
+    return Asset(body, packs, guessed, f'"{digest[:32]}"', cache, brotli)

@@ -1,5 +1,5 @@
-// Prints what a visit downloads, gzipped, and fails when it is more than the project allows.
-import { readFileSync } from 'node:fs';
+// Prints what a visit downloads, compressed as the server sends it, and fails when it is more than the project allows.
+import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
@@ -7,17 +7,11 @@ import { gzipSync } from 'node:zlib';
 const DIST = join(dirname(fileURLToPath(import.meta.url)), '../dist');
 const manifest = JSON.parse(readFileSync(join(DIST, '.vite/manifest.json'), 'utf8'));
 
-const gzipped = new Map();
 function size(file) {
-  if (!gzipped.has(file)) {
-    const bytes = readFileSync(join(DIST, file));
-    // Fonts are compressed already; a server sends them as they are.
-    gzipped.set(
-      file,
-      file.endsWith('.woff2') ? bytes.length : gzipSync(bytes, { level: 9 }).length,
-    );
-  }
-  return gzipped.get(file);
+  const path = join(DIST, file);
+  if (existsSync(`${path}.br`)) return readFileSync(`${path}.br`).length;
+  const bytes = readFileSync(path);
+  return file.endsWith('.woff2') ? bytes.length : gzipSync(bytes, { level: 9 }).length;
 }
 
 /** A page that several others import is listed under its chunk's name. */

@@ -1,7 +1,10 @@
+import gzip
 from collections.abc import AsyncIterator
 from pathlib import Path
 
 import pytest
+from starlette.requests import Request
+from starlette.responses import Response
 
 from server.http.openapi import document
 from server.http.web_bundle import Bundle
@@ -17,6 +20,8 @@ async def site(tmp_path: Path) -> AsyncIterator[Site]:
     (dist / "assets").mkdir(parents=True)
     (dist / "index.html").write_text("<!doctype html><title>Họp chi bộ</title>")
     (dist / "assets" / "room-a1b2c3.js").write_text(SCRIPT)
+    (dist / "assets" / "stage-a1b2c3.js").write_text(SCRIPT)
+    (dist / "assets" / "stage-a1b2c3.js.br").write_bytes(b"the build's copy")
     (dist / "assets" / "segmenter.worker-a1b2c3.js").write_text(SCRIPT)
     site = Site(tmp_path)
     async with site.running():
@@ -50,6 +55,19 @@ async def test_hashed_assets_are_immutable_and_gzipped(browser: Browser) -> None
     plain = await browser("GET", "/assets/room-a1b2c3.js", headers={"Accept-Encoding": "identity"})
     assert "content-encoding" not in plain.headers
     assert plain.text == SCRIPT
+
+
+async def test_brotli_copy_goes_only_to_a_browser_that_accepts_it(site: Site) -> None:
+    bundle = Bundle.load(site.config.web_dist)
+
+    async def fetch(accepted: bytes) -> Response:
+        scope = {"type": "http", "method": "GET", "path": "/assets/stage-a1b2c3.js"}
+        return await bundle.respond(Request(scope | {"headers": [(b"accept-encoding", accepted)]}))
+
+    answer = await fetch(b"gzip, deflate, br, zstd")
+    assert (answer.headers["content-encoding"], answer.body) == ("br", b"the build's copy")
+    for accepted in (b"gzip, deflate", b"gzip, br;q=0"):
+        assert gzip.decompress((await fetch(accepted)).body).decode() == SCRIPT
 
 
 @pytest.mark.parametrize("path", ["/assets/gone.js", "/api/nothing", "/x.php"])
