@@ -273,6 +273,25 @@ async def inhabited(config: Config) -> AsyncIterator[tuple[dict[str, Person], Se
     services.database.close()
 
 
+def checkpoint(**changes: Any) -> Checkpoint:
+    """Returns the report of a healthy recorder in an empty room, with these fields changed."""
+    fields = {
+        "session_id": SESSION,
+        "seq": 1,
+        "head": "0" * 64,
+        "tracks": [],
+        "gaps": [],
+        "segments": 0,
+        "bytes": 0,
+        "disk_free": 10**10,
+        "state": "recording",
+        "problem": "",
+        "checkpoint_nonce": "",
+        "time_ms": 0,
+    }
+    return Checkpoint.model_validate(fields | changes)
+
+
 @contextlib.contextmanager
 def recorder(services: Services) -> Iterator[asyncio.Task[None]]:
     """Simulates a healthy recorder by reporting a checkpoint every second."""
@@ -281,21 +300,8 @@ def recorder(services: Services) -> Iterator[asyncio.Task[None]]:
         seq = 0
         while True:
             seq += 1
-            checkpoint = Checkpoint(
-                session_id=SESSION,
-                seq=seq,
-                head="0" * 64,
-                tracks=[],
-                gaps=[],
-                segments=0,
-                bytes=0,
-                disk_free=10**10,
-                state="recording",
-                problem="",
-                checkpoint_nonce="",
-                time_ms=0,
-            )
-            await services.session.record_checkpoint(SESSION, checkpoint, "key", datetime.now(UTC))
+            report = checkpoint(seq=seq)
+            await services.session.record_checkpoint(SESSION, report, "key", datetime.now(UTC))
             await asyncio.sleep(1)
 
     task = asyncio.create_task(report_checkpoints())

@@ -10,6 +10,7 @@ from typing import Any
 from server.base.keys import Keyring
 from server.meeting.convening.amendments import preparation_of
 from server.meeting.convening.preparation import changes_blocking_opening
+from server.meeting.live.voices import once_each
 from server.session.law.context import RecorderFacts, TrackFact
 from server.session.log.site_state import MAIN_SITE
 from server.session.log.sites import site_of
@@ -105,7 +106,7 @@ def connected_people(
 ) -> dict[str, dict[str, PersonConnection]]:
     """Returns each connected person's device count and media state, by session and person."""
     by_session: dict[str, dict[str, PersonConnection]] = {key: {} for key in session_ids}
-    for device in presence.devices(conn, by_session):
+    for device in once_each(presence.devices(conn, by_session)):
         people = by_session[device.session]
         person_presence = people.get(device.person, _NOT_CONNECTED)
         lines = {person_presence.line, device.line}

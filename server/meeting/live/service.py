@@ -25,10 +25,11 @@ from server.meeting.live.context import (
     site_of_room_code,
 )
 from server.meeting.live.hub import SessionHub, SessionSubscription
-from server.meeting.live.media import MediaReconciler
+from server.meeting.live.media import MediaReconciler, load_authorised_devices, may_join_media_room
 from server.meeting.live.recess import running_recess, store_planned_minutes
 from server.meeting.live.recoveries import log_recoveries
 from server.meeting.live.screens import ViewThrottle
+from server.meeting.live.voices import voice_leases
 from server.meeting.live.writer import TransactionHook
 from server.session.law import requests, system
 from server.session.law.checkpoint import Checkpoint
@@ -58,7 +59,7 @@ from server.session.view.signed import header_of, sign_ack, sign_device_certific
 from server.session.view.view import view
 from server.store.caller import Actor, Principal
 from server.store.database import Connection, Database
-from server.store.meeting import cell_boxes
+from server.store.meeting import cell_boxes, presence
 from server.store.meeting import events as event_store
 from server.store.meeting import sessions as store
 from voting.errors import VotingError
@@ -462,7 +463,21 @@ class SessionService:
         def decided(state: State, _now: datetime) -> Events:
             return statement_events(state, facts, checkpoint.problem, point, gaps)
 
-        await self.log.append(session_id, events.RECORDER, None, now, decided)
+        result = await self.log.append(session_id, events.RECORDER, None, now, decided)
+        await self._renew_voices(result.state, checkpoint, now)
+
+    async def _renew_voices(self, state: State, checkpoint: Checkpoint, now: datetime) -> None:
+        """Keeps those members connected whose sound arrives, unless they must leave the call."""
+        leases = voice_leases(state, checkpoint)
+        if not leases:
+            return
+        known = await self._database.read_batched(load_authorised_devices, (state.session, now))
+        admitted = [
+            lease
+            for identity, lease in leases.items()
+            if may_join_media_room(state, identity, known)
+        ]
+        await self._database.write_batched(presence.renew, self.config.instance, admitted)
 
     async def append_system_event(
         self, session_id: str, event_type: str, payload: dict[str, Any], now: datetime

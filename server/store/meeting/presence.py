@@ -1,6 +1,7 @@
 """Queries for which members' devices are online, and for reminders to vote.
 
-A device's WebSocket renews its lease, which expires by the database's clock.
+A device's WebSocket renews its lease, and its voice a second one. Leases expire by the
+database's clock.
 """
 
 from collections.abc import Iterable
