@@ -30,7 +30,9 @@ STOP_SECONDS = 2  # for requests under way; live sockets reconnect by themselves
 # unread 30 seconds after this timeout is cut off. Load balancers keep connections for 60
 # seconds; with a shorter timeout they would sometimes reuse one that we have just closed.
 KEEP_ALIVE_SECONDS = 75
-PING_SECONDS = 10.0  # a connection that is silent this long twice is dead
+PING_SECONDS = 10.0
+# At a round trip of 3 seconds, TCP takes over 20 to deliver a segment that was lost twice.
+PONG_SECONDS = 45.0
 
 
 class AppServer(ReloadingServer):
@@ -55,7 +57,7 @@ def uvicorn_config(app: ASGIApp, config: Config) -> uvicorn.Config:
         ws=SocketProtocol,
         ws_max_size=MAX_FRAME,
         ws_ping_interval=PING_SECONDS,
-        ws_ping_timeout=PING_SECONDS,
+        ws_ping_timeout=PONG_SECONDS,
         timeout_keep_alive=KEEP_ALIVE_SECONDS,
         lifespan="on",
         log_config=None,  # server.base.logs has set it up

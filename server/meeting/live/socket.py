@@ -29,7 +29,9 @@ from signaling.shared.tasks import first_result
 
 HEARTBEAT_INTERVAL = 5.0  # seconds
 MIN_RENEWAL_INTERVAL = 1.0  # seconds between unscheduled lease renewals of one device
-HEARTBEAT_TIMEOUT = 20.0  # seconds without a message from the device: the connection is dead
+# Seconds without a message from the device, after which the connection is dead. It is longer than
+# the lease: a stalled connection recovers sooner than a new one opens, and needs no snapshot.
+HEARTBEAT_TIMEOUT = 45.0
 SLOW_SEND_SECONDS = 0.02  # seconds: a send that took longer waited for the network and used no CPU
 CLOSE_REMOVED = 4403  # close codes: as HTTP 403
 CLOSE_TIMED_OUT = 4408

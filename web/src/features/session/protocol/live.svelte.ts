@@ -33,6 +33,10 @@ const t = texts(errors);
 const BEAT_MS = 4000;
 /** Without a word for this long the connection is dead, even if the browser has not noticed. */
 const SILENCE_MS = 15_000;
+/** On a slow line TCP needs this long to resend, and a new socket would take longer still. */
+const SLOW_SILENCE_MS = 40_000;
+/** A socket opens in three round trips. One that takes longer than this is on a slow line. */
+const SLOW_OPENING_MS = 2000;
 
 export class LiveSession {
   view = $state.raw<SessionView | null>(null);
@@ -61,6 +65,7 @@ export class LiveSession {
   #retry = 0;
   #beat = 0;
   #heard = 0;
+  #openedSlowly = false;
   #stopped = false;
   #work: Promise<void> = Promise.resolve();
 
@@ -146,6 +151,7 @@ export class LiveSession {
     this.#received = null;
     this.#heard = Date.now();
     socket.onopen = () => {
+      this.#openedSlowly = Date.now() - this.#heard > SLOW_OPENING_MS;
       this.#heard = Date.now();
       this.#send();
     };
@@ -187,12 +193,18 @@ export class LiveSession {
   #tick() {
     const socket = this.#socket;
     if (socket?.readyState !== WebSocket.OPEN) return;
-    if (Date.now() - this.#heard > SILENCE_MS) {
+    const silence = Date.now() - this.#heard;
+    const isSlow = this.#openedSlowly || this.reported.line !== 'good';
+    if (silence > (isSlow ? SLOW_SILENCE_MS : SILENCE_MS)) {
       // close() alone waits for the other side, which may never answer.
       socket.onclose = null;
       socket.close();
       void this.#lost();
-    } else this.#send();
+      return;
+    }
+    // The view may be out of date, although the socket is kept.
+    if (silence > SILENCE_MS && this.link === 'open') this.link = 'lost';
+    this.#send();
   }
 
   #send() {
@@ -213,13 +225,15 @@ export class LiveSession {
   }
 
   async #take(socket: WebSocket, message: Incoming) {
-    if (message.kind === 'beat' || this.#socket !== socket) return;
-    if (message.kind === 'update' && this.#received === null) return;
-    this.#received =
-      message.kind === 'snapshot' ? message.view : applyPatch(this.#received, message.patch);
-    const view = this.#received as unknown as SessionView;
-    await this.#witness(message.headers, view);
-    this.#show(view);
+    if (this.#socket !== socket) return;
+    if (message.kind !== 'snapshot' && this.#received === null) return;
+    if (message.kind !== 'beat') {
+      this.#received =
+        message.kind === 'snapshot' ? message.view : applyPatch(this.#received, message.patch);
+      const view = this.#received as unknown as SessionView;
+      await this.#witness(message.headers, view);
+      this.#show(view);
+    }
     if (this.link !== 'open') this.outbox.wake();
     this.link = 'open';
   }
