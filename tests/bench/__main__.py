@@ -44,10 +44,12 @@ from tests.bench import (
 from tests.bench.document import write_document
 from tests.bench.engines import ENGINES
 from tests.bench.results import keep
-from tests.bench.versions import BASELINE, compared
+from tests.bench.thin import plan as thin_plan
+from tests.bench.thin import report as thin
+from tests.bench.versions import BASELINE, Version, compared
 
 PARTS: dict[str, Callable[[argparse.Namespace], dict[str, Any]]] = {
-    ballot_cost.NAME: lambda options: ballot_cost.measure(compared(options.baseline), options.runs),
+    ballot_cost.NAME: lambda options: ballot_cost.measure(_versions(options), options.runs),
     ballots.NAME: lambda options: ballots.measure(options.members),
     boxes.NAME: lambda options: boxes.measure(options.voters or boxes.SIZES),
     calls.NAME: lambda options: calls.measure(options.runs),
@@ -64,6 +66,13 @@ PARTS: dict[str, Callable[[argparse.Namespace], dict[str, Any]]] = {
     lines.NAME: lambda options: lines.measure(
         options.line or lines.USUAL, options.engine or list(ENGINES), options.seed, options.runs
     ),
+    thin.NAME: lambda options: thin.measure(
+        options.thin_line or list(thin_plan.LINES),
+        options.engine or list(ENGINES),
+        _baseline(options, thin_plan.BASELINE),
+        range(options.seed, options.seed + options.runs),
+        options.speech,
+    ),
     lipsync.NAME: lambda options: lipsync.measure(
         options.engine or list(ENGINES), options.seed, options.runs
     ),
@@ -72,24 +81,22 @@ PARTS: dict[str, Callable[[argparse.Namespace], dict[str, Any]]] = {
     idle.NAME: lambda _options: idle.measure(),
     pairs.NAME: lambda _options: pairs.measure(),
     hundred.NAME: lambda options: hundred.measure(
-        compared(options.baseline),
+        _versions(options),
         options.engine or list(ENGINES),
         options.runs,
         options.minutes,
         options.scribe,
     ),
     day03.NAME: lambda options: day03.measure(
-        compared(options.baseline),
+        _versions(options),
         options.cells or day03.SIZES,
         options.burst,
         options.browser,
         options.runs,
     ),
     soak.NAME: lambda options: soak.measure(options.minutes, options.seed),
-    startup.NAME: lambda options: startup.measure(compared(options.baseline), options.runs),
-    startup.TOUR_NAME: lambda options: startup.measure_tour(
-        compared(options.baseline), options.runs
-    ),
+    startup.NAME: lambda options: startup.measure(_versions(options), options.runs),
+    startup.TOUR_NAME: lambda options: startup.measure_tour(_versions(options), options.runs),
     storage.NAME: lambda options: storage.measure(options.engine or list(ENGINES), options.runs),
     archive.NAME: lambda _options: archive.measure(),
     security_log.NAME: lambda _options: security_log.measure(),
@@ -98,6 +105,14 @@ PARTS: dict[str, Callable[[argparse.Namespace], dict[str, Any]]] = {
 }
 
 MINUTES, RUNS = 2.0, 3
+
+
+def _baseline(options: argparse.Namespace, usual: str) -> str:
+    return usual if options.baseline is None else options.baseline
+
+
+def _versions(options: argparse.Namespace) -> list[Version]:
+    return compared(_baseline(options, BASELINE))
 
 
 def main() -> int:
@@ -121,15 +136,18 @@ def main() -> int:
         "--burst", type=float, default=day03.BURST, help="of day03: seconds of foreign load"
     )
     parser.add_argument("--browser", action="store_true", help="of day03: one member in Chromium")
-    parser.add_argument("--speech", type=Path, help="of words: a folder with sound and eval.tsv")
-    parser.add_argument("--scribe", action="store_true", help="of hundred: again with recognition")
     parser.add_argument(
-        "--baseline", default=BASELINE, help="the commit to alternate with, or '' for none"
+        "--speech",
+        type=Path,
+        help="of words and thin: a folder of WAV files, for words with eval.tsv",
     )
+    parser.add_argument("--scribe", action="store_true", help="of hundred: again with recognition")
+    parser.add_argument("--baseline", help="the commit to alternate with, or '' for none")
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--runs", type=int, default=RUNS, help="of the parts that repeat")
     parser.add_argument("--joins", type=int, default=join.TIMES)
     parser.add_argument("--line", action="append", choices=list(lines.SCHEDULES))
+    parser.add_argument("--thin-line", action="append", choices=list(thin_plan.LINES))
     parser.add_argument("--engine", action="append", choices=list(ENGINES))
     options = parser.parse_args()
     if unknown := set(options.parts) - set(PARTS):

@@ -75,7 +75,7 @@ def stoi(sent: Signal, heard: Signal) -> float:
     Time-Frequency Weighted Noisy Speech, IEEE TASLP 19(7), 2011, §II.
     """
     clean, noisy = _voiced(sent, heard)
-    x, y = _bands(clean), _bands(noisy)
+    x, y = bands(clean), bands(noisy)
     if x.shape[1] < SEGMENT:
         return 0.0
     total = []
@@ -109,7 +109,7 @@ def _joined(frames: Signal) -> Signal:
     return signal
 
 
-def _bands(signal: Signal) -> Signal:
+def bands(signal: Signal) -> Signal:
     """Returns the amplitude in each third octave (rows) of each frame (columns)."""
     power = np.abs(np.fft.rfft(_frames(signal), BINS, axis=1)) ** 2
     middle = LOWEST * 2 ** (np.arange(BANDS) / 3)

@@ -46,15 +46,18 @@ CURRENT = Version("current", ROOT)
 
 def compared(revision: str) -> list[Version]:
     """Returns the versions to measure; `revision`, unless empty, is first built under build/."""
-    if not revision:
-        return [CURRENT]
+    return [built(revision), CURRENT] if revision else [CURRENT]
+
+
+def built(revision: str) -> Version:
+    """Checks out and builds a commit under build/, unless that is done."""
     root = ROOT / "build/versions" / revision
     if not root.exists():
         subprocess.run(["git", "clone", "--quiet", ROOT, root], check=True)
     subprocess.run(["git", "checkout", "--quiet", "--detach", revision], cwd=root, check=True)
     targets = [".venv/installed-dev", "web/dist/index.html", "native", "build/bench-load"]
     subprocess.run(["make", *targets], cwd=root, check=True)
-    return [Version(revision if COMMIT.fullmatch(revision) else commit_of(root), root), CURRENT]
+    return Version(revision if COMMIT.fullmatch(revision) else commit_of(root), root)
 
 
 def without_baseline(results: Any) -> Any:

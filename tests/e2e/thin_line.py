@@ -75,7 +75,7 @@ class Session:
         return await asyncio.to_thread(speech.understood, self.spoken, heard) or 0.0
 
 
-def _film(path: Path) -> None:
+def write_film(path: Path) -> None:
     """Writes a test video with enough motion to fill the camera layers' bitrate."""
     source = "testsrc2=size=960x540:rate=12:duration=2,scroll=h=0.01,hue=H=3*t"
     subprocess.run(["ffmpeg", "-v", "error", "-f", "lavfi", "-i", source, str(path)], check=True)
@@ -105,7 +105,7 @@ async def behind_relay(stack: Stack, signalling: int, media: int) -> AsyncIterat
     """
     voice, film = stack.data / "speech.wav", stack.data / "camera.y4m"
     spoken = speech.make(voice)
-    _film(film)
+    write_film(film)
     async with AsyncExitStack() as leaving:
         enter = leaving.enter_async_context
         names = (CHAIR, SECRETARY, DEPUTY, LOI, THINH, XUAN, *WITHOUT_SCREEN)

@@ -13,8 +13,11 @@ from collections.abc import AsyncIterator, Awaitable, Callable
 from itertools import count
 from pathlib import Path
 from typing import Any
+from urllib.parse import urlsplit
 
 from websockets.asyncio.client import ClientConnection, connect
+
+from tests.support.thin_link import Link
 
 START = 60  # seconds a first start on a busy machine may take
 PREFERENCES = {
@@ -39,15 +42,13 @@ class FirefoxPage:
 
     def __init__(self, send: Callable[..., Awaitable[Any]], context: str) -> None:
         self._send = send
-        self._context = context
+        self.id = context
 
     async def goto(self, url: str) -> None:
-        await self._send(
-            "browsingContext.navigate", context=self._context, url=url, wait="complete"
-        )
+        await self._send("browsingContext.navigate", context=self.id, url=url, wait="complete")
 
     async def close(self) -> None:
-        await self._send("browsingContext.close", context=self._context)
+        await self._send("browsingContext.close", context=self.id)
 
     async def evaluate(self, expression: str, arg: Any = None) -> Any:
         """Evaluates JavaScript, or calls it with `arg`. Raises AssertionError if it throws."""
@@ -60,7 +61,7 @@ class FirefoxPage:
         answer = await self._send(
             "script.evaluate",
             expression=wrapped,
-            target={"context": self._context},
+            target={"context": self.id},
             awaitPromise=True,
         )
         if answer["type"] != "success":
@@ -107,8 +108,11 @@ class Firefox:
 
 
 @contextlib.asynccontextmanager
-async def firefox(**preferences: object) -> AsyncIterator[Firefox]:
-    """Starts Firefox headless; ends it, and removes its profile, afterwards."""
+async def firefox(link: Link | None = None, /, **preferences: object) -> AsyncIterator[Firefox]:
+    """Starts Firefox headless; ends it, and removes its profile, afterwards.
+
+    With `link` it runs on the member's side, and accepts the demo's certificate.
+    """
     program = shutil.which("firefox-esr") or shutil.which("firefox")
     assert program, "Firefox is not installed"
     profile = Path(tempfile.mkdtemp(prefix="firefox"))
@@ -118,6 +122,7 @@ async def firefox(**preferences: object) -> AsyncIterator[Firefox]:
     ]
     (profile / "user.js").write_text("\n".join(lines))
     process = await asyncio.create_subprocess_exec(
+        *(link.launcher if link else ()),
         program,
         "--headless",
         "--no-remote",
@@ -134,9 +139,13 @@ async def firefox(**preferences: object) -> AsyncIterator[Firefox]:
         assert process.stderr is not None
         address = await asyncio.wait_for(_address(process.stderr), START)
         drain = asyncio.create_task(_drain(process.stderr))
-        async with connect(address + "/session", max_size=None, proxy=None) as socket:
+        control = link.member_socket() if link else None
+        if control:
+            control.connect(("127.0.0.1", urlsplit(address).port))
+        async with connect(address + "/session", max_size=None, proxy=None, sock=control) as socket:
             browser = Firefox(socket)
-            await browser.send("session.new", capabilities={})
+            capabilities = {"alwaysMatch": {"acceptInsecureCerts": link is not None}}
+            await browser.send("session.new", capabilities=capabilities)
             yield browser
             await browser.close()
     finally:
