@@ -20,7 +20,7 @@ import { chapters, recording } from './recording.ts';
 import { listedPaper, paperText, showing, showings } from './papers.ts';
 import { privacyNotices } from './privacy.ts';
 import * as review from './review.ts';
-import { crowdedView, resultView } from './room.ts';
+import { asTeller, crowdedView, resultView } from './room.ts';
 import { callableSystems } from './room-systems.ts';
 import { slipScene, withCommittee } from './secret.ts';
 import { baseView } from './session.ts';
@@ -160,6 +160,7 @@ const scenes: Record<string, () => SessionView> = {
   'dang-vien-ve-nha': () => wentHome(member(baseView())),
   'dang-vien-bieu-quyet': () => member(votingView()),
   'dang-vien-da-bieu-quyet': () => voted(member(votingView())),
+  'dang-vien-ghi-gio-tay': () => asTeller(member(votingView())),
   'dang-vien-phieu-theo-ten': () => counted(member(votingView())),
   'dang-vien-ket-qua': () => rejected(voted(member(votingView()))),
   'sua-du-thao': amendingView,

@@ -19,6 +19,22 @@ export function resultView(): SessionView {
   return { ...view, floor: null, queue: [], motion, motions: [motion] };
 }
 
+/** An open vote as p03 sees it, who is the teller of a site of three. Nobody there has voted. */
+export function asTeller(view: SessionView): SessionView {
+  const seated = ['p03', 'p04', 'p05'];
+  const link = { devices: [], cut_off: false, cut_off_at: null, unreached: [] };
+  return {
+    ...view,
+    me: 'p03',
+    may: [...view.may, 'enter-hands'],
+    motion: view.motion && { ...view.motion, ballots: [] },
+    sites: [{ ...link, id: 's1', name: 'Điểm trường bản', people: seated, teller: 'p03' }],
+    people: view.people.map((person) =>
+      seated.includes(person.id) ? { ...person, attendance: 'present', place: 'in_room' } : person,
+    ),
+  };
+}
+
 /** The discussion goes on after it; p03 has been given a task, and waits for the floor. */
 export function crowdedView(): SessionView {
   const view = resultView();

@@ -231,6 +231,7 @@ def check_role(role: RequiredRole, context: CommandContext) -> None:
                 raise Unlawful("not_checked_in", name=member.line.name)
         case RequiredRole.TELLER:
             if site_of_teller(state, actor) is None:
+                _require_no_absent_teller(state, actor)
                 check_role(RequiredRole.CHAIR_OR_SECRETARY, context)
         case RequiredRole.DEPUTY:
             # Whoever was convened to preside may do so again when the chair has passed on.
@@ -239,6 +240,13 @@ def check_role(role: RequiredRole, context: CommandContext) -> None:
         case RequiredRole.DEPUTY_OR_SECRETARY:
             if actor not in (state.deputy, state.convened.chair, state.secretary):
                 raise Unlawful("not_deputy_or_secretary")
+
+
+def _require_no_absent_teller(state: State, person: str) -> None:
+    """Raises Unlawful for a site's teller who has no other right to enter hands."""
+    is_teller = any(site.teller == person for site in state.sites.values())
+    if is_teller and person not in (state.chair, state.secretary):
+        raise Unlawful("teller_not_present")
 
 
 def member_of(state: State, person: str) -> Member:

@@ -172,6 +172,14 @@ def test_teller_enters_and_strikes_only_the_hands_of_their_own_site():
     assert (faults(m.entries), breaches(m)) == ([], [])
 
 
+def test_teller_of_a_site_without_a_link_is_told_to_enter_the_hands_again():
+    m = cut_school(at_three_sites())
+    hands = [{"person": "p07", "choice": "approve"}]
+    assert m.refused("p06", "enter-hands", motion="m1", hands=hands).code == "teller_not_present"
+    with_devices(m, *DEVICES).give("p06", "enter-hands", motion="m1", hands=hands)
+    assert list(m.state.motions["m1"].hands) == ["p07"]
+
+
 def test_verifier_refuses_a_hand_that_the_teller_of_another_site_entered():
     m = at_three_sites()
     m.append([events.HandEntered("m1", "p10", "approve")], "p06")

@@ -10,6 +10,7 @@ export const roomNotice = {
     'The meeting can vote and announce results again only when recording resumes.',
   quorumTitle: '{count} more needed for a quorum.',
   quorumWhy: 'Official members who must be present: {needed}.',
+  refusedLate: 'What you sent was not recorded.',
   dismiss: 'Understood',
   voided: 'Vote voided: {reason}',
 };

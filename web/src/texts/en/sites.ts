@@ -28,5 +28,10 @@ export const sites = {
   'lost.remedy': 'Reconnect the hall device, or ask somebody there to join on their own device.',
   unreached: '{name}: not reached by the roll call',
   hands: 'Enter the site’s hands',
+  'hands.open': 'Enter hands',
+  'hands.remaining': '{n} {n|hand is|hands are} still to be entered.',
+  'hands.sending': 'Sending the hands.',
+  'hands.held': 'The hands are not entered yet. They will be sent when the connection is back.',
+  'hands.cut_off': 'Hands cannot be entered until the site has its link. Your marks are kept.',
   'hands.recorded': 'Entered.',
 };

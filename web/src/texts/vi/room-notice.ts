@@ -11,6 +11,7 @@ export const roomNotice = {
     'Khi ghi âm, ghi hình trở lại, hội nghị mới biểu quyết và công bố kết quả tiếp được.',
   quorumTitle: 'Thiếu {count} đồng chí để đủ tỷ lệ.',
   quorumWhy: 'Cần {needed} đảng viên chính thức có mặt.',
+  refusedLate: 'Việc đã gửi chưa được ghi.',
   dismiss: 'Đã rõ',
   voided: 'Đã hủy lần biểu quyết: {reason}',
 } as const;

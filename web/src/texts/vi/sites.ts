@@ -31,6 +31,11 @@ export const sites = {
   'lost.remedy': 'Xin nối lại máy chung, hoặc mời một đồng chí ở đó vào họp bằng máy của mình.',
   unreached: '{name}: chưa điểm danh được',
   hands: 'Ghi giơ tay của điểm cầu',
+  'hands.open': 'Ghi giơ tay',
+  'hands.remaining': 'Còn {n} đồng chí chưa được ghi giơ tay.',
+  'hands.sending': 'Đang gửi ý kiến giơ tay.',
+  'hands.held': 'Ý kiến giơ tay chưa được ghi. Máy sẽ tự gửi khi có kết nối.',
+  'hands.cut_off': 'Điểm cầu chưa nối lại nên chưa ghi được. Các ô đã chọn vẫn còn trên máy này.',
   'hands.recorded': 'Đã ghi.',
 } as const;
 export const t = texts(sites);

@@ -3,6 +3,7 @@
   import { clock } from '$lib/i18n/format';
   import type { LiveSession } from '$features/session/protocol/live.svelte';
   import type { MediaRoom } from '$lib/media/room.svelte';
+  import { lateRefusals } from '$features/session/late-refusals';
   import NoticeSlot from '$features/session/NoticeSlot.svelte';
   import type { MaybeNotice, Notice } from '$features/session/notices';
   import { t } from '$texts/vi/chair';
@@ -112,6 +113,7 @@
 
 <NoticeSlot
   notices={[
+    ...lateRefusals(live.outbox),
     aboutChair(),
     aboutServer(),
     aboutSites(),

@@ -7,7 +7,6 @@
   import { untrack } from 'svelte';
   import type { Choice, Motion, Person } from '$lib/api/types';
   import { duration } from '$lib/i18n/format';
-  import { Remembered } from '$lib/state/remembered.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Digits from '$lib/ui/Digits.svelte';
   import { t } from '$texts/vi/names';
@@ -22,10 +21,10 @@
     votedAlone,
     votersInRoom,
     type Hand,
-    type Marks,
   } from '$features/session/console/marks';
   import { siteOf } from '$features/session/site-of';
   import NameGrid from '$features/session/console/NameGrid.svelte';
+  import { keptHands } from './kept-hands';
 
   let { controller, motion }: { controller: ConsoleController; motion: Motion } = $props();
   const CHOICES = ['approve', 'disapprove', 'abstain'] as const;
@@ -36,8 +35,7 @@
     icon: ICONS[value],
   }));
 
-  const place = untrack(() => `hands:${controller.view.id}:${motion.id}`);
-  const sheet = new Remembered<{ all?: Choice; marks: Marks<Hand> }>(place, { marks: {} }, 'tab');
+  const sheet = untrack(() => keptHands(controller.view, motion));
   const people = $derived(votersInRoom(controller.view));
   const byHand = $derived(people.filter((person) => !votedAlone(motion, person.id)));
   /** Those whom the choice for the whole room covers. */

@@ -41,6 +41,7 @@
       ? 'take'
       : view.my_roles.find((role) => role === 'chair' || role === 'secretary'),
   );
+  const isTeller = $derived(!!view.me && view.sites?.some((site) => site.teller === view.me));
   /** The device came in otherwise than its member is counted. */
   const moved = $derived(
     me?.checked_in &&
@@ -85,7 +86,7 @@
     given={{ live, media, above, onfactor }}
   />
 {/if}
-{#if view.may.includes('enter-hands') && office !== 'chair' && office !== 'secretary'}
+{#if isTeller && office !== 'chair' && office !== 'secretary'}
   <Lazy of={() => import('../sites/TellerHands.svelte')} given={{ live, above }} />
 {/if}
 {#if justRecovered.value}

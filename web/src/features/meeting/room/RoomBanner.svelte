@@ -4,6 +4,7 @@
   import { texts } from '$lib/i18n';
   import type { Action } from '$lib/state/action.svelte';
   import KeepAwake from '$features/session/KeepAwake.svelte';
+  import { lateRefusals } from '$features/session/late-refusals';
   import NoticeSlot from '$features/session/NoticeSlot.svelte';
   import type { MaybeNotice } from '$features/session/notices';
   import type { LiveSession } from '$features/session/protocol/live.svelte';
@@ -28,7 +29,12 @@
       actions: [dismiss],
     },
   );
+  const late = $derived(lateRefusals(live.outbox));
+  // A late refusal has its own notice.
+  $effect(() => {
+    if (action.error && late.some(({ title }) => title.endsWith(action.error))) action.error = '';
+  });
 </script>
 
 <KeepAwake />
-<NoticeSlot notices={[refusal, ...roomNotices(live, view, media, cutOff)]} />
+<NoticeSlot notices={[...late, refusal, ...roomNotices(live, view, media, cutOff)]} />

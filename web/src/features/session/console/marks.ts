@@ -67,6 +67,14 @@ export function provisionalCounts(view: SessionView, motion: Motion, marks: Mark
   };
 }
 
+/** How many hands the viewer has still to mark or to send. Their own ballot is not one. */
+export function handsToEnter(view: SessionView, motion: Motion, marks: Marks<Hand>): number {
+  const unmarked = votersInRoom(view).filter(
+    ({ id }) => id !== view.me && !marks[id] && !loggedHand(motion, id),
+  );
+  return unmarked.length + newHands(view, motion, marks).length;
+}
+
 /** The voters who have no ballot, and wait to be checked in or let in. */
 export const keptOut = ({ short_of_time = [] }: Motion): string[] =>
   short_of_time.filter(({ waits }) => waits).map(({ person }) => person);

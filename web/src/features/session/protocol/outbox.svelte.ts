@@ -1,6 +1,7 @@
 /**
  * The outbox of commands: each is stored on this device before it is sent, retried with the same id
- * after a drop, and removed only when the server has confirmed or refused it.
+ * after a drop, and removed only when the server has confirmed or refused it. A refusal that comes late
+ * is kept here, because the screen that gave the command may have changed or gone by then.
  */
 import { ApiError, postCommand } from '$lib/api/client';
 import type { Ack } from '$lib/api/types';
@@ -23,6 +24,13 @@ interface Transport {
   send(item: Item): Promise<Ack>;
 }
 
+export interface Refusal {
+  item: Item;
+  error: unknown;
+}
+
+/** An answer that takes longer is late. */
+const PROMPT_MS = 5000;
 const WAITS_MS = [500, 1000, 2000, 4000, 8000];
 
 export const overHttp: Transport = {
@@ -42,6 +50,8 @@ export class Outbox {
   held = $state(false);
   /** What an earlier page left behind is in `pending`. */
   resumed = $state(false);
+  /** Late refusals, until each is dismissed or its command is given again. */
+  refusals = $state.raw<Refusal[]>([]);
 
   #waiting = new Map<string, Waiting>();
   #running = false;
@@ -90,6 +100,7 @@ export class Outbox {
 
   /** What is kept. */
   send(item: Item): Promise<Ack> {
+    this.refusals = this.refusals.filter((refusal) => !isSameAct(refusal.item, item));
     this.pending = [...this.pending, item];
     const answer = new Promise<Ack>((resolve, reject) =>
       this.#waiting.set(item.command_id, { resolve, reject }),
@@ -100,6 +111,10 @@ export class Outbox {
 
   has(name: string): Item | undefined {
     return this.pending.find((item) => item.name === name);
+  }
+
+  dismiss(refusal: Refusal) {
+    this.refusals = this.refusals.filter((other) => other !== refusal);
   }
 
   /** The connection is back: try now, not when the pause ends. */
@@ -128,11 +143,18 @@ export class Outbox {
       if (this.held) {
         await this.#pause(WAITS_MS[Math.min(failures++, WAITS_MS.length - 1)] ?? 8000);
       } else {
+        if (!ack && (failures || this.#isLate(item))) {
+          this.refusals = [...this.refusals, { item, error }];
+        }
         failures = 0;
         await this.#end(item, ack, error);
       }
     }
     this.#running = false;
+  }
+
+  #isLate({ command_id, kept }: Item): boolean {
+    return !this.#waiting.has(command_id) || Date.now() - kept > PROMPT_MS;
   }
 
   async #end(item: Item, ack: Ack | null, error?: unknown) {
@@ -158,6 +180,8 @@ export class Outbox {
     });
   }
 }
+
+const isSameAct = (a: Item, b: Item) => a.name === b.name && a.body.person === b.body.person;
 
 /**
  * Asking again will not change it. Too many requests and server faults may pass; so may a fault of
