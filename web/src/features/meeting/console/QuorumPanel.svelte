@@ -47,7 +47,7 @@
     {ticks}
     label={t('quorum.meter', { present: quorum.present, base: quorum.base })}
   />
-  <div class="words" role="status" hidden={controller.lost}>
+  <div class="words" role="status" hidden={controller.stale}>
     {#if controller.view.kind === 'rehearsal'}
       <p>{rehearsal('no.quorum')}</p>
     {:else if both}

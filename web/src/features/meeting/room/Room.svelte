@@ -73,6 +73,7 @@
   let read = $state.raw<Motion | null>(null);
   const motionKey = $derived(view?.motion ? `${view.motion.id}/${view.motion.attempt}` : '');
   const lost = $derived(live.link === 'lost');
+  const stale = $derived(live.stale);
   const ended = $derived(now?.kind === 'over');
 
   $effect(() => {
@@ -205,7 +206,13 @@
 
 {#snippet above()}
   {#if view}
-    <RoomHead {view} {lost} untitled warning={here || media?.hears ? '' : t('notListening')}>
+    <RoomHead
+      {view}
+      {lost}
+      {stale}
+      untitled
+      warning={here || media?.hears ? '' : t('notListening')}
+    >
       {@render corner?.(true)}
     </RoomHead>
     <Lazy of={() => import('./SpeakerStrip.svelte')} given={{ view: view! }} />
@@ -222,7 +229,7 @@
   <Lazy of={() => import('./Ended.svelte')} given={{ view, live }} />
 {:else if view && now}
   <RoomFrame>
-    {#snippet head()}<RoomHead {view} {lost}>{@render corner?.(false)}</RoomHead>{/snippet}
+    {#snippet head()}<RoomHead {view} {lost} {stale}>{@render corner?.(false)}</RoomHead>{/snippet}
     <Lazy
       of={() => import('./RoomBanner.svelte')}
       given={{

@@ -13,6 +13,8 @@
     view: SessionView;
     /** Without a connection, recording and quorum are not known. */
     lost: boolean;
+    /** The server is silent, so the count may have changed. */
+    stale: boolean;
     /** Above a sheet, which has its own heading. */
     untitled?: boolean;
     /** Takes the place of the item. */
@@ -20,7 +22,7 @@
     /** At the end of the line. */
     children?: Snippet;
   }
-  let { view, lost, untitled, warning, children }: Props = $props();
+  let { view, lost, stale, untitled, warning, children }: Props = $props();
   const say = texts(stages);
   const t = texts(room);
   const current = $derived(view.items.find((one) => one.item.id === view.current_item));
@@ -43,7 +45,7 @@
       <h1 class="long">{current?.item.title ?? `${say(stage)}. ${view.title}`}</h1>
     {/if}
   </div>
-  {#if counted && !lost}
+  {#if counted && !lost && !stale}
     <p class={{ short: present < needed_now }}>
       {#if present < needed_now}<TriangleAlert size={20} />{:else}<Users size={20} />{/if}
       <span

@@ -10,6 +10,7 @@ import { plainBody, promptFor, type PromptKind } from './acts';
 interface Source {
   readonly view: SessionView | null;
   readonly link?: string;
+  readonly stale?: boolean;
   /** The server's clock in milliseconds. */
   now(): number;
   give(command: string, body: Record<string, unknown>): Promise<unknown>;
@@ -125,6 +126,11 @@ export class ConsoleController {
 
   get lost(): boolean {
     return this.#source.link === 'lost';
+  }
+
+  /** Whether the view's counts may have changed unseen. */
+  get stale(): boolean {
+    return this.lost || !!this.#source.stale;
   }
 
   get chairs(): boolean {

@@ -30,6 +30,8 @@ interface Outgoing {
 
 const t = texts(errors);
 
+/** The server speaks every five seconds. After this long without a word, a beat is missing. */
+const STALE_MS = 8000;
 const BEAT_MS = 4000;
 /** Without a word for this long the connection is dead, even if the browser has not noticed. */
 const SILENCE_MS = 15_000;
@@ -41,6 +43,8 @@ const SLOW_OPENING_MS = 2000;
 export class LiveSession {
   view = $state.raw<SessionView | null>(null);
   link = $state<'connecting' | 'open' | 'lost'>('connecting');
+  /** The view may be out of date, although the link is not yet given up. */
+  stale = $state(false);
   /** Refused for good: a sentence. */
   refused = $state('');
   /** The log no longer contains what this device has seen, or is not signed as it should be. */
@@ -62,6 +66,7 @@ export class LiveSession {
   #received: Json = null;
   #offset = 0;
   readonly #backoff = new Backoff();
+  #staleTimer: ReturnType<typeof setTimeout> | undefined;
   #retry = 0;
   #beat = 0;
   #heard = 0;
@@ -120,6 +125,7 @@ export class LiveSession {
     removeEventListener('online', this.#hurry);
     document.removeEventListener('visibilitychange', this.#hurry);
     clearInterval(this.#beat);
+    clearTimeout(this.#staleTimer);
     clearTimeout(this.#retry);
     this.outbox.stop();
     this.#socket?.close();
@@ -158,6 +164,7 @@ export class LiveSession {
     socket.onmessage = (event) => {
       this.#heard = Date.now();
       this.#backoff.connected();
+      this.#markCurrent();
       const message = JSON.parse(event.data as string) as Incoming;
       // No view comes while a session is quiet, and the device's clock may be set meanwhile.
       if ('now' in message) this.#offset = Date.parse(message.now) - Date.now();
@@ -166,6 +173,12 @@ export class LiveSession {
     socket.onclose = () => {
       if (this.#socket === socket) void this.#lost();
     };
+  }
+
+  #markCurrent() {
+    this.stale = false;
+    clearTimeout(this.#staleTimer);
+    this.#staleTimer = setTimeout(() => (this.stale = true), STALE_MS);
   }
 
   async #lost() {
