@@ -1,7 +1,10 @@
+// @vitest-environment happy-dom
+import { mount, unmount } from 'svelte';
 import { expect, test } from 'vitest';
 import { attendance } from '../mock/attendance';
-import { momentAt } from '../src/features/recordings/attendance/chart';
+import { momentAt, type Chart } from '../src/features/recordings/attendance/chart';
 import { Axis } from '../src/features/recordings/attendance/labels';
+import Track from '../src/features/recordings/attendance/Track.svelte';
 
 const LOST = { text: 'Mất kết nối 20:14–20:15', short: 'Mất kết nối' };
 
@@ -23,11 +26,57 @@ test('a label never lies over another gap', () => {
   expect(labels.map(({ text }) => text)).toEqual(['Vào lúc 20:11']);
 });
 
-test('a vote lists the member who dropped out after it had opened', () => {
+/** A vote of 12 members: one never came, one drops out for good, and three for a moment. */
+function voteWithGaps(): Chart {
   const chart = attendance('hop');
-  const vote = chart.votes[0]!;
-  const member = chart.members.find(({ absences }) => !absences.length)!;
-  const gap = { start_ms: vote.start_ms + 1000, end_ms: vote.end_ms + 1000 };
-  member.absences = [{ ...gap, cause: 'disconnected', reason: '', missed: '3', brief: false }];
-  expect(momentAt(chart, vote.start_ms).away.map((one) => one.member)).toContain(member);
+  const span = (from: number, to: number) => ({ start_ms: from * 1000, end_ms: to * 1000 });
+  const member = (name: string, from: number, to: number, missed = '') => ({
+    ...chart.members[0]!,
+    name,
+    absences: [
+      { ...span(from, to), cause: 'disconnected' as const, reason: '', missed, brief: false },
+    ],
+  });
+  const count = (from: number, to: number, present: number) => ({
+    ...span(from, to),
+    present,
+    base: 12,
+    needed: 7,
+  });
+  return {
+    ...chart,
+    votes: [{ ...chart.votes[0]!, ...span(100, 300) }],
+    members: [
+      member('An', 0, 600, '2'),
+      member('Ba', 110, 600, '2'),
+      ...['Ca', 'Da', 'Em'].map((name) => member(name, 200, 230)),
+    ],
+    counts: [count(0, 110, 11), count(110, 200, 10), count(200, 230, 7), count(230, 600, 10)],
+  };
+}
+
+test.each([
+  [100, '11/12', ['An'], ['Ba', 'Ca', 'Da', 'Em'], 7],
+  [210, '7/12', ['An', 'Ba', 'Ca', 'Da', 'Em'], [], undefined],
+  [400, '10/12', ['An', 'Ba'], [], undefined],
+])(
+  'at second %i the count %s lacks exactly those listed',
+  (second, count, away, others, lowest) => {
+    const moment = momentAt(voteWithGaps(), second * 1000);
+    const names = (list: typeof moment.away) => list.map(({ member }) => member.name);
+    expect(moment.count).toContain(count);
+    expect(moment.isOpening).toBe(second === 100);
+    expect([names(moment.away), names(moment.awayInVote)]).toEqual([away, others]);
+    expect(moment.lowestInVote?.present).toBe(lowest);
+  },
+);
+
+test.each([
+  [10, true],
+  [50, false],
+])('the cursor at %i is drawn, as it crosses no label: %s', async (cursor, isDrawn) => {
+  const labels = [{ start_ms: 40, end_ms: 60, text: 'Mất kết nối' }];
+  const track = mount(Track, { target: document.body, props: { length: 100, labels, cursor } });
+  expect(!!document.querySelector('.cursor')).toBe(isDrawn);
+  await unmount(track);
 });

@@ -99,7 +99,7 @@
 
 {#snippet lines()}
   <div class="lines">
-    <Track {length} spans={{ vote: chart.votes, cursor: [{ start_ms: at, end_ms: at }] }} />
+    <Track {length} spans={{ vote: chart.votes }} />
   </div>
 {/snippet}
 
@@ -114,7 +114,7 @@
       <div class="row">
         <span class="name wide">{t('items')}</span>
         <div class="track">
-          <Track {length} spans={{ item: items }} labels={axis.inside(items)} />
+          <Track {length} spans={{ item: items }} labels={axis.inside(items)} cursor={at} />
         </div>
       </div>
       <div class="row">
@@ -134,6 +134,7 @@
             <path class="needed" d={steps('needed')} />
             <path class="present" d={steps('present')} />
           </svg>
+          <div class="curve"><Track {length} cursor={at} /></div>
           <b class="track"><Track {length} labels={axis.inside(counts)} /></b>
         </div>
       </div>
@@ -148,6 +149,7 @@
           <Track
             {length}
             spans={{ away: chart.hall_outages }}
+            cursor={at}
             labels={axis.beside(named(chart.hall_outages, t('disconnected')), [
               ...chart.hall_outages,
               ...chart.server_outages,
@@ -165,7 +167,11 @@
       {#if !unrecorded}<span class="name">{t('recording')}</span>{/if}
       <span class="figure">{t('minutes')}</span>
       <div class="track thin">
-        <Track {length} spans={{ picture: chart.picture, sound: chart.sound, away: chart.gaps }} />
+        <Track
+          {length}
+          spans={{ picture: chart.picture, sound: chart.sound, away: chart.gaps }}
+          cursor={at}
+        />
       </div>
     </div>
     {#each chart.members as member, index (member)}
@@ -181,7 +187,7 @@
         <span class="name">{nameOf(member)}</span>
         <span class="figure">{member.minutes}</span>
         <div class={['track', { thin: !absences.length }]}>
-          <Track {length} {spans} labels={labelsOf(member)} />
+          <Track {length} {spans} labels={labelsOf(member)} cursor={at} />
         </div>
       </div>
     {/each}
@@ -234,6 +240,10 @@
     justify-content: flex-end;
     height: 3.4em;
     margin-top: 4px;
+  }
+  .curve {
+    position: relative;
+    flex: 1;
   }
   .lowest {
     display: inline-block;

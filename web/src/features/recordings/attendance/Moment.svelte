@@ -11,7 +11,8 @@
     children: Snippet;
   }
   let { chart, at, unrecorded, children }: Props = $props();
-  const { vote, item, count, warnings, silent, away } = $derived(momentAt(chart, at));
+  const { vote, item, count, warnings, silent, isOpening, away, awayInVote, lowestInVote } =
+    $derived(momentAt(chart, at));
 </script>
 
 <div>
@@ -26,22 +27,30 @@
 </div>
 {@render children()}
 <div>
-  <b>{count}</b>
+  <b>{t(isOpening ? 'countAtOpening' : 'countNow', { count })}</b>
   {#each warnings as warning (warning)}<p class="warning">{warning}</p>{/each}
   {#if silent && !unrecorded}<p class="meta">{t('noSound')}</p>{/if}
+  {#if away.length}{@render list(away)}{:else}<p>{t('nobodyAway')}</p>{/if}
 </div>
-{#if away.length}
+{#if awayInVote.length}
   <div>
-    <b>{t(vote ? 'awayAtVote' : 'away')}</b>
-    <ul>
-      {#each away as { member, absence } (member)}
-        <li>{nameOf(member)}: <span class="meta">{absenceText(chart, member, absence)}</span></li>
-      {/each}
-    </ul>
+    <b>{t('awayInVote')}</b>
+    {#if lowestInVote}
+      <p class={{ warning: lowestInVote.present < lowestInVote.needed }}>
+        {t('lowest', lowestInVote)}
+      </p>
+    {/if}
+    {@render list(awayInVote)}
   </div>
-{:else}
-  <p>{t('nobodyAway')}</p>
 {/if}
+
+{#snippet list(absences: typeof away)}
+  <ul>
+    {#each absences as { member, absence } (absence)}
+      <li>{nameOf(member)}: <span class="meta">{absenceText(chart, member, absence)}</span></li>
+    {/each}
+  </ul>
+{/snippet}
 
 <style>
   .passed {

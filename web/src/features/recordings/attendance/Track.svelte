@@ -3,14 +3,15 @@
   import type { Span } from './chart';
   import type { Label } from './labels';
 
-  type Kind =
-    'item' | 'present' | 'absent' | 'away' | 'picture' | 'sound' | 'pause' | 'vote' | 'cursor';
+  type Kind = 'item' | 'present' | 'absent' | 'away' | 'picture' | 'sound' | 'pause' | 'vote';
   interface Props {
     length: number;
     spans?: Partial<Record<Kind, Span[] | null>>;
     labels?: Label[];
+    /** The chosen moment. It is not drawn through a label. */
+    cursor?: number;
   }
-  let { length, spans = {}, labels = [] }: Props = $props();
+  let { length, spans = {}, labels = [], cursor }: Props = $props();
   const share = (ms: number) => `${(100 * ms) / length}%`;
 </script>
 
@@ -19,6 +20,9 @@
     <i class={kind} style:left={share(start_ms)} style:width={share(end_ms - start_ms)}></i>
   {/each}
 {/each}
+{#if cursor !== undefined && !labels.some(({ start_ms, end_ms }) => start_ms < cursor && cursor < end_ms)}
+  <i class="cursor" style:left={share(cursor)}></i>
+{/if}
 {#each labels as { start_ms, end_ms, text }, n (n)}
   <span style:left={share(start_ms)} style:width={share(end_ms - start_ms)}>{text}</span>
 {/each}
@@ -68,7 +72,7 @@
     height: 6px;
   }
   .vote {
-    border-inline: 1px solid var(--ink-2);
+    min-width: 4px;
     border-radius: 0;
   }
   .vote::before {
@@ -76,10 +80,13 @@
     position: absolute;
     inset: 0;
     background: var(--ink);
-    opacity: 0.1;
+    opacity: 0.14;
   }
   .cursor {
+    z-index: 1;
+    inset-block: -1px;
     min-width: 3px;
+    border-radius: 0;
     background: var(--red-ink);
   }
 </style>

@@ -44,8 +44,9 @@ export function momentAt(chart: Chart, time: number) {
   // While the question is put, the figures beside the vote are those of its opening.
   const at = Math.min(Math.max(time, vote?.start_ms ?? 0), chart.length_ms - 1);
   const now = (span: Span) => span.start_ms <= at && at < span.end_ms;
-  const costBallot = ({ start_ms, end_ms, missed }: Absence) =>
-    vote && missed && start_ms < vote.end_ms && vote.start_ms < end_ms;
+  const inVote = ({ start_ms, end_ms }: Span) =>
+    !!vote && start_ms < vote.end_ms && vote.start_ms < end_ms;
+  const [lowest] = chart.counts.filter(inVote).sort((a, b) => a.present - b.present);
   const [count, gap, paused] = [
     chart.counts.find(now),
     chart.gaps.find(now),
@@ -62,12 +63,21 @@ export function momentAt(chart: Chart, time: number) {
       gap && t('gapWhy', gap),
     ].flatMap((warning) => warning || []),
     silent: !gap && !paused && chart.sound?.some(now) === false,
-    away: chart.members.flatMap((member) => {
-      const absence = member.absences.find(now) ?? member.absences.find(costBallot);
-      return absence && absence.cause !== 'not_counted' ? [{ member, absence }] : [];
-    }),
+    isOpening: at === vote?.start_ms,
+    /** Those whom `count` lacks. */
+    away: absencesWhere(chart, now),
+    /** The vote's other absences, and its lowest count if that is below `count`. */
+    awayInVote: absencesWhere(chart, (absence) => inVote(absence) && !now(absence)),
+    lowestInVote: lowest && count && lowest.present < count.present ? lowest : undefined,
   };
 }
+
+const absencesWhere = (chart: Chart, matches: (absence: Absence) => boolean) =>
+  chart.members.flatMap((member) =>
+    member.absences
+      .filter((absence) => absence.cause !== 'not_counted' && matches(absence))
+      .map((absence) => ({ member, absence })),
+  );
 
 /** All but the members' absences, in order of time. */
 export const eventsOf = (chart: Chart): (Span & { text: string })[] =>
