@@ -56,6 +56,7 @@ export function scoringView(): SessionView {
       ],
       never_counted: [],
       cut_sites: [],
+      quorum_lost: [],
       excused_by_outage: [],
       not_yet_due: [],
       outages: [],

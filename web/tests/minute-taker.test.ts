@@ -31,6 +31,7 @@ test.each([
     absences: [],
     never_counted: [],
     cut_sites: [],
+    quorum_lost: [],
     excused_by_outage: [],
     not_yet_due: [],
     outages: [],
@@ -61,7 +62,7 @@ test.each([
   expect(top === `${name} (dự kiến)`).toBe(first);
 });
 
-test('the closing review says why an absent member may have tried to attend', () => {
+test('the closing review says why an absent member may have tried to attend, and when the quorum was lost', () => {
   const check = {
     absences: [],
     never_counted: [
@@ -69,6 +70,7 @@ test('the closing review says why an absent member may have tried to attend', ()
       { person: 'p10', name: 'Ba', waited: true, connected: true, unreached: false },
     ],
     cut_sites: [],
+    quorum_lost: [{ since: '2026-12-03T13:00:00Z', until: '2026-12-03T13:02:00Z', votes: ['2'] }],
     excused_by_outage: [],
     not_yet_due: [],
     outages: [],
@@ -80,6 +82,9 @@ test('the closing review says why an absent member may have tried to attend', ()
   show(ClosingCheck, { ...discussionView(), check }, {});
   expect(document.body.textContent).toContain('BaĐã kết nối, chưa điểm danh.');
   expect(document.body.textContent).toContain('Không thấy kết nối nào từ phòng họp');
+  expect(document.body.textContent).toMatch(
+    /không đủ số lượng 20:00–20:02\.\s+Lúc đó đang biểu quyết mục 2/,
+  );
 });
 
 test.each([

@@ -14,7 +14,7 @@ from server.session.minutes.current.sentences import vote_names
 from server.session.record.opinions import unnoted_speakers
 from server.session.record.passing_links import is_joined
 from server.session.record.people import Absence, Cause, Person, all_absences
-from server.session.record.periods import duration
+from server.session.record.periods import Period, duration
 from server.session.record.record import SessionRecord
 from server.session.record.sites import LostLink, lost_links
 from server.session.record.unseen_hall import is_hall_unseen
@@ -47,6 +47,12 @@ class CutSite(Model):
     names: list[str]
 
 
+class LostQuorum(Model):
+    since: datetime
+    until: datetime | None  # None: still without the quorum
+    votes: list[InterfaceText]  # that were open then, named as in the minutes
+
+
 class OutageShown(Model):
     since: datetime
     until: datetime
@@ -77,6 +83,7 @@ class RecordedSeconds(Model):
 class ClosingCheck(Model):
     absences: list[AbsenceShown]
     cut_sites: list[CutSite]
+    quorum_lost: list[LostQuorum]
     never_counted: list[NeverCounted]
     # The names of those who never came, and whom the minutes will list apart from the absent.
     excused_by_outage: list[str]
@@ -98,6 +105,7 @@ def closing_check(record: SessionRecord) -> ClosingCheck | None:
     return ClosingCheck(
         absences=[away for away in absences if not any(_is_due_to(away, link) for link in links)],
         cut_sites=list(_cut_sites(state, links, absences)),
+        quorum_lost=[_lost_quorum(record, period) for period in record.quorum_lost],
         never_counted=[
             NeverCounted(
                 person=person.id,
@@ -138,6 +146,15 @@ def _is_due(state: State) -> bool:
     waiting_lines = (item.line for item in state.items.values() if item.stage is ItemStage.WAITING)
     return state.pending is None and (
         is_time_to_score(state) or all(map(is_only_minutes, waiting_lines))
+    )
+
+
+def _lost_quorum(record: SessionRecord, period: Period) -> LostQuorum:
+    is_lasting = record.lacks_quorum_now and period.end == record.ended_at
+    return LostQuorum(
+        since=period.start,
+        until=None if is_lasting else period.end,
+        votes=[vote_names(record, [vote.motion.id]) for vote in record.votes_during(period)],
     )
 
 

@@ -332,3 +332,15 @@ def test_closing_review_calls_nobody_late_before_the_summoned_time():
         return [absence.cause for absence in m.view("p01").check.absences]
 
     assert (reviewed_absences(5), reviewed_absences(14)) == ([], ["late"])
+
+
+def test_closing_review_states_a_quorum_that_was_lost_during_a_vote():
+    m = opened().roll_call().to_items().to_vote().open_vote()
+    for person in ALL:
+        m.cast(person, "approve")
+    lost_at = m.wait(10).drop(*ALL[3:]).state.time
+    regained_at = m.wait(90).alive(*ALL).state.time
+    m.give("p01", "close-vote", motion="m1").give("p01", "announce", motion="m1")
+    (lost,) = m.give("p01", "finish-item", item="i2").view("p01").check.quorum_lost
+    assert (lost.since, lost.until, lost.votes) == (lost_at, regained_at, ["2"])
+    assert m.drop(*ALL[3:]).wait(60).view("p01").check.quorum_lost[-1].until is None

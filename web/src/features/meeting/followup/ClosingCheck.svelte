@@ -43,7 +43,10 @@
 
   const length = (seconds: number) =>
     seconds < 120 ? t('seconds', { n: seconds }) : t('minutes', { n: Math.floor(seconds / 60) });
-  function titleOf(away: Pick<Absence, 'name' | 'since' | 'until'>, prefix: '' | 'site.' = '') {
+  function titleOf(
+    away: Pick<Absence, 'name' | 'since' | 'until'>,
+    prefix: '' | 'site.' | 'quorum.' = '',
+  ) {
     const [since, until] = [clock(away.since), away.until ? clock(away.until) : ''];
     const ended = since === until ? 'at' : 'between';
     return t(`${prefix}${until ? ended : 'since'}`, { name: away.name, since, until });
@@ -60,6 +63,16 @@
 
 {#if check}
   <Panel title={t('title')} note={t('private')}>
+    {#if check.quorum_lost.length}
+      <CheckRow title={t('quorum')} open>
+        {#each check.quorum_lost as lost (lost.since)}
+          <p>
+            {titleOf({ ...lost, name: '' }, 'quorum.')}
+            {#if lost.votes.length}{t('quorum.votes', { items: lost.votes.join(', ') })}{/if}
+          </p>
+        {/each}
+      </CheckRow>
+    {/if}
     {#if work.reviewed.length}
       <CheckRow title={t('tasks')} open={unreviewed.length > 0}>
         {#each unreviewed as task (task.id)}
