@@ -249,6 +249,7 @@ class RecordingJob:
             problem,
             now_ms,
             tuple(person.identity for person in self._people if not person.tracks),
+            self._speech.recent(now_ms),
         )
 
     async def _run(self) -> None:

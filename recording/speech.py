@@ -4,6 +4,7 @@ the smallest layer to save storage.
 Pure.
 """
 
+from collections import defaultdict, deque
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 
@@ -15,6 +16,7 @@ HEARD_DBOV = 50  # louder than -50 dBov counts as speech
 MS = 1_000_000
 # A camera stays large through a speaker's pauses. Each switch costs a keyframe and a segment.
 HOLD_NS = 10_000_000_000
+RECENT_SECONDS = 180  # of speech in a status report; no fewer than `hearing.recent_seconds`
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,6 +38,7 @@ class _Speaking:
 class SpeechLog:
     def __init__(self) -> None:
         self._speaking: dict[str, _Speaking] = {}
+        self._recent = deque[Speech]()  # finished
 
     @property
     def speaking(self) -> list[str]:
@@ -65,12 +68,33 @@ class SpeechLog:
                     del self._speaking[participant]
                 else:
                     speaking.since_ns = speaking.until_ns
+        self._recent += finished_speeches
+        while self._recent and self._recent[0].to_ms < now_ns // MS - 1000 * RECENT_SECONDS:
+            self._recent.popleft()
         return finished_speeches
 
     def finish(self) -> list[Speech]:
         finished_speeches = [_speech(*item) for item in self._speaking.items()]
         self._speaking.clear()
+        self._recent += finished_speeches
         return finished_speeches
+
+    def recent(self, now_ms: int) -> dict[str, str]:
+        """Returns for each recent speaker a character per second up to now: 1 if they spoke, or 0.
+
+        Unlike a list of spans, this does not grow in a noisy room.
+        """
+        ages = defaultdict[str, set[int]](set)
+        ongoing = (_speech(*item) for item in self._speaking.items())
+        for speech in (*self._recent, *ongoing):
+            newest = max(0, (now_ms - speech.to_ms) // 1000)
+            oldest = min(RECENT_SECONDS - 1, (now_ms - speech.from_ms) // 1000)
+            ages[speech.participant].update(range(newest, oldest + 1))
+        return {
+            participant: "".join(str(int(age in spoken)) for age in range(max(spoken), -1, -1))
+            for participant, spoken in ages.items()
+            if spoken
+        }
 
     def _extend_speech(self, participant: str, level: float, now_ns: int, *, holding: bool) -> None:
         speaking = self._speaking.get(participant)

@@ -1,6 +1,6 @@
 """The recorder's status of a session, as sent to the application in checkpoints. Pure."""
 
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, field
 from typing import Any, Literal
 
 State = Literal["recording", "waiting", "stopped"]
@@ -55,6 +55,7 @@ class RecorderStatus:
     problem: str  # why nothing is being recorded
     time_ms: int
     listeners: tuple[str, ...] = ()  # the identities of participants who have no track
+    speech: dict[str, str] = field(default_factory=dict)  # of `SpeechLog.recent`
 
     def payload(self, checkpoint_nonce: str) -> dict[str, Any]:
         """Returns the status as the JSON of a checkpoint request."""

@@ -282,6 +282,10 @@ _NOTES = {
     "recording.silent_percent": (
         "If more than this share of the discussion has no sound, the officer should ask why."
     ),
+    "hearing.recent_seconds": "Before a vote, the period in which missed speech is counted.",
+    "hearing.missed_seconds": (
+        "Before a vote, the chair is told of members who missed this much of the others' speech."
+    ),
     "recording.confirm_seconds": (
         "A session or a vote opens only if the recorder has confirmed within this time."
     ),

@@ -50,6 +50,19 @@ OUTSIDE_SESSIONS: tuple[Rule, ...] = (
         "thận trọng là hạn ngắn.",
     ),
     _choice(
+        "hearing.recent_seconds",
+        180,
+        "Trước khi biểu quyết, máy xét ai không nhận được tiếng trong bấy nhiêu giây vừa qua.",
+        adjustable=False,
+    ),
+    _choice(
+        "hearing.missed_seconds",
+        10,
+        "Đảng viên không nhận được lời nói của người khác cộng lại đến mức này thì máy báo chủ "
+        "trì trước khi biểu quyết.",
+        adjustable=False,
+    ),
+    _choice(
         "recording.handed_over_whole",
         False,
         "Máy chủ của cấp trên có nhận về toàn bộ hình của bản ghi không? Nếu không thì chỉ nhận "

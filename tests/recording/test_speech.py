@@ -34,3 +34,11 @@ def test_active_speaker_updates_start_and_end_speech_span() -> None:
     log.announced("an", 0.0, 9 * SECOND)
     (speech,) = log.tick(11 * SECOND)
     assert speech == Speech("an", 1000, 9000, 0.25)
+
+
+def test_recent_speech_has_a_mark_for_each_second_of_three_minutes() -> None:
+    log = SpeechLog()
+    feed_levels(log, [SILENT, 20, 20, 20, SILENT, SILENT, SILENT, SILENT, 20, 20])
+    assert log.recent(11_000) == {"an": "1110000110"}
+    assert log.recent(188_000) == {"an": "11" + "0" * 178}
+    assert log.recent(190_000) == {}

@@ -192,6 +192,7 @@ export function baseView(): SessionView {
     my_counter: 4,
     my_last_ballot: null,
     reminded_at: null,
+    missed_sound: [],
     shown: null,
     shown_at: null,
     all_muted: null,

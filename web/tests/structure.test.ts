@@ -22,6 +22,7 @@ test('pages poll with Resource.poll', () => {
     '../src/features/recordings/late-speech/keep.ts',
     '../src/features/recordings/playback/player.svelte.ts', // the playback clock
     '../src/features/session/protocol/live.svelte.ts',
+    '../src/features/session/sync-media.svelte.ts', // whether sound arrives
     '../src/frame/idle/monitor.svelte.ts',
     '../src/frame/upgrade.svelte.ts',
   ]);

@@ -54,6 +54,7 @@ TECHNICAL = frozenset(
         *("desk.length_percent", "desk.speakers_percent"),
         *("factor.fresh_minutes", "factor.step_up_minutes"),
         "floor.seconds",
+        *("hearing.missed_seconds", "hearing.recent_seconds"),
         *("leaderless.end_minutes", "leaderless.end_recess_minutes"),
         "leaderless.end_waiting_minutes",
         *("leaderless.secretary_minutes", "leaderless.secretary_recess_minutes"),

@@ -10,6 +10,7 @@ from typing import Any
 from server.base.keys import Keyring
 from server.meeting.convening.amendments import preparation_of
 from server.meeting.convening.preparation import changes_blocking_opening
+from server.meeting.live.hearing import stored_missed_sound
 from server.meeting.live.voices import once_each
 from server.session.law.context import RecorderFacts, TrackFact
 from server.session.log.site_state import MAIN_SITE
@@ -37,7 +38,9 @@ _NOT_CONNECTED = PersonConnection(0, "none", False, False)
 def load_view_contexts(conn: Connection, states: list[State]) -> list[ViewContext]:
     """Loads each session's connections, attachments and recorder status, one query per table."""
     ids = [state.session for state in states]
-    people = connected_people(conn, ids)
+    devices: dict[str, list[presence.Device]] = {key: [] for key in ids}
+    for device in once_each(presence.devices(conn, devices)):
+        devices[device.session].append(device)
     documents = _documents(conn, ids)
     certified_sign_ins = store.certified_sign_ins(conn, ids)
     last_reminders = presence.last_reminders(conn, ids)
@@ -50,7 +53,8 @@ def load_view_contexts(conn: Connection, states: list[State]) -> list[ViewContex
         ended = state.stage in ENDED
         contexts.append(
             ViewContext(
-                people=people[key],
+                people=_connected_people(devices[key]),
+                missed_sound=stored_missed_sound(state, devices[key], last),
                 recorder=recorder_facts(last.body, last.received_at) if last else None,
                 documents=tuple(documents[key]),
                 delivery=_delivery(conn, key) if ended else DeliveryFacts(),
@@ -101,13 +105,10 @@ def person_of(identity: str) -> str:
     return identity.partition(".")[0]
 
 
-def connected_people(
-    conn: Connection, session_ids: list[str]
-) -> dict[str, dict[str, PersonConnection]]:
-    """Returns each connected person's device count and media state, by session and person."""
-    by_session: dict[str, dict[str, PersonConnection]] = {key: {} for key in session_ids}
-    for device in once_each(presence.devices(conn, by_session)):
-        people = by_session[device.session]
+def _connected_people(devices: list[presence.Device]) -> dict[str, PersonConnection]:
+    """Returns each connected person's device count and media state."""
+    people: dict[str, PersonConnection] = {}
+    for device in devices:
         person_presence = people.get(device.person, _NOT_CONNECTED)
         lines = {person_presence.line, device.line}
         people[device.person] = PersonConnection(
@@ -116,7 +117,7 @@ def connected_people(
             person_presence.microphone or device.microphone,
             person_presence.camera or device.camera,
         )
-    return by_session
+    return people
 
 
 def _documents(conn: Connection, session_ids: list[str]) -> dict[str, list[DocumentShown]]:

@@ -11,6 +11,7 @@ from collections.abc import Awaitable, Callable, Iterator
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from functools import partial
+from typing import Any
 
 import structlog
 
@@ -61,6 +62,7 @@ class DeviceHeartbeat:
     line: ConnectionQuality = "none"
     microphone: bool = False
     camera: bool = False
+    hearing: dict[str, Any] | None = None
 
 
 @dataclass(eq=False, slots=True)
@@ -208,6 +210,8 @@ class SessionHub:
         """Records a device's heartbeat. The first one marks it as present and may log a join."""
         key = (session_id, person, device)
         is_known_device = key in self._devices
+        if is_known_device and heard.hearing is None:  # only one of its windows plays the sound
+            heard.hearing = self._devices[key].hearing
         self._devices[key] = heard
         self.wake()
         with contextlib.suppress(Unavailable):  # a later tick retries
@@ -364,6 +368,7 @@ class SessionHub:
                         microphone=heartbeat.microphone,
                         camera=heartbeat.camera,
                         age=age,
+                        hearing=heartbeat.hearing,
                     )
                 )
         if leases:

@@ -23,6 +23,7 @@ from server.meeting.live.service import SessionService
 from server.session.log.state import State
 from server.session.view.context import Viewer
 from server.session.view.editions import ViewVersion
+from server.session.view.hearing import Hearing
 from server.store.caller import Principal
 from signaling.shared.sockets import close
 from signaling.shared.tasks import first_result
@@ -42,6 +43,7 @@ class Beat(Model):
     line: Literal["good", "fair", "poor", "none"] = "none"
     microphone: bool = False
     camera: bool = False
+    hearing: Hearing | None = None
 
 
 _HEARTBEAT_ADAPTER = TypeAdapter(Beat)
@@ -116,6 +118,7 @@ class LiveConnection:
             device_state = (heartbeat.line, heartbeat.microphone, heartbeat.camera)
             changed = device_state != (self.heard.line, self.heard.microphone, self.heard.camera)
             self.heard.line, self.heard.microphone, self.heard.camera = device_state
+            self.heard.hearing = heartbeat.hearing.model_dump() if heartbeat.hearing else None
             self.heard.at = now = time.monotonic()
             at_once = changed and now - written_at >= MIN_RENEWAL_INTERVAL
             written_at = now if at_once else written_at

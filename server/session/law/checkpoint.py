@@ -1,5 +1,7 @@
 """Models of the signed status report that the recorder posts during a session."""
 
+from pydantic import Field
+
 from server.base.interface_text import InterfaceText
 from server.base.model import Model
 
@@ -49,3 +51,5 @@ class Checkpoint(Model):
     checkpoint_nonce: str
     time_ms: int
     listeners: tuple[str, ...] = ()  # the identities of participants who have no track
+    # By identity, a character for each second up to `time_ms`: 1 if they spoke in it, or else 0.
+    speech: dict[str, str] = Field(default_factory=dict)

@@ -11,6 +11,7 @@ from typing import Literal
 
 from server.session.law.context import ExternalFacts, RecorderFacts
 from server.session.view.agenda_models import Recess
+from server.session.view.hearing import MissedSound
 from voting.translatable import Language
 
 ConnectionQuality = Literal["good", "fair", "poor", "none"]
@@ -52,6 +53,7 @@ class ViewContext:
     """What views need besides the log; reloaded about every second while subscribed."""
 
     people: Mapping[str, PersonConnection] = field(default_factory=dict)
+    missed_sound: tuple[MissedSound, ...] = ()
     recorder: RecorderFacts | None = None
     documents: tuple[DocumentShown, ...] = ()
     delivery: DeliveryFacts = field(default_factory=DeliveryFacts)

@@ -13,6 +13,7 @@ from server.session.view.box_models import BoxVote
 from server.session.view.closing_check import ClosingCheck
 from server.session.view.draft_models import DraftShown
 from server.session.view.evidence_models import CorrectionShown, DeviceKeyShown, Review, Witnessed
+from server.session.view.hearing import MissedSound
 from server.session.view.paper_models import PaperVote
 from server.session.view.sites import SiteShown
 from server.session.view.tasks import WorkShown
@@ -360,6 +361,7 @@ class SessionView(Model):
     check: ClosingCheck | None = None  # Chair and secretary get this check from the last item on.
     # Who would be absent without a reason if the session ended now; only to chair and secretary.
     unexcused: list[str] = Field(default_factory=list)
+    missed_sound: tuple[MissedSound, ...] = ()  # Only the chair gets it.
     conclusion: str = ""  # The chair's conclusion, once it is given.
     final: list[str] = Field(default_factory=list)  # commands that cannot be corrected
     next: NextStep

@@ -65,6 +65,7 @@ def view_of(parts: SharedViewParts, viewer: Viewer) -> models.SessionView:
         room_code=view_context.room_code if presides else None,
         check=parts.check if presides else None,
         unexcused=parts.unexcused if presides else [],
+        missed_sound=view_context.missed_sound if me == state.chair else (),
         minutes_draft=minutes_text,
         minutes_hash=text_hash(minutes_text) if minutes_text else "",
         next=step_in_sequence(command_context) if me else no_step,

@@ -8,7 +8,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from operator import itemgetter
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from sqlalchemy import Connection, bindparam, delete, select, text
 from sqlalchemy.dialects import postgresql, sqlite
@@ -20,7 +20,8 @@ from server.store.tables.meeting import presence, reminder
 
 _EXTENDED = "extended"  # the `instance` of a lease that `resume` has made twice as long
 _KEY = ("session_id", "person", "device")
-_UPDATED_COLUMNS = ("instance", "line", "microphone", "camera", "expires_at")
+_REPORTED = ("line", "microphone", "camera", "hearing")
+_UPDATED_COLUMNS = ("instance", *_REPORTED, "expires_at")
 _UPSERT = {
     dialect: new.on_conflict_do_update(
         index_elements=_KEY, set_={name: new.excluded[name] for name in _UPDATED_COLUMNS}
@@ -31,7 +32,7 @@ _UPSERT = {
     )
 }
 # Prebuilt: it runs every second, and costs more to build than to run.
-_DEVICES = select(*(presence.c[name] for name in (*_KEY, "line", "microphone", "camera"))).where(
+_DEVICES = select(*(presence.c[name] for name in (*_KEY, *_REPORTED))).where(
     presence.c.session_id.in_(bindparam("sessions", expanding=True)),
     presence.c.expires_at > bindparam("now"),
 )
@@ -44,8 +45,8 @@ _REMINDED = select(*reminder.c["session_id", "person", "reminded_at"]).where(
 class Lease:
     """A device whose last heartbeat was `age` ago.
 
-    `line` is the connection quality: good, fair, poor or none. `microphone` and `camera`
-    are as the device reports them.
+    `line` is the connection quality: good, fair, poor or none. `microphone`, `camera` and
+    `hearing` are as the device reports them.
     """
 
     session: str
@@ -55,6 +56,7 @@ class Lease:
     microphone: bool
     camera: bool
     age: timedelta
+    hearing: dict[str, Any] | None = None
 
 
 class Device(NamedTuple):
@@ -64,6 +66,7 @@ class Device(NamedTuple):
     line: str
     microphone: bool
     camera: bool
+    hearing: dict[str, Any] | None
 
 
 def database_now(conn: Connection) -> datetime:
@@ -88,6 +91,7 @@ def renew(conn: Connection, instance: str, leases: Iterable[Lease]) -> None:
             "line": lease.line,
             "microphone": lease.microphone,
             "camera": lease.camera,
+            "hearing": lease.hearing,
             "expires_at": now - lease.age + LEASE,
         }
         for lease in _note_rehearsals(conn, list(leases))
@@ -135,6 +139,7 @@ def resume(conn: Connection) -> dict[str, timedelta]:
             microphone=r.microphone,
             camera=r.camera,
             age=age - LEASE,
+            hearing=r.hearing,
         )
         for r, age in zip(rows, ages, strict=True)
         if unheard[r.session_id] < LEASE

@@ -208,6 +208,7 @@ class PresenceRow:
     microphone: Flag
     camera: Flag
     expires_at: dt.datetime
+    hearing: dict[str, Any] | None  # when the device lately received no sound
 
 
 presence = table("presence", PresenceRow)

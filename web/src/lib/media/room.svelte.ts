@@ -14,6 +14,7 @@ import { personOf } from './identity';
 import type { JoinOptions } from './join-options';
 import { toMediaParticipant, type MediaParticipant } from './participant';
 import { Publisher } from './publisher.svelte';
+import { Reception } from './reception';
 import { RemoteAudio } from './remote-audio';
 import { SilenceWatch, type Silence } from './silence';
 import { StatsMeter } from './stats';
@@ -51,6 +52,7 @@ export class MediaRoom {
   silence = $state<Silence>('');
 
   #silence = new SilenceWatch();
+  #reception = new Reception();
   #subscriptions = new Subscriptions();
   #meter = new StatsMeter();
   #pictures: VideoPause = initialVideoPause;
@@ -114,6 +116,12 @@ export class MediaRoom {
   /** The others are heard. */
   get hears(): boolean {
     return this.state === 'on' && !this.store.state.silent && !this.cutOff;
+  }
+
+  /** Whatever the others said since the last call was not played here. */
+  async missedSound(): Promise<boolean> {
+    if (!this.#room || this.store.state.silent) return true;
+    return this.#reception.isLacking(this.#room, this.state === 'on');
   }
 
   get mode(): DataMode {

@@ -15,6 +15,8 @@
   import DecisionSelect from './DecisionSelect.svelte';
   import type { Asking, ConsoleController } from '$features/session/console/controller.svelte';
   import { labelsOf } from './labels';
+  import { isVoteOpening } from '$features/session/console/acts';
+  import MissedSound from '$features/session/MissedSound.svelte';
   import { isSecret } from '$features/session/types';
   import { yetToVote } from '$features/secret_ballots/box';
   import { unfinished } from '../followup/unfinished';
@@ -33,6 +35,9 @@
   // svelte-ignore state_referenced_locally
   const kind = asking.kind;
   const command = $derived(asking.act.command);
+  const leadsToVote = $derived(
+    [asking.act, ...(asking.after ?? [])].some((act) => isVoteOpening(act.command)),
+  );
   const unexcused = $derived((controller.view.unexcused ?? []).map((name) => ({ name })));
 
   function firstText(): string {
@@ -175,6 +180,7 @@
   {#if (command === 'adjourn' || command === 'abandon') && unexcused.length}
     <p class="warn">{unexcusedLine(unexcused)}</p>
   {/if}
+  {#if leadsToVote}<MissedSound view={controller.view} />{/if}
   {#if motion && kind === 'seconds' && 'motion' in body}
     <p class="quote">{motion.text}</p>
   {/if}

@@ -1,6 +1,7 @@
 <!-- Opens the vote on one part or amendment. Where the law first wants a reason, it asks for it. -->
 <script lang="ts">
   import { Action } from '$lib/state/action.svelte';
+  import MissedSound from '$features/session/MissedSound.svelte';
   import type { LiveSession } from '$features/session/protocol/live.svelte';
   import Button from '$lib/ui/Button.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
@@ -19,7 +20,13 @@
   const reasons = $state({ why_ordinary: '', why_unheard: '' });
   let wanted = $state<keyof typeof reasons | null>(null);
   let warned = $state(false);
-  const close = () => ([wanted, warned] = [null, false]);
+  let tellsOfSound = $state(false);
+  const close = () => ([wanted, warned, tellsOfSound] = [null, false, false]);
+
+  function press() {
+    tellsOfSound = !!live.view?.missed_sound.length;
+    if (!tellsOfSound) void action.run(put);
+  }
 
   async function put() {
     await live.give(command, { ...body, ...reasons, warn: !warned });
@@ -33,8 +40,8 @@
   });
 </script>
 
-<Button kind="quiet" small busy={action.busy} onclick={() => action.run(put)}>{label}</Button>
-{#if wanted || warned}
+<Button kind="quiet" small busy={action.busy} onclick={press}>{label}</Button>
+{#if wanted || warned || tellsOfSound}
   <FormDialog
     title={label}
     act={t('putAnyway')}
@@ -43,6 +50,7 @@
     onact={put}
     onclose={close}
   >
+    {#if live.view}<MissedSound view={live.view} />{/if}
     {#if wanted}<Field
         label={t(wanted)}
         rows={2}

@@ -57,6 +57,9 @@ type Asked = Pick<Act, 'command' | 'body'> & Partial<Pick<Act, 'code' | 'params'
 export const opensVote = (code = '') =>
   /^(open_vote|repeat_vote|open_box|repeat_box|put_draft|put_amendment)$/.test(code);
 
+/** The command opens a vote of any kind. */
+export const isVoteOpening = (command: string) => ASKS[command] === 'seconds';
+
 /** Whether the usual case holds, in which a dialog would guard nothing. */
 function isPlain({ command, code, params }: Asked): boolean {
   switch (command) {
@@ -81,7 +84,7 @@ function isPlain({ command, code, params }: Asked): boolean {
 
 /** The body of an act that is sent unasked. An empty reason is refused where one has become due. */
 export const plainBody = ({ command, body }: Asked): Record<string, unknown> =>
-  ASKS[command] === 'seconds' ? { ...body, why_ordinary: '', why_unheard: '' } : body;
+  isVoteOpening(command) ? { ...body, why_ordinary: '', why_unheard: '' } : body;
 
 /** An act that already names its person or reason goes straight through; texts are always shown. */
 export function promptFor(act: Asked): PromptKind {

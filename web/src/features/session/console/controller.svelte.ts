@@ -4,7 +4,7 @@ import { ApiError, errorCode, errorMessage } from '$lib/api/client';
 import type { Component } from 'svelte';
 import type { Act, AgendaItem, ItemState, Person, SessionView } from '$lib/api/types';
 import { reactiveNow } from '$lib/state/clock.svelte';
-import { plainBody, promptFor, type PromptKind } from './acts';
+import { isVoteOpening, plainBody, promptFor, type PromptKind } from './acts';
 
 /** The part of the live session that a console needs. */
 interface Source {
@@ -166,6 +166,8 @@ export class ConsoleController {
   /** The bar says that its own step is final. Any other final act asks first. */
   #promptFor(act: Pressed): PromptKind {
     const kind = promptFor(act);
+    const warnsOfSound = isVoteOpening(act.command) && !!this.view.missed_sound?.length;
+    if (kind === 'nothing' && warnsOfSound) return 'seconds';
     const { first, act: step } = this.view.next;
     const main = first ?? step;
     const isInBar = [main, ...(main?.then ?? [])].some((one) => one?.command === act.command);

@@ -7,6 +7,7 @@ import { self } from '$lib/state/me.svelte';
 import { loadWithRetry } from '$lib/browser/lazy-load';
 import type { Quality } from '$lib/ui/ConnectionBars.svelte';
 import { errors } from '$texts/vi/errors';
+import type { Hearing } from '../hearing';
 import type { PendingKeyChange } from './key-acceptance';
 import { statementHash, type Json } from '$lib/api/canonical';
 import type { Fault, Seen } from './chain';
@@ -21,8 +22,7 @@ type Incoming =
   | { kind: 'update'; patch: Json; headers: EventHeader[] }
   | { kind: 'beat'; now: string };
 
-interface Outgoing {
-  kind: 'beat';
+interface Reported {
   line: Exclude<Quality, 'none'>;
   microphone: boolean;
   camera: boolean;
@@ -52,7 +52,10 @@ export class LiveSession {
   /** The upper committee signs by a key that this device's owner has not confirmed. */
   keyChange = $state.raw<PendingKeyChange | null>(null);
   /** What this device tells the room about itself. */
-  reported = $state<Omit<Outgoing, 'kind'>>({ line: 'good', microphone: false, camera: false });
+  reported = $state<Reported>({ line: 'good', microphone: false, camera: false });
+
+  /** When this page lately received no sound. It goes with the next beat. */
+  hearing: Hearing | undefined;
 
   /** The end of the log as checked here; ballots name it. */
   seen: Seen | null = null;
@@ -221,12 +224,12 @@ export class LiveSession {
   }
 
   #send() {
-    const beat: Outgoing = { kind: 'beat', ...this.reported };
+    const beat = { kind: 'beat', ...this.reported, hearing: this.hearing };
     if (this.#socket?.readyState === WebSocket.OPEN) this.#socket.send(JSON.stringify(beat));
   }
 
   /** Tells the room at once, not with the next beat. */
-  report(change: Partial<Omit<Outgoing, 'kind'>>) {
+  report(change: Partial<Reported>) {
     const before = JSON.stringify(this.reported);
     Object.assign(this.reported, change);
     if (JSON.stringify(this.reported) !== before) this.#send();
