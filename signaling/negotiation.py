@@ -437,10 +437,11 @@ def _receive(section: sdp.Section, reply: sdp.Section, published: Published) -> 
 
 def _opus(fmtp: str, published: Published) -> str:
     """Asks the sender for silence suppression and stereo, which only the receiver can ask for."""
-    items = [item.strip() for item in fmtp.split(";") if item.strip()]
-    names = {item.partition("=")[0] for item in items}
-    if published.dtx and "usedtx" not in names:
+    offered_items = [item.strip() for item in fmtp.split(";") if item.strip()]
+    # `stereo` in an offer says what the client can play. Echoed, it makes a microphone stereo.
+    items = [item for item in offered_items if not item.startswith(("stereo=", "sprop-stereo="))]
+    if published.dtx and not any(item.startswith("usedtx=") for item in items):
         items.append("usedtx=1")
-    if published.stereo and "stereo" not in names:
+    if published.stereo:
         items += ["stereo=1", "sprop-stereo=1"]
     return ";".join(items)

@@ -81,6 +81,16 @@ def test_video_orientation_extension_is_never_negotiated() -> None:
     assert orientation not in answer.text
 
 
+@pytest.mark.parametrize("is_stereo", [False, True])
+def test_stereo_is_asked_only_of_a_stereo_track(is_stereo: bool) -> None:
+    offered = section("0", "audio", "sendonly", "c")
+    offered.codecs[111] = replace(offered.codecs[111], fmtp="minptime=10;stereo=1")
+    published = Published("TR_a", "opus", stereo=is_stereo)
+    answer = Answerer(1).answer(sdp.Description([offered]), lambda *_: published, LOCAL)
+    (audio,) = sdp.parse(answer.text).sections
+    assert audio.codecs[111].parameter("stereo") == ("1" if is_stereo else "")
+
+
 def test_red_is_negotiated_when_offered_and_enabled() -> None:
     offer = sdp.Description([section("0", "audio", "sendonly", "c")])
     for red in (True, False):

@@ -14,7 +14,7 @@ const REQUEST = {
   video: { ...SIZE, frameRate: CLIP.encoding.maxFramerate },
   // Filters for speech would take music for noise.
   audio: {
-    channelCount: 1,
+    channelCount: 2,
     echoCancellation: false,
     noiseSuppression: false,
     autoGainControl: false,
