@@ -6,7 +6,8 @@ from dataclasses import dataclass
 
 WINDOW = 0.4  # seconds over which levels are gathered
 THRESHOLD = 40  # -dBov: louder than this counts as speech
-SHARE = 0.3  # part of a window that must be speech
+SHARE = 0.3  # part of a window's packets, which last 20 to 120 ms, that must be speech
+MIN_LOUD = 2  # packets; a single one is a click
 SMOOTHING = 0.5
 
 
@@ -59,8 +60,7 @@ class Speakers:
         self._next = now + WINDOW
         updates = []
         for sid, meter in self._meters.items():
-            packets_per_window = WINDOW / 0.02
-            is_speaking = meter.loud >= SHARE * packets_per_window
+            is_speaking = meter.loud >= max(MIN_LOUD, SHARE * meter.packets)
             loudness = max(0.0, 1 - meter.peak / THRESHOLD) ** 0.5 if is_speaking else 0.0
             level = meter.level + SMOOTHING * (loudness - meter.level)
             was_active = meter.active

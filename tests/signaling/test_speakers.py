@@ -1,3 +1,5 @@
+import pytest
+
 from signaling.sfu.speakers import WINDOW, Speakers
 
 
@@ -38,3 +40,10 @@ def test_speaker_becomes_inactive_when_packets_stop() -> None:
         now += WINDOW
         changes += speakers.changes(now)
     assert changes[-1].active is False
+
+
+@pytest.mark.parametrize("packets", [20, 7, 3], ids=["20 ms", "60 ms", "120 ms"])
+def test_speaker_is_detected_whatever_the_length_of_their_packets(packets: int) -> None:
+    speakers = Speakers()
+    now = talk(speakers, 0.0, "PA_a", 10, packets)
+    assert [speaker.active for speaker in speakers.changes(now)] == [True]
