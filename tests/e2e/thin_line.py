@@ -20,9 +20,9 @@ from tests.support.stack import Stack
 LISTEN, SPEAKER = "Chỉ nghe", "Xem người nói"
 WIDTHS = "[...document.querySelectorAll('video')].map(one => one.videoWidth).filter(Boolean)"
 # The relay is the only candidate of the engine that the browser learns.
-THROUGH_RELAY = r"""port => {
+THROUGH_RELAY = r"""(port, host = '127.0.0.1') => {
   const peer = RTCPeerConnection.prototype, { setRemoteDescription } = peer;
-  const relay = `a=candidate:1 1 udp 2130706431 127.0.0.1 ${port} typ host\r\n`;
+  const relay = `a=candidate:1 1 udp 2130706431 ${host} ${port} typ host\r\n`;
   peer.addIceCandidate = async () => {};
   peer.setRemoteDescription = function ({ type, sdp }) {
     if (location.pathname.endsWith('/vao')) return new Promise(() => {}); // the device test

@@ -42,6 +42,7 @@ export function roomOptions(small: boolean): RoomOptions {
     audioOutput: { deviceId: devices.chosen('audiooutput') },
     audioCaptureDefaults: {
       ...devices.constraint('audioinput'),
+      channelCount: 1,
       echoCancellation: true,
       noiseSuppression: true,
       autoGainControl: true,
@@ -54,7 +55,7 @@ export function roomOptions(small: boolean): RoomOptions {
       videoSimulcastLayers: small ? SMALL_LAYERS : LAYERS,
       screenShareEncoding: SCREEN.encoding,
       screenShareSimulcastLayers: [],
-      // Each packet of sound repeats the one before it; on a narrow connection there is no room for that.
+      // These are for a wide line. `MicrophoneEncoder` lowers them for the microphone.
       red: !small,
       dtx: true,
       audioPreset: { maxBitrate: 24_000, priority: 'high' },

@@ -7,9 +7,13 @@ export interface Sample {
   loss: number | null;
   /** Round trip in milliseconds; null when not known. */
   rtt: number | null;
+  /** This device sent sound, and not only the pauses of silence. */
+  speaks: boolean;
+  /** Part of this device's sound packets that did not reach the engine, 0 to 1. */
+  speechLoss: number;
 }
 
-export function rateConnection({ loss, rtt }: Sample): Quality {
+export function rateConnection({ loss, rtt }: Pick<Sample, 'loss' | 'rtt'>): Quality {
   if (loss === null && rtt === null) return 'fair';
   const lost = loss ?? 0;
   const trip = rtt ?? 0;

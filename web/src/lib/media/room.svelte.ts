@@ -7,11 +7,14 @@ import {
   rateConnection,
   initialVideoPause,
   nextVideoPause,
+  type Sample,
   type VideoPause,
 } from './connection-quality';
 import { modeOf, optionsOf, type DataMode } from './data-mode';
 import { personOf } from './identity';
 import type { JoinOptions } from './join-options';
+import { MicrophoneEncoder } from './microphone-encoder';
+import { initialUplink, losesSpeech, nextUplink, stepOf } from './microphone-steps';
 import { toMediaParticipant, type MediaParticipant } from './participant';
 import { Publisher } from './publisher.svelte';
 import { Reception } from './reception';
@@ -56,6 +59,8 @@ export class MediaRoom {
   #subscriptions = new Subscriptions();
   #meter = new StatsMeter();
   #pictures: VideoPause = initialVideoPause;
+  #uplink = initialUplink;
+  #encoder: MicrophoneEncoder | undefined;
   #timer = 0;
   #sounds = new RemoteAudio(() => this.#checkPlayback());
 
@@ -169,6 +174,7 @@ export class MediaRoom {
     room.on(RoomEvent.TrackPublished, () => this.#allow());
     room.on(RoomEvent.TrackSubscribed, (track, _, from) => this.#hear(track, from));
     room.on(RoomEvent.TrackUnsubscribed, (track) => this.#unhear(track));
+    this.#encoder = new MicrophoneEncoder(room, stepOf(this.#uplink));
     this.publisher.attach(room);
     room.on(RoomEvent.AudioPlaybackStatusChanged, () => this.#checkPlayback());
   }
@@ -249,7 +255,16 @@ export class MediaRoom {
     const sample = this.#meter.sample(reports.filter((report) => report !== undefined));
     this.quality =
       sample.loss === null && sample.rtt === null ? this.quality : rateConnection(sample);
-    this.#pictures = nextVideoPause(this.#pictures, this.quality);
+    this.#followLine(sample);
+  }
+
+  /** Gives up pictures and then the microphone's bytes as the line narrows, and takes them back. */
+  #followLine(sample: Sample) {
+    this.#uplink = nextUplink(this.#uplink, sample, this.publisher.camera);
+    void this.#encoder?.use(stepOf(this.#uplink));
+    const isFullOfSpeech = this.#pictures.paused && sample.speaks && this.#uplink.forcedStep > 0;
+    const hasNoRoom = isFullOfSpeech || losesSpeech(sample);
+    this.#pictures = nextVideoPause(this.#pictures, hasNoRoom ? 'poor' : this.quality);
     if (this.#pictures.paused !== this.store.state.weak) this.#pause(this.#pictures.paused);
   }
 

@@ -1,37 +1,45 @@
 /** Reads loss and round trip from WebRTC statistics; nothing here is LiveKit's. */
 import type { Sample } from './connection-quality';
 
-interface Counted {
-  received: number;
-  lost: number;
-}
+/** Bytes of sound between two samples that are more than the pauses of a silent microphone. */
+const SPEECH_BYTES = 1000;
+
+type Entry = Record<string, unknown> & { id: string; type: string };
 
 /** Keeps the last counters per stream, so that each call judges only what is new. */
 export class StatsMeter {
-  #before = new Map<string, Counted>();
+  #before = new Map<string, number>();
 
   sample(reports: readonly RTCStatsReport[]): Sample {
-    let [received, lost, rtt] = [0, 0, null as number | null];
-    for (const report of reports) {
-      for (const raw of report.values()) {
-        const entry = raw as Record<string, unknown> & { id: string; type: string };
-        if (entry.type === 'inbound-rtp') {
-          const now = {
-            received: Number(entry.packetsReceived ?? 0),
-            lost: Number(entry.packetsLost ?? 0),
-          };
-          const before = this.#before.get(entry.id) ?? now;
-          this.#before.set(entry.id, now);
-          received += Math.max(0, now.received - before.received);
-          lost += Math.max(0, now.lost - before.lost);
-        } else if (entry.type === 'candidate-pair' && entry.nominated) {
-          const trip = Number(entry.currentRoundTripTime);
-          if (Number.isFinite(trip)) rtt = Math.max(rtt ?? 0, trip * 1000);
-        }
-      }
+    const entries = reports.flatMap((report) => [...report.values()] as Entry[]);
+    const ofType = (type: string) => entries.filter((entry) => entry.type === type);
+    const audio = (type: string) => ofType(type).filter((entry) => entry.kind === 'audio');
+    const received = this.#increase(ofType('inbound-rtp'), 'packetsReceived');
+    const lost = this.#increase(ofType('inbound-rtp'), 'packetsLost');
+    const sentCount = this.#increase(audio('outbound-rtp'), 'packetsSent');
+    const unheardCount = this.#increase(audio('remote-inbound-rtp'), 'packetsLost');
+    const trips = ofType('candidate-pair')
+      .filter((pair) => pair.nominated)
+      .map((pair) => Number(pair.currentRoundTripTime) * 1000)
+      .filter(Number.isFinite);
+    return {
+      loss: received + lost > 0 ? lost / (received + lost) : null,
+      rtt: trips.length ? Math.max(...trips) : null,
+      speaks: this.#increase(audio('outbound-rtp'), 'bytesSent') > SPEECH_BYTES,
+      speechLoss: sentCount > 0 ? unheardCount / sentCount : 0,
+    };
+  }
+
+  /** By how much a counter has risen in these streams together since the last sample. */
+  #increase(streams: Entry[], counter: string): number {
+    let sum = 0;
+    for (const stream of streams) {
+      const key = `${stream.id} ${counter}`;
+      const count = Number(stream[counter] ?? 0);
+      sum += Math.max(0, count - (this.#before.get(key) ?? count));
+      this.#before.set(key, count);
     }
-    const all = received + lost;
-    return { loss: all > 0 ? lost / all : null, rtt };
+    return sum;
   }
 }
 

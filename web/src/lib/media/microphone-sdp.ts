@@ -1,0 +1,36 @@
+/** Writes the microphone's encoding into an SDP answer: only the receiver can ask for it. Pure. */
+import type { Encoding } from './microphone-steps';
+
+const REPLACED = /^(stereo|sprop-stereo|maxaveragebitrate)=/;
+
+/** Returns the answer with mono Opus of this encoding in the section `mid`. */
+export function withEncoding(answer: string, mid: string, encoding: Encoding): string {
+  return answer
+    .split(/^(?=m=)/m)
+    .map((section) => {
+      const isMicrophone = section.includes(`\na=mid:${mid}\r`);
+      return isMicrophone ? encodedSection(section, encoding) : section;
+    })
+    .join('');
+}
+
+function encodedSection(section: string, { packetMs, bitrate, redundant }: Encoding): string {
+  const opus = /^a=rtpmap:(\d+) opus\//im.exec(section)?.[1];
+  if (!opus) return section;
+  const formatLine = new RegExp(`^(a=fmtp:${opus} )(.*)`, 'm');
+  const encoded = section.replace(formatLine, (_, start: string, parameters: string) => {
+    const kept = parameters.split(/; */).filter((parameter) => !REPLACED.test(parameter));
+    const format = [...kept, `maxaveragebitrate=${bitrate}`].join(';');
+    // Firefox ignores a packet length that stands among the format's parameters.
+    return `${start}${format}\r\na=ptime:${packetMs}`;
+  });
+  return redundant ? encoded : withFirstFormat(encoded, opus);
+}
+
+/** The sender uses the first format of the m= line. */
+function withFirstFormat(section: string, first: string): string {
+  return section.replace(/^(m=\S+ \S+ \S+ )(.*)/, (_, start: string, formats: string) => {
+    const others = formats.split(' ').filter((format) => format !== first);
+    return start + [first, ...others].join(' ');
+  });
+}
