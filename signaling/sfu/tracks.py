@@ -305,7 +305,10 @@ class Layer:
             tap.on_sender_report(report, now)
 
     def report_block(self, now: float) -> bytes | None:
-        """Builds this stream's RTCP report block; returns None before its first packet."""
+        """Builds this stream's RTCP report block; None if no packet came since the last one.
+
+        A block thus tells the sender that the stream arrives (RFC 3550, §6.4).
+        """
         state = self._state
         if self.ssrc is None or not state.started:
             return None
@@ -315,6 +318,8 @@ class Layer:
         lost_count = max(0, expected_count - (state.packets - old_packet_total))
         self._counts_at_report = _PacketCounts(expected_total, state.packets)
         self.track.loss = lost_count / expected_count if expected_count > 0 else 0.0
+        if state.packets == old_packet_total:
+            return None
         last_report_ntp = 0
         delay = 0.0
         if state.clock_at >= 0:

@@ -274,5 +274,7 @@ class Uplink:
                 layer.steady_rate(now)
                 if (block := layer.report_block(now)) is not None:
                     blocks.append(block)
-        for start in range(0, len(blocks), MAX_REPORT_BLOCKS):
+        # A report without blocks still tells a silent sender that the engine is there.
+        least_count = 1 if self._sources else 0
+        for start in range(0, max(least_count, len(blocks)), MAX_REPORT_BLOCKS):
             self._send(rtcp.receiver_report(self._ssrc, blocks[start : start + MAX_REPORT_BLOCKS]))

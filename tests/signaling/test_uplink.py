@@ -44,6 +44,21 @@ def test_simulcast_layers_are_learned_from_mid_and_rid() -> None:
     assert rig.track.layers[1].missing.highest == 2 + 65536
 
 
+def test_receiver_report_names_a_stream_only_while_it_arrives() -> None:
+    rig = Rig([""])
+
+    def block_counts(now: float) -> list[int]:
+        rig.sent.clear()
+        rig.uplink.tick(now, 0.0)
+        return [data[0] & 0x1F for data in rig.sent if data[1] == 201]  # RFC 3550, §6.4.2
+
+    rig.send(10, 1, mid=b"3")
+    assert block_counts(2.0) == [1]
+    assert block_counts(4.0) == [0]
+    rig.send(10, 2, now=5.0)
+    assert block_counts(6.0) == [1]
+
+
 def test_repair_stream_fills_gap_in_its_layer() -> None:
     rig = Rig(["q", "h"])
     rig.send(10, 4, mid=b"3", rid=b"h")
