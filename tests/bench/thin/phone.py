@@ -92,7 +92,8 @@ async def chromium_phone(
         # Playwright's own screenshot waits for the fonts.
         yield Phone(page.evaluate, lambda: tools.send("Page.captureScreenshot"))
     finally:
-        await context.close()
+        with suppress(PlaywrightError):  # the signal that ends the run may have ended it too
+            await context.close()
 
 
 @asynccontextmanager
