@@ -30,7 +30,7 @@ from tests.support.waiting import until
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(1000), pytest.mark.slow(slice=4)]
 
 MICROPHONE = re.compile("^Tiếng")
-KEEPING, CUT_OFF = "Máy lưu tạm lời nói", "hội nghị không nghe thấy đồng chí"
+KEEPING, CUT_OFF = "Máy lưu tạm lời nói", "Hội nghị không nghe thấy đồng chí"
 SEND, SENT = "Gửi vào bản ghi", "Đã gửi vào bản ghi."
 DOUBLE_TAP = 0.8  # seconds after which a press at the same place counts again
 SMALL_PHONE = {"width": 360, "height": 740}
@@ -199,7 +199,7 @@ async def test_speech_buffered_in_outage_can_be_uploaded_after_session_ends(
             await sen.picture("188-cut-off-while-reading")
             await sen.press("Đóng")
             await sen.sees(CUT_OFF)
-            await sen.sees("Mất mạng, chưa ai nghe được")
+            await sen.sees("Lượt nói của đồng chí")
             await expect(sen.button("Tắt tiếng, ngừng lưu")).to_be_in_viewport()
             await asyncio.sleep(1)
         await expect(sen.button(MICROPHONE)).to_contain_text("đang nối")

@@ -88,7 +88,7 @@ test('whoever waits for sound is told whose fault it is, and it comes by itself'
   const tries = seen.tries;
   Object.assign(navigator, { onLine: false });
   await pass(2 * 60_000);
-  expect(told()).toBe('Máy này không nối được với hệ thống.');
+  expect(told()).toBe('Máy này đang mất mạng.');
   expect(seen.tries, 'it never gives up').toBeGreaterThan(tries + 2);
   Object.assign(navigator, { onLine: true });
   seen.open = true;
@@ -111,6 +111,15 @@ test('a connection that was gone altogether is not blamed on the network', async
   expect(told(), 'it has only just come back').toMatch(/[Đđ]ang kết nối/);
   await pass(25_000);
   expect(told(), 'all but sound and picture works').toBe('Mạng này chặn tiếng và hình.');
+});
+
+test('a line that answers slowly is not said to block sound', async () => {
+  engine().open = false;
+  vi.useFakeTimers();
+  room = new MediaRoom(() => new Promise((answer) => setTimeout(() => answer(token()), 1200)));
+  void room.join(listening);
+  await pass(60_000);
+  expect(told()).toBe('Chưa nối được tiếng và hình.');
 });
 
 test('a browser without such connections is told so', async () => {

@@ -6,7 +6,7 @@ import { roomNotices, type Notice } from '../src/features/meeting/room/notice';
 const said = (view: object, media: Notice) =>
   chooseNotices(
     roomNotices(
-      { alarm: null, link: 'open' } as Parameters<typeof roomNotices>[0],
+      { alarm: null } as Parameters<typeof roomNotices>[0],
       {
         stage: 'items',
         recorder: { state: 'recording' },
@@ -18,20 +18,20 @@ const said = (view: object, media: Notice) =>
   )[0]?.title;
 
 test('who hears nothing because the engine is down is told that, before the recording', () => {
-  const silence: Notice = { title: 'silence', text: '', icon: 'warn' };
+  const silence: Notice = { title: 'silence', text: '' };
   const recorder = { state: 'stopped' };
   expect(said({ recorder, media_down: true }, silence)).toBe('silence');
   expect(said({ recorder, media_down: false }, silence)).toMatch(/ghi/);
 });
 
 test('paused pictures hide no other word', () => {
-  const paused: Notice = { title: 'paused', text: '', icon: '', minor: true };
+  const paused: Notice = { title: 'paused', text: '', minor: true };
   expect(said({}, paused)).toBe('paused');
   expect(said({ motion: { state: 'void', void_reason: 'Mất mạng' } }, paused)).not.toBe('paused');
 });
 
 test('a lost quorum precedes a weak connection, but is no news during the roll call', () => {
-  const weak: Notice = { title: 'weak', text: '', icon: 'weak' };
+  const weak: Notice = { title: 'weak', text: '' };
   const quorum = { present: 9, needed_now: 11 };
   expect(said({ quorum }, weak)).toMatch('Thiếu 2');
   expect(said({ quorum, stage: 'roll_call' }, weak)).toBe('weak');

@@ -9,6 +9,7 @@
   import { member } from '$texts/vi/member';
   import { devices } from './devices.svelte';
   import { barsOf, watchLevel } from './level';
+  import LevelBars from './LevelBars.svelte';
 
   interface Props {
     track: MediaStreamTrack | null;
@@ -51,18 +52,7 @@
       <b>{t(!track ? 'soundNone' : heard ? 'soundGood' : 'soundLow')}</b>
       <span>{t('soundTry')}</span>
     </div>
-    <svg class="level" viewBox="0 0 88 28" aria-hidden="true">
-      {#each [8, 12, 24, 16, 28, 20, 12, 10, 8] as height, bar (bar)}
-        <rect
-          x={bar * 9.8}
-          y={14 - height / 2}
-          width="6"
-          {height}
-          rx="2"
-          class={{ lit: bar < bars }}
-        />
-      {/each}
-    </svg>
+    <LevelBars {bars} />
   </li>
   <li>
     <Volume size={24} />
@@ -97,23 +87,16 @@
     font-size: 1rem;
     color: var(--ink-2);
   }
-  .level {
+  li > :global(.level) {
     width: 88px;
     height: 28px;
   }
   @media (max-width: 379px) {
-    .level {
+    li > :global(.level) {
       width: 56px;
     }
     li > :global(.button svg) {
       display: none;
     }
-  }
-  .level rect {
-    fill: var(--line);
-    transition: fill var(--fade);
-  }
-  .level .lit {
-    fill: var(--ok);
   }
 </style>

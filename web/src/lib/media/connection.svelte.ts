@@ -35,7 +35,9 @@ export class MediaConnection {
 
   #retry = 0;
   readonly #backoff = new Backoff();
-  #failure: Failure = null;
+  #failures: Failure[] = [];
+  #answerMs = 0;
+  #hasConnected = false;
   /** When sound and picture were last there, or first wanted. */
   #since = 0;
   #left = false;
@@ -89,7 +91,7 @@ export class MediaConnection {
     this.#signalled = open;
     if (!back || this.state !== 'lost') return;
     this.#since = Date.now();
-    this.#failure = null;
+    this.#failures = [];
     this.#backoff.failures = 0;
     this.diagnose();
     // An attempt begun on the dead connection would wait for answers that cannot come.
@@ -128,9 +130,9 @@ export class MediaConnection {
     });
     const wanted = () => this.room === room;
     const over = (ending: Disconnection) => void this.#ended(room, ending);
-    if (!(await connect(room, this.token, this.#backoff.failures, wanted, over))) return;
+    if (!(await connect(room, this.#timedToken, this.#backoff.failures, wanted, over))) return;
     this.#backoff.connected();
-    this.#failure = null;
+    this.#failures = [];
     this.trouble = '';
     this.#markConnected();
     await this.listener.connected();
@@ -154,7 +156,7 @@ export class MediaConnection {
       this.#tabLock.leave(); // to the newer window, and back when that one closes
       this.#tabLock.take();
     } else {
-      this.#failure = failureOf(ending);
+      this.#failures.push(failureOf(ending));
       this.#markLost();
       this.#connectLater();
       return;
@@ -178,15 +180,28 @@ export class MediaConnection {
   }
 
   #markConnected() {
+    this.#hasConnected = true;
     this.#setState('on');
     this.missing = null;
   }
 
   /** Updates `missing`, which depends on how long the outage has lasted. */
   diagnose() {
-    const waited = this.#signalled ? Date.now() - this.#since : 0;
-    this.missing = diagnoseOutage(waited, navigator.onLine, this.#failure);
+    this.missing = diagnoseOutage({
+      waitedMs: this.#signalled ? Date.now() - this.#since : 0,
+      online: navigator.onLine,
+      failures: this.#failures,
+      answerMs: this.#answerMs,
+      hasConnected: this.#hasConnected,
+    });
   }
+
+  #timedToken = async () => {
+    const asked = Date.now();
+    const token = await this.token();
+    this.#answerMs = Date.now() - asked;
+    return token;
+  };
 
   /** Back from a phone call, another page, or a dead connection. */
   #retryNow = (event: Event) => {

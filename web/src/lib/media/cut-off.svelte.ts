@@ -1,9 +1,8 @@
-/** Notices when a speaker's sound does not get through, and sets `MediaRoom.cutOff`. */
+/** Follows whether a speaker's sound gets through, and sets `MediaRoom.cutOff` and `heard`. */
 import type { MediaRoom } from './room.svelte';
+import { JUDGED_MS, judgeVoice, readingOf, silenceMs, type Reading } from './voice';
 
 export const CHECK_MS = 500;
-/** An engine reports to a sender every second. The browser notices a drop only after many more. */
-export const CUT_OFF_MS = 3000;
 
 /** Call it while a component is being made. `oncheck` runs every CHECK_MS while `speaks`. */
 export function watchCutOff(
@@ -12,29 +11,31 @@ export function watchCutOff(
   oncheck: (cutOff: boolean, sinceReportMs: number) => void,
 ): void {
   const open = $derived(speaks());
-  let stalled = $state(false);
-  const cutOff = $derived(open && (stalled || media.state === 'lost'));
+  let readings = $state.raw<Reading[]>([]);
+  const voice = $derived(open && judgeVoice(readings, media.state === 'lost'));
 
   $effect(() => {
-    media.store.set('cutOff', cutOff);
-    return () => media.store.set('cutOff', false);
+    media.store.set('cutOff', voice === 'cutOff');
+    media.heard = voice === 'heard';
+    return () => {
+      media.store.set('cutOff', false);
+      media.heard = false;
+    };
   });
 
   $effect(() => {
     if (!open) return;
-    let [count, changed] = [0, Date.now()];
     async function check() {
-      const received = await media.publisher.receivedBySender();
-      // Without statistics, as while the microphone opens, nothing is claimed.
-      if (received !== count || !received) [count, changed] = [received, Date.now()];
-      const silence = Date.now() - changed;
-      stalled = silence >= CUT_OFF_MS;
-      oncheck(cutOff, silence);
+      const reading = readingOf(await media.publisher.microphoneStatistics(), Date.now());
+      // The previous one stays however old it is: a page in the background is checked seldom.
+      const older = readings.slice(0, -1).filter(({ at }) => reading.at - at <= JUDGED_MS);
+      readings = [...older, ...readings.slice(-1), reading];
+      oncheck(voice === 'cutOff', silenceMs(readings));
     }
     const timer = setInterval(() => void check(), CHECK_MS);
     return () => {
       clearInterval(timer);
-      stalled = false;
+      readings = [];
     };
   });
 }

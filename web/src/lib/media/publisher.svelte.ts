@@ -17,7 +17,6 @@ import {
 } from './machine';
 import { MuteOrders, type Orders } from './mute-orders';
 import { ScreenShare } from './screen-share';
-import { receivedCount } from './stats';
 import { MediaStore } from './store.svelte';
 
 const SILENCED_MS = 20_000;
@@ -175,10 +174,8 @@ export class Publisher {
     return navigator.mediaDevices.getUserMedia({ audio: roomOptions(false).audioCaptureDefaults });
   }
 
-  /** A count that rises while the engine answers the microphone's connection; 0 if unknown. */
-  async receivedBySender(): Promise<number> {
-    const report = this.#devices.microphone.track?.getRTCStatsReport();
-    return receivedCount(await report?.catch(() => undefined));
+  async microphoneStatistics(): Promise<RTCStatsReport | undefined> {
+    return this.#devices.microphone.track?.getRTCStatsReport().catch(() => undefined);
   }
 
   /** Publishes the last room's screen in a new one, and waits for microphone and camera. */

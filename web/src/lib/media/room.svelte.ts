@@ -50,6 +50,8 @@ export class MediaRoom {
   quality = $state<Quality>('good');
   /** The member has the floor, and their sound does not arrive. `watchSpeaking` reports it. */
   readonly cutOff: boolean;
+  /** The member has the floor, and the engine reports that their sound arrives with little loss. */
+  heard = $state(false);
   /** Another device of the same person is here, and a microphone is open: it will echo. */
   doubled = $state(false);
   silence = $state<Silence>('');

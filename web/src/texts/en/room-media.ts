@@ -1,18 +1,4 @@
 export const roomMedia = {
-  weakTitle: 'The connection is weak, so video is paused.',
-  weakWhy: 'You can still hear. Video returns by itself when the connection improves.',
-  pausedTitle: 'Some video is paused.',
-  pausedWhy:
-    'The server or connection is busy. You can still listen and vote; video returns by itself.',
-  joiningTitle: 'Connecting video and audio.',
-  mediaLostTitle: 'Reconnecting video and audio.',
-  stillVotes: 'You can still check in and vote.',
-  blockedTitle: 'This network blocks audio and video.',
-  blockedWhy: 'Turn off Wi-Fi and use mobile data: audio and video will return by themselves.',
-  offlineTitle: 'This device cannot reach the system.',
-  offlineWhy: 'Check your Wi-Fi or mobile data. Audio and video will return by themselves.',
-  serverTitle: 'The system cannot carry audio and video yet.',
-  serverWhy: 'Your device and network are not at fault. Audio and video will return by themselves.',
   unableTitle: 'This browser cannot carry audio and video.',
   unableWhy: 'Update your browser, or use Chrome or Safari.',
   elsewhereTitle: 'Audio and video are on in another of your windows.',

@@ -2,9 +2,7 @@ export const roomNotice = {
   details: 'Show full message',
   slowTitle: 'The page is loading slowly.',
   slowWhy: 'The rest will appear once loaded.',
-  lostTitle: 'Connection lost.',
   troubleTitle: 'The system cannot write the log',
-  lostWhy: 'Reconnecting. What you have sent is still kept on this device.',
   recordingStoppedTitle: 'Recording has stopped.',
   recordingStoppedWhy:
     'The meeting can vote and announce results again only when recording resumes.',

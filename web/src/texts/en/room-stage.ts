@@ -1,8 +1,6 @@
 export const roomStage = {
-  lineGood: 'Connection: good',
-  lineFair: 'Connection: fair',
-  linePoor: 'Connection: weak',
-  lineNone: 'Connection: lost',
+  youSpeak: 'You are speaking',
+  presentAndHeard: 'Still counted as present, and still heard',
   speaking: 'Speaking:',
   onFloor: 'Has the floor:',
   unheard: 'Not heard yet:',

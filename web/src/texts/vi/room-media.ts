@@ -1,18 +1,5 @@
 /** What is wrong with picture and sound, in every room. */
 export const roomMedia = {
-  weakTitle: 'Đường truyền yếu nên hình tạm dừng.',
-  weakWhy: 'Tiếng vẫn nghe. Hình tự trở lại khi đường truyền tốt hơn.',
-  pausedTitle: 'Một số hình tạm dừng.',
-  pausedWhy: 'Máy chủ hoặc đường truyền đang bận. Vẫn nghe, vẫn biểu quyết được; hình tự trở lại.',
-  joiningTitle: 'Đang kết nối hình và tiếng.',
-  mediaLostTitle: 'Đang kết nối lại hình và tiếng.',
-  stillVotes: 'Vẫn điểm danh, biểu quyết được.',
-  blockedTitle: 'Mạng này chặn tiếng và hình.',
-  blockedWhy: 'Mời đồng chí tắt Wi-Fi, dùng mạng di động: tiếng và hình sẽ tự trở lại.',
-  offlineTitle: 'Máy này không nối được với hệ thống.',
-  offlineWhy: 'Mời đồng chí xem lại Wi-Fi hoặc mạng di động. Tiếng và hình sẽ tự trở lại.',
-  serverTitle: 'Hệ thống chưa truyền được tiếng và hình.',
-  serverWhy: 'Máy và mạng của đồng chí không có lỗi. Tiếng và hình sẽ tự trở lại.',
   unableTitle: 'Trình duyệt này không truyền được tiếng và hình.',
   unableWhy: 'Mời đồng chí cập nhật trình duyệt, hoặc mở bằng Chrome hay Safari.',
   elsewhereTitle: 'Tiếng và hình đang mở ở cửa sổ khác của đồng chí.',

@@ -3,9 +3,7 @@ export const roomNotice = {
   details: 'Xem đủ lời nhắc',
   slowTitle: 'Trang đang tải chậm.',
   slowWhy: 'Phần còn thiếu sẽ tự hiện khi tải xong.',
-  lostTitle: 'Mất kết nối.',
   troubleTitle: 'Hệ thống chưa ghi được nhật ký',
-  lostWhy: 'Đang kết nối lại. Những gì đồng chí đã gửi vẫn được giữ trên máy này.',
   recordingStoppedTitle: 'Việc ghi âm, ghi hình đang dừng.',
   recordingStoppedWhy:
     'Khi ghi âm, ghi hình trở lại, hội nghị mới biểu quyết và công bố kết quả tiếp được.',

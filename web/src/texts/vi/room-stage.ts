@@ -1,9 +1,7 @@
 /** The stage and the controls under it, which come after the room itself. */
 export const roomStage = {
-  lineGood: 'Đường truyền: tốt',
-  lineFair: 'Đường truyền: tạm được',
-  linePoor: 'Đường truyền: yếu',
-  lineNone: 'Đường truyền: mất',
+  youSpeak: 'Đồng chí đang phát biểu',
+  presentAndHeard: 'Vẫn tính có mặt, chi bộ vẫn nghe được',
   speaking: 'Đang nói:',
   onFloor: 'Đang phát biểu:',
   unheard: 'Chưa nghe thấy:',

@@ -4,7 +4,6 @@ export const room = {
   item: 'Mục {number}/{all}',
   present: 'Chính thức có mặt',
   need: 'cần',
-  notConnected: 'Chưa nối với phòng họp',
   notListening: 'Chưa nghe được phòng họp',
 
   mute: 'Tắt tiếng',
@@ -12,7 +11,7 @@ export const room = {
   speak: 'Xin phát biểu',
   withdraw: 'Thôi xin',
   yourFloor: 'Mời đồng chí phát biểu',
-  cutOff: 'Mất mạng, chưa ai nghe được',
+  stillYourFloor: 'Lượt nói của đồng chí',
   finishing: 'Đang báo đã nói xong',
   floorTime: '{spent} / {limit}',
   finishSpeaking: 'Tôi nói xong',

@@ -86,8 +86,7 @@
 
   const mediaProblem = $derived.by((): MaybeNotice => {
     const notice = mediaNotice(media, screen.media_down);
-    // OutageBanner tells of a short interruption.
-    if (!notice || (media.cutOff && media.connection.missing === 'briefly')) return null;
+    if (!notice) return null;
     const text =
       notice.text === texts(roomMedia)('ownSilenceWhy') ? t('ownSilenceWhy') : notice.text;
     return fromMedia({ ...notice, text }, screen.media_down);

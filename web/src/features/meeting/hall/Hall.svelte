@@ -146,7 +146,7 @@
     </header>
     {#if media}<OutageBanner {media} online={!device.lost} device="hall" />{/if}
     {#if device.lost}<Banner urgent title={t('lost')} />
-    {:else if wrong && !(media?.cutOff && media.connection.missing === 'briefly')}
+    {:else if wrong}
       <Banner urgent title={wrong.title}>
         {wrong.text}
         {#snippet action()}

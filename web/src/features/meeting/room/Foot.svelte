@@ -3,13 +3,12 @@
   import Button from '$lib/ui/Button.svelte';
   import type { SessionView } from '$lib/api/types';
   import { texts } from '$lib/i18n';
-  import { clock, duration } from '$lib/i18n/format';
+  import { clock } from '$lib/i18n/format';
   import type { MediaRoom } from '$lib/media/room.svelte';
   import type { LiveSession } from '$features/session/protocol/live.svelte';
-  import { reactiveNow } from '$lib/state/clock.svelte';
   import { room } from '$texts/vi/room';
   import { vote } from '$texts/vi/vote';
-  import { floorStep, type FootStep } from './foot-step';
+  import { floorStep, floorTime, type FootStep } from './foot-step';
   import FootLine from './FootLine.svelte';
   import type { Moment } from './moment';
 
@@ -85,17 +84,11 @@
       view.next.act?.code === 'mark_slip' ||
       view.next.others.some((one) => one.command === 'take-chair'),
   );
-  const floorTime = $derived.by(() => {
-    if (now.kind !== 'floor' || !view.floor) return '';
-    reactiveNow();
-    const spent = duration((live.now() - Date.parse(view.floor.counted_from)) / 1000);
-    return t('floorTime', { spent, limit: duration(view.floor.limit_seconds) });
-  });
 </script>
 
 <FootLine
   step={{ ...shown, primary: shown.primary && !otherFirst, waiting: busy || shown.waiting }}
-  time={floorTime}
+  time={now.kind === 'floor' ? floorTime(live) : ''}
 >
   {#if now.kind === 'check-in' && view.mode === 'hybrid' && !here}
     <Button kind="quiet" small wide onclick={teller ? oncheckin : oncode}

@@ -50,7 +50,7 @@
   const { live, leave } = acquireSession(id, self.me?.account_id ?? '', !!joining);
   const here = !!joining?.here;
   let media = $state.raw<MediaRoom | null>(null);
-  let wrong = $state.raw<((media: MediaRoom, down: boolean) => Notice | null) | null>(null);
+  let wrong = $state.raw<((media: MediaRoom) => Notice | null) | null>(null);
   let sheet = $state<'' | 'people' | 'documents' | 'chat' | 'result' | 'leave' | 'code'>(
     scanned ? 'code' : '',
   );
@@ -74,6 +74,8 @@
   const motionKey = $derived(view?.motion ? `${view.motion.id}/${view.motion.attempt}` : '');
   const lost = $derived(live.link === 'lost');
   const stale = $derived(live.stale);
+  /** Before that, the notice about the line is not urgent, and so not shown above a sheet. */
+  const joined = $derived(here || (!!media && !['joining', 'unable'].includes(media.state)));
   const ended = $derived(now?.kind === 'over');
 
   $effect(() => {
@@ -88,9 +90,9 @@
     const token = untrack(() => tokenSource(id));
     // Documents, roll call and votes work before this has arrived.
     const code = () => Promise.all([import('$lib/media/room.svelte'), import('./media-notice')]);
-    void loadWithRetry(code).then(([module, { stageNotice }]) => {
+    void loadWithRetry(code).then(([module, { memberNotice }]) => {
       if (gone) return;
-      wrong = stageNotice;
+      wrong = memberNotice;
       own = new module.MediaRoom(token, id);
       media = own;
       void own.join(joining);
@@ -206,13 +208,7 @@
 
 {#snippet above()}
   {#if view}
-    <RoomHead
-      {view}
-      {lost}
-      {stale}
-      untitled
-      warning={here || media?.hears ? '' : t('notListening')}
-    >
+    <RoomHead {view} {lost} {stale} untitled warning={joined ? '' : t('notListening')}>
       {@render corner?.(true)}
     </RoomHead>
     <Lazy of={() => import('./SpeakerStrip.svelte')} given={{ view: view! }} />
@@ -236,8 +232,8 @@
         live,
         view,
         action,
-        media: media && wrong && wrong(media, view.media_down),
-        cutOff: media?.cutOff,
+        media,
+        device: media && wrong && wrong(media),
       }}
     />
     <div class="stage">

@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { SessionView } from '$lib/api/types';
   import { texts } from '$lib/i18n';
+  import type { MediaRoom } from '$lib/media/room.svelte';
   import type { Action } from '$lib/state/action.svelte';
   import KeepAwake from '$features/session/KeepAwake.svelte';
   import { lateRefusals } from '$features/session/late-refusals';
@@ -9,18 +10,21 @@
   import type { MaybeNotice } from '$features/session/notices';
   import type { LiveSession } from '$features/session/protocol/live.svelte';
   import { roomNotice } from '$texts/vi/room-notice';
+  import { lineFacts, lineOf } from './line';
+  import { lineNotice } from './line-notice';
   import { roomNotices, type Notice } from './notice';
 
   interface Props {
     live: LiveSession;
     view: SessionView;
-    /** What is wrong with picture and sound, if anything. */
-    media: Notice | null;
-    cutOff?: boolean;
+    media: MediaRoom | null;
+    /** What is wrong with this device's picture and sound, if anything. */
+    device: Notice | null;
     /** Runs the member's commands. */
     action: Action;
   }
-  let { live, view, media, cutOff, action }: Props = $props();
+  let { live, view, media, device, action }: Props = $props();
+  const line = $derived(lineOf(lineFacts(media, view.media_down, live.link === 'lost')));
   const dismiss = { label: texts(roomNotice)('dismiss'), press: () => (action.error = '') };
   const refusal: MaybeNotice = $derived(
     action.error && {
@@ -37,4 +41,4 @@
 </script>
 
 <KeepAwake />
-<NoticeSlot notices={[...late, refusal, ...roomNotices(live, view, media, cutOff)]} />
+<NoticeSlot notices={[...late, refusal, ...roomNotices(live, view, lineNotice(line, true), device)]} />

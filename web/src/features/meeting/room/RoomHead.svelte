@@ -32,8 +32,7 @@
 </script>
 
 <div class={['line on-stage', { titled: current }]}>
-  {#if lost}{t('notConnected')}
-  {:else if view.mode !== 'in_room'}<RecordingChip recorder={view.recorder} plain />{/if}
+  {#if view.mode !== 'in_room'}<RecordingChip recorder={view.recorder} {lost} plain />{/if}
   <div class="item">
     {#if warning && !lost}<small>{warning}</small>
     {:else if current}

@@ -37,6 +37,7 @@
   import { handControl } from './hand';
   import { moment } from './moment';
   import { ROOM_SCREENS } from './screens';
+  import SoundOnly from './SoundOnly.svelte';
 
   interface Props {
     live: LiveSession;
@@ -156,6 +157,17 @@
   const setMicrophone = (on: boolean) => void media?.publisher.setMicrophone(on);
   const unmute = { label: r('turnOnMicrophone'), press: () => setMicrophone(true) };
   let keeping = $state(false);
+  /** A shared screen still arrives, and keeps the stage. */
+  const speaksWithoutPictures = $derived(
+    myTurn &&
+      !!media?.store.state.weak &&
+      media.publisher.microphone &&
+      !media.seats.some((seat) => seat.screen),
+  );
+  const cover = $derived.by(() => {
+    if (media?.cutOff) return keeping ? keepingSpeech : undefined;
+    return speaksWithoutPictures ? soundOnly : undefined;
+  });
 
   let stage = $state<ReturnType<typeof Stage>>();
   onMount(() => void oncorner(corner));
@@ -168,6 +180,7 @@
   </div>
 {/snippet}
 {#snippet keepingSpeech()}<Keeping onmute={() => setMicrophone(false)} />{/snippet}
+{#snippet soundOnly()}<SoundOnly {live} {media} />{/snippet}
 {#snippet corner(inSheet: boolean)}
   {@const side = stage?.otherSide()}
   {#if inSheet}
@@ -195,7 +208,7 @@
   {leave}
   detached
   compact={phone.current}
-  cover={keeping && media?.cutOff ? keepingSpeech : undefined}
+  {cover}
   note={myTasks > tasksSeen ? task : undefined}
 />
 {#if media}

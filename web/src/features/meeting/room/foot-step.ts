@@ -1,6 +1,9 @@
 /** What the footer of a member's or a guest's room says, and its one button. */
 import { texts } from '$lib/i18n';
+import { duration } from '$lib/i18n/format';
 import type { MediaRoom } from '$lib/media/room.svelte';
+import { reactiveNow } from '$lib/state/clock.svelte';
+import type { LiveSession } from '$features/session/protocol/live.svelte';
 import { room } from '$texts/vi/room';
 
 const t = texts(room);
@@ -20,8 +23,8 @@ export interface FootStep {
 /** Whoever has the floor switches the microphone on, and then ends their turn. */
 export function floorStep(media: MediaRoom | null, finishSpeaking: () => void): FootStep {
   const step: FootStep = {
-    status: t(media?.cutOff ? 'cutOff' : 'yourFloor'),
-    tone: media?.cutOff ? 'warn' : 'ok',
+    status: t(media?.cutOff ? 'stillYourFloor' : 'yourFloor'),
+    tone: media?.cutOff ? 'wait' : 'ok',
     primary: true,
     button: t('finishSpeaking'),
     press: finishSpeaking,
@@ -29,4 +32,13 @@ export function floorStep(media: MediaRoom | null, finishSpeaking: () => void): 
   if (media?.state !== 'on' || media.publisher.microphone) return step;
   const press = () => media.publisher.setMicrophone(true);
   return { ...step, button: t('turnOnMicrophone'), icon: 'mic', press };
+}
+
+/** How long the present turn has lasted, and how long it may. */
+export function floorTime(live: LiveSession): string {
+  const floor = live.view?.floor;
+  if (!floor) return '';
+  reactiveNow();
+  const spent = duration((live.now() - Date.parse(floor.counted_from)) / 1000);
+  return t('floorTime', { spent, limit: duration(floor.limit_seconds) });
 }

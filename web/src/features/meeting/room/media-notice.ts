@@ -3,18 +3,16 @@ import { texts } from '$lib/i18n';
 import { blur } from '$lib/media/blur/choice.svelte';
 import type { Source } from '$lib/media/machine';
 import type { MediaRoom } from '$lib/media/room.svelte';
+import { roomLine } from '$texts/vi/room-line';
 import { roomMedia } from '$texts/vi/room-media';
+import { lineFacts, lineOf, type Line } from './line';
+import { lineNotice } from './line-notice';
 import type { Notice } from './notice';
 
 const t = texts(roomMedia);
 
 /** Each of these has a title and a reason in the catalogue. */
 type Cause =
-  | 'weak'
-  | 'paused'
-  | 'blocked'
-  | 'offline'
-  | 'server'
   | 'unable'
   | 'silenced'
   | 'hallSilenced'
@@ -31,68 +29,68 @@ type Cause =
   | 'insecure'
   | 'screen';
 
-const noticeOf = (
-  what: Cause,
-  icon: Notice['icon'] = 'warn',
-  more: Partial<Notice> = {},
-): Notice => ({
+const noticeOf = (what: Cause, more: Partial<Notice> = {}): Notice => ({
   title: t(`${what}Title`),
   text: t(`${what}Why`),
-  icon,
   ...more,
 });
 
-/** `down`: the server itself cannot reach its media engine. */
-export function mediaNotice(media: MediaRoom, down = false): Notice | null {
+/** About this device's browser, microphone, camera and loudspeaker; never about its line. */
+export function deviceNotice(media: MediaRoom): Notice | null {
   if (media.state === 'unable') return noticeOf('unable');
   if (media.state === 'elsewhere') {
     const press = () => void media.connection.here();
-    return { title: t('elsewhereTitle'), text: '', icon: 'warn', act: t('elsewhereAct'), press };
+    return { title: t('elsewhereTitle'), text: '', act: t('elsewhereAct'), press };
   }
-  if (media.connection.missing) return absent(media.connection, down);
-  const { silent, silenced, weak, microphone, camera } = media.store.state;
+  if (media.connection.missing) return null;
+  const { silent, silenced, microphone, camera } = media.store.state;
   if (silent) {
     const press = () => media.resume();
-    return { title: t('silentTitle'), text: '', icon: 'warn', act: t('silentAct'), press };
+    return { title: t('silentTitle'), text: '', act: t('silentAct'), press };
   }
   if (silenced) {
     const hall = media.seats.some((seat) => seat.own && seat.room);
-    return hall ? noticeOf('hallSilenced') : noticeOf('silenced', '', { quiet: true });
+    return noticeOf(hall ? 'hallSilenced' : 'silenced');
   }
   if (media.publisher.status('microphone') === 'interrupted')
     return interrupted(media, 'microphone');
-  if (weak) return noticeOf('weak', 'weak');
   if (media.publisher.status('camera') === 'interrupted') return interrupted(media, 'camera');
   const error = media.publisher.error || microphone.error || camera.error;
   if (error) return noticeOf(error);
   if (media.doubled) return noticeOf('doubled');
   if (media.silence) return noticeOf(media.silence);
-  return blur.state === 'failed' ? noticeOf('unblurred', 'warn', { minor: true }) : null;
+  return blur.state === 'failed' ? noticeOf('unblurred', { minor: true }) : null;
 }
 
-/** The same for members, who can vote without media, and whose small tiles explain nothing. */
+/** The same for members, who can vote without media. */
+export function memberNotice(media: MediaRoom): Notice | null {
+  const notice = deviceNotice(media);
+  if (!notice || !['unable', 'elsewhere'].includes(media.state)) return notice;
+  return { ...notice, text: `${notice.text} ${texts(roomLine)('stillVotes')}`.trim() };
+}
+
+/** Those who speak for long learn the cause of a lasting outage too, besides being unheard. */
+function lineWithCause(media: MediaRoom, down: boolean): Line {
+  const facts = lineFacts(media, down);
+  const lasts = facts.voice === 'cutOff' && facts.outage && facts.outage !== 'briefly';
+  return lineOf(lasts ? { ...facts, voice: 'unconfirmed' } : facts);
+}
+
+/** For a guest and the meeting room. `down`: the server itself cannot reach its media engine. */
+export function mediaNotice(media: MediaRoom, down = false): Notice | null {
+  const line = lineNotice(lineWithCause(media, down), false);
+  return deviceNotice(media) ?? (line?.minor ? null : line);
+}
+
+/** For the consoles. */
 export function stageNotice(media: MediaRoom, down = false): Notice | null {
-  const paused = media.seats.some((seat) => seat.paused.length);
-  const minor = paused ? noticeOf('paused', '', { quiet: true, minor: true }) : null;
-  const notice = mediaNotice(media, down);
-  const withoutMedia = ['joining', 'lost', 'unable', 'elsewhere'].includes(media.state);
-  if (!notice || !withoutMedia || media.connection.missing === 'offline') return notice ?? minor;
-  return { ...notice, text: `${notice.text} ${t('stillVotes')}`.trim() };
+  return memberNotice(media) ?? lineNotice(lineWithCause(media, down), true);
 }
 
 function interrupted(media: MediaRoom, source: Source): Notice {
   const { error, retried } = media.store.state[source];
   const retry = { act: t(`${source}Act`), press: () => void media.publisher.press(source, true) };
-  if (source === 'camera' || error === 'missing')
-    return noticeOf(error || 'covered', 'warn', retry);
+  if (source === 'camera' || error === 'missing') return noticeOf(error || 'covered', retry);
   const reload = { act: t('stillUnheardAct'), press: () => location.reload() };
-  return retried ? noticeOf('stillUnheard', 'warn', reload) : noticeOf('unheard', 'warn', retry);
-}
-
-function absent({ missing, state }: MediaRoom['connection'], down: boolean): Notice {
-  if (missing === 'offline') return noticeOf('offline', 'offline');
-  if (missing === 'refused' || (down && missing === 'blocked')) return noticeOf('server');
-  if (missing === 'blocked') return noticeOf('blocked', 'offline');
-  if (state === 'lost') return { title: t('mediaLostTitle'), text: '', icon: 'offline' };
-  return { title: t('joiningTitle'), text: '', icon: '', quiet: true };
+  return retried ? noticeOf('stillUnheard', reload) : noticeOf('unheard', retry);
 }

@@ -11,10 +11,8 @@ import { roomNotice } from '$texts/vi/room-notice';
 export interface Notice {
   title: string;
   text: string;
-  icon: 'warn' | 'offline' | 'weak' | '';
   /** Spoken at once by screen readers. */
   urgent?: boolean;
-  quiet?: boolean;
   /** Said only while nothing else is, and no vote is open. */
   minor?: boolean;
   /** The label of its button, for what `press` does. */
@@ -28,25 +26,24 @@ const s = texts(roomSheets);
 /** `down`: without the engine the recording stops too, which does not say why nobody is heard. */
 export function fromMedia(media: Notice, down: boolean): MaybeNotice {
   const { title, text, act: label, press } = media;
-  const cutOff = down || media.urgent || media.icon === 'offline' || press;
+  const cutOff = down || media.urgent || press;
   const priority = media.minor ? 'info' : cutOff ? 'connection' : 'weak';
   return { priority, title, text, actions: label && press ? [{ label, press }] : [] };
 }
 
 export function roomNotices(
-  live: Pick<LiveSession, 'alarm' | 'link'>,
+  live: Pick<LiveSession, 'alarm'>,
   view: SessionView,
-  media: Notice | null,
-  /** The member speaks unheard, which has a notice of its own. */
-  cutOff = false,
+  /** About the line, and about the devices. */
+  line: Notice | null,
+  device: Notice | null = null,
 ): MaybeNotice[] {
   const { motion, recorder, quorum, leaderless, chair_away_since: away } = view;
   const deciding = ['agenda', 'items', 'concluding', 'minutes'].includes(view.stage);
   const missing = deciding ? quorum.needed_now - quorum.present : 0;
-  const offline = cutOff || live.link === 'lost';
   return [
     live.alarm && { priority: 'connection', title: live.alarm.title, text: live.alarm.why },
-    offline && !cutOff && { priority: 'connection', title: t('lostTitle'), text: t('lostWhy') },
+    line?.urgent && fromMedia(line, view.media_down),
     view.trouble && { priority: 'session', title: t('troubleTitle'), text: view.trouble },
     away &&
       (view.opened_at || leaderless) && {
@@ -68,6 +65,7 @@ export function roomNotices(
       priority: 'news',
       title: t('voided', { reason: motion.void_reason }),
     },
-    media && !(offline && media.icon === 'offline') && fromMedia(media, view.media_down),
+    device && fromMedia(device, view.media_down),
+    line && !line.urgent && fromMedia(line, view.media_down),
   ];
 }

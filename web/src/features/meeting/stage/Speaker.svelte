@@ -8,7 +8,6 @@
   import { texts } from '$lib/i18n';
   import { duration } from '$lib/i18n/format';
   import type { MediaParticipant } from '$lib/media/room.svelte';
-  import ConnectionBars, { type Quality } from '$lib/ui/ConnectionBars.svelte';
   import { roomStage } from '$texts/vi/room-stage';
   import { layout } from './layout';
   import Others from './Others.svelte';
@@ -20,8 +19,6 @@
     view: SessionView;
     seats: readonly MediaParticipant[];
     space: Space;
-    /** This device's connection; null while media has not joined or is cut off. */
-    line: Quality | null;
     /** The data mode that explains why cameras are missing. */
     saving?: string;
     /** The server's clock. */
@@ -38,7 +35,6 @@
     view,
     seats,
     space,
-    line,
     saving,
     now,
     counts,
@@ -48,7 +44,6 @@
     ongallery,
   }: Props = $props();
   const t = texts(roomStage);
-  const LINES = { good: 'lineGood', fair: 'lineFair', poor: 'linePoor', none: 'lineNone' } as const;
 
   const places = $derived(gallery ? { side: 0, below: 0 } : placesAround(space));
   const all = $derived(places.side + places.below);
@@ -80,12 +75,7 @@
         {@const spot = shown.large}
         <PersonTile {view} {spot} {time} as="large" pressed={kept} {actions}>
           {#snippet corner()}
-            {#if line}
-              <span class="chip">
-                <ConnectionBars {line} size={18} /><span class="sr">{t(LINES[line])}</span>
-                {kept ? '' : saving}
-              </span>
-            {/if}
+            {#if saving && !kept}<span class="chip">{saving}</span>{/if}
             {#if counts && view.queue.length}
               <span class="chip">
                 <Hand size={18} /><span class="sr">{t('queue')}</span>{view.queue.length}

@@ -400,7 +400,6 @@
                 {view}
                 seats={wide ? cameras : seats}
                 space={faces}
-                line={media?.state === 'on' && !offline ? media.quality : null}
                 {saving}
                 now={() => live.now()}
                 counts={!listed}

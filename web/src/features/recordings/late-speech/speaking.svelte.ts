@@ -1,7 +1,8 @@
 /** Keeps the member's sound while they hold the floor, and notices when it does not get through. */
 import { untrack } from 'svelte';
-import { CHECK_MS, CUT_OFF_MS, watchCutOff } from '$lib/media/cut-off.svelte';
+import { CHECK_MS, watchCutOff } from '$lib/media/cut-off.svelte';
 import type { MediaRoom } from '$lib/media/room.svelte';
+import { CUT_OFF_MS } from '$lib/media/voice';
 import { Remembered } from '$lib/state/remembered.svelte';
 import type { LiveSession } from '$features/session/protocol/live.svelte';
 import { keep } from './keep';
