@@ -68,7 +68,7 @@ class Cell:
         await drive.start_roll_call(self.chair, self._members[1].view["me"])
         await drive.everyone(self._members[1:], "check_in")
         await self.chair.check_in()
-        await self.advance(*VOTE_STEPS)
+        await self._advance_to_vote()
 
     async def _start_devices(self, voice: Path, seconds: int) -> None:
         audio, video = voice.with_name("chair-voice"), voice.with_name("chair-picture")
@@ -81,18 +81,11 @@ class Cell:
         self._leaving.push_async_callback(self.chairs_devices.stop)
         await self.chairs_devices.start()
 
-    async def advance(self, *until: str) -> None:
-        """Presses the chair's steps until one of `until` is next, or the session is closed."""
-        chair = self.chair
-        while chair.view["stage"] != "closed":
-            await chair.until(lambda view: bool(view["next"].get("act")), drive.PATIENCE)
-            code = chair.view["next"]["act"]["code"]
-            if code in until:
+    async def _advance_to_vote(self) -> None:
+        while True:
+            await self.chair.until(lambda view: bool(view["next"].get("act")), drive.PATIENCE)
+            code = self.chair.view["next"]["act"]["code"]
+            if code in VOTE_STEPS:
                 return
-            await drive.press_next(chair, **({"text": "Thống nhất."} if code == "conclude" else {}))
-            if (chair.view["motion"] or {}).get("state") == "open":
-                await self.vote()
-
-    async def vote(self) -> None:
-        await drive.everyone(self._members[1:], "cast_ballot")
-        await self.chair.vote("approve")
+            conclusion = {"text": "Thống nhất."} if code == "conclude" else {}
+            await drive.press_next(self.chair, **conclusion)

@@ -1,4 +1,4 @@
-"""Closes the session, and judges the member's speech in the recording and in the film."""
+"""Ends the session, and judges the member's speech in the recording and in the film."""
 
 import asyncio
 from collections.abc import Iterable
@@ -45,12 +45,9 @@ def missing_share(spans: Iterable[Span], seconds: float) -> float:
 
 async def recording(scene: Scene) -> Figures:
     cell, seconds = scene.cell, scene.plan.seconds
-    cell.chairs_devices.mute(False)
     await asyncio.sleep(3)  # the end of the speech is still on the line
     await scene.browser.aclose()
-    if cell.chair.view["floor"]:
-        await drive.give(cell.chair, "end-floor")
-    await cell.advance()
+    await drive.give(cell.chair, "abandon", reason="Chỉ đo đường truyền")
     leader = await cell.account(CHAIR.phone)  # with a recent second factor
     film = await _film(leader, cell.chair.path, scene.plan.folder / "film.m4a")
     listing = await leader.get(f"{cell.chair.path}/recording")

@@ -94,7 +94,6 @@ async def ballot(scene: Scene) -> Figures:
         sent = time.monotonic()
         await phone.until(f"({VOTED})()", LIMIT_SECONDS)
         acknowledged = time.monotonic()
-    await cell.vote()
     return figures | {
         "chair_waited_seconds": round(opened - asked, 1),
         "shown_seconds": round(shown - opened, 1),
