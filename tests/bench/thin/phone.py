@@ -11,6 +11,7 @@ from typing import Any
 
 from playwright.async_api import Error as PlaywrightError
 from playwright.async_api import Playwright
+from websockets.exceptions import ConnectionClosed
 
 from tests.bench import speech
 from tests.e2e.screens import ARGUMENTS, CHROMIUM
@@ -22,7 +23,8 @@ SCRIPT = Path(__file__).with_name("page.js").read_text("utf-8")
 VIEWPORT = {"width": 360, "height": 740}
 VOICE, CAMERA = "voice.wav", "camera.y4m"
 POLL_SECONDS = 0.2
-PAGE_ERRORS = (PlaywrightError, AssertionError)  # of a script in Chromium, and in Firefox
+# Of a failed script or a closed browser: the first in Chromium, the others in Firefox.
+PAGE_ERRORS = (PlaywrightError, AssertionError, ConnectionClosed)
 
 
 @dataclass(frozen=True, slots=True)
