@@ -122,6 +122,17 @@ test('a line that answers slowly is not said to block sound', async () => {
   expect(told()).toBe('Chưa nối được tiếng và hình.');
 });
 
+test('a microphone is not blamed for sound that a weak line did not carry', async () => {
+  engine();
+  await enter({ ...listening, microphone: true });
+  await vi.waitFor(() => expect(room.publisher.microphone).toBe(true));
+  room.store.set('weak', true);
+  room.silence = 'ownSilence';
+  expect(told()).toBe('Mạng rất yếu: chỉ có tiếng.');
+  room.heard = true;
+  expect(told()).toBe('Micrô của đồng chí chưa có tiếng.');
+});
+
 test('a browser without such connections is told so', async () => {
   engine();
   vi.stubGlobal('RTCPeerConnection', undefined);

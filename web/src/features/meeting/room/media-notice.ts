@@ -58,8 +58,14 @@ export function deviceNotice(media: MediaRoom): Notice | null {
   const error = media.publisher.error || microphone.error || camera.error;
   if (error) return noticeOf(error);
   if (media.doubled) return noticeOf('doubled');
-  if (media.silence) return noticeOf(media.silence);
+  if (media.silence && !mayBeLostOnTheWay(media)) return noticeOf(media.silence);
   return blur.state === 'failed' ? noticeOf('unblurred', { minor: true }) : null;
+}
+
+/** The engine judges silence, and on a weak line it may get nothing of a working microphone. */
+function mayBeLostOnTheWay(media: MediaRoom): boolean {
+  const { weak, microphone } = media.store.state;
+  return media.silence === 'ownSilence' && weak && microphone.wanted && !media.heard;
 }
 
 /** The same for members, who can vote without media. */
