@@ -41,4 +41,6 @@
 </script>
 
 <KeepAwake />
-<NoticeSlot notices={[...late, refusal, ...roomNotices(live, view, lineNotice(line, true), device)]} />
+<NoticeSlot
+  notices={[...late, refusal, ...roomNotices(live, view, lineNotice(line, true), device)]}
+/>

@@ -14,6 +14,7 @@
   let { live, media }: { live: LiveSession; media: MediaRoom | null } = $props();
   const t = texts(roomStage);
   const facts = $derived(lineFacts(media, !!live.view?.media_down, live.link === 'lost'));
+  const attendance = $derived(live.stale ? undefined : live.me?.attendance);
   const track = $derived(media?.publisher.metered);
   let bars = $state(0);
   $effect(() => {
@@ -26,7 +27,7 @@
   <span class="microphone"><Mic size={44} /></span>
   <h2>{t('youSpeak')}</h2>
   <p class="time"><LevelBars {bars} /><Digits text={floorTime(live)} /></p>
-  <p class="heard">{isPresentAndHeard(facts, live.me?.attendance) ? t('presentAndHeard') : ''}</p>
+  <p class="heard">{isPresentAndHeard(facts, attendance) ? t('presentAndHeard') : ''}</p>
 </div>
 
 <style>
