@@ -74,7 +74,8 @@ async def taken_by_its_fingerprint(van: Screen, old: str, new: str) -> None:
     await heard.fill(new.lower())
     await dialog.get_by_role("button", name="Nhận khóa mới").click()
     await expect(dialog).to_have_count(0)
-    known = van.page.get_by_role("listitem").filter(has_text="Đảng ủy xã Mường Tha")
+    peers = van.page.get_by_role("tabpanel", name="Máy chủ khác")
+    known = peers.get_by_role("listitem").filter(has_text="Đảng ủy xã Mường Tha")
     await expect(known).to_contain_text(new)
 
 
