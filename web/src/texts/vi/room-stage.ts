@@ -1,7 +1,7 @@
 /** The stage and the controls under it, which come after the room itself. */
 export const roomStage = {
   youSpeak: 'Đồng chí đang phát biểu',
-  presentAndHeard: 'Vẫn tính có mặt, chi bộ vẫn nghe được',
+  presentAndHeard: 'Vẫn tính có mặt, hội nghị vẫn nghe được',
   speaking: 'Đang nói:',
   onFloor: 'Đang phát biểu:',
   unheard: 'Chưa nghe thấy:',
