@@ -41,14 +41,14 @@ class NackTracker:
     def give_up(self) -> None:
         self._tries.clear()
 
-    def due(self, now: float, round_trip: float = 0.0) -> list[int]:
-        """Returns the packets to NACK now, oldest first, giving up after MAX_TRIES requests."""
+    def due(self, now: float, round_trip: float = 0.0, max_tries: int = MAX_TRIES) -> list[int]:
+        """Returns the packets to NACK now, oldest first, giving up after `max_tries` requests."""
         wait = max(INTERVAL, round_trip)
         requested = []
         for number, (tries, at) in list(self._tries.items()):
             if tries and now < at + wait:
                 continue
-            if tries >= MAX_TRIES:
+            if tries >= max_tries:
                 del self._tries[number]
                 continue
             self._tries[number] = (tries + 1, now)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 
+from signaling.sfu.nack import MAX_TRIES
 from signaling.sfu.native import KnownStream, NativeTransport
 from signaling.sfu.polling import next_aligned
 from signaling.sfu.tracks import KEYFRAME_INTERVAL, SILENT, STALE, Layer, UpTrack
@@ -16,6 +17,7 @@ FEEDBACK_INTERVAL = 0.1  # seconds between reports of arrivals, as browsers send
 CROWDED_FEEDBACK_INTERVAL = 0.2  # browsers accept up to 0.25
 OVERRUN_KEYFRAME_INTERVAL = 4.0  # seconds between keyframe requests while our socket overflows
 UNUSED_INTERVAL = 10.0  # seconds without upkeep for a client that publishes nothing
+OVERLOADED = 0.4  # loss of a sender's video from which repeated repairs would displace their sound
 MAX_REPORT_BLOCKS = 31  # an RTCP header counts its report blocks in five bits
 MAX_SSRCS = 256  # per client; the largest page sends a dozen
 
@@ -249,8 +251,10 @@ class Uplink:
 
     def _send_due_nacks(self, layer: Layer, ssrc: int, now: float, round_trip: float) -> None:
         """Requests a layer's missing packets, except audio that is too old to be played."""
-        seqs = layer.missing.due(now, round_trip)
-        if layer.track.kind == "audio":
+        track = layer.track
+        is_overloaded = track.kind == "video" and (track.muted or track.loss > OVERLOADED)
+        seqs = layer.missing.due(now, round_trip, 1 if is_overloaded else MAX_TRIES)
+        if track.kind == "audio":
             oldest_seq = layer.fanout.state.highest - STALE
             seqs = [seq for seq in seqs if seq >= oldest_seq]
         if seqs:

@@ -149,3 +149,17 @@ def test_crowded_room_halves_feedback_rate_but_covers_all_packets(crowded: bool,
     ]
     assert len(feedback) == 1 + reports
     assert sum(at is not None for report in feedback for at in report.arrivals) == 81
+
+
+@pytest.mark.parametrize(("step", "is_asked_again"), [(1, True), (3, False)])
+def test_video_of_an_overloaded_sender_is_asked_for_once(step: int, is_asked_again: bool) -> None:
+    """Every packet but number 5 arrives, or only every third."""
+    rig = Rig([""], ssrcs=[10])
+    for seq in (seq for seq in range(1, 32, step) if seq != 5):
+        rig.send(10, seq)
+
+    def is_asked_for(now: float) -> bool:
+        rig.uplink.tick(now, 0.0)
+        return any(5 in item.seqs for item in rig.items() if isinstance(item, rtcp.Nack))
+
+    assert [is_asked_for(1.1), is_asked_for(1.3)] == [True, is_asked_again]
