@@ -70,6 +70,8 @@ export function engine(...answers: boolean[]) {
     /** For all sockets after those. */
     open: true,
     tries: 0,
+    /** The round trip that a peer connection reports, in seconds. */
+    roundTrip: 0.04,
     senders: [] as Sender[],
     /** What the engine was told of each track, by the id of its source: whether it is muted. */
     muted: new Map<string, boolean>(),
@@ -106,7 +108,10 @@ export function engine(...answers: boolean[]) {
     getTransceivers = () => [];
     getSenders = () => seen.senders;
     removeTrack() {}
-    getStats = async () => new Map();
+    getStats = async () => {
+      const pair = { type: 'candidate-pair', nominated: true };
+      return new Map([['pair', { ...pair, currentRoundTripTime: seen.roundTrip }]]);
+    };
     addIceCandidate = async () => {};
     close = () => void (this.connectionState = 'closed');
     stand() {

@@ -52,6 +52,21 @@ test('a first connection that fails is tried again by itself', async () => {
   expect(seen.tries).toBe(2);
 });
 
+test.each([
+  [0.04, 'on', 24_000],
+  [0.6, 'on', 24_000],
+  [1.1, 'paused', 20_000],
+])('with a round trip of %d s the camera begins %s', async (roundTrip, status, bitrate) => {
+  const seen = engine();
+  seen.roundTrip = roundTrip;
+  await enter({ ...listening, camera: true, microphone: true });
+  await vi.waitFor(() => expect(room.publisher.status('microphone')).toBe('on'));
+  await vi.waitFor(() => expect(room.publisher.status('camera')).toBe(status));
+  const microphone = seen.senders.find((sender) => sender.track?.kind === 'audio')!;
+  expect(microphone.parameters.encodings[0]!.maxBitrate).toBe(bitrate);
+  expect(room.publisher.camera).toBe(status === 'on');
+});
+
 test('only members are told that they can vote without media', async () => {
   engine().open = false;
   vi.useFakeTimers();

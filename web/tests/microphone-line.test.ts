@@ -110,3 +110,17 @@ test.each([
     `v=0\r\n${section('1', formats, parameters)}${clip}`,
   );
 });
+
+test.each([
+  [1, true],
+  [2, false],
+])('step %i lets the browser probe the line: %s', (step, probes) => {
+  const feedback = [
+    'a=extmap:3 http://www.ietf.org/id/draft-holmer-rmcat-transport-wide-cc-extensions-01\r\n',
+    'a=rtcp-fb:111 transport-cc\r\n',
+  ];
+  const answer = `${section('1', '111', STEREO)}${feedback.join('')}a=rtcp-fb:111 nack\r\n`;
+  const encoded = withEncoding(answer, '1', STEPS[step]!);
+  expect(feedback.map((line) => encoded.includes(line))).toEqual([probes, probes]);
+  expect(encoded).toContain('a=rtcp-fb:111 nack');
+});

@@ -2,6 +2,9 @@
 import type { Encoding } from './microphone-steps';
 
 const REPLACED = /^(stereo|sprop-stereo|maxaveragebitrate)=/;
+/** With it the browser probes for more bandwidth, and the engine reports ten times a second. */
+const CONGESTION_FEEDBACK =
+  /^a=(rtcp-fb:\S+ transport-cc|extmap:\S+ \S+transport-wide-cc\S+)\r\n/gm;
 
 /** Returns the answer with mono Opus of this encoding in the section `mid`. */
 export function withEncoding(answer: string, mid: string, encoding: Encoding): string {
@@ -24,7 +27,7 @@ function encodedSection(section: string, { packetMs, bitrate, redundant }: Encod
     // Firefox ignores a packet length that stands among the format's parameters.
     return `${start}${format}\r\na=ptime:${packetMs}`;
   });
-  return redundant ? encoded : withFirstFormat(encoded, opus);
+  return redundant ? encoded : withFirstFormat(encoded, opus).replace(CONGESTION_FEEDBACK, '');
 }
 
 /** The sender uses the first format of the m= line. */

@@ -79,6 +79,7 @@ export class MediaRoom {
         // On iOS this also starts the silent track without which a listener's sound is blocked.
         void this.#play();
         this.#allow();
+        await this.#judgeNewLine();
         await this.publisher.connected();
         this.#draw();
       },
@@ -260,12 +261,35 @@ export class MediaRoom {
     this.#followLine(sample);
   }
 
-  /** Gives up pictures and then the microphone's bytes as the line narrows, and takes them back. */
-  #followLine(sample: Sample) {
+  /** A camera begins at 300 kbit/s, which would block a thin line long after it was paused. */
+  async #judgeNewLine() {
+    const statistics = this.#room?.engine.pcManager?.publisher.getStats();
+    const report = await statistics?.catch(() => undefined);
+    const sample = new StatsMeter().sample(report ? [report] : []);
+    if (rateConnection(sample) === 'poor') {
+      this.#pictures = { ...this.#pictures, paused: true, run: 0 };
+      this.#pause(true);
+    }
+    this.#followMicrophone(sample);
+  }
+
+  #followMicrophone(sample: Sample) {
     this.#uplink = nextUplink(this.#uplink, sample, this.publisher.camera);
     void this.#encoder?.use(stepOf(this.#uplink));
-    const isFullOfSpeech = this.#pictures.paused && sample.speaks && this.#uplink.forcedStep > 0;
-    const hasNoRoom = isFullOfSpeech || losesSpeech(sample);
+  }
+
+  /** A trial of pictures would cost the speech that a narrow line is carrying. */
+  #isBusyWithSpeech({ speaks }: Sample): boolean {
+    const ownPerson = personOf(this.#room?.localParticipant.identity ?? '');
+    const hasFloor = this.#subscriptions.turn.floor?.person === ownPerson;
+    return (speaks && this.#uplink.forcedStep > 0) || (hasFloor && stepOf(this.#uplink) > 0);
+  }
+
+  /** Gives up pictures and then the microphone's bytes as the line narrows, and takes them back. */
+  #followLine(sample: Sample) {
+    this.#followMicrophone(sample);
+    const staysPaused = this.#pictures.paused && this.#isBusyWithSpeech(sample);
+    const hasNoRoom = staysPaused || losesSpeech(sample);
     this.#pictures = nextVideoPause(this.#pictures, hasNoRoom ? 'poor' : this.quality);
     if (this.#pictures.paused !== this.store.state.weak) this.#pause(this.#pictures.paused);
   }
