@@ -1,5 +1,5 @@
 export const t = {
-  now: 'Without sound now: {names}.',
-  earlier: 'Missed some of the sound in the last few minutes: {names}.',
+  now: 'Their device gets no sound now: {names}.',
+  earlier: 'Their device missed some sound in the last few minutes: {names}.',
   advice: 'Consider reading the motion again before the vote.',
 };

@@ -2,7 +2,7 @@
 import { texts } from '$lib/i18n';
 
 export const t = texts({
-  now: 'Đang không nghe được: {names}.',
-  earlier: 'Có lúc không nghe được trong mấy phút vừa qua: {names}.',
+  now: 'Máy đang không nhận được tiếng: {names}.',
+  earlier: 'Máy có lúc không nhận được tiếng trong mấy phút vừa qua: {names}.',
   advice: 'Nên đọc lại nội dung trước khi biểu quyết.',
 } as const);
