@@ -8,7 +8,7 @@ from datetime import timedelta
 
 from server.meeting.live.telephones import is_telephone
 from server.session.law.checkpoint import Checkpoint
-from server.session.log.state import State
+from server.session.log.state import MotionStage, State
 from server.store.meeting.presence import LEASE, Device, Lease
 
 _PREFIX = "voice-"
@@ -19,7 +19,7 @@ def voice_leases(state: State, checkpoint: Checkpoint) -> dict[str, Lease]:
     leases = {}
     for track in sorted(checkpoint.tracks, key=lambda track: track.last_written_ms):
         person, _, device = track.participant.partition(".")
-        if person not in state.members or is_telephone(device):
+        if person not in state.members or is_telephone(device) or _awaits_ballot(state, person):
             continue
         age_ms = max(0, checkpoint.time_ms - track.last_written_ms)
         is_recent = age_ms < 1000 * LEASE.total_seconds()
@@ -34,6 +34,15 @@ def voice_leases(state: State, checkpoint: Checkpoint) -> dict[str, Lease]:
                 age=timedelta(milliseconds=age_ms),
             )
     return leases
+
+
+def _awaits_ballot(state: State, person: str) -> bool:
+    """A ballot needs the WebSocket. Without it the voter must count as unlinked, not as silent."""
+    return any(
+        motion.stage is MotionStage.OPEN and not (motion.on_paper or motion.has_voted(person))
+        for motion in state.motions.values()
+        if motion.base is not None and person in motion.base
+    )
 
 
 def once_each(devices: list[Device]) -> list[Device]:

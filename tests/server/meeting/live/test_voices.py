@@ -10,11 +10,13 @@ from server.app import build_services
 from server.config import Config
 from server.http.services import Services
 from server.meeting.live.media import device_id_of
+from server.meeting.live.voices import voice_leases
 from server.session.log import events
 from server.session.view.context import PersonConnection
 from server.store.meeting import presence
 from server.store.tables.accounts import sign_in
 from tests.support.live_session import SESSION, checkpoint
+from tests.support.meeting import at_vote
 
 DEVICE = device_id_of("signin2")
 NOW_MS = 1_800_000_000_000
@@ -33,8 +35,8 @@ async def beat(services: Services, seconds_ago: float) -> None:
     await services.database.write(presence.renew, "other", [lease])
 
 
-async def record(services: Services, **changes: Any) -> None:
-    """Reports a microphone of p02 that was written a second ago."""
+def voice_report(**changes: Any):
+    """Returns the report of a microphone of p02 that was written a second ago."""
     track = {
         "track_sid": "TR_1",
         "participant": f"p02.{DEVICE}",
@@ -45,7 +47,11 @@ async def record(services: Services, **changes: Any) -> None:
         "fresh": True,
         "muted": False,
     }
-    report = checkpoint(tracks=[track | changes], time_ms=NOW_MS)
+    return checkpoint(tracks=[track | changes], time_ms=NOW_MS)
+
+
+async def record(services: Services, **changes: Any) -> None:
+    report = voice_report(**changes)
     await services.session.record_checkpoint(SESSION, report, "key", datetime.now(UTC))
 
 
@@ -89,6 +95,13 @@ async def test_voice_lease_counts_from_the_last_sound(services: Services, monkey
 async def test_other_tracks_give_no_lease(services: Services, track: dict[str, Any]):
     await record(services, **track)
     assert await services.database.read(presence.devices, [SESSION]) == []
+
+
+def test_voice_gives_no_lease_while_a_vote_awaits_the_ballot():
+    m = at_vote()
+    assert voice_leases(m.state, voice_report())
+    assert not voice_leases(m.open_vote().state, voice_report())
+    assert voice_leases(m.cast("p02", "approve").state, voice_report())
 
 
 async def test_voice_of_a_signed_out_device_gives_no_lease(services: Services):
