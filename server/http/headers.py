@@ -23,6 +23,16 @@ NOTHING = (
     f"object-src 'none'; base-uri 'none'; form-action 'none'; {OWN_FRAMES}"
 )
 
+# These act only on documents, and would be most of the bytes of a small file.
+_FOR_DOCUMENTS = ("Permissions-Policy", "Cross-Origin-Opener-Policy", "X-Frame-Options")
+_PAGE_PARTS = (".js", ".css", ".woff2")
+_PAGE_PART_POLICY = "default-src 'none'; frame-ancestors 'none'"
+
+
+def _is_page_part(path: str) -> bool:
+    """Whether a page loads this file under its own policy. A worker obeys that of its file."""
+    return path.startswith("/assets/") and path.endswith(_PAGE_PARTS) and "worker" not in path
+
 
 def content_security_policy(config: Config) -> str:
     """Builds the pages' CSP: scripts only from our files, images and media also from blobs."""
@@ -68,6 +78,9 @@ class SecurityHeaders:
         }
         if config.tls:
             self.always["Strict-Transport-Security"] = "max-age=31536000"
+        self.for_page_parts = {
+            name: value for name, value in self.always.items() if name not in _FOR_DOCUMENTS
+        } | {"Content-Security-Policy": _PAGE_PART_POLICY}
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] != "http":
@@ -78,12 +91,14 @@ class SecurityHeaders:
         async def send_with_headers(message: Message) -> None:
             if message["type"] == "http.response.start":
                 headers = MutableHeaders(scope=message)
-                for name, value in self.always.items():
+                is_html = headers.get("content-type", "").startswith("text/html")
+                is_part = _is_page_part(scope["path"]) and not is_html
+                for name, value in (self.for_page_parts if is_part else self.always).items():
                     headers.setdefault(name, value)
                 if api:
                     headers.setdefault("Cache-Control", "no-store")
                 # A peer's report is served as HTML, and must not run scripts in our origin.
-                if not api or headers.get("content-type", "").startswith("text/html"):
+                if not api or is_html:
                     headers.setdefault("Content-Security-Policy", NOTHING if api else self.policy)
                 headers.setdefault("Content-Security-Policy", OWN_FRAMES)
             await send(message)

@@ -22,6 +22,8 @@ async def site(tmp_path: Path) -> AsyncIterator[Site]:
     (dist / "assets" / "room-a1b2c3.js").write_text(SCRIPT)
     (dist / "assets" / "stage-a1b2c3.js").write_text(SCRIPT)
     (dist / "assets" / "stage-a1b2c3.js.br").write_bytes(b"the build's copy")
+    (dist / "assets" / "worker-a1b2c3.js").write_text(SCRIPT)
+    (dist / "assets" / "drawing-a1b2c3.svg").write_text("<svg/>")
     (dist / "assets" / "segmenter.worker-a1b2c3.js").write_text(SCRIPT)
     site = Site(tmp_path)
     async with site.running():
@@ -106,6 +108,23 @@ async def test_every_response_has_security_headers(browser: Browser) -> None:
         assert "camera=(self), microphone=(self)" in headers["permissions-policy"]
         assert "strict-transport-security" not in headers
     assert (await browser("GET", "/api/installation")).headers["cache-control"] == "no-store"
+
+
+async def test_only_files_that_a_page_loads_go_without_the_headers_of_documents(
+    browser: Browser,
+) -> None:
+    script = (await browser("GET", "/assets/room-a1b2c3.js")).headers
+    assert "permissions-policy" not in script
+    assert script["content-security-policy"] == "default-src 'none'; frame-ancestors 'none'"
+    assert script["x-content-type-options"] == "nosniff"
+    assert script["cross-origin-resource-policy"] == "same-origin"
+    page = (await browser("GET", "/")).headers
+    kept = ("content-security-policy", "permissions-policy", "cross-origin-opener-policy")
+    for path in ("/assets/worker-a1b2c3.js", "/assets/drawing-a1b2c3.svg", "/assets/no-such-page"):
+        answer = await browser("GET", path)
+        assert answer.status_code == 200
+        for name in (*kept, "x-frame-options"):
+            assert answer.headers[name] == page[name]
 
 
 async def test_https_enables_secure_host_prefixed_cookie_and_hsts(tmp_path: Path):
