@@ -11,6 +11,15 @@ export interface Disconnection {
 
 /** A port that swallows what comes is found out sooner at the first attempt than on a slow connection. */
 const OPENING_MS = [6000, 15_000];
+/** TCP, TLS, the request with its offer, and one repeated packet. */
+const OPENING_TRIPS = 4;
+const LONGEST_OPENING_MS = 20_000;
+
+/** How long the signalling socket may take to open, where one request took `tripMs`. */
+function openingTimeout(failures: number, tripMs: number): number {
+  const patience = OPENING_MS[Math.min(failures, OPENING_MS.length - 1)]!;
+  return Math.min(patience + OPENING_TRIPS * tripMs, LONGEST_OPENING_MS);
+}
 
 /**
  * Whether `room` was entered. `over` is called once: when that failed, or when the room ends later.
@@ -32,11 +41,12 @@ export async function connect(
     if (entered) over({ reason });
   });
   try {
+    const asked = Date.now();
     const { url, token, ice_servers } = await fresh();
     // Left meanwhile: entering now would put out whoever has come in under this name since.
     if (!wanted()) return false;
     await room.connect(url, token, {
-      websocketTimeout: OPENING_MS[Math.min(failures, OPENING_MS.length - 1)],
+      websocketTimeout: openingTimeout(failures, Date.now() - asked),
       rtcConfig: ice_servers.length
         ? { iceServers: ice_servers as unknown as RTCIceServer[] }
         : undefined,
