@@ -57,6 +57,14 @@ async def visitor(browser: Browser, url: str) -> AsyncIterator[Page]:
     await context.close()
 
 
+def code_of(component: str) -> re.Pattern[str]:
+    """Matches the address of the built script that has this name."""
+    chunks = json.loads((ROOT / "web/dist/.vite/manifest.json").read_text()).values()
+    files = [chunk["file"] for chunk in chunks if chunk.get("name") == component]
+    assert files, component
+    return re.compile("|".join(files))
+
+
 async def settled(page: Page) -> None:
     await page.wait_for_load_state("networkidle")
     await page.wait_for_selector("main:not([aria-busy=true])")

@@ -34,7 +34,7 @@ REMOTE = """() => [...document.querySelectorAll('video')]
 
 
 # Chunks that the room fetches after it has been shown.
-LATER = {"room.svelte", "room-texts", "media-notice", "RoomStage", "Stage"}
+LATER = {"room.svelte", "entrance", "stage"}
 STYLED = "() => [...document.querySelectorAll('link[rel=stylesheet]')].every(link => link.sheet)"
 
 

@@ -1,6 +1,5 @@
 """Browser tests of the room from step to step: loading, focus, the menu and its badges."""
 
-import json
 import re
 from collections.abc import AsyncIterator, Iterator
 from typing import Any
@@ -8,9 +7,8 @@ from typing import Any
 import pytest
 from playwright.async_api import Page, Route, expect
 
-from tests.e2e.fictional import Session, fictional_answers, settled, visitor
+from tests.e2e.fictional import Session, code_of, fictional_answers, settled, visitor
 from tests.e2e.screens import chromium, press_control
-from tests.support.stack import ROOT
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(300), pytest.mark.slow(slice=9)]
 
@@ -29,13 +27,6 @@ async def page(url: str) -> AsyncIterator[Page]:
         yield opened
 
 
-def code_of(component: str) -> re.Pattern[str]:
-    chunks = json.loads((ROOT / "web/dist/.vite/manifest.json").read_text()).values()
-    files = [chunk["file"] for chunk in chunks if chunk.get("name") == component]
-    assert files, component
-    return re.compile("|".join(files))
-
-
 async def test_later_steps_show_without_another_download(page: Page) -> None:
     session = Session(page)
     async with page.expect_request(code_of("Ended")):  # the last one
@@ -52,17 +43,13 @@ async def test_later_steps_show_without_another_download(page: Page) -> None:
 
 async def test_microphone_and_hand_stay_while_the_stage_loads(page: Page) -> None:
     held: dict[str, Route] = {}
-    await page.route(code_of("RoomStage"), lambda route: held.update(stage=route))
-    await page.route(code_of("RoomBanner"), lambda route: held.update(notices=route))
+    await page.route(code_of("stage"), lambda route: held.update(stage=route))
     await page.goto("/phien/dang-vien-hop/phong")
-    above_the_page = page.get_by_text("Trang chưa tải xong")
-    await expect(above_the_page).to_be_visible()
     for name in ("Bật tiếng", "Thôi xin"):
         await expect(page.get_by_role("button", name=name)).to_be_in_viewport(ratio=1)
 
-    await held["notices"].continue_()
     await expect(page.locator(".notice-slot")).to_contain_text("Trang đang tải chậm")
-    await expect(above_the_page).to_have_count(0)
+    await expect(page.get_by_text("Mời đồng chí chờ")).to_have_count(0)  # above the page
     async with page.expect_request("**/commands/withdraw-floor"):
         await page.get_by_role("button", name="Thôi xin").click()
 

@@ -36,9 +36,11 @@ function closure(sources, files = new Set(['index.html', ...head]), seen = new S
 }
 
 const page = (path) => `src/${path}.svelte`;
-// `start` and `room` are put together in vite.config.ts.
+// The chunks that are named here are put together in chunks.js.
 const signIn = ['start'];
 const vote = [...signIn, 'room'];
+const MEDIA = 'src/lib/media/room.svelte.ts';
+const hearing = [...vote, 'entry', 'entrance', MEDIA];
 const sheets = ['People', 'Documents', 'Chat', 'Result', 'Leave'];
 const room = [
   ...vote,
@@ -49,35 +51,42 @@ const room = [
     'features/meeting/sessions/SessionPage',
   ].map(page),
   'src/later-pages.ts',
-  ...['DeviceTest', 'RoomStage'].map((name) => page(`features/meeting/room/${name}`)),
+  'entrance',
+  'stage',
   ...sheets.map((name) => page(`features/meeting/room/${name}Sheet`)),
   'src/fonts/more.css',
 ];
 
 const visits = [
-  { name: 'sign in', sources: signIn, limit: null },
+  { name: 'sign in', sources: signIn },
   { name: 'sign in, roll call and vote', sources: vote, limit: 60 },
+  { name: 'until hearing, on a slow line', sources: hearing, limit: 220, files: 16, fonts: false },
   { name: 'everything of a member before media', sources: room, limit: 200 },
-  { name: 'the same with media', sources: [...room, 'src/lib/media/room.svelte.ts'], limit: null },
+  { name: 'the same with media', sources: [...room, MEDIA] },
 ];
 
-// Chunks that import each other run in an order nobody chose: a blank page.
-if (closure(signIn).has(shared('room').file))
-  throw new Error('the start chunk imports the room: name the module in vite.config.ts');
+// Each may import only earlier ones. Chunks that import each other can give a blank page.
+const ORDER = ['start', 'room', 'entry', 'entrance', 'stage', 'livekit-client.esm'];
+for (const [index, name] of ORDER.entries()) {
+  const later = ORDER.slice(index + 1).find((other) => closure([name]).has(shared(other).file));
+  if (later) throw new Error(`the chunk ${name} imports ${later}: name the module in chunks.js`);
+}
 
 let over = false;
-for (const { name, sources, limit } of visits) {
-  const files = [...closure(sources)];
+for (const { name, sources, limit, files: mostFiles = Infinity, fonts = true } of visits) {
+  const files = [...closure(sources)].filter((file) => fonts || !file.endsWith('.woff2'));
   const of = (end) =>
     files.filter((file) => file.endsWith(end)).reduce((sum, file) => sum + size(file), 0);
   const parts = { scripts: of('.js'), styles: of('.css'), fonts: of('.woff2'), page: of('.html') };
   const total = Object.values(parts).reduce((sum, bytes) => sum + bytes, 0);
   const kb = (bytes) => (bytes / 1024).toFixed(1).padStart(6);
   const detail = Object.entries(parts).map(([kind, bytes]) => `${kind} ${kb(bytes).trim()}`);
-  const verdict =
-    limit === null ? '' : total <= limit * 1024 ? `, within ${limit}` : `, OVER ${limit}`;
-  if (limit !== null && total > limit * 1024) over = true;
-  console.log(`${kb(total)} KB  ${name}${verdict}  (${detail.join(', ')})`);
+  const tooLarge = !!limit && total > limit * 1024;
+  const tooMany = files.length > mostFiles;
+  if (tooLarge || tooMany) over = true;
+  const verdict = limit ? `, ${tooLarge ? 'OVER' : 'within'} ${limit}` : '';
+  const count = `${files.length} files${tooMany ? `, OVER ${mostFiles}` : ''}`;
+  console.log(`${kb(total)} KB  ${name}${verdict}  (${count}: ${detail.join(', ')})`);
   if (process.argv.includes('-v'))
     for (const file of files.sort((a, b) => size(b) - size(a)))
       console.log(`          ${kb(size(file))}  ${file}`);

@@ -1,6 +1,6 @@
 <!-- The root component: shows the page for the address, after sign-in where the page needs it. -->
 <script lang="ts">
-  import type { Component } from 'svelte';
+  import { untrack, type Component } from 'svelte';
   import Lazy from '$lib/ui/Lazy.svelte';
   import { loadWithRetry } from '$lib/browser/lazy-load';
   import Banner from '$lib/ui/Banner.svelte';
@@ -38,6 +38,7 @@
   $effect(() => {
     if (!self.known || !found) return;
     const { page, params } = found;
+    untrack(() => page.ahead?.());
     if (!page.open && !signedIn) {
       // At the demo's own address there is nobody to be: choose a person first.
       const nobody = self.installation?.demo && !location.hostname.endsWith('.localhost');

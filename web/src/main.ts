@@ -7,13 +7,17 @@ import { texts } from '$lib/i18n';
 import { inEnglish, rememberLanguage } from '$lib/i18n/language';
 import { loadWithRetry, onSlowLoad } from '$lib/browser/lazy-load';
 import { followLinks } from '$lib/browser/router.svelte';
+import { isSlowLine } from '$lib/browser/slow-line';
 import { ui } from '$texts/vi/ui';
 
 const page = document.getElementById('app')!;
 addEventListener('click', followLinks);
 if (inEnglish) rememberLanguage('en'); // Safari keeps a script's cookie for only a week
 const t = texts(ui);
-onSlowLoad((why) => (page.previousElementSibling!.textContent = why && t(why)));
+onSlowLoad((why, kb) => (page.previousElementSibling!.textContent = why && t(why, { kb })));
+// The typeface would take five seconds from the sound on the thinnest line.
+const systemTypeface = isSlowLine();
+document.body.classList.toggle('system-typeface', systemTypeface);
 const begin = () => mount(App, { target: page });
 if ('toSorted' in []) begin();
 else void loadWithRetry(() => import('$lib/browser/polyfills')).then(begin);
@@ -29,6 +33,5 @@ guardPageText(page, () => {
 // The other weights of the typeface wait until the page is of use; the browser thickens 400.
 addEventListener('load', () => {
   void loadWithRetry(() => import('./frame/start'));
-  const line = (navigator as { connection?: { saveData?: boolean } }).connection;
-  if (!line?.saveData) setTimeout(() => void import('./fonts/more.css'), 0);
+  if (!systemTypeface) setTimeout(() => void import('./fonts/more.css'), 0);
 });

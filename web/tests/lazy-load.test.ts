@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { loadWithRetry, onSlowLoad } from '../src/lib/browser/lazy-load';
+import { loadWithRetry, noteProgress, onSlowLoad } from '../src/lib/browser/lazy-load';
 
 afterEach(() => {
   vi.useRealTimers();
@@ -44,11 +44,29 @@ test('a page that stays unfinished says why, until all its parts are there', asy
   vi.stubGlobal('navigator', { onLine: true });
   await vi.advanceTimersByTimeAsync(10_000);
   expect(await failing).toBe('a');
-  expect(said.at(-1)).toBe('away');
+  expect(said.at(-1)).toBe('slow');
   arrive('b');
   expect(await hanging).toBe('b');
   expect(said.at(-1)).toBe('');
   const count = said.length;
   await vi.advanceTimersByTimeAsync(20_000);
   expect(said).toHaveLength(count);
+});
+
+test('opening the page again is advised only once nothing has arrived for half a minute', async () => {
+  vi.useFakeTimers();
+  vi.stubGlobal('navigator', { onLine: true });
+  const said: string[] = [];
+  onSlowLoad((why) => said.push(why));
+  void loadWithRetry(() => new Promise(() => {}));
+  for (let step = 0; step < 6; step++) {
+    await vi.advanceTimersByTimeAsync(20_000);
+    noteProgress();
+  }
+  expect(new Set(said)).toEqual(new Set(['slow']));
+  await vi.advanceTimersByTimeAsync(35_000);
+  expect(said.at(-1)).toBe('away');
+  noteProgress();
+  await vi.advanceTimersByTimeAsync(5000);
+  expect(said.at(-1)).toBe('slow');
 });

@@ -17,6 +17,12 @@ function buildOf(page: Document): string {
   return [...scripts.map((one) => one.getAttribute('src')), styles?.getAttribute('href')].join('');
 }
 
+/** A browser restores a tab from its cache without asking the server. */
+function isFromCache(): boolean {
+  const [page] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+  return !page?.transferSize;
+}
+
 class Upgrade {
   offered = $state(false);
 
@@ -44,8 +50,7 @@ class Upgrade {
     $effect(() => {
       void router.path;
       if (!first) this.#pressed = -Infinity;
-      // A browser restores a tab from its cache without asking the server.
-      if (first || Date.now() - this.#asked > IN_SESSION_MS) ask();
+      if ((first && isFromCache()) || Date.now() - this.#asked > IN_SESSION_MS) ask();
       first = false;
     });
   }

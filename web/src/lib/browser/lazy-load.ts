@@ -5,16 +5,42 @@ const LONGEST_MS = 8000;
 /** Whoever looks at a page that is not whole learns why after this time. */
 const PATIENCE_MS = 5000;
 
+/** A download counts as stalled when nothing at all has arrived for this long. */
+const STALLED_MS = 30_000;
+
 const late = new Set<unknown>();
-type Reason = '' | 'offline' | 'away';
-type Listener = (why: Reason) => void;
+type Reason = '' | 'offline' | 'slow' | 'away';
+type Listener = (why: Reason, kilobytes: number) => void;
 let reason: Reason = '';
 /** The newest first. */
 let listeners: Listener[] = [];
 
+let receivedBytes = 0;
+let progressedAt = 0;
+
+/** For a download that is read as it arrives. All others are noticed when they end. */
+export function noteProgress() {
+  progressedAt = Date.now();
+}
+
+new PerformanceObserver((ended) => {
+  for (const { name, transferSize } of ended.getEntries() as PerformanceResourceTiming[]) {
+    if (!transferSize || !name.includes('/assets/')) continue;
+    receivedBytes += transferSize;
+    noteProgress();
+  }
+}).observe({ type: 'resource', buffered: true });
+
 function notify(why: Reason) {
   reason = why;
-  listeners.forEach((listener, older) => listener(older ? '' : why));
+  const kilobytes = Math.round(receivedBytes / 1024);
+  listeners.forEach((listener, older) => listener(older ? '' : why, kilobytes));
+}
+
+/** Only `away` advises opening the page again, which would discard a download that advances. */
+function reasonOfDelay(begun: number): Reason {
+  if (!navigator.onLine) return 'offline';
+  return Date.now() - Math.max(begun, progressedAt) > STALLED_MS ? 'away' : 'slow';
 }
 
 /**
@@ -35,11 +61,12 @@ export function onSlowLoad(listener: Listener) {
  * not never. Browsers ask anew for a module that they could not get. `quiet`: nobody waits for it yet.
  */
 export async function loadWithRetry<T>(load: () => Promise<T>, quiet = false): Promise<T> {
+  const begun = Date.now();
   // By the clock, not by failures: a connection that swallows everything never says no.
   const patience = setInterval(() => {
     if (quiet) return;
     late.add(load);
-    notify(navigator.onLine ? 'away' : 'offline');
+    notify(reasonOfDelay(begun));
   }, PATIENCE_MS);
   for (let wait = FIRST_MS; ; wait = Math.min(2 * wait, LONGEST_MS)) {
     try {

@@ -14,6 +14,8 @@ export interface Page {
   /** `/phien/:id/phong`; a parameter takes one segment. */
   path: string;
   load: () => Promise<{ default: Component<any> }>;
+  /** Begins downloads that the page will need, even before sign-in. */
+  ahead?: () => void;
   /** Shown without a complete sign-in. */
   open?: boolean;
   /** With a place the page is shown inside the frame, and draws no header of its own. */

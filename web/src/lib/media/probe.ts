@@ -13,21 +13,26 @@ interface Probe {
 
 const TRIPS = 4;
 
-async function fetched(path: string): Promise<number> {
+async function fetched(path: string, signal: AbortSignal): Promise<number> {
+  if (signal.aborted) throw new Error('aborted');
   const response = await fetch(path, { cache: 'no-store', signal: AbortSignal.timeout(15_000) });
   return (await response.arrayBuffer()).byteLength;
 }
 
-/** Some 20 KB in all: enough to tell a good connection from a poor one, cheap on any. */
-export async function probe(now: () => number = () => performance.now()): Promise<Probe> {
+/**
+ * Some 20 KB in all: enough to tell a good connection from a poor one. After `signal` aborts, no
+ * further request begins; cancelling one would close its connection.
+ */
+export async function probe(signal: AbortSignal): Promise<Probe> {
+  const now = () => performance.now();
   let rtt = Infinity;
   for (let i = 0; i < TRIPS; i++) {
     const start = now();
-    await fetched('/api/installation');
+    await fetched('/api/installation', signal);
     rtt = Math.min(rtt, now() - start);
   }
   const start = now();
-  const sizes = await Promise.all([bold, medium, plain].map(fetched));
+  const sizes = await Promise.all([bold, medium, plain].map((path) => fetched(path, signal)));
   const seconds = Math.max(0.001, (now() - start - rtt) / 1000);
   const bits = 8 * sizes.reduce((sum, size) => sum + size, 0);
   return { rtt, kbps: bits / 1000 / seconds };

@@ -2,6 +2,7 @@ export const roomNotice = {
   details: 'Show full message',
   slowTitle: 'The page is loading slowly.',
   slowWhy: 'The rest will appear once loaded.',
+  loadingSound: 'Loading what sound needs: {percent}%',
   troubleTitle: 'The system cannot write the log',
   recordingStoppedTitle: 'Recording has stopped.',
   recordingStoppedWhy:

@@ -10,5 +10,6 @@ export const signIn = {
   codeLabel: 'Sign-in code, 6 digits',
   codeMissing: 'The code has 6 digits. Enter all of them.',
   recoveryLabel: 'Recovery code',
+  entered: 'Signed in. Opening…',
   demoFill: 'Fill in for me',
 };

@@ -12,6 +12,7 @@ export const ui = {
   recordingNot: 'Not recording',
   loading: 'Opening…',
   offline: 'This device is offline. Check the network; the page will continue by itself.',
+  slow: 'The page is loading slowly; {kb} KB so far. Please wait.',
   away: 'The page has not finished loading. The device is trying again; if it takes long, reopen the page.',
   retry: 'Try again',
   reload: 'Reload page',

@@ -3,6 +3,7 @@ export const roomNotice = {
   details: 'Xem đủ lời nhắc',
   slowTitle: 'Trang đang tải chậm.',
   slowWhy: 'Phần còn thiếu sẽ tự hiện khi tải xong.',
+  loadingSound: 'Đang tải phần âm thanh: {percent}%',
   troubleTitle: 'Hệ thống chưa ghi được nhật ký',
   recordingStoppedTitle: 'Việc ghi âm, ghi hình đang dừng.',
   recordingStoppedWhy:

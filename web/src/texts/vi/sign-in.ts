@@ -12,6 +12,7 @@ export const signIn = {
   codeLabel: 'Mã đăng nhập, 6 số',
   codeMissing: 'Mã có 6 số. Mời đồng chí nhập đủ.',
   recoveryLabel: 'Mã dự phòng',
+  entered: 'Đã đăng nhập. Đang mở…',
 
   demoFill: 'Điền giúp',
 } as const;

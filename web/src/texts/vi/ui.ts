@@ -13,6 +13,7 @@ export const ui = {
   recordingNot: 'Chưa ghi',
   loading: 'Đang mở…',
   offline: 'Máy này đang mất mạng. Mời đồng chí kiểm tra mạng; trang sẽ tự mở tiếp.',
+  slow: 'Trang đang tải chậm, đã nhận {kb} KB. Mời đồng chí chờ.',
   away: 'Trang chưa tải xong. Máy đang tự thử lại; nếu lâu, mời đồng chí mở lại trang.',
   retry: 'Thử lại',
   reload: 'Tải lại trang',

@@ -1,7 +1,7 @@
 <!-- Sign-in steps that are loaded lazily: leaving an in-app browser, the remembered member, the
      first second factor, the offer of a passkey, and going on. -->
 <script lang="ts">
-  import { onMount, untrack } from 'svelte';
+  import { onMount, untrack, type Snippet } from 'svelte';
   import { ApiError, get } from '$lib/api/client';
   import type { FactorKind, FactorStep, Me } from '$lib/api/types';
   import { inApp } from '$lib/browser/in-app';
@@ -22,11 +22,13 @@
     step: FactorStep | null;
     /** `typed` is the kind of code that they typed, if they did not unlock this device. */
     entering: { me: Me; typed?: FactorKind } | null;
+    /** Says that signing in has succeeded, until the next page is there. */
+    entered: Snippet;
     onstep: (step: FactorStep | null) => void;
     onenter: (me: Me, typed?: FactorKind) => void;
     onleaving: (leaving: boolean) => void;
   }
-  let { step, entering, onstep, onenter, onleaving }: Props = $props();
+  let { step, entering, entered, onstep, onenter, onleaving }: Props = $props();
   const e = texts(entry);
   const WAITS_MS = 10 * 60_000; // so long the server knows the password was right
   const member = $derived(remembered());
@@ -45,6 +47,7 @@
   }
 
   function finish(me: Me) {
+    offering = false;
     void finishSignIn(me, returnPath(), !!step?.enrol);
   }
 
@@ -72,6 +75,7 @@
   }
 
   onMount(() => {
+    if (entering) return;
     if (step) void refreshStep(step);
     else if (self.me && !leaving && !needsNewSignIn(self.me)) onenter(self.me);
   });
@@ -104,6 +108,8 @@
       of={() => import('./PasskeyStep.svelte')}
       given={{ onenter: finish, onlater: () => finish(me) }}
     />
+  {:else}
+    {@render entered()}
   {/if}
 {:else if step?.enrol}
   <Lazy

@@ -7,6 +7,8 @@
   import { keepStep, keptStep } from './kept-step';
   import { remembered } from './remembered';
   import type { FactorKind, FactorStep, Me } from '$lib/api/types';
+  import { texts } from '$lib/i18n';
+  import { signIn } from '$texts/vi/sign-in';
 
   /** Is signed in: perhaps there is something to offer before they go on. */
   let entering = $state.raw<{ me: Me; typed?: FactorKind } | null>(null);
@@ -28,11 +30,15 @@
   }
 </script>
 
+{#snippet entered()}<p role="status">{texts(signIn)('entered')}</p>{/snippet}
+
 <EntryPage>
   <Lazy
     of={() => import('./ExtraSteps.svelte')}
-    given={{ step, entering, onstep, onenter, onleaving }}
-  />
+    given={{ step, entering, entered, onstep, onenter, onleaving }}
+  >
+    {#if entering}{@render entered()}{/if}
+  </Lazy>
   {#if !leaving && !entering}
     {#if step}
       {#if !step.enrol}

@@ -8,7 +8,8 @@ import { keepStep } from './kept-step';
 
 /** Takes a signed-in person to `wanted`, or first to their recovery codes. */
 export async function finishSignIn(me: Me, wanted: string, firstFactor: boolean): Promise<void> {
-  const path = wanted.startsWith('/phien/') ? await onward(wanted).catch(() => wanted) : wanted;
+  const isSessionPage = /^\/phien\/[^/]+$/.test(wanted);
+  const path = isSessionPage ? await onward(wanted).catch(() => wanted) : wanted;
   keepStep(null);
   self.take(me);
   go(viaRecoveryCodes(me, path, firstFactor), { replace: true });

@@ -7,6 +7,7 @@ import {
   tokenSource,
   type JoinOptions,
 } from '$lib/media/join-options';
+import { importMediaRoom } from '$lib/media/code.svelte';
 import type { MediaRoom } from '$lib/media/room.svelte';
 import type { LiveSession } from '$features/session/protocol/live.svelte';
 import { syncMedia } from '$features/session/sync-media.svelte';
@@ -29,7 +30,7 @@ export function joinMedia(live: LiveSession) {
     let own: MediaRoom | null = null;
     const token = untrack(() => tokenSource(session));
     // The console works before pictures and sound have arrived.
-    void loadWithRetry(() => import('$lib/media/room.svelte')).then((module) => {
+    void loadWithRetry(importMediaRoom).then((module) => {
       if (gone) return;
       own = new module.MediaRoom(token, session);
       media = own;

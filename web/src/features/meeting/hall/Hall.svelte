@@ -3,6 +3,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { texts } from '$lib/i18n';
+  import { importMediaRoom } from '$lib/media/code.svelte';
   import DeviceChoice from '$lib/media/DeviceChoice.svelte';
   import Preview from '$lib/media/Preview.svelte';
   import type { MediaRoom, MediaParticipant } from '$lib/media/room.svelte';
@@ -42,7 +43,7 @@
     code = ''; // or the preview would open the camera after the session
     let gone = false;
     let own: MediaRoom | null = null;
-    void loadWithRetry(() => import('$lib/media/room.svelte')).then((module) => {
+    void loadWithRetry(importMediaRoom).then((module) => {
       if (gone) return;
       own = new module.MediaRoom(device.token);
       media = own;

@@ -19,6 +19,7 @@
   import BlurSwitch from '$lib/media/blur/BlurSwitch.svelte';
   import { blur } from '$lib/media/blur/choice.svelte';
   import { DeviceCheck } from '$lib/media/check.svelte';
+  import { mediaCode } from '$lib/media/code.svelte';
   import DeviceChoice from '$lib/media/DeviceChoice.svelte';
   import SoundCheck from '$lib/media/SoundCheck.svelte';
   import { inApp } from '$lib/browser/in-app';
@@ -41,7 +42,9 @@
   import { reactiveNow } from '$lib/state/clock.svelte';
   import { dataMode } from '$texts/vi/data-mode';
   import { member } from '$texts/vi/member';
+  import { roomNotice } from '$texts/vi/room-notice';
   import { hour } from '$features/session/hour';
+  import { loadSoundAhead, loadStageAhead } from './ahead';
   import { until } from './until';
   import { ONE_ROOM } from '$features/session/sessions';
 
@@ -63,16 +66,21 @@
   $effect(() => {
     if (untrack(() => router.search.includes(ONE_ROOM))) return;
     untrack(() => void check.start()); // another device chosen is no reason to begin anew
-    probe()
-      .then(
-        (measured) => (line = rateProbe(measured)),
-        () => (line = 'poor'),
-      )
-      // What the room needs comes while one still looks at oneself, and after the measurement.
-      .then(() => Promise.all([import('$lib/media/room.svelte'), import('./RoomStage.svelte')]))
-      .catch(() => {}); // the room asks for it again
-    return () => check.stop();
+    const left = new AbortController();
+    void prepareRoom(left.signal);
+    return () => {
+      left.abort();
+      check.stop();
+    };
   });
+
+  /** One after the other, because a download would spoil the measurement. */
+  async function prepareRoom(left: AbortSignal) {
+    await loadSoundAhead();
+    line = await probe(left).then(rateProbe, () => 'poor' as const);
+    if (!left.aborted) await loadStageAhead();
+  }
+
   $effect(() => {
     outcome = 'running';
     if (line === 'none' || !check.outgoing) return;
@@ -191,7 +199,11 @@
             size={24}
           />{/if}
         <div role="status">
-          <b>{tested(outcome)}</b>
+          {#if mediaCode.percent === null}
+            <b>{tested(outcome)}</b>
+          {:else}
+            <b>{texts(roomNotice)('loadingSound', { percent: mediaCode.percent })}</b>
+          {/if}
           <span>
             {#if line === 'fair' || (line === 'poor' && outcome !== 'slow')}{tested(line)}{/if}
             {tested(`${outcome}.next`, { mb: cost })}

@@ -23,6 +23,8 @@
     live: LiveSession;
     media: MediaRoom | null;
     above: Snippet;
+    /** The captions' code is part of the stage's, which must not delay the sound. */
+    stageMayLoad: Promise<void>;
     onfactor: (then: () => void) => void;
     /** This device came in as one that sits in the meeting room. */
     here: boolean;
@@ -31,8 +33,19 @@
     oncode: () => void;
     onvote: () => void;
   }
-  let { view, live, media, above, onfactor, here, ongive, oncheckin, oncode, onvote }: Props =
-    $props();
+  let {
+    view,
+    live,
+    media,
+    above,
+    stageMayLoad,
+    onfactor,
+    here,
+    ongive,
+    oncheckin,
+    oncode,
+    onvote,
+  }: Props = $props();
   const s = texts(roomSheets);
   const me = $derived(view.people.find((person) => person.id === view.me));
   /** The office that this member holds or may take, whose work is done at another page. */
@@ -56,6 +69,11 @@
     navigator.vibrate?.(400);
     untrack(onvote);
   });
+
+  async function importReadAlong() {
+    await stageMayLoad;
+    return import('$features/recordings/transcription/ReadAlong.svelte');
+  }
 </script>
 
 {#if isSecret(view)}
@@ -73,10 +91,7 @@
 {#each view.guests ?? [] as { id, name, committee, admitted } (id)}
   {#if admitted}<PostNotice priority="info" title={texts(guest)('in', { name, committee })} />{/if}
 {/each}
-<Lazy
-  of={() => import('$features/recordings/transcription/ReadAlong.svelte')}
-  given={{ live, above }}
-/>
+<Lazy of={importReadAlong} given={{ live, above }} />
 {#if view.motions.some((one) => one.paper)}
   <Lazy of={() => import('./PaperNotice.svelte')} given={{ live, view, above }} />
 {/if}

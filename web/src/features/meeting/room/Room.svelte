@@ -17,6 +17,7 @@
     loadJoinOptions,
     tokenSource,
   } from '$lib/media/join-options';
+  import { importMediaRoom } from '$lib/media/code.svelte';
   import type { MediaRoom } from '$lib/media/room.svelte';
   import { go, router } from '$lib/browser/router.svelte';
   import { checkIn, LogNotLoaded } from '$features/session/protocol/signed-commands';
@@ -32,6 +33,7 @@
   import type { Notice } from './notice';
   import RoomFrame from './RoomFrame.svelte';
   import RoomHead from './RoomHead.svelte';
+  import { afterSound } from './sound-first.svelte';
   import VoteSheet from '$features/session/vote/VoteSheet.svelte';
 
   let { id }: { id: string } = $props();
@@ -50,6 +52,7 @@
   const { live, leave } = acquireSession(id, self.me?.account_id ?? '', !!joining);
   const here = !!joining?.here;
   let media = $state.raw<MediaRoom | null>(null);
+  const stageMayLoad = afterSound(() => media, here);
   let wrong = $state.raw<((media: MediaRoom) => Notice | null) | null>(null);
   let sheet = $state<'' | 'people' | 'documents' | 'chat' | 'result' | 'leave' | 'code'>(
     scanned ? 'code' : '',
@@ -89,7 +92,7 @@
     if (here) return;
     const token = untrack(() => tokenSource(id));
     // Documents, roll call and votes work before this has arrived.
-    const code = () => Promise.all([import('$lib/media/room.svelte'), import('./media-notice')]);
+    const code = () => Promise.all([importMediaRoom(), import('./media-notice')]);
     void loadWithRetry(code).then(([module, { memberNotice }]) => {
       if (gone) return;
       wrong = memberNotice;
@@ -178,6 +181,11 @@
     voting = '';
   }
 
+  async function importStage() {
+    await stageMayLoad;
+    return import('./RoomStage.svelte');
+  }
+
   const loaders: Record<string, () => Promise<{ default: Component<any> }>> = {
     people: () => import('./PeopleSheet.svelte'),
     documents: () => import('./DocumentsSheet.svelte'),
@@ -238,7 +246,7 @@
     />
     <div class="stage">
       <Lazy
-        of={() => import('./RoomStage.svelte')}
+        of={importStage}
         given={{
           live,
           media,
@@ -261,6 +269,7 @@
         media,
         here,
         above,
+        stageMayLoad,
         onfactor,
         ongive: give,
         oncheckin: () => present(),

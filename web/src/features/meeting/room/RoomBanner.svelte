@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { SessionView } from '$lib/api/types';
   import { texts } from '$lib/i18n';
+  import { mediaCode } from '$lib/media/code.svelte';
   import type { MediaRoom } from '$lib/media/room.svelte';
   import type { Action } from '$lib/state/action.svelte';
   import KeepAwake from '$features/session/KeepAwake.svelte';
@@ -25,7 +26,8 @@
   }
   let { live, view, media, device, action }: Props = $props();
   const line = $derived(lineOf(lineFacts(media, view.media_down, live.link === 'lost')));
-  const dismiss = { label: texts(roomNotice)('dismiss'), press: () => (action.error = '') };
+  const t = texts(roomNotice);
+  const dismiss = { label: t('dismiss'), press: () => (action.error = '') };
   const refusal: MaybeNotice = $derived(
     action.error && {
       priority: live.alarm ? 'session' : 'connection',
@@ -38,9 +40,15 @@
   $effect(() => {
     if (action.error && late.some(({ title }) => title.endsWith(action.error))) action.error = '';
   });
+  const loading: MaybeNotice = $derived(
+    mediaCode.percent !== null && {
+      priority: 'weak',
+      title: t('loadingSound', { percent: mediaCode.percent }),
+    },
+  );
 </script>
 
 <KeepAwake />
 <NoticeSlot
-  notices={[...late, refusal, ...roomNotices(live, view, lineNotice(line, true), device)]}
+  notices={[...late, refusal, loading, ...roomNotices(live, view, lineNotice(line, true), device)]}
 />

@@ -20,6 +20,7 @@
   import Withdrawn from '$features/documents/papers/Withdrawn.svelte';
   import { itemPlan, plannedRoles } from '$features/session/planned';
   import { entryPath, isOver, memberStep } from '$features/session/sessions';
+  import { loadSoundAhead, loadStageAhead } from '../room/ahead';
   import DeviceKeys from './DeviceKeys.svelte';
   import DocumentRow from '$features/documents/papers/DocumentRow.svelte';
   import DraftRow from './DraftRow.svelte';
@@ -46,6 +47,14 @@
   /** Once it is over, the signed resolution takes the place of the drafts. */
   const drafts = $derived(session && !isOver(session) ? (listed.value?.drafts ?? []) : []);
   const trouble = $derived(detail.error || view.outage || listed.outage);
+
+  /** The summons is read days before, often on a better line than that of the session. */
+  const awaitsOnline = $derived(
+    !!session && session.mode !== 'in_room' && !session.cancelled && !isOver(session),
+  );
+  $effect(() => {
+    if (awaitsOnline) void loadSoundAhead().then(loadStageAhead);
+  });
 
   function load() {
     for (const each of [detail, listed]) void each.reload();

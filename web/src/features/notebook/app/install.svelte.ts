@@ -18,7 +18,8 @@ class Installation {
       this.prompt = event as InstallPrompt;
     });
     addEventListener('appinstalled', () => (this.done = true));
-    const link = { rel: 'manifest', href: '/manifest.webmanifest' };
+    // Without credentials, the browser would open another connection for it.
+    const link = { rel: 'manifest', href: '/manifest.webmanifest', crossOrigin: 'use-credentials' };
     document.head.append(Object.assign(document.createElement('link'), link));
   }
 
