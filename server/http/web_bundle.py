@@ -47,7 +47,7 @@ class Asset:
     media_type: str
     etag: str
     cache: str
-    brotli: bytes | None
+    brotli: bytes | None = None
     _compressed: bytes | None = None
     _compressing: asyncio.Lock = field(default_factory=asyncio.Lock)
 
@@ -80,12 +80,15 @@ class Bundle:
         total = hashlib.sha256()
         bundle_paths = sorted(dist.rglob("*")) if dist.is_dir() else []
         for path in bundle_paths:
-            if path.is_file() and path.suffix not in (".gz", ".br", ".map"):
+            if path.is_file() and path.suffix not in (".gz", ".map"):
                 name = path.relative_to(dist).as_posix()
                 body = path.read_bytes()
                 digest = hashlib.sha256(body).hexdigest()
                 total.update(f"{name}\0{digest}\n".encode())
-                assets[name] = _asset(name, body, digest, _brotli_copy(path))
+                if path.suffix != ".br":
+                    assets[name] = _asset(name, body, digest)
+                elif original := assets.get(name.removesuffix(".br")):  # it was sorted first
+                    original.brotli = body
         return cls(assets, total.hexdigest() if assets else "")
 
     async def respond(self, request: Request) -> Response:
@@ -119,16 +122,10 @@ def _etag_matches(tags: str, etag: str) -> bool:
     return any(tag.strip().removeprefix("W/") in (etag, "*") for tag in tags.split(","))
 
 
-def _brotli_copy(path: Path) -> bytes | None:
-    """Reads the build's copy. The bundle's hash omits it, as it depends on Node.js's version."""
-    copy = path.with_name(f"{path.name}.br")
-    return copy.read_bytes() if copy.is_file() else None
-
-
-def _asset(name: str, body: bytes, digest: str, brotli: bytes | None) -> Asset:
+def _asset(name: str, body: bytes, digest: str) -> Asset:
     suffix = Path(name).suffix
     guessed = TYPES.get(suffix) or mimetypes.guess_type(name)[0] or "application/octet-stream"
     packs = len(body) > SMALL and suffix not in ALREADY_COMPRESSED
     hashed = name.startswith("assets/")  # the build puts a hash into these names
     cache = FOREVER if hashed else "no-cache"
-    return Asset(body, packs, guessed, f'"{digest[:32]}"', cache, brotli)
+    return Asset(body, packs, guessed, f'"{digest[:32]}"', cache)

@@ -72,6 +72,13 @@ async def test_brotli_copy_goes_only_to_a_browser_that_accepts_it(site: Site) ->
         assert gzip.decompress((await fetch(accepted)).body).decode() == SCRIPT
 
 
+async def test_hash_of_the_bundle_covers_the_brotli_copies(site: Site) -> None:
+    dist = site.config.web_dist
+    honest_hash = Bundle.load(dist).hash
+    (dist / "assets" / "stage-a1b2c3.js.br").write_bytes(b"another script")
+    assert Bundle.load(dist).hash != honest_hash
+
+
 @pytest.mark.parametrize("path", ["/assets/gone.js", "/api/nothing", "/x.php"])
 async def test_missing_file_returns_404_not_index_html(browser: Browser, path: str) -> None:
     answer = await browser("GET", path)
