@@ -23,7 +23,8 @@ test.each([true, false])('asks for pairing only if it is needed: %s', (needsPair
   const closed = controllerOf({ ...closedView(), ...link });
   const banner = document.createElement('div');
   const panel = document.createElement('div');
-  const props = { controller: running, live: {} as LiveSession, media: null };
+  const live = { outbox: { refusals: [] } } as unknown as LiveSession;
+  const props = { controller: running, live, media: null };
   const warnings = mount(Warnings, { target: banner, props });
   const notice = mount(Notice, { target: panel, props: { controller: closed } });
   onTestFinished(async () => {
