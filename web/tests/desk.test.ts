@@ -86,14 +86,14 @@ test('before a vote that hangs on the meeting room, the bar asks to look who sti
   const act = { code: 'open_vote', command: 'open-vote', body: { motion: view.motion!.id } };
   expect(labelsOf(desk, { ...act, params: {} }).line).toBe(view.motion!.rule);
   const line = labelsOf(desk, { ...act, params: { recount: 'Tòng Thị Xuân' } }).line;
-  expect(line).toContain('chỉ đủ người nếu Tòng Thị Xuân còn ở đó');
+  expect(line).toContain('Tòng Thị Xuân còn ở đó không?');
 });
 
 test('with several sites, the bar asks to check with each of them', () => {
   const view = { ...votingView(), sites: [{ id: 'main' }, { id: 's1' }] as never };
   const desk = new ConsoleController({ view, now: () => 0, give: () => Promise.resolve() });
   const act = { code: 'open_vote', command: 'open-vote', body: {}, params: { recount: 'An' } };
-  expect(labelsOf(desk, act).line).toContain('hỏi lại từng điểm cầu: chỉ đủ người nếu An');
+  expect(labelsOf(desk, act).line).toContain('hỏi lại từng điểm cầu: An còn ở đó không?');
 });
 
 /** A chair's desk whose view can change, as it does when the server tells something new. */

@@ -54,9 +54,9 @@ export const chairVote = {
   'step.sending': 'Sending, kept on this device…',
   'step.earlier_motion': 'On “{text}”.',
   'step.recount_sites':
-    'Please ask each site again: there are enough people only with {recount} still there. If somebody has left, press “Present”, choose the name, then “Has left”.',
+    'Please ask each site again: the quorum depends on who of {recount} is still there. If somebody has left, press “Present”, choose the name, then “Has left”.',
   'step.recount':
-    'Please look round the room again: there are enough people only with {recount} still there. If somebody has left, press “Present”, choose the name, then “Has left”.',
+    'Please look round the room again: the quorum depends on who of {recount} is still there. If somebody has left, press “Present”, choose the name, then “Has left”.',
   'step.not_voted': 'Not voted yet: {names}.',
   'step.not_voted.many': 'Present but not voted yet: {n}.',
   'step.no_hands': 'No hands entered yet: please enter them in the list of names first.',

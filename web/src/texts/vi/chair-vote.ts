@@ -56,9 +56,9 @@ export const chairVote = {
   'step.sending': 'Đang gửi, đã giữ trên máy này…',
   'step.earlier_motion': 'Về “{text}”.',
   'step.recount_sites':
-    'Mời đồng chí hỏi lại từng điểm cầu: chỉ đủ người nếu {recount} còn ở đó. Ai đã về thì bấm “Có mặt”, chọn tên, rồi “Đã về”.',
+    'Mời đồng chí hỏi lại từng điểm cầu: {recount} còn ở đó không? Đủ người hay không tùy vào số này. Ai đã về thì bấm “Có mặt”, chọn tên, rồi “Đã về”.',
   'step.recount':
-    'Mời đồng chí nhìn lại phòng họp: chỉ đủ người nếu {recount} còn ở đó. Ai đã về thì bấm “Có mặt”, chọn tên, rồi “Đã về”.',
+    'Mời đồng chí nhìn lại phòng họp: {recount} còn ở đó không? Đủ người hay không tùy vào số này. Ai đã về thì bấm “Có mặt”, chọn tên, rồi “Đã về”.',
   'step.not_voted': 'Chưa biểu quyết: {names}.',
   'step.not_voted.many': '{n} đồng chí có mặt chưa biểu quyết.',
   'step.no_hands': 'Chưa ghi ý kiến giơ tay: mời đồng chí ghi ở bảng tên trước.',
