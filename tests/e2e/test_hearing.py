@@ -3,8 +3,7 @@
 import asyncio
 import json
 from collections.abc import Iterator
-from contextlib import AsyncExitStack, ExitStack
-from dataclasses import dataclass
+from contextlib import AsyncExitStack
 from pathlib import Path
 
 import pytest
@@ -17,10 +16,10 @@ from signaling.client.member import SyntheticMember
 from tests.bench import speech
 from tests.bench.engines import ENGINES
 from tests.e2e.chairing import MEMBERS
+from tests.e2e.either_engine import Installation, on_engine
 from tests.e2e.meeting import CHAIR, SEN
 from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
 from tests.e2e.thin_line import THROUGH_RELAY
-from tests.recording.recorder_rig import KEY, SECRET
 from tests.support.drive import (
     PATIENCE,
     everyone,
@@ -31,31 +30,17 @@ from tests.support.drive import (
     step,
 )
 from tests.support.relay import relay
-from tests.support.stack import Stack, started
+from tests.support.stack import Stack
 
 pytestmark = [pytest.mark.timeout(900), pytest.mark.slow(slice=8)]
 
 REPORTED_WITHIN = 12  # seconds for a sample, a heartbeat, a renewal and the recorder's report
 
 
-@dataclass(frozen=True, slots=True)
-class Installation:
-    stack: Stack
-    media_port: int
-
-
 @pytest.fixture(params=ENGINES)
 def installation(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Installation]:
-    with ExitStack() as leaving:
-        engine, media_port = leaving.enter_context(ENGINES[request.param](tmp_path))
-        settings = {
-            "LIVEKIT_URL": engine.url,
-            "LIVEKIT_INTERNAL_URL": engine.url.replace("ws:", "http:"),
-            "LIVEKIT_API_KEY": KEY,
-            "LIVEKIT_API_SECRET": SECRET,
-        }
-        stack = leaving.enter_context(started(tmp_path / "demo", **settings))
-        yield Installation(stack, media_port)
+    with on_engine(request.param, tmp_path) as made:
+        yield made
 
 
 async def open_page(

@@ -14,6 +14,8 @@ import pytest
 
 from server.demo.headless import HeadlessMember
 from signaling.sfu import addresses
+from tests.bench.engines import ENGINES
+from tests.e2e.either_engine import on_engine
 from tests.e2e.meeting import CALM, CHAIR, SEN
 from tests.e2e.screens import chromium
 from tests.e2e.thin_line import THROUGH_RELAY
@@ -112,10 +114,19 @@ async def recorded_voice(chair: HeadlessMember, person: str) -> tuple[list[int],
 
 @pytest.mark.parametrize("opened", [chromium_page, firefox_page])
 async def test_microphone_follows_the_line_and_the_recording_goes_on(stack: Stack, opened) -> None:
+    (host,) = addresses.plan("127.0.0.1", ()).udp_only  # Firefox sends no media to loopback
+    await speak_on_changing_line(stack, opened, host, int(stack.env["CHIBO_MEDIA_UDP_PORT"]))
+
+
+async def test_livekit_forwards_a_microphone_that_follows_the_line(tmp_path: Path) -> None:
+    _, livekit = ENGINES
+    with on_engine(livekit, tmp_path) as made:
+        await speak_on_changing_line(made.stack, chromium_page, "127.0.0.1", made.media_port)
+
+
+async def speak_on_changing_line(stack: Stack, opened, host: str, engine_port: int) -> None:
     async with AsyncExitStack() as leaving:
         chair = await join_headless(stack, CHAIR, leaving)
-        (host,) = addresses.plan("127.0.0.1", ()).udp_only  # Firefox sends no media to loopback
-        engine_port = int(stack.env["CHIBO_MEDIA_UDP_PORT"])
         line = await leaving.enter_async_context(relay(engine_port, host=host))
         page = await leaving.enter_async_context(
             opened(f"({THROUGH_RELAY})({line.port}, '{host}'); ({VOICE})();")

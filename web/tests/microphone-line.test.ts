@@ -1,6 +1,12 @@
 import { expect, test } from 'vitest';
 import { withEncoding } from '../src/lib/media/microphone-sdp';
-import { initialUplink, nextUplink, stepOf, STEPS } from '../src/lib/media/microphone-steps';
+import {
+  encodingOf,
+  initialUplink,
+  nextUplink,
+  stepOf,
+  STEPS,
+} from '../src/lib/media/microphone-steps';
 
 interface Line {
   kbps: number;
@@ -123,4 +129,10 @@ test.each([
   const encoded = withEncoding(answer, '1', STEPS[step]!);
   expect(feedback.map((line) => encoded.includes(line))).toEqual([probes, probes]);
   expect(encoded).toContain('a=rtcp-fb:111 nack');
+});
+
+test.each([0, 1, 2, 3])('with LiveKit step %i keeps the format, and its bytes', (step) => {
+  const encoding = encodingOf(step, true);
+  expect(withEncoding(section('1', '63 111', STEREO), '1', encoding)).toContain('SAVPF 63 111');
+  expect(2 * encoding.bitrate).toBe([48_000, 48_000, 20_000, 12_000][step]);
 });

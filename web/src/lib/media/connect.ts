@@ -70,6 +70,9 @@ export function failureOf({ reason, error }: Disconnection): Failure {
   return reason === DisconnectReason.USER_REJECTED ? 'refused' : 'unreachable';
 }
 
+/** The built-in engine names no agent protocol. */
+export const isLiveKit = (room: Room): boolean => !!room.serverInfo?.agentProtocol;
+
 /** Whether the media server has stopped answering the browser's connectivity checks. */
 export function isSilent(room: Room): boolean {
   const peers = room.engine.pcManager;

@@ -10,7 +10,7 @@ import { Backoff } from '$lib/api/backoff';
 import { ApiError, errorMessage } from '$lib/api/client';
 import type { MediaToken } from '$lib/api/types';
 import { roomOptions, smallCapture } from './capture';
-import { connect, failureOf, isSilent, type Disconnection } from './connect';
+import { connect, failureOf, isLiveKit, isSilent, type Disconnection } from './connect';
 import type { Link } from './machine';
 import { diagnoseOutage, type Failure, type OutageCause } from './outage';
 import type { MediaStore } from './store.svelte';
@@ -100,12 +100,12 @@ export class MediaConnection {
 
   /**
    * Joins again if a LiveKit node is silent while the application answers, so that another node takes
-   * the room. The library would wait 15 seconds or more. The built-in engine, which names no agent
-   * protocol, has no other node.
+   * the room. The library would wait 15 seconds or more. The built-in engine has no other
+   * node.
    */
   async leaveSilentNode() {
     const room = this.room;
-    if (!room?.serverInfo?.agentProtocol || !isSilent(room)) return;
+    if (!room || !isLiveKit(room) || !isSilent(room)) return;
     const answered = await this.token().catch(() => null);
     if (answered && this.room === room && isSilent(room)) await this.#renew(room);
   }

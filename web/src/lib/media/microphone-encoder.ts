@@ -3,8 +3,9 @@
  * which on a congested line would wait behind the sound that it is meant to reduce.
  */
 import { ParticipantEvent, Track, type Room } from 'livekit-client';
+import { isLiveKit } from './connect';
 import { withEncoding } from './microphone-sdp';
-import { STEPS, type Encoding } from './microphone-steps';
+import { encodingOf, type Encoding } from './microphone-steps';
 
 /** What livekit-client keeps to itself of a peer connection. */
 interface Transport {
@@ -16,29 +17,34 @@ interface Transport {
 export class MicrophoneEncoder {
   #transport: Transport | undefined;
   #sender: RTCRtpSender | undefined;
-  #encoding: Encoding;
   /** As the library last passed it to the browser. */
   #answer = '';
 
-  constructor(room: Room, step: number) {
-    this.#encoding = STEPS[step]!;
+  constructor(
+    private readonly room: Room,
+    private step: number,
+  ) {
     room.localParticipant.on(ParticipantEvent.LocalSenderCreated, (sender, track) => {
       if (track.source !== Track.Source.Microphone) return;
       this.#sender = sender;
-      if (!this.#transport) this.#rewriteAnswers(room);
+      if (!this.#transport) this.#rewriteAnswers();
       void this.#limitBitrate();
     });
   }
 
   async use(step: number) {
-    if (STEPS[step] === this.#encoding) return;
-    this.#encoding = STEPS[step]!;
+    if (step === this.step) return;
+    this.step = step;
     await this.#limitBitrate();
     await this.#applyAnswerAgain();
   }
 
-  #rewriteAnswers(room: Room) {
-    this.#transport = room.engine.pcManager?.publisher as unknown as Transport;
+  get #encoding(): Encoding {
+    return encodingOf(this.step, isLiveKit(this.room));
+  }
+
+  #rewriteAnswers() {
+    this.#transport = this.room.engine.pcManager?.publisher as unknown as Transport;
     const { pc } = this.#transport;
     const setRemoteDescription = pc.setRemoteDescription.bind(pc);
     pc.setRemoteDescription = ({ type, sdp = '' }: RTCSessionDescriptionInit) => {

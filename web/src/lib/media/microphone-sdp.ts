@@ -17,7 +17,8 @@ export function withEncoding(answer: string, mid: string, encoding: Encoding): s
     .join('');
 }
 
-function encodedSection(section: string, { packetMs, bitrate, redundant }: Encoding): string {
+function encodedSection(section: string, encoding: Encoding): string {
+  const { packetMs, bitrate, redundant, probes } = encoding;
   const opus = /^a=rtpmap:(\d+) opus\//im.exec(section)?.[1];
   if (!opus) return section;
   const formatLine = new RegExp(`^(a=fmtp:${opus} )(.*)`, 'm');
@@ -27,7 +28,8 @@ function encodedSection(section: string, { packetMs, bitrate, redundant }: Encod
     // Firefox ignores a packet length that stands among the format's parameters.
     return `${start}${format}\r\na=ptime:${packetMs}`;
   });
-  return redundant ? encoded : withFirstFormat(encoded, opus).replace(CONGESTION_FEEDBACK, '');
+  const ordered = redundant ? encoded : withFirstFormat(encoded, opus);
+  return probes ? ordered : ordered.replace(CONGESTION_FEEDBACK, '');
 }
 
 /** The sender uses the first format of the m= line. */

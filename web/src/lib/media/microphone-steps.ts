@@ -6,18 +6,22 @@ export interface Encoding {
   bitrate: number;
   /** Each packet repeats the one before it (RED). */
   redundant: boolean;
+  /** The browser may probe the line for more bandwidth. */
+  probes: boolean;
 }
 
 /** From the widest step to the narrowest. With headers they take 85, 58, 30 and 17 kbit/s. */
 export const STEPS: readonly Encoding[] = [
-  { packetMs: 20, bitrate: 24_000, redundant: true },
-  { packetMs: 60, bitrate: 24_000, redundant: true },
-  { packetMs: 60, bitrate: 20_000, redundant: false },
-  { packetMs: 120, bitrate: 12_000, redundant: false },
+  { packetMs: 20, bitrate: 24_000, redundant: true, probes: true },
+  { packetMs: 60, bitrate: 24_000, redundant: true, probes: true },
+  { packetMs: 60, bitrate: 20_000, redundant: false, probes: false },
+  { packetMs: 120, bitrate: 12_000, redundant: false, probes: false },
 ];
 const LONG_PACKETS = 1;
 const NO_REDUNDANCY = 2;
 const NARROWEST = 3;
+/** Of a step's rate, if its sound must be sent twice. */
+const REDUNDANT_SHARE = 0.5;
 
 /** A line with a round trip this long is seldom wide, and finding out would cost speech. */
 const LONG_TRIP_MS = 450;
@@ -59,6 +63,16 @@ export const initialUplink: Uplink = {
   patience: CALM_TO_WIDEN,
   isTrying: false,
 };
+
+/**
+ * LiveKit drops a track's packets once their format changes. Its tracks keep their redundancy,
+ * and a narrow step takes its room from the rate.
+ */
+export function encodingOf(step: number, isLiveKit: boolean): Encoding {
+  const encoding = STEPS[step]!;
+  if (encoding.redundant || !isLiveKit) return encoding;
+  return { ...encoding, redundant: true, bitrate: encoding.bitrate * REDUNDANT_SHARE };
+}
 
 /** The index in `STEPS` that the microphone should use now. */
 export function stepOf({ forcedStep, recentTrips }: Uplink): number {
