@@ -136,3 +136,8 @@ test.each([0, 1, 2, 3])('with LiveKit step %i keeps the format, and its bytes', 
   expect(withEncoding(section('1', '63 111', STEREO), '1', encoding)).toContain('SAVPF 63 111');
   expect(2 * encoding.bitrate).toBe([48_000, 48_000, 20_000, 12_000][step]);
 });
+
+test('an answer that was rewritten before states one packet length', () => {
+  const rewritten = withEncoding(section('1', '63 111', STEREO), '1', STEPS[3]!);
+  expect(withEncoding(rewritten, '1', STEPS[2]!).match(/a=ptime:\d+/g)).toEqual(['a=ptime:60']);
+});

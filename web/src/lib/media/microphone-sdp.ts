@@ -22,7 +22,8 @@ function encodedSection(section: string, encoding: Encoding): string {
   const opus = /^a=rtpmap:(\d+) opus\//im.exec(section)?.[1];
   if (!opus) return section;
   const formatLine = new RegExp(`^(a=fmtp:${opus} )(.*)`, 'm');
-  const encoded = section.replace(formatLine, (_, start: string, parameters: string) => {
+  const withoutLength = section.replace(/^a=ptime:.*\r\n/gm, '');
+  const encoded = withoutLength.replace(formatLine, (_, start: string, parameters: string) => {
     const kept = parameters.split(/; */).filter((parameter) => !REPLACED.test(parameter));
     const format = [...kept, `maxaveragebitrate=${bitrate}`].join(';');
     // Firefox ignores a packet length that stands among the format's parameters.
