@@ -161,6 +161,7 @@ async def test_sample_of_changed_fields_gets_a_verdict(pair: Pair, tmp_path: Pat
     await try_changes(pair[1], random.Random(88).sample(all_changes(), SAMPLE_SIZE), tmp_path)
 
 
+@pytest.mark.timeout(600)
 @pytest.mark.parametrize(
     "part",
     [
