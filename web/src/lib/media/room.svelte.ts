@@ -3,18 +3,12 @@ import { RoomEvent, Track, type Participant, type RemoteTrack, type Room } from 
 import type { MediaToken } from '$lib/api/types';
 import type { Quality } from '$lib/ui/ConnectionBars.svelte';
 import { MediaConnection } from './connection.svelte';
-import {
-  rateConnection,
-  initialVideoPause,
-  nextVideoPause,
-  type Sample,
-  type VideoPause,
-} from './connection-quality';
+import { rateConnection } from './connection-quality';
 import { modeOf, optionsOf, type DataMode } from './data-mode';
 import { personOf } from './identity';
 import type { JoinOptions } from './join-options';
+import { LinePolicy, type Use } from './line-policy';
 import { MicrophoneEncoder } from './microphone-encoder';
-import { initialUplink, losesSpeech, nextUplink, stepOf } from './microphone-steps';
 import { toMediaParticipant, type MediaParticipant } from './participant';
 import { Publisher } from './publisher.svelte';
 import { Reception } from './reception';
@@ -60,8 +54,7 @@ export class MediaRoom {
   #reception = new Reception();
   #subscriptions = new Subscriptions();
   #meter = new StatsMeter();
-  #pictures: VideoPause = initialVideoPause;
-  #uplink = initialUplink;
+  #line = new LinePolicy();
   #encoder: MicrophoneEncoder | undefined;
   #timer = 0;
   #sounds = new RemoteAudio(() => this.#checkPlayback());
@@ -177,7 +170,7 @@ export class MediaRoom {
     room.on(RoomEvent.TrackPublished, () => this.#allow());
     room.on(RoomEvent.TrackSubscribed, (track, _, from) => this.#hear(track, from));
     room.on(RoomEvent.TrackUnsubscribed, (track) => this.#unhear(track));
-    this.#encoder = new MicrophoneEncoder(room, stepOf(this.#uplink));
+    this.#encoder = new MicrophoneEncoder(room, this.#line.microphoneStep);
     this.publisher.attach(room);
     room.on(RoomEvent.AudioPlaybackStatusChanged, () => this.#checkPlayback());
   }
@@ -258,44 +251,28 @@ export class MediaRoom {
     const sample = this.#meter.sample(reports.filter((report) => report !== undefined));
     this.quality =
       sample.loss === null && sample.rtt === null ? this.quality : rateConnection(sample);
-    this.#followLine(sample);
+    this.#line.follow(sample, this.quality, this.#use);
+    this.#applyLinePolicy();
   }
 
-  /** A camera begins at 300 kbit/s, which would block a thin line long after it was paused. */
   async #judgeNewLine() {
     const statistics = this.#room?.engine.pcManager?.publisher.getStats();
     const report = await statistics?.catch(() => undefined);
-    const sample = new StatsMeter().sample(report ? [report] : []);
-    if (rateConnection(sample) === 'poor') {
-      this.#pictures = { ...this.#pictures, paused: true, run: 0 };
-      this.#pause(true);
-    }
-    this.#followMicrophone(sample);
+    this.#line.begin(new StatsMeter().sample(report ? [report] : []), this.#use);
+    this.#applyLinePolicy();
   }
 
-  #followMicrophone(sample: Sample) {
-    this.#uplink = nextUplink(this.#uplink, sample, this.publisher.camera);
-    void this.#encoder?.use(stepOf(this.#uplink));
-  }
-
-  /** A trial of pictures would cost the speech that a narrow line is carrying. */
-  #isBusyWithSpeech({ speaks }: Sample): boolean {
+  get #use(): Use {
     const ownPerson = personOf(this.#room?.localParticipant.identity ?? '');
     const hasFloor = this.#subscriptions.turn.floor?.person === ownPerson;
-    return (speaks && this.#uplink.forcedStep > 0) || (hasFloor && stepOf(this.#uplink) > 0);
+    return { sendsCamera: this.publisher.camera, hasFloor };
   }
 
-  /** Gives up pictures and then the microphone's bytes as the line narrows, and takes them back. */
-  #followLine(sample: Sample) {
-    this.#followMicrophone(sample);
-    const staysPaused = this.#pictures.paused && this.#isBusyWithSpeech(sample);
-    const hasNoRoom = staysPaused || losesSpeech(sample);
-    this.#pictures = nextVideoPause(this.#pictures, hasNoRoom ? 'poor' : this.quality);
-    if (this.#pictures.paused !== this.store.state.weak) this.#pause(this.#pictures.paused);
-  }
-
-  #pause(paused: boolean) {
-    this.store.set('weak', paused);
+  #applyLinePolicy() {
+    const { microphoneStep, pausesPictures } = this.#line;
+    void this.#encoder?.use(microphoneStep);
+    if (pausesPictures === this.store.state.weak) return;
+    this.store.set('weak', pausesPictures);
     this.#allow();
     this.#draw();
   }
