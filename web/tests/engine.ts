@@ -109,7 +109,7 @@ export function engine(...answers: boolean[]) {
     getSenders = () => seen.senders;
     removeTrack() {}
     getStats = async () => {
-      const pair = { type: 'candidate-pair', nominated: true };
+      const pair = { type: 'candidate-pair', state: 'succeeded', nominated: false };
       return new Map([['pair', { ...pair, currentRoundTripTime: seen.roundTrip }]]);
     };
     addIceCandidate = async () => {};

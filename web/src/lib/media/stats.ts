@@ -18,8 +18,7 @@ export class StatsMeter {
     const lost = this.#increase(ofType('inbound-rtp'), 'packetsLost');
     const sentCount = this.#increase(audio('outbound-rtp'), 'packetsSent');
     const unheardCount = this.#increase(audio('remote-inbound-rtp'), 'packetsLost');
-    const trips = ofType('candidate-pair')
-      .filter((pair) => pair.nominated)
+    const trips = pairsInUse(ofType('candidate-pair'))
       .map((pair) => Number(pair.currentRoundTripTime) * 1000)
       .filter(Number.isFinite);
     return {
@@ -41,6 +40,12 @@ export class StatsMeter {
     }
     return sum;
   }
+}
+
+/** A browser may use a pair for a round trip or two before its nomination is confirmed. */
+function pairsInUse(pairs: Entry[]): Entry[] {
+  const nominated = pairs.filter((pair) => pair.nominated);
+  return nominated.length ? nominated : pairs.filter((pair) => pair.state === 'succeeded');
 }
 
 /** Bytes and answers to connectivity checks that a connection has received. */
