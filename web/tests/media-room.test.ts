@@ -609,6 +609,18 @@ test('saving data asks for compact audio, and for the small camera of the floor 
   });
 });
 
+test('a line that pauses the pictures saves data and asks for compact audio', async () => {
+  const seen = engine();
+  seen.roundTrip = 1.1;
+  room = new MediaRoom(token);
+  await room.join({ ...listening, pictures: true });
+  const tracks = [{ sid: 'voice', type: TrackType.AUDIO, source: TrackSource.MICROPHONE }];
+  const participants = [new ParticipantInfo({ sid: 'p02', identity: 'p02.a', state: 2, tracks })];
+  seen.say({ case: 'update', value: new ParticipantUpdate({ participants }) });
+  await vi.waitFor(() => expect(seen.settings.get('voice')?.fps).toBe(10));
+  expect([room.mode, room.savesData]).toEqual(['full', true]);
+});
+
 test.each(['camera', 'screen'])('a %s switched off during a drop stays off', async (source) => {
   const seen = engine();
   Object.assign(seen.devices, { getDisplayMedia: async () => new Stream([new Source('video')]) });

@@ -129,6 +129,11 @@ export class MediaRoom {
     return modeOf(this.publisher.wanted);
   }
 
+  /** By the member's choice, or because the line carries only sound. */
+  get savesData(): boolean {
+    return this.mode !== 'full' || this.store.state.weak;
+  }
+
   /** The own camera costs more than all else, so it goes off when saving begins. */
   async setMode(mode: DataMode) {
     const beginsSaving = this.mode === 'full' && mode !== 'full';

@@ -41,7 +41,7 @@ export class Subscriptions {
     for (const one of all) {
       for (const publication of one.trackPublications.values()) {
         const leads = one === leading && publication.source !== Track.Source.ScreenShareAudio;
-        const voice = { ...(!pictures && COMPACT), ...(leads && PREFERRED) };
+        const voice = { ...((paused || !pictures) && COMPACT), ...(leads && PREFERRED) };
         // A member who only listens still sees a shared screen.
         const whole = pictures || publication.source === Track.Source.ScreenShare;
         const audio = publication.kind === Track.Kind.Audio;

@@ -7,7 +7,7 @@ import type { LiveSession } from '$features/session/protocol/live.svelte';
 
 type Load = () => Promise<unknown>;
 
-/** The media connection is set up first, which takes long on a slow network. */
+/** The first tracks are published and subscribed meanwhile. */
 const DELAY_MS = 3000;
 const SAVING_DELAY_MS = 60_000;
 
@@ -25,14 +25,15 @@ const ALWAYS = [
   () => import('../recess/Recess.svelte'),
 ];
 
-/** In a data-saving mode a download would disturb speech, so it waits until the cell is not sitting. */
+/** Where data is saved, a download would disturb speech. It waits until the cell is not sitting. */
 export function mayPreload(
   view: Pick<SessionView, 'mode' | 'opened_at' | 'stage'>,
-  media: Pick<MediaRoom, 'mode' | 'hears'> | null,
+  media: Pick<MediaRoom, 'savesData' | 'hears' | 'state'> | null,
   here: boolean,
 ): boolean {
   if (!media) return here || view.mode === 'in_room';
-  return media.mode === 'full' || (media.hears && (!view.opened_at || view.stage === 'recess'));
+  if (!media.savesData) return media.state !== 'joining';
+  return media.hears && (!view.opened_at || view.stage === 'recess');
 }
 
 /** Call it while a component is being made. `own`: the page's screens, loaded after the stage's. */
@@ -46,7 +47,7 @@ export function preloadScreens(
   const delay = $derived.by(() => {
     const { live, media, here = false } = page();
     if (!live.view || live.link === 'lost' || !mayPreload(live.view, media, here)) return null;
-    return media && media.mode !== 'full' ? SAVING_DELAY_MS : DELAY_MS;
+    return media?.savesData ? SAVING_DELAY_MS : DELAY_MS;
   });
   $effect(() => {
     due = false;
