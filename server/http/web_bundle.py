@@ -22,6 +22,7 @@ from server.http.problems import problem_response
 SMALL = 900  # bytes; below this gzip does not pay
 ALREADY_COMPRESSED = (".woff2", ".png", ".jpg", ".webp", ".gz")
 FOREVER = "public, max-age=31536000, immutable"
+ONE_WEEK = "public, max-age=604800"
 TYPES = {
     ".js": "text/javascript; charset=utf-8",
     ".css": "text/css; charset=utf-8",
@@ -126,6 +127,13 @@ def _asset(name: str, body: bytes, digest: str) -> Asset:
     suffix = Path(name).suffix
     guessed = TYPES.get(suffix) or mimetypes.guess_type(name)[0] or "application/octet-stream"
     packs = len(body) > SMALL and suffix not in ALREADY_COMPRESSED
-    hashed = name.startswith("assets/")  # the build puts a hash into these names
-    cache = FOREVER if hashed else "no-cache"
-    return Asset(body, packs, guessed, f'"{digest[:32]}"', cache)
+    return Asset(body, packs, guessed, f'"{digest[:32]}"', _cache_control(name))
+
+
+def _cache_control(name: str) -> str:
+    if name.startswith("assets/"):  # the build puts a hash into these names
+        return FOREVER
+    # A browser asks for these at each change of page, often over a new connection.
+    if name.startswith("icon") or name.endswith(".webmanifest"):
+        return ONE_WEEK
+    return "no-cache"

@@ -19,6 +19,8 @@ async def site(tmp_path: Path) -> AsyncIterator[Site]:
     dist = tmp_path / "dist"
     (dist / "assets").mkdir(parents=True)
     (dist / "index.html").write_text("<!doctype html><title>Họp chi bộ</title>")
+    (dist / "icon.svg").write_text("<svg/>")
+    (dist / "manifest.webmanifest").write_text("{}")
     (dist / "assets" / "room-a1b2c3.js").write_text(SCRIPT)
     (dist / "assets" / "stage-a1b2c3.js").write_text(SCRIPT)
     (dist / "assets" / "stage-a1b2c3.js.br").write_bytes(b"the build's copy")
@@ -57,6 +59,12 @@ async def test_hashed_assets_are_immutable_and_gzipped(browser: Browser) -> None
     plain = await browser("GET", "/assets/room-a1b2c3.js", headers={"Accept-Encoding": "identity"})
     assert "content-encoding" not in plain.headers
     assert plain.text == SCRIPT
+
+
+@pytest.mark.parametrize("path", ["/icon.svg", "/manifest.webmanifest"])
+async def test_icons_and_the_manifest_are_cached_for_a_week(browser: Browser, path: str) -> None:
+    answer = await browser("GET", path)
+    assert answer.headers["cache-control"] == "public, max-age=604800"
 
 
 async def test_brotli_copy_goes_only_to_a_browser_that_accepts_it(site: Site) -> None:
