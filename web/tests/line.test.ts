@@ -107,7 +107,8 @@ test.each([
   ['only the signalling is lost', {}, true, 'heard'],
   ['one report is lost', { reportsUntil: 6, bytesUntil: 6 }, false, 'heard'],
   ['a third of the voice is lost', { loss: 0.33 }, true, 'unconfirmed'],
-  ['only the downlink works', { reportsUntil: 4 }, false, 'unconfirmed'],
+  ['only the downlink has worked for four seconds', { reportsUntil: 4 }, false, 'unconfirmed'],
+  ['only the downlink has worked for six', { reportsUntil: 2 }, false, 'cutOff'],
   ['nothing has come for three seconds', { reportsUntil: 5, bytesUntil: 5 }, false, 'cutOff'],
   ['reports end with the connection', { reportsUntil: 4 }, true, 'cutOff'],
 ])('the voice when %s', (_, line, isLost, voice) => {

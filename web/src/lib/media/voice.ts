@@ -3,6 +3,8 @@ import { receivedCount } from './stats';
 
 /** An engine reports to a sender every second. The browser notices a drop only after many more. */
 export const CUT_OFF_MS = 3000;
+/** Other packets arrive, but no report on the microphone's. A full queue delays reports for less. */
+const UNREPORTED_MS = 6000;
 /** Loss is judged over this long, because it comes in bursts. */
 export const JUDGED_MS = 8000;
 /** With more of its packets lost, a voice that arrives may not be understood. */
@@ -48,8 +50,10 @@ export function silenceMs(readings: readonly Reading[]): number {
  * only its signalling has none, while the sound goes on.
  */
 export function judgeVoice(readings: readonly Reading[], isLost: boolean): Voice {
-  if (!isAcknowledged(readings))
-    return isLost || silenceMs(readings) >= CUT_OFF_MS ? 'cutOff' : 'unconfirmed';
+  if (!isAcknowledged(readings, CUT_OFF_MS)) {
+    const isGone = isLost || silenceMs(readings) >= CUT_OFF_MS || hasLostUplink(readings);
+    return isGone ? 'cutOff' : 'unconfirmed';
+  }
   const last = readings.at(-1)!;
   // A new connection counts from zero again.
   const first = readings.find(({ reportedAt, sent }) => reportedAt && sent <= last.sent)!;
@@ -57,9 +61,16 @@ export function judgeVoice(readings: readonly Reading[], isLost: boolean): Voice
   return isClear ? 'heard' : 'unconfirmed';
 }
 
-function isAcknowledged(readings: readonly Reading[]): boolean {
+/** The engine has reported on this microphone before, and no longer does, although it sends. */
+function hasLostUplink(readings: readonly Reading[]): boolean {
+  const [first, last] = [readings[0], readings.at(-1)];
+  if (!first?.reportedAt || !last?.reportedAt || last.sent <= first.sent) return false;
+  return last.at - first.at >= UNREPORTED_MS && !isAcknowledged(readings, UNREPORTED_MS);
+}
+
+function isAcknowledged(readings: readonly Reading[], withinMs: number): boolean {
   const last = readings.at(-1);
   if (!last?.reportedAt) return false;
-  const recent = readings.filter(({ at }) => last.at - at <= CUT_OFF_MS);
+  const recent = readings.filter(({ at }) => last.at - at <= withinMs);
   return recent.some(({ reportedAt }) => last.reportedAt - reportedAt > CLOCK_NOISE_MS);
 }
