@@ -2,6 +2,7 @@
 
 import pytest
 
+from recording.speech import RECENT_SECONDS
 from server.session.view.context import ViewContext
 from server.session.view.hearing import Hearing, MissedSound, missed_sound
 from tests.support.callers import hang_up, join, with_callers
@@ -109,3 +110,7 @@ def test_only_the_chair_is_told_and_the_vote_may_open(m):
     told = [person for person in m.state.members if m.view(person, context).missed_sound]
     assert told == ["p01"]
     assert m.view("p01", context).next == m.view("p01").next
+
+
+def test_the_recorder_reports_speech_for_the_whole_period_of_the_rule(m):
+    assert m.state.rules.number("hearing.recent_seconds") <= RECENT_SECONDS
