@@ -22,6 +22,7 @@ GAP_NS = 100_000_000  # shorter holes are only counted as lost packets
 STILL_NS = 1_000_000_000  # smaller differences between sender reports are network delay
 MISDATED_NS = 60_000_000_000  # no packet travels so long: the sender's clock has jumped
 REPORT_WITHIN_NS = 8_000_000_000  # browsers report on audio every 2.5 to 7.5 s
+AUDIO_FRAME_SAMPLES = 960  # 20 ms
 MS = 1_000_000
 
 
@@ -377,8 +378,16 @@ class TrackRecorder:
         since = self._covered_ns
         near = abs(unit.ticks - self._newest.ticks) * 1_000_000_000 <= JUMP_NS * self._rate
         if hole == "loss" and near:
-            since = self._clock.utc_ns(self._newest.ticks)  # a report may have moved the clock
+            # A report may have moved the clock.
+            since = self._clock.utc_ns(self._last_frame_ticks(self._newest))
         return Gap(since // MS, utc // MS, hole) if utc - since >= GAP_NS else None
+
+    def _last_frame_ticks(self, unit: Unit) -> int:
+        """Returns where a unit's last frame begins. A packet of audio may hold up to six."""
+        if self.track.kind != "audio":
+            return unit.ticks
+        samples = opus.samples(unit.data) or 0
+        return unit.ticks + max(0, samples - AUDIO_FRAME_SAMPLES)
 
     def _stopped_clock_gap(self, unit: Unit, utc: int) -> Gap | None:
         """Returns the gap of a stall during which the device's RTP clock stopped too, if any.

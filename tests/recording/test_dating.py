@@ -5,7 +5,7 @@ import struct
 import pytest
 
 from recording.timing import MinOffset
-from recording.track import Close, TrackRecorder
+from recording.track import Close, Gap, TrackRecorder
 from server.verify.recording.speaking_times import LONGEST_SLIP_MS
 from signaling.client.interface import RemoteTrack, rtcp
 
@@ -69,3 +69,19 @@ def test_loss_that_the_verifier_counts_is_not_filled_with_silence(lost: int):
     first, second = [effect for effect in effects if isinstance(effect, Close)]
     hole = round((second.start_ns - first.start_ns - first.slip_ns) / MS) - 10_000
     assert hole == (lost if lost > LONGEST_SLIP_MS else 0)
+
+
+@pytest.mark.parametrize("packet_ms", [20, 60, 120])
+def test_gap_leaves_out_what_a_long_packet_carried(packet_ms: int):
+    track = RemoteTrack("TR_1", "audio", "microphone", "an", "PA_1", "", 1, False)
+    recorder = TrackRecorder(track, MinOffset(), 0, EPOCH)
+    frame_count = packet_ms // 20
+    payload = bytes([0xFB, frame_count]) + b"\xff\xfe" * frame_count  # RFC 6716, 3.2.5
+    effects = []
+    for ms in range(0, 6000, packet_ms):
+        header = struct.pack("!BBHII", 0x80, 111, ms // packet_ms, 48 * ms, 1)
+        if not 1200 <= ms < 1440:
+            effects += recorder.packet(header + payload, EPOCH + ms * MS)
+        effects += recorder.tick(EPOCH + ms * MS)
+    gaps = [effect for effect in effects if isinstance(effect, Gap)]
+    assert gaps == [Gap(EPOCH // MS + 1180, EPOCH // MS + 1440, "loss")]

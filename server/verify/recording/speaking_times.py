@@ -39,7 +39,7 @@ ENTRY_TYPES = (
 )
 LONGEST_FILLED_MS = 2000  # the recorder fills a hole with silence, or else ends the segment
 LONGEST_SLIP_MS = 1800  # a busy device's clock sets segments apart although nothing is lost
-PACKET_MS = 20  # a gap is dated from the start of the last packet that arrived
+PACKET_MS = 20  # a gap is dated from the start of the last 20 ms that arrived
 
 
 def entry_ms(entry: VerifiedEntry) -> int:
