@@ -28,6 +28,7 @@ from server.http.authenticate import SAFE, authenticate, check_origin
 from server.http.authorise import authorise
 from server.http.call import Call
 from server.http.client_addresses import client_address
+from server.http.compression import accepts_encoding
 from server.http.language import language_of
 from server.http.peer_signatures import authenticate_peer, require_signed_body
 from server.http.problems import problem_response
@@ -270,7 +271,7 @@ def _field_problem(problem: Any) -> str:
 async def model_response(model: Model, request: Request) -> Response:
     data = translate_model(model, language_of(request)).model_dump_json(by_alias=True).encode()
     headers = {"Cache-Control": "no-store"}
-    if len(data) > COMPRESS_FROM and "gzip" in request.headers.get("accept-encoding", ""):
+    if len(data) > COMPRESS_FROM and accepts_encoding(request, "gzip"):
         # For a small response, a thread costs more than the compression.
         compress = partial(gzip.compress, data, GZIP_LEVEL, mtime=0)
         data = await in_thread_pool(compress) if len(data) > COMPRESS_IN_THREAD_FROM else compress()

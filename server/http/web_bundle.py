@@ -17,6 +17,7 @@ from starlette.responses import PlainTextResponse, Response
 
 from server.base.errors import NotFound
 from server.base.texts import say
+from server.http.compression import accepts_encoding
 from server.http.problems import problem_response
 
 SMALL = 900  # bytes; below this gzip does not pay
@@ -108,11 +109,10 @@ class Bundle:
             headers["Content-Security-Policy"] = SEGMENTER_POLICY
         if _etag_matches(request.headers.get("if-none-match", ""), asset.etag):
             return Response(status_code=304, headers=headers)
-        encodings = request.headers.get("accept-encoding", "").replace(" ", "").split(",")
-        if asset.brotli and "br" in encodings:
+        if asset.brotli and accepts_encoding(request, "br"):
             headers["Content-Encoding"] = "br"
             return Response(asset.brotli, headers=headers, media_type=asset.media_type)
-        if asset.packs and "gzip" in request.headers.get("accept-encoding", ""):
+        if asset.packs and accepts_encoding(request, "gzip"):
             headers["Content-Encoding"] = "gzip"
             return Response(await asset.compressed(), headers=headers, media_type=asset.media_type)
         return Response(asset.body, headers=headers, media_type=asset.media_type)

@@ -74,8 +74,10 @@ async def test_brotli_copy_goes_only_to_a_browser_that_accepts_it(site: Site) ->
         scope = {"type": "http", "method": "GET", "path": "/assets/stage-a1b2c3.js"}
         return await bundle.respond(Request(scope | {"headers": [(b"accept-encoding", accepted)]}))
 
-    answer = await fetch(b"gzip, deflate, br, zstd")
-    assert (answer.headers["content-encoding"], answer.body) == ("br", b"the build's copy")
+    for accepted in (b"gzip, deflate, br, zstd", b"br;q=1.0, gzip;q=0.8"):
+        answer = await fetch(accepted)
+        assert (answer.headers["content-encoding"], answer.body) == ("br", b"the build's copy")
+    assert (await fetch(b"gzip;q=0.0, identity")).body.decode() == SCRIPT
     for accepted in (b"gzip, deflate", b"gzip, br;q=0"):
         assert gzip.decompress((await fetch(accepted)).body).decode() == SCRIPT
 
