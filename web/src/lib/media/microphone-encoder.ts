@@ -19,6 +19,8 @@ export class MicrophoneEncoder {
   #sender: RTCRtpSender | undefined;
   /** As the library last passed it to the browser. */
   #answer = '';
+  /** The step for which the last answer was rewritten. It lags if the step changed meanwhile. */
+  #answeredStep: number | undefined;
 
   constructor(
     private readonly room: Room,
@@ -33,7 +35,8 @@ export class MicrophoneEncoder {
   }
 
   async use(step: number) {
-    if (step === this.step) return;
+    const lags = this.#answeredStep !== undefined && this.#answeredStep !== step;
+    if (step === this.step && !lags) return;
     this.step = step;
     await this.#limitBitrate();
     await this.#applyAnswerAgain();
@@ -49,6 +52,7 @@ export class MicrophoneEncoder {
     const setRemoteDescription = pc.setRemoteDescription.bind(pc);
     pc.setRemoteDescription = ({ type, sdp = '' }: RTCSessionDescriptionInit) => {
       this.#answer = sdp;
+      this.#answeredStep = this.step;
       const mid = pc.getTransceivers().find(({ sender }) => sender === this.#sender)?.mid;
       const encoded = mid ? withEncoding(sdp, mid, this.#encoding) : sdp;
       return setRemoteDescription({ type, sdp: encoded });
@@ -80,6 +84,7 @@ export class MicrophoneEncoder {
       await pc.setRemoteDescription({ type: 'answer', sdp: this.#answer });
     } catch (error) {
       console.warn('The microphone keeps its encoding until the next negotiation.', error);
+      this.#answeredStep = undefined; // so it is not tried again at each measurement
       // The library would wait for ever for an answer to the repeated offer.
       await pc.setLocalDescription({ type: 'rollback' }).catch(() => {});
     } finally {
