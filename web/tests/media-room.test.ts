@@ -609,6 +609,21 @@ test('saving data asks for compact audio, and for the small camera of the floor 
   });
 });
 
+test('a device without any track pauses pictures for as long as its line is poor', async () => {
+  const seen = engine();
+  seen.roundTrip = 1.1;
+  vi.useFakeTimers();
+  void enter();
+  await pass(20_000);
+  expect(room.store.state.weak).toBe(true);
+  seen.roundTrip = 0.04;
+  await pass(20_000);
+  expect(room.store.state.weak).toBe(false);
+  seen.roundTrip = 1.5;
+  await pass(10_000);
+  expect(room.store.state.weak).toBe(true);
+});
+
 test('a line that pauses the pictures saves data and asks for compact audio', async () => {
   const seen = engine();
   seen.roundTrip = 1.1;

@@ -246,14 +246,9 @@ export class MediaRoom {
     if (this.store.state.silent && !document.hidden) void this.#play();
     this.#subscriptions.noteSpeaker(room);
     this.#allow();
-    const tracks = [...room.remoteParticipants.values(), room.localParticipant].flatMap((one) =>
-      [...one.trackPublications.values()].flatMap((publication) => publication.track ?? []),
-    );
-    const reports = await Promise.all(
-      tracks.map((track) => track.getRTCStatsReport().catch(() => undefined)),
-    );
+    const reports = await statisticsOf(room);
     if (this.#room !== room) return;
-    const sample = this.#meter.sample(reports.filter((report) => report !== undefined));
+    const sample = this.#meter.sample(reports);
     this.quality =
       sample.loss === null && sample.rtt === null ? this.quality : rateConnection(sample);
     this.#line.follow(sample, this.quality, this.#use);
@@ -281,4 +276,16 @@ export class MediaRoom {
     this.#allow();
     this.#draw();
   }
+}
+
+/** Each track's statistics. Without a track, the connection's own still show the round trip. */
+async function statisticsOf(room: Room): Promise<RTCStatsReport[]> {
+  const tracks = [...room.remoteParticipants.values(), room.localParticipant].flatMap((one) =>
+    [...one.trackPublications.values()].flatMap((publication) => publication.track ?? []),
+  );
+  const requests = tracks.length
+    ? tracks.map((track) => track.getRTCStatsReport())
+    : [room.engine.pcManager?.publisher.getStats()];
+  const reports = await Promise.all(requests.map((request) => request?.catch(() => undefined)));
+  return reports.filter((report) => report !== undefined);
 }
