@@ -87,7 +87,10 @@ class Upgrade {
     const read = (response: Response) => response.text();
     const page = await request('/', { cache: 'no-cache' }, read).catch(() => '');
     const build = buildOf(new DOMParser().parseFromString(page, 'text/html'));
-    if (build) this.#outdated = build !== this.#build;
+    if (!build) return;
+    this.#outdated = build !== this.#build;
+    // In the same build the part still exists, and only the line had failed.
+    this.#broken &&= this.#outdated;
   }
 
   #activity(): Activity {
