@@ -15,6 +15,7 @@ import * as storage from './storage';
 import type { Alarm } from './fault';
 import { Outbox, overHttp, type Item } from './outbox.svelte';
 import { applyPatch } from './patch';
+import { ServerClock } from './server-clock';
 import type { LogVerifier } from './log-verifier';
 
 type Incoming =
@@ -67,7 +68,7 @@ export class LiveSession {
   #socket: WebSocket | null = null;
   /** The view as this socket installation it; `view` may come by HTTP, and no patch belongs to that one. */
   #received: Json = null;
-  #offset = 0;
+  readonly #clock = new ServerClock();
   readonly #backoff = new Backoff();
   #staleTimer: ReturnType<typeof setTimeout> | undefined;
   #retry = 0;
@@ -87,7 +88,7 @@ export class LiveSession {
 
   /** The server's clock now, in milliseconds. */
   now(): number {
-    return Date.now() + this.#offset;
+    return this.#clock.now();
   }
 
   get me() {
@@ -170,7 +171,7 @@ export class LiveSession {
       this.#markCurrent();
       const message = JSON.parse(event.data as string) as Incoming;
       // No view comes while a session is quiet, and the device's clock may be set meanwhile.
-      if ('now' in message) this.#offset = Date.parse(message.now) - Date.now();
+      if ('now' in message) this.#clock.note(message.now);
       this.#work = this.#work.then(() => this.#take(socket, message)).catch(console.error);
     };
     socket.onclose = () => {
@@ -236,7 +237,7 @@ export class LiveSession {
   }
 
   #show(view: SessionView) {
-    this.#offset = Date.parse(view.now) - Date.now();
+    this.#clock.note(view.now);
     this.view = view;
   }
 
