@@ -74,3 +74,13 @@ test.each([
   await vi.advanceTimersByTimeAsync(45_000);
   expect(sockets).toHaveLength(2);
 });
+
+test('a confirmed command is awaited until the view shows it', async () => {
+  const showLogUpTo = (seq: number) => (live.view = { head: { seq } } as never);
+  showLogUpTo(6);
+  vi.stubGlobal('fetch', () => Promise.resolve(Response.json({ seq: 7 })));
+  await live.give('leave-floor');
+  expect([live.awaits('leave-floor'), live.awaits('raise-hand')]).toEqual([true, false]);
+  showLogUpTo(7);
+  expect(live.awaits('leave-floor')).toBe(false);
+});

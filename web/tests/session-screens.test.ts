@@ -46,7 +46,7 @@ test.each([
 function showFoot(now: object, next: object): string[] {
   const pressed: string[] = [];
   const props = {
-    live: { outbox: new Set(), may: () => false },
+    live: { awaits: () => false, may: () => false },
     view: { ...rollCallView(), mode: 'hybrid', next },
     now,
     oncheckin: () => pressed.push('online'),

@@ -29,7 +29,7 @@
     $props();
   const t = texts(room);
   const v = texts(vote);
-  const held = (name: string) => !!live.outbox.has(name);
+  const held = (name: string) => live.awaits(name);
   /** For a site's teller, the labels of the check-in there and of the one online. */
   const teller = $derived(view.next.others.find((act) => act.params.online)?.params);
 

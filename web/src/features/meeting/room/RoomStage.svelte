@@ -64,7 +64,7 @@
   // A turn that is over leaves no microphone open, whoever ended it.
   let spoke = false;
   $effect(() => {
-    const speaks = !!view.me && view.floor?.person === view.me && !live.outbox.has('leave-floor');
+    const speaks = !!view.me && view.floor?.person === view.me && !live.awaits('leave-floor');
     if (spoke && !speaks) void media?.publisher.setMicrophone(false);
     spoke = speaks;
   });
@@ -147,7 +147,7 @@
     handControl(
       { hasFloor: myTurn, raised: place > 0, place },
       {
-        pending: (command) => !!live.outbox.has(command),
+        pending: (command) => live.awaits(command),
         give: ongive,
         onturn: () => (finishing = true),
       },

@@ -104,6 +104,12 @@ export class LiveSession {
     return this.view?.may.includes(command) ?? false;
   }
 
+  /** Whether this command was given, and the view does not show its outcome yet. */
+  awaits(name: string): boolean {
+    const confirmedSeq = this.outbox.confirmed[name] ?? 0;
+    return !!this.outbox.has(name) || confirmedSeq > (this.view?.head.seq ?? Infinity);
+  }
+
   give(name: string, body: Record<string, unknown> = {}): Promise<Ack> {
     return this.outbox.give(name, body);
   }

@@ -52,6 +52,8 @@ export class Outbox {
   resumed = $state(false);
   /** Late refusals, until each is dismissed or its command is given again. */
   refusals = $state.raw<Refusal[]>([]);
+  /** By a command's name, its place in the log when it was last confirmed. */
+  confirmed = $state<Record<string, number>>({});
 
   #waiting = new Map<string, Waiting>();
   #running = false;
@@ -161,6 +163,7 @@ export class Outbox {
     await this.ended(item, ack, error instanceof ApiError ? error : undefined).catch(() => {});
     // What stays is sent again after a reload, and answered as it was now.
     await storage.remove('outbox', item.command_id).catch(() => {});
+    if (ack) this.confirmed[item.name] = ack.seq;
     this.pending = this.pending.filter((other) => other.command_id !== item.command_id);
     // Read after the awaits, because the same command may have been sent again during them.
     const waiting = this.#waiting.get(item.command_id);
