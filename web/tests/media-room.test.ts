@@ -16,6 +16,7 @@ import { blur } from '../src/lib/media/blur/choice.svelte';
 import { devices } from '../src/lib/media/devices.svelte';
 import { MediaRoom } from '../src/lib/media/room.svelte';
 import { mediaNotice, stageNotice } from '../src/features/meeting/room/media-notice';
+import { floorStep } from '../src/features/meeting/room/foot-step';
 import { captureControls } from '../src/features/meeting/stage/media-controls';
 import { engine, Source, Stream } from './engine';
 
@@ -656,4 +657,15 @@ test.each(['camera', 'screen'])('a %s switched off during a drop stays off', asy
     false,
     false,
   ]);
+});
+
+test('a speaker is not asked to switch on a microphone that is connecting', async () => {
+  engine();
+  await enter();
+  const step = () => floorStep(room, () => {});
+  expect(step()).toMatchObject({ button: 'Bật tiếng để nói', tone: 'ok' });
+  const opening = room.publisher.setMicrophone(true);
+  expect(step()).toMatchObject({ button: 'Đang nối tiếng', tone: 'wait', waiting: true });
+  await opening;
+  await vi.waitFor(() => expect(step()).toMatchObject({ button: 'Tôi nói xong', tone: 'ok' }));
 });

@@ -10,6 +10,7 @@ export const room = {
   withdraw: 'Withdraw',
   yourFloor: 'You have the floor',
   stillYourFloor: 'Your turn',
+  microphoneConnecting: 'Connecting your audio',
   finishing: 'Reporting that you have finished',
   floorTime: '{spent} / {limit}',
   finishSpeaking: 'I have finished',

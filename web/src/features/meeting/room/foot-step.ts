@@ -22,14 +22,18 @@ export interface FootStep {
 
 /** Whoever has the floor switches the microphone on, and then ends their turn. */
 export function floorStep(media: MediaRoom | null, finishSpeaking: () => void): FootStep {
+  const isConnecting = media?.publisher.status('microphone') === 'connecting';
+  const mustWait = media?.cutOff || isConnecting;
   const step: FootStep = {
-    status: t(media?.cutOff ? 'stillYourFloor' : 'yourFloor'),
-    tone: media?.cutOff ? 'wait' : 'ok',
+    status: t(mustWait ? 'stillYourFloor' : 'yourFloor'),
+    tone: mustWait ? 'wait' : 'ok',
     primary: true,
     button: t('finishSpeaking'),
     press: finishSpeaking,
   };
   if (media?.state !== 'on' || media.publisher.microphone) return step;
+  // An impatient second press must not end the turn.
+  if (isConnecting) return { ...step, button: t('microphoneConnecting'), waiting: true };
   const press = () => media.publisher.setMicrophone(true);
   return { ...step, button: t('turnOnMicrophone'), icon: 'mic', press };
 }
