@@ -6,11 +6,14 @@ import type { SessionView } from '$lib/api/types';
 import type { MediaRoom } from '$lib/media/room.svelte';
 import { barOf } from '$features/meeting/console/bar';
 import { choicesOf } from '$features/meeting/console/choices';
+import { speakerLabels } from '$features/meeting/console/labels';
+import PersonTile from '$features/meeting/stage/PersonTile.svelte';
+import { layout } from '$features/meeting/stage/layout';
 import Notice from '$features/meeting/console/panels/Notice.svelte';
 import Warnings from '$features/meeting/console/Warnings.svelte';
 import { ConsoleController } from '$features/session/console/controller.svelte';
 import type { LiveSession } from '$features/session/protocol/live.svelte';
-import { discussionView, oneRoomView } from '../mock/sequence';
+import { act, discussionView, oneRoomView } from '../mock/sequence';
 import { closedView } from '../mock/stages';
 
 function controllerOf(view: SessionView) {
@@ -47,4 +50,18 @@ test.each([
   const media = { state: 'on', publisher: { microphone: false } } as MediaRoom;
   const choices = choicesOf(controllerOf(view), barOf(view), media);
   expect(choices.some((choice) => choice?.button === 'Bật tiếng')).toBe(isOffered);
+});
+
+test('a speaker who dropped is not said to speak, and the bar does not urge ending the turn', () => {
+  const view = discussionView();
+  const dropped = { place: 'remote', connected: false, attendance: 'dropped' } as const;
+  view.people = view.people.map((person) => ({ ...person, ...dropped }));
+  view.next.first = act('end_floor');
+  const tile = document.createElement('div');
+  const props = { view, spot: layout(view, []).large!, as: 'large' as const };
+  const shown = mount(PersonTile, { target: tile, props });
+  onTestFinished(() => unmount(shown));
+  expect(tile.textContent).toContain('Chưa nghe thấy');
+  expect(barOf(view).main).toBeNull();
+  expect(speakerLabels(controllerOf(view))?.head).toMatch(/^Chờ .* kết nối lại$/);
 });

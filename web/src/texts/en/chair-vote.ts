@@ -49,6 +49,7 @@ export const chairVote = {
   'step.floor_ends': '{speaker}’s turn will end.',
   'step.too_soon': 'That press came too soon. Wait a second, then press once.',
   'step.speaking': '{name} is speaking',
+  'step.speaker_lost': 'Waiting for {name} to reconnect',
   'step.step_ends_turn': 'Going on ends {speaker}’s turn.',
   'step.record_first': 'First record the names that you have marked.',
   'step.sending': 'Sending, kept on this device…',

@@ -51,6 +51,7 @@ export const chairVote = {
   'step.floor_ends': 'Lượt của đồng chí {speaker} sẽ kết thúc.',
   'step.too_soon': 'Lần bấm vừa rồi quá sớm. Chờ một giây rồi bấm một lần.',
   'step.speaking': '{name} đang phát biểu',
+  'step.speaker_lost': 'Chờ {name} kết nối lại',
   'step.step_ends_turn': 'Sang bước sau thì lượt của {speaker} kết thúc.',
   'step.record_first': 'Xin ghi những tên đã đánh dấu trước.',
   'step.sending': 'Đang gửi, đã giữ trên máy này…',

@@ -48,7 +48,9 @@ export function barOf(view: SessionView, dues: Act | null = null, compact = fals
 function speakerHasTile(view: SessionView, compact: boolean): boolean {
   const people = [...view.people, ...(view.guest_people ?? [])];
   const speaker = people.find(({ id }) => id === view.floor?.person);
-  return !compact && view.mode !== 'in_room' && speaker?.place === 'remote' && speaker.connected;
+  // The tile outlasts a drop, during which ending the turn would lose what the speaker says.
+  const isInBrowser = !!speaker?.connected || speaker?.attendance === 'dropped';
+  return !compact && view.mode !== 'in_room' && speaker?.place === 'remote' && isInBrowser;
 }
 
 /** What is due before the session's step, if anything. */

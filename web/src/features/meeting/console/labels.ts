@@ -136,9 +136,11 @@ export function labelsOf(controller: ConsoleController, act: Pressed): ActLabels
 export function speakerLabels(controller: ConsoleController): Omit<ActLabels, 'button'> | null {
   const { floor, next } = controller.view;
   if (!floor || !controller.chairs) return null;
-  const head = t('step.speaking', { name: controller.name(floor.person) });
+  const isLost = controller.person(floor.person)?.attendance === 'dropped';
+  const name = controller.name(floor.person);
+  const head = t(isLost ? 'step.speaker_lost' : 'step.speaking', { name });
   const endsTurn = !next.blocked && next.act?.command === 'finish-item';
-  const speaker = givenName(controller.name(floor.person));
+  const speaker = givenName(name);
   return { head, line: endsTurn ? t('step.step_ends_turn', { speaker }) : '' };
 }
 

@@ -52,6 +52,7 @@
   );
   const why = $derived.by(() => {
     if (spot.screen) return t('sharing');
+    if (holder?.attendance === 'dropped' && !spot.own) return t('unheard');
     // The floor is theirs, and nothing comes from their microphone.
     if (holder && spot.seat && !spot.own && !spot.room && !holder.microphone) return t('unheard');
     return holder ? t('onFloor') : spot.seat?.speaking ? t('speaking') : '';
