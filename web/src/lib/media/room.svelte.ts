@@ -238,6 +238,8 @@ export class MediaRoom {
     void this.connection.leaveSilentNode();
     if (this.state === 'lost') {
       this.quality = 'none';
+      // The engine can no longer say that somebody has stopped.
+      this.seats = this.seats.map((seat) => (seat.speaking ? { ...seat, speaking: false } : seat));
       return;
     }
     this.publisher.refresh();
