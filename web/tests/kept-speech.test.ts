@@ -17,6 +17,7 @@ const fresh = () => ({
   received: [] as { from_ms: number; to_ms: number }[],
   deadline_ms: null as number | null,
   unheard: [],
+  holes: [HOLE],
   reachable: true,
   answer: () => Response.json({}),
 });
@@ -31,7 +32,7 @@ async function serve(url: string, { body }: RequestInit) {
     if (!server.reachable) throw new TypeError('offline');
     return answer;
   }
-  const holes = subtract([HOLE], spansOf(server.received));
+  const holes = subtract(server.holes, spansOf(server.received));
   const missing = holes.map(({ start, end }) => ({ from_ms: start, to_ms: end }));
   return Response.json({ ...server, missing, now_ms: Date.now(), settled_ms: Date.now() });
 }
@@ -85,6 +86,14 @@ test('without the press nothing is sent, and the offer survives a reload', async
   await reload();
   await pass(60);
   expect([kept().offered, server.received]).toEqual([[HOLE], []]);
+});
+
+test('an offer knows how much speech is missing after it', async () => {
+  server.holes = [HOLE, { start: 60_000, end: 65_000 }];
+  await pass(40);
+  for (let n = 60; n < 65; n++) kept().add(blockAt(1000 * n, new Int16Array(RATE).fill(5000)));
+  await until(() => kept().laterMs);
+  expect([kept().offered, kept().laterMs]).toEqual([[HOLE], 5000]);
 });
 
 test('after a lost answer and a reload the rest is sent, once, and then erased', async () => {

@@ -70,12 +70,12 @@
   {@const until = deadline ? t('until', { time: clock(deadline) }) : ''}
   {@const count = merge(kept.offered, SAME_DROP_MS).length}
   {@const together = count > 1 ? t('together', { count }) : ''}
-  {@const more = kept.more ? t('more') : ''}
+  {@const more = kept.laterMs ? t('more', { length: lengthOf(kept.laterMs) }) : ''}
   {@const last = kept.due.length ? t('lastSending') : kept.outcome === 'sent' ? t('lastSent') : ''}
   <PostNotice
     priority="answer"
-    title="{last} {t(recorderDown ? 'unrecorded' : 'unheard', lost)} {kept.error}"
-    text={muted ? t('listening') : `${together} ${more} ${until}`}
+    title="{last} {t(recorderDown ? 'unrecorded' : 'unheard', lost)} {more} {kept.error}"
+    text={muted ? t('listening') : `${together} ${until}`}
     actions={[
       { label: t('send'), press: kept.approve },
       {

@@ -27,8 +27,8 @@ const NOT_YET = ['late_unsettled', 'late_recorded'];
 
 export class KeptSpeech {
   offered = $state.raw<Span[]>([]);
-  /** Another offer follows this one. */
-  more = $state(false);
+  /** The length of the offers that follow this one. */
+  laterMs = $state(0);
   /** Approved, and not yet with the server. */
   due = $state.raw<Span[]>([]);
   server = $state.raw<LateSpeech | null>(null);
@@ -144,7 +144,7 @@ export class KeptSpeech {
       this.#store.choices,
     );
     [this.offered, this.due] = [firstOffer(offered), due];
-    this.more = this.offered.length < offered.length;
+    this.laterMs = total(subtract(offered, this.offered));
     if (growing) this.alert();
     await this.#store.remove((block) => needless.includes(block));
   }
