@@ -2,7 +2,7 @@
 import { texts } from '$lib/i18n';
 
 export const t = texts({
-  now: 'Máy đang không nhận được tiếng: {names}.',
-  earlier: 'Máy có lúc không nhận được tiếng trong mấy phút vừa qua: {names}.',
+  now: 'Máy của đồng chí {names} đang không nhận được tiếng hội nghị.',
+  earlier: 'Mấy phút qua, máy của đồng chí {names} có lúc không nhận được tiếng hội nghị.',
   advice: 'Nên đọc lại nội dung trước khi biểu quyết.',
 } as const);
