@@ -12,9 +12,9 @@ const DELAY_MS = 3000;
 const SAVING_DELAY_MS = 60_000;
 
 const FOR_PAPERS = [() => import('./ShownPaper.svelte')];
+const FOR_RESULT = [() => import('./Result.svelte')];
 const ALWAYS = [
   () => import('$features/session/vote/ReceiptDetails.svelte'),
-  () => import('./Result.svelte'),
   () => import('./Gallery.svelte'),
   () => import('./Strip.svelte'),
   () => import('../followup/UnderReview.svelte'),
@@ -57,8 +57,11 @@ export function preloadScreens(
   });
   $effect(() => {
     const { view } = page().live;
-    if (!due || loading || !view) return;
-    const wanted = [...(view.documents.length ? FOR_PAPERS : []), ...ALWAYS, ...own];
+    if (loading || !view) return;
+    const forPapers = view.documents.length ? FOR_PAPERS : [];
+    // A result is shown only briefly, and nobody has the floor when a vote opens.
+    const urgent = view.motion?.state === 'open' ? FOR_RESULT : [];
+    const wanted = due ? [...forPapers, ...FOR_RESULT, ...ALWAYS, ...own] : urgent;
     const next: Load | undefined = wanted.find((load) => !requested.has(load));
     if (!next) return;
     requested.add(next);
