@@ -201,13 +201,14 @@
         <div role="status">
           {#if mediaCode.percent === null}
             <b>{tested(outcome)}</b>
+            <span>
+              {#if line === 'fair' || (line === 'poor' && outcome !== 'slow')}{tested(line)}{/if}
+              {tested(`${outcome}.next`, { mb: cost })}
+            </span>
           {:else}
             <b>{texts(roomNotice)('loadingSound', { percent: mediaCode.percent })}</b>
+            <span>{tested('untried.next')}</span>
           {/if}
-          <span>
-            {#if line === 'fair' || (line === 'poor' && outcome !== 'slow')}{tested(line)}{/if}
-            {tested(`${outcome}.next`, { mb: cost })}
-          </span>
         </div>
         {#if failed}<Button kind="quiet" small onclick={() => check.start()}>{t('retry')}</Button
           >{/if}

@@ -33,6 +33,7 @@
   import type { Notice } from './notice';
   import RoomFrame from './RoomFrame.svelte';
   import RoomHead from './RoomHead.svelte';
+  import SheetPlaceholder from './SheetPlaceholder.svelte';
   import { afterSound } from './sound-first.svelte';
   import VoteSheet from '$features/session/vote/VoteSheet.svelte';
 
@@ -319,7 +320,8 @@
     {/key}
   {/if}
   {#if sheet}
-    <Lazy of={loaders[sheet]!} given={sheetProps} />
+    <Lazy of={loaders[sheet]!} given={sheetProps}><SheetPlaceholder {above} onclose={close} /></Lazy
+    >
   {/if}
 {:else}
   <main class="page">

@@ -37,6 +37,7 @@
   import { handControl } from './hand';
   import { moment } from './moment';
   import { ROOM_SCREENS } from './screens';
+  import SheetPlaceholder from './SheetPlaceholder.svelte';
   import SoundOnly from './SoundOnly.svelte';
 
   interface Props {
@@ -238,12 +239,13 @@
   </nav>
 {/if}
 {#if open === 'agenda'}
-  <Lazy of={() => import('./AgendaSheet.svelte')} given={{ view, above, onclose }} />
+  <Lazy of={() => import('./AgendaSheet.svelte')} given={{ view, above, onclose }}
+    ><SheetPlaceholder {above} {onclose} /></Lazy
+  >
 {:else if open}
-  <Lazy
-    of={() => import('../followup/InRoom.svelte')}
-    given={{ live, view, above, open, onclose }}
-  />
+  <Lazy of={() => import('../followup/InRoom.svelte')} given={{ live, view, above, open, onclose }}
+    ><SheetPlaceholder {above} {onclose} /></Lazy
+  >
 {/if}
 
 <style>
