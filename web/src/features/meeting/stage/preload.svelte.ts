@@ -59,8 +59,8 @@ export function preloadScreens(
     const { view } = page().live;
     if (loading || !view) return;
     const forPapers = view.documents.length ? FOR_PAPERS : [];
-    // A result is shown only briefly, and nobody has the floor when a vote opens.
-    const urgent = view.motion?.state === 'open' ? FOR_RESULT : [];
+    // A result is shown only briefly. Before the ballot, its download would take the connection.
+    const urgent = view.motion?.my_choice ? FOR_RESULT : [];
     const wanted = due ? [...forPapers, ...FOR_RESULT, ...ALWAYS, ...own] : urgent;
     const next: Load | undefined = wanted.find((load) => !requested.has(load));
     if (!next) return;
