@@ -625,6 +625,18 @@ test('a device without any track pauses pictures for as long as its line is poor
   expect(room.store.state.weak).toBe(true);
 });
 
+test('a fair line saves data although it shows pictures', async () => {
+  const seen = engine();
+  seen.roundTrip = 0.6;
+  vi.useFakeTimers();
+  void enter();
+  await pass(6000);
+  expect([room.store.state.weak, room.savesData]).toEqual([false, true]);
+  seen.roundTrip = 0.04;
+  await pass(4000);
+  expect(room.savesData).toBe(false);
+});
+
 test('a line that pauses the pictures saves data and asks for compact audio', async () => {
   const seen = engine();
   seen.roundTrip = 1.1;

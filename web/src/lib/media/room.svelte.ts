@@ -129,9 +129,10 @@ export class MediaRoom {
     return modeOf(this.publisher.wanted);
   }
 
-  /** By the member's choice, or because the line carries only sound. */
+  /** By the member's choice, or because the line has little room beside the sound. */
   get savesData(): boolean {
-    return this.mode !== 'full' || this.store.state.weak;
+    const isThin = this.store.state.weak || this.quality === 'fair' || this.quality === 'poor';
+    return this.mode !== 'full' || isThin;
   }
 
   /** The own camera costs more than all else, so it goes off when saving begins. */
