@@ -2,6 +2,7 @@
  * The HTTP client for the JSON API. The URL decides the types of request and response (routes.ts).
  * Every failure becomes an `ApiError` with a message to show.
  */
+import { isDownloadingCode } from '$lib/browser/lazy-load';
 import { texts } from '$lib/i18n';
 import { errors } from '$texts/vi/errors';
 import type { BodyArguments, IfRoute, ResponseOf } from './routes';
@@ -126,8 +127,11 @@ export async function get<Url extends string>(
   return json('GET', url);
 }
 
+/** Nothing repeats a POST, and on a thin line its answer may wait long behind a download. */
+const postTimeout = () => (isDownloadingCode() ? 3 * TIMEOUT_MS : TIMEOUT_MS);
+
 export const post = <Url extends string>(url: Url, ...body: BodyArguments<'post', Url>) =>
-  json<ResponseOf<'post', Url>>('POST', url, body[0]);
+  json<ResponseOf<'post', Url>>('POST', url, body[0], postTimeout());
 
 /** For work that may take the server minutes, such as several signatures with time stamps. */
 export const postLong = <Url extends string>(url: Url, ...body: BodyArguments<'post', Url>) =>

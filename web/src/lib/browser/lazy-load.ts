@@ -23,6 +23,9 @@ export function noteProgress() {
   progressedAt = Date.now();
 }
 
+/** Whether some of the page's code has just arrived. */
+export const isDownloadingCode = (): boolean => Date.now() - progressedAt < PATIENCE_MS;
+
 new PerformanceObserver((ended) => {
   for (const { name, transferSize } of ended.getEntries() as PerformanceResourceTiming[]) {
     if (!transferSize || !name.includes('/assets/')) continue;

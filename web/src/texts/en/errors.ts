@@ -1,7 +1,7 @@
 export const errors = {
   network:
     'Could not connect. What you entered is still here; please check your connection and try again.',
-  slow: 'The system is slow to answer. Please wait a moment and try again.',
+  slow: 'The network or the system is slow. Please wait a moment and try again.',
   server:
     'The system had an error, and it is unclear whether your last action was recorded. Please reopen the page to see, then try again.',
   own: 'This page had an error. What was sent is kept; please reopen the page.',

@@ -2,7 +2,7 @@
 export const errors = {
   network:
     'Chưa kết nối được. Những gì đồng chí đã nhập vẫn còn; mời đồng chí kiểm tra mạng rồi thử lại.',
-  slow: 'Hệ thống trả lời chậm. Mời đồng chí chờ một lát rồi thử lại.',
+  slow: 'Mạng hoặc hệ thống đang chậm. Mời đồng chí chờ một lát rồi thử lại.',
   server:
     'Hệ thống gặp lỗi, chưa rõ việc vừa làm đã được ghi chưa. Mời đồng chí mở lại trang để xem, rồi thử lại.',
   own: 'Trang này gặp lỗi. Những gì đã gửi vẫn được giữ; mời đồng chí mở lại trang.',
