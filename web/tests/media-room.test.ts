@@ -677,7 +677,16 @@ test('a speaker is not asked to switch on a microphone that is connecting', asyn
   const step = () => floorStep(room, () => {});
   expect(step()).toMatchObject({ button: 'Bật tiếng để nói', tone: 'ok' });
   const opening = room.publisher.setMicrophone(true);
-  expect(step()).toMatchObject({ button: 'Đang nối tiếng', tone: 'wait', waiting: true });
+  expect(step()).toMatchObject({ button: 'Đang nối tiếng, xin chờ', tone: 'wait', waiting: true });
   await opening;
   await vi.waitFor(() => expect(step()).toMatchObject({ button: 'Tôi nói xong', tone: 'ok' }));
+});
+
+test('a speaker waits for the media to load and join, unless they sit in the meeting room', () => {
+  engine();
+  const buttonOf = (media: MediaRoom | null, here = false) =>
+    floorStep(media, () => {}, here).button;
+  void enter();
+  expect([buttonOf(null), buttonOf(room)]).toEqual(Array(2).fill('Đang nối tiếng, xin chờ'));
+  expect(buttonOf(null, true)).toBe('Tôi nói xong');
 });

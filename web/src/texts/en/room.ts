@@ -10,7 +10,7 @@ export const room = {
   withdraw: 'Withdraw',
   yourFloor: 'You have the floor',
   stillYourFloor: 'Your turn',
-  microphoneConnecting: 'Connecting your audio',
+  microphoneConnecting: 'Connecting, please wait',
   finishing: 'Reporting that you have finished',
   floorTime: '{spent} / {limit}',
   finishSpeaking: 'I have finished',

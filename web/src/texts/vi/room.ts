@@ -16,7 +16,7 @@ export const room = {
   floorTime: '{spent} / {limit}',
   finishSpeaking: 'Tôi nói xong',
   turnOnMicrophone: 'Bật tiếng để nói',
-  microphoneConnecting: 'Đang nối tiếng',
+  microphoneConnecting: 'Đang nối tiếng, xin chờ',
   checkIn: 'Có mặt',
   checkInWhy: 'Đang điểm danh. Bấm một lần là xong.',
   checkInLate: 'Đồng chí chưa được tính là có mặt.',

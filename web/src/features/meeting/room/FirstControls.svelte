@@ -36,9 +36,11 @@
           {on ? room.mute : room.unmute}
         </Button>
       {/if}
-      <Button small wide onclick={() => ongive(raised ? 'withdraw-floor' : 'ask-floor')}>
-        {raised ? room.withdraw : room.speak}
-      </Button>
+      {#if view.floor?.person !== view.me}
+        <Button small wide onclick={() => ongive(raised ? 'withdraw-floor' : 'ask-floor')}>
+          {raised ? room.withdraw : room.speak}
+        </Button>
+      {/if}
     </div>
   {/if}
 {/snippet}

@@ -68,7 +68,7 @@
             button: t('finishSpeaking'),
             waiting: true,
           };
-        return floorStep(media, () => ongive('leave-floor'));
+        return floorStep(media, () => ongive('leave-floor'), here);
       case 'wait':
         if (view.stage === 'recess' && view.recess?.planned_end)
           return { status: t('resumePlanned', { time: clock(view.recess.planned_end) }) };

@@ -20,22 +20,33 @@ export interface FootStep {
   press?: () => void;
 }
 
-/** Whoever has the floor switches the microphone on, and then ends their turn. */
-export function floorStep(media: MediaRoom | null, finishSpeaking: () => void): FootStep {
-  const isConnecting = media?.publisher.status('microphone') === 'connecting';
-  const mustWait = media?.cutOff || isConnecting;
-  const step: FootStep = {
-    status: t(mustWait ? 'stillYourFloor' : 'yourFloor'),
-    tone: mustWait ? 'wait' : 'ok',
-    primary: true,
-    button: t('finishSpeaking'),
-    press: finishSpeaking,
-  };
+/**
+ * Whoever has the floor switches the microphone on, and then ends their turn. `media` is null until
+ * its code has arrived, and on a device in the meeting room (`here`).
+ */
+export function floorStep(
+  media: MediaRoom | null,
+  finishSpeaking: () => void,
+  here = false,
+): FootStep {
+  const finish = { primary: true, button: t('finishSpeaking'), press: finishSpeaking };
+  const wait = { status: t('stillYourFloor'), tone: 'wait' } as const;
+  if (media?.cutOff) return { ...wait, ...finish };
+  // An impatient press must not end the turn.
+  if (!here && isConnecting(media)) {
+    return { ...wait, button: t('microphoneConnecting'), waiting: true };
+  }
+  const step = { status: t('yourFloor'), tone: 'ok', ...finish } as const;
   if (media?.state !== 'on' || media.publisher.microphone) return step;
-  // An impatient second press must not end the turn.
-  if (isConnecting) return { ...step, button: t('microphoneConnecting'), waiting: true };
   const press = () => media.publisher.setMicrophone(true);
   return { ...step, button: t('turnOnMicrophone'), icon: 'mic', press };
+}
+
+/** A lasting outage does not count: the member may then want to give up the floor. */
+function isConnecting(media: MediaRoom | null): boolean {
+  if (!media) return true;
+  if (media.state === 'joining') return (media.connection.missing ?? 'briefly') === 'briefly';
+  return media.state === 'on' && media.publisher.status('microphone') === 'connecting';
 }
 
 /** How long the present turn has lasted, and how long it may. */
