@@ -12,7 +12,10 @@ export function watchCutOff(
 ): void {
   const open = $derived(speaks());
   let readings = $state.raw<Reading[]>([]);
-  const voice = $derived(open && judgeVoice(readings, media.state === 'lost'));
+  let wasCutOff = $state(false);
+  // On a new connection the microphone is published again, which takes seconds on a thin line.
+  const isLost = $derived(media.state === 'lost' || (wasCutOff && !media.publisher.microphone));
+  const voice = $derived(open && judgeVoice(readings, isLost));
 
   $effect(() => {
     media.store.set('cutOff', voice === 'cutOff');
@@ -30,12 +33,14 @@ export function watchCutOff(
       // The previous one stays however old it is: a page in the background is checked seldom.
       const older = readings.slice(0, -1).filter(({ at }) => reading.at - at <= JUDGED_MS);
       readings = [...older, ...readings.slice(-1), reading];
-      oncheck(voice === 'cutOff', silenceMs(readings));
+      wasCutOff = voice === 'cutOff';
+      oncheck(wasCutOff, silenceMs(readings));
     }
     const timer = setInterval(() => void check(), CHECK_MS);
     return () => {
       clearInterval(timer);
       readings = [];
+      wasCutOff = false;
     };
   });
 }
