@@ -45,7 +45,7 @@ export const t = {
     'The meeting did not hear {name} on {count} {count|occasion|occasions}, {length} in all, from {time}.',
   chairNotKept: 'The audio just lost cannot be sent later.',
   chairSent: '{length} sent to the recording.',
-  chairOffline: 'They are not back online yet.',
+  chairOffline: 'They are disconnected now.',
   chairHolds: 'You can ask them to repeat it.',
   chairUnsent: 'The recording still lacks {length} of audio from {names}.',
   chairUnsentWhy:

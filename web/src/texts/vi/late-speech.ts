@@ -47,7 +47,7 @@ export const t = texts({
   chairPastMany: 'Hội nghị chưa nghe được đồng chí {name} {count} lần, tổng {length}, từ {time}.',
   chairNotKept: 'Lần mất tiếng vừa rồi không gửi bù được.',
   chairSent: 'Đã gửi {length} vào bản ghi.',
-  chairOffline: 'Đồng chí ấy chưa có mạng trở lại.',
+  chairOffline: 'Lúc này đồng chí ấy đang mất kết nối.',
   chairHolds: 'Có thể đề nghị nói lại.',
   chairUnsent: 'Bản ghi còn thiếu {length} tiếng của đồng chí {names}.',
   chairUnsentWhy: 'Nếu máy của người nói còn giữ, xin nhắc gửi trước {time}.',
