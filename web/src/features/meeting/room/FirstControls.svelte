@@ -36,7 +36,7 @@
           {on ? room.mute : room.unmute}
         </Button>
       {/if}
-      {#if view.floor?.person !== view.me}
+      {#if raised || (view.may.includes('ask-floor') && view.floor?.person !== view.me)}
         <Button small wide onclick={() => ongive(raised ? 'withdraw-floor' : 'ask-floor')}>
           {raised ? room.withdraw : room.speak}
         </Button>
