@@ -49,6 +49,7 @@
 </script>
 
 <KeepAwake />
+<!-- A late refusal stays until it is dismissed, and must not hide an outage meanwhile. -->
 <NoticeSlot
-  notices={[...late, refusal, loading, ...roomNotices(live, view, lineNotice(line, true), device)]}
+  notices={[refusal, loading, ...roomNotices(live, view, lineNotice(line, true), device), ...late]}
 />
