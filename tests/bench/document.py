@@ -38,6 +38,7 @@ from tests.bench import (
 )
 from tests.bench.plot import plot
 from tests.bench.results import RESULTS, ROOT, Row, describe_circumstances, kept
+from tests.bench.thin import report as thin
 from tests.bench.versions import without_baseline
 from tests.faults import table
 from tests.support.manual import anchor_of, fill_section
@@ -73,6 +74,7 @@ TABLES: dict[str, Callable[[Mapping[str, Any]], str]] = {
     idle.NAME: idle.as_table,
     pairs.NAME: pairs.as_table,
     lines.NAME: lines.as_table,
+    thin.NAME: thin.as_table,
     lipsync.NAME: lipsync.as_table,
     data.NAME: data.as_table,
     keyframes.NAME: keyframes.as_table,
@@ -83,6 +85,7 @@ SUMMARIES: dict[str, Callable[[Mapping[str, Any]], list[Row]]] = {
     hundred.NAME: hundred.summary,
     day03.NAME: day03.summary,
     lines.NAME: lines.summary,
+    thin.NAME: thin.summary,
     lipsync.NAME: lipsync.summary,
     data.NAME: data.summary,
     join.NAME: join.summary,

@@ -12,7 +12,7 @@ import tempfile
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from contextlib import AsyncExitStack, ExitStack
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from itertools import groupby
 from pathlib import Path
 from typing import Any
@@ -38,14 +38,12 @@ class Schedule:
 
 
 OPEN = Phase("good", 3)
-THIN = Phase("thin", 12, rate=48_000, delay=0.5, loss=0.05)
 SCHEDULES: Mapping[str, Schedule] = {
     "loss 3 %": Schedule((OPEN, Phase("loss", 8, loss=0.03))),
     "loss 10 %": Schedule((OPEN, Phase("loss", 8, loss=0.1))),
     "loss 30 %": Schedule((OPEN, Phase("loss", 20, loss=0.3))),
     "round trip 300 ms": Schedule((OPEN, Phase("far", 8, delay=0.15))),
     "round trip 1 s": Schedule((OPEN, Phase("far", 12, delay=0.5))),
-    "48 kbit/s": Schedule((OPEN, THIN, replace(THIN, name="settled"))),
     "jitter 100 ms": Schedule((OPEN, Phase("jitter", 8, jitter=0.1))),
     "squeeze to 200 kbit/s": Schedule(
         (OPEN, Phase("squeezed", 12, rate=200_000), Phase("open again", 12, returns=True))
@@ -142,7 +140,7 @@ def summary(results: Mapping[str, Any]) -> list[Row]:
 
     return [
         beside_peer(f"A link with {line}", runs, figures)
-        for line in ("loss 10 %", "loss 30 %", "48 kbit/s")
+        for line in ("loss 10 %", "loss 30 %")
         if (runs := [run for run in results["runs"] if run["line"] == line])
     ]
 

@@ -28,7 +28,7 @@ def _options() -> argparse.Namespace:
     parser.add_argument("--commit", help="an earlier version to measure instead of this checkout")
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--browser", choices=("chromium", "firefox"), default="chromium")
-    parser.add_argument("--seconds", type=int, default=SPEAKING_SECONDS, help="of speaking")
+    parser.add_argument("--seconds", type=int, help="of speaking, instead of the line's")
     parser.add_argument("--speech", type=Path, help="a folder of WAV files with recorded speech")
     parser.add_argument("--listen-only", action="store_true", help="enter by 'Chỉ nghe'")
     parser.add_argument("--folder", type=Path, help="a new one, for logs, sounds and screenshots")
@@ -65,7 +65,7 @@ def main() -> int:
         seed=options.seed,
         phases=options.phases,
         browser=options.browser,
-        seconds=options.seconds,
+        seconds=options.seconds or SPEAKING_SECONDS[options.line],
         speech=options.speech,
         listen_only=options.listen_only,
         folder=folder,

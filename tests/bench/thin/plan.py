@@ -18,7 +18,7 @@ SLOWDOWN: Mapping[str, int] = {"300k": 4}  # of the page's processor, in Chromiu
 # In the order in which they run. `recording` judges what `speaking` left in recording and film.
 PHASES = ("first", "later", "listening", "speaking", "ballot", "widening", "recording")
 USUAL_PHASES = tuple(phase for phase in PHASES if phase != "widening")
-SPEAKING_SECONDS = 120
+SPEAKING_SECONDS: Mapping[str, int] = {"clear": 40, "300k": 40, "100k": 40, "48k": 120}
 FIGURES = "figures.json"  # in a run's folder
 
 

@@ -5,14 +5,17 @@ import subprocess
 import sys
 import tempfile
 from collections.abc import Mapping, Sequence
-from itertools import groupby
+from concurrent.futures import ThreadPoolExecutor
+from itertools import groupby, product
 from pathlib import Path
 from typing import Any
 
 from tests.bench.results import ROOT, Row, beside_peer, spread
 from tests.bench.thin.plan import FIGURES, LINES
+from tests.bench.versions import built
 
 NAME = "thin"
+RUNS_AT_ONCE = 2  # each takes most of a core
 Run = Mapping[str, Any]
 # A table's columns: the heading, the path to the figure in a run's phases, and its format.
 VISITS = (
@@ -48,19 +51,17 @@ def measure(
     """The engines and the baseline take turns, so that a slow spell affects all of them."""
     contenders = {engine: ["--engine", engine.split()[0].lower()] for engine in engines}
     if baseline:
+        built(baseline)  # here, so that two runs do not build it at once
         contenders[f"chibo {baseline}"] = ["--commit", baseline]
     voice = ["--speech", str(speech.resolve())] if speech else []
-    runs = [
-        {
-            "line": line,
-            "engine": engine,
-            "seed": seed,
-            "phases": _run(line, "--seed", str(seed), *arguments, *voice),
-        }
-        for line in lines
-        for seed in seeds
-        for engine, arguments in contenders.items()
-    ]
+
+    def run_one(case: tuple[str, int, str]) -> Run:
+        line, seed, engine = case
+        phases = _run(line, "--seed", str(seed), *contenders[engine], *voice)
+        return {"line": line, "engine": engine, "seed": seed, "phases": phases}
+
+    with ThreadPoolExecutor(RUNS_AT_ONCE) as pool:
+        runs = list(pool.map(run_one, product(lines, seeds, contenders)))
     results = {"speech": "recorded" if speech else "synthetic", "runs": runs}
     print(as_table(results))
     return results
