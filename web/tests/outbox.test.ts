@@ -133,3 +133,31 @@ test('answers a command that is sent again while its confirmation is being store
   await vi.waitFor(() => expect(answered).toHaveBeenCalledWith(ack(note)));
   expect(outbox.pending).toEqual([]);
 });
+
+test('a hand raised while the check-in is being signed is sent after it', async () => {
+  const line = new Line();
+  const outbox = new Outbox('s1', 'a1', line);
+  const sign = () =>
+    new Promise<{ signature: string }>((done) => {
+      setTimeout(() => done({ signature: 's' }), 50);
+    });
+  await Promise.all([outbox.give('check-in', sign), outbox.give('ask-floor')]);
+  expect(line.sent.map((item) => item.name)).toEqual(['check-in', 'ask-floor']);
+});
+
+test('a check-in that cannot be signed holds up no later command', async () => {
+  const outbox = new Outbox('s1', 'a1', new Line());
+  const checkIn = outbox.give('check-in', () => Promise.reject(lost()));
+  const hand = outbox.give('ask-floor');
+  await expect(checkIn).rejects.toThrow('mất mạng');
+  expect((await hand).seq).toBe(7);
+});
+
+test('a check-in ends the late refusal that asked for it', async () => {
+  const line = new Line([lost(), new ApiError('not_checked_in', 'chưa điểm danh', 409)]);
+  const outbox = new Outbox('s1', 'a1', line);
+  await expect(outbox.give('ask-floor')).rejects.toThrow('chưa điểm danh');
+  expect(outbox.refusals).toHaveLength(1);
+  await outbox.give('check-in');
+  expect(outbox.refusals).toEqual([]);
+});

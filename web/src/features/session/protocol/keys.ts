@@ -46,11 +46,24 @@ export const storedKey = (session: string, account: string): Promise<DeviceKey |
 export const saveKey = (key: DeviceKey): Promise<void> =>
   storage.write('keys', place(key.session, key.account), key);
 
+let lastRequest: Promise<unknown> = Promise.resolve();
+
 /**
  * The certified key of this device, made anew when the browser has lost it. Refused by the server
  * when the second factor is not fresh. A key that was revoked in the log (`known`) is replaced.
  */
-export async function certifiedKey(
+export function certifiedKey(
+  session: string,
+  account: string,
+  known: SessionView['my_keys'] = [],
+): Promise<DeviceKey> {
+  // One at a time, so that a second caller finds the key that the first had certified.
+  const request = lastRequest.then(() => certify(session, account, known));
+  lastRequest = request.catch(() => {});
+  return request;
+}
+
+async function certify(
   session: string,
   account: string,
   known: SessionView['my_keys'] = [],

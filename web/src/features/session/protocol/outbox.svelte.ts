@@ -3,9 +3,11 @@
  * after a drop, and removed only when the server has confirmed or refused it. A refusal that comes late
  * is kept here, because the screen that gave the command may have changed or gone by then.
  */
-import { ApiError, postCommand } from '$lib/api/client';
+import { ApiError, errorCode, postCommand } from '$lib/api/client';
 import type { Ack } from '$lib/api/types';
 import * as storage from './storage';
+
+type Body = Record<string, unknown>;
 
 export interface Item {
   command_id: string;
@@ -15,7 +17,7 @@ export interface Item {
   name: string;
   /** Its address under the session's, where it has a route of its own. That takes no id. */
   path?: string;
-  body: Record<string, unknown>;
+  body: Body;
   /** When it was kept on this device, in milliseconds. */
   kept: number;
 }
@@ -50,12 +52,13 @@ export class Outbox {
   held = $state(false);
   /** What an earlier page left behind is in `pending`. */
   resumed = $state(false);
-  /** Late refusals, until each is dismissed or its command is given again. */
+  /** Late refusals, until each is dismissed, its command is given again or its reason is gone. */
   refusals = $state.raw<Refusal[]>([]);
   /** By a command's name, its place in the log when it was last confirmed. */
   confirmed = $state<Record<string, number>>({});
 
   #waiting = new Map<string, Waiting>();
+  #lastPrepared: Promise<unknown> = Promise.resolve();
   #running = false;
   #wake: (() => void) | null = null;
   #stopped = false;
@@ -81,15 +84,22 @@ export class Outbox {
     void this.#run();
   }
 
-  /** Resolves when the server has confirmed it durable; rejects with a `ApiError`. */
-  async give(name: string, body: Record<string, unknown> = {}): Promise<Ack> {
-    const item = this.item(name, body);
-    // Without a disk it is sent all the same; only a reload would forget it.
-    await this.keep(item).catch(() => {});
-    return this.send(item);
+  /**
+   * Resolves when the server has confirmed it durable; rejects with a `ApiError`. A body that must
+   * first be signed is given as a function, and commands given meanwhile are sent after it.
+   */
+  async give(name: string, body: Body | (() => Promise<Body>) = {}): Promise<Ack> {
+    const preparing = this.#lastPrepared.then(async () => {
+      const item = this.item(name, typeof body === 'function' ? await body() : body);
+      // Without a disk it is sent all the same; only a reload would forget it.
+      await this.keep(item).catch(() => {});
+      return item;
+    });
+    this.#lastPrepared = preparing.catch(() => {});
+    return this.send(await preparing);
   }
 
-  item(name: string, body: Record<string, unknown>): Item {
+  item(name: string, body: Body): Item {
     const command_id = crypto.randomUUID();
     const { session, account } = this;
     return { command_id, session, account, name, body, kept: Date.now() };
@@ -164,6 +174,9 @@ export class Outbox {
     // What stays is sent again after a reload, and answered as it was now.
     await storage.remove('outbox', item.command_id).catch(() => {});
     if (ack) this.confirmed[item.name] = ack.seq;
+    if (ack && item.name === 'check-in') {
+      this.refusals = this.refusals.filter(({ error }) => errorCode(error) !== 'not_checked_in');
+    }
     this.pending = this.pending.filter((other) => other.command_id !== item.command_id);
     // Read after the awaits, because the same command may have been sent again during them.
     const waiting = this.#waiting.get(item.command_id);

@@ -34,11 +34,13 @@ export async function checkIn(
   requireIntactLog(live);
   const { view, seen } = live;
   if (!view || !seen) throw new LogNotLoaded();
-  const key = await certifiedKey(live.session, live.account, view.my_keys);
-  const statement = checkInStatement(installation, view, key, seen);
-  await counted(key, statement.counter);
-  const { signature } = await signStatement(key, statement);
-  return live.give('check-in', { statement, signature, in_room: inRoom });
+  return live.outbox.give('check-in', async () => {
+    const key = await certifiedKey(live.session, live.account, view.my_keys);
+    const statement = checkInStatement(installation, view, key, seen);
+    await counted(key, statement.counter);
+    const { signature } = await signStatement(key, statement);
+    return { statement, signature, in_room: inRoom };
+  });
 }
 
 /** The next statement in this member's chain of ballots, open and secret alike. */
