@@ -155,7 +155,9 @@ def describe_disposal(
     view = retention_status.build_retention_view(conn, state, row, actor, admin, sentences)
     if state.is_request_overruled(actor.today):
         view = view.model_copy(update={"state": "kept"})
-    return Disposal(**dict(view) | {"ended_at": state.since}, kind=kind, label=state.kept.label)
+    values = dict(view)
+    values["ended_at"] = state.since
+    return Disposal(**values, kind=kind, label=state.kept.label)
 
 
 def of_session(conn: Connection, session_id: str, actor: Actor) -> list[Disposal]:

@@ -20,7 +20,7 @@ from signaling.native import HEADERS, MODULE, SOURCES, declarations, library
 
 PREAMBLE = "#include <stdint.h>\n" + "".join(f'#include "{name}"\n' for name in HEADERS)
 SANITIZERS = ("-g", "-O1", "-fno-omit-frame-pointer", "-fsanitize=address,undefined")
-FLAGS = ("-O2", "-fPIC", "-shared", "-std=gnu11", "-Wall", "-Wextra", "-Wno-unused-parameter")
+FLAGS = ("-O2", "-fPIC", "-shared", "-std=gnu23", "-Wall", "-Wextra", "-Wno-unused-parameter")
 
 
 def missing() -> str:

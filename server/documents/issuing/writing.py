@@ -195,7 +195,8 @@ async def freeze_version(
     )
     for form, data in files.items():
         await services.blobs.put(record.blob_name(form), data)
-    values = record.columns(issuing.OURS, record.signed_json(services.keys.seal)) | {"findings": []}
+    values = record.columns(issuing.OURS, record.signed_json(services.keys.seal))
+    values["findings"] = []
 
     def save(conn: Connection) -> None:
         if not issuing.put(conn, None, values):

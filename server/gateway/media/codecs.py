@@ -160,7 +160,7 @@ class VideoEncoder:
         codec.framerate = Fraction(FRAME_RATE)
         codec.gop_size = 10 * FRAME_RATE
         limits = {"maxrate": str(bitrate), "bufsize": str(bitrate // 2)}
-        codec.options = _VIDEO_OPTIONS[library] | limits
+        codec.options = {**_VIDEO_OPTIONS[library], **limits}
         self._picture = av.VideoFrame(*size, "yuv420p")
         self._scaler = av.video.reformatter.VideoReformatter()
         self._count = 0

@@ -120,7 +120,9 @@ def closing_row(state: State) -> AgendaItemRow:
 
 
 def _added_row(session_id: str, line: AgendaLine) -> AgendaItemRow:
-    return AgendaItemRow(session_id=session_id, **asdict(line) | {"contents": list(line.contents)})
+    values = asdict(line)
+    values["contents"] = list(line.contents)
+    return AgendaItemRow(session_id=session_id, **values)
 
 
 def _is_finished(state: State, item: Item) -> bool:

@@ -8,7 +8,9 @@ from server.store.tables.meeting import prepared_score
 
 
 def prepared_points(conn: Connection, session_id: str) -> dict[str, int] | None:
-    return conn.scalar(select(prepared_score.c.points).filter_by(session_id=session_id))
+    query = select(prepared_score.c.points).filter_by(session_id=session_id)
+    points: dict[str, int] | None = conn.scalar(query)
+    return points
 
 
 def is_score_prepared(conn: Connection, session_id: str) -> bool:

@@ -41,7 +41,8 @@ async def _fetch(link: Link, session_id: str, sha256: str) -> None:
         if disposals.destroyed(conn, session_id, "papers"):  # during the download
             return False
         for line in lines:
-            values = asdict(line) | {"uploaded_at": from_text(line.uploaded_at)}
+            values = asdict(line)
+            values["uploaded_at"] = from_text(line.uploaded_at)
             row = DocumentRow(**values, session_id=session_id, uploaded_by="", stays=False)
             convening.create_document(conn, row)
         return True

@@ -77,7 +77,8 @@ async def check_index(services: CoreServices, session_id: str) -> list[own_recor
         if entry is None or stored is None or not parts:
             return []
         kwargs = {name: getattr(stored, name) for name in UnsummarisedSession.__dataclass_fields__}
-        store_index_entry(conn, UnsummarisedSession(**kwargs | {"version": row.number}), entry)
+        kwargs["version"] = row.number
+        store_index_entry(conn, UnsummarisedSession(**kwargs), entry)
         if (stored.version, stored.reckoning) != (row.number, INDEX_VERSION):
             return []  # the worker was about to replace it
         for part in parts:

@@ -42,7 +42,8 @@ def note_repair(conn: Connection, now: datetime) -> None:
 
 def hash_if_faulty(conn: Connection, name: str) -> str | None:
     """Returns the hash that a file should have, if it was found damaged or lost."""
-    return conn.scalar(select(_f.sha256).where(_f.name == name, _f.fault != ""))
+    sha256: str | None = conn.scalar(select(_f.sha256).where(_f.name == name, _f.fault != ""))
+    return sha256
 
 
 def is_intact(name: ColumnElement[str]) -> ColumnElement[bool]:

@@ -160,7 +160,8 @@ def pass_peers_on(conn: Connection, body_id: str, successor_id: str) -> None:
 
 
 def is_committee_above(conn: Connection, peer_id: str) -> bool:
-    return conn.scalar(select(peer.c.kind).where(peer.c.id == peer_id)) == "committee"
+    kind: str | None = conn.scalar(select(peer.c.kind).where(peer.c.id == peer_id))
+    return kind == "committee"
 
 
 def body_has_history(conn: Connection, body_id: str) -> bool:

@@ -62,7 +62,8 @@ def running(conn: Connection) -> list[str]:
 
 def last_close(conn: Connection, until: datetime) -> datetime | None:
     query = select(session.c.closed_at).where(session.c.closed_at <= until)
-    return conn.scalar(query.order_by(session.c.closed_at.desc()).limit(1))
+    closed_at: datetime | None = conn.scalar(query.order_by(session.c.closed_at.desc()).limit(1))
+    return closed_at
 
 
 def to_record(conn: Connection) -> list[str]:

@@ -123,11 +123,15 @@ def announcement_fault(count: PaperResult, announced: Mapping[str, Any]) -> str:
 
 
 def slip_of(fields: Mapping[str, Any]) -> Slip:
-    return Slip(**_fields_of(Slip, fields) | {"names": tuple(fields["names"])})
+    values = _fields_of(Slip, fields)
+    values["names"] = tuple(fields["names"])
+    return Slip(**values)
 
 
 def sheet_of(figures: Mapping[str, Any]) -> Sheet:
-    return Sheet(**_fields_of(Sheet, figures) | {"marks": tuple(map(tuple, figures["marks"]))})
+    values = _fields_of(Sheet, figures)
+    values["marks"] = tuple(map(tuple, figures["marks"]))
+    return Sheet(**values)
 
 
 def _fields_of(kind: type[Slip | Sheet], data: Mapping[str, Any]) -> dict[str, Any]:

@@ -135,7 +135,8 @@ def passkeys(conn: Connection, account_id: str) -> Sequence[AccountPasskey]:
 def passkey_owner(conn: Connection, credential_id: str) -> str | None:
     """Returns the account that registered this credential, even if it was revoked since."""
     query = select(factor.c.account_id).join(passkey, factor.c.id == passkey.c.factor_id)
-    return conn.scalar(query.where(passkey.c.credential_id == credential_id))
+    account_id: str | None = conn.scalar(query.where(passkey.c.credential_id == credential_id))
+    return account_id
 
 
 def create_passkey(conn: Connection, values: dict[str, Any]) -> None:
