@@ -1,7 +1,5 @@
 """Runs the engine as its own process, and Chromium pages with the unmodified livekit-client."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import http.server

@@ -1,7 +1,5 @@
 """Drives Debian's Firefox by WebDriver BiDi: pages, and JavaScript in them, with fake devices."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import json

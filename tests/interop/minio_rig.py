@@ -49,7 +49,7 @@ class Minio:
         while time.monotonic() < end:
             try:
                 urllib.request.urlopen(f"{self.url}/minio/health/ready", timeout=2)
-            except (urllib.error.URLError, OSError):
+            except urllib.error.URLError, OSError:
                 time.sleep(0.1)
             else:
                 return

@@ -1,7 +1,5 @@
 """Runs the pion client of `pion/` as a process, and decodes what it received."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import re

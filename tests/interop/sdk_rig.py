@@ -1,7 +1,5 @@
 """Test participants that publish and receive media with the LiveKit Python SDK."""
 
-from __future__ import annotations
-
 import asyncio
 
 import numpy as np

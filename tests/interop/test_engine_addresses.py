@@ -1,7 +1,5 @@
 """Tests the engine with IPv6, an announced address and clients whose address changes."""
 
-from __future__ import annotations
-
 import asyncio
 import socket
 from collections.abc import AsyncIterator, Callable

@@ -1,7 +1,5 @@
 """Tests livekit-client in Chromium under limited bandwidth and packet loss."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import AsyncIterator
 from dataclasses import dataclass

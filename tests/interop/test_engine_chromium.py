@@ -1,7 +1,5 @@
 """Unmodified livekit-client pages in Chromium against our engine."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import signal

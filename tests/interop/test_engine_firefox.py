@@ -1,7 +1,5 @@
 """Unmodified livekit-client pages in Firefox, against an engine with nothing configured."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator
 from pathlib import Path
 

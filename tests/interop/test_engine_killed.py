@@ -1,7 +1,5 @@
 """Tests that media recovers after the supervised engine is killed, with 1 or 2 workers."""
 
-from __future__ import annotations
-
 import contextlib
 import time
 from collections.abc import AsyncIterator

@@ -3,8 +3,6 @@
 Headless members are few, because their shared Python process saturates before the engine.
 """
 
-from __future__ import annotations
-
 import asyncio
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """Tests the LiveKit protocol: subscriptions, permissions, data, tokens and resuming."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The LiveKit Python SDK (single-connection mode) against our engine, with real frames."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from recording import synthetic

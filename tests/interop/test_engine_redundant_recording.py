@@ -1,7 +1,5 @@
 """Tests recording a browser that sends redundant audio (RFC 2198) under packet loss."""
 
-from __future__ import annotations
-
 import asyncio
 import subprocess
 import time

@@ -1,7 +1,5 @@
 """RoomService through the `livekit-api` package, observed by participants on the Python SDK."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator, Coroutine
 

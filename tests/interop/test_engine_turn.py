@@ -1,7 +1,5 @@
 """Tests clients that can connect only through a real TURN server, over UDP, TCP and TLS."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import socket

@@ -1,7 +1,5 @@
 """Tests an engine with two workers: room placement, RoomService and failure isolation."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import os
@@ -137,7 +135,7 @@ def memory(pid: int) -> str:
 def runs(pid: int) -> bool:
     try:
         return Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[0] != "Z"
-    except (FileNotFoundError, ProcessLookupError):
+    except FileNotFoundError, ProcessLookupError:
         return False
 
 
