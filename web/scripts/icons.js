@@ -23,7 +23,7 @@ export function plainIcons() {
     async load(id) {
       if (!ICON.test(id)) return null;
       const source = await readFile(id, 'utf8');
-      const data = /const iconData = (\{.*\});/.exec(source)?.[1];
+      const data = /const __iconData = (\{.*\});/.exec(source)?.[1];
       if (!data) throw new Error(`no drawing in ${id}`);
       const shapes = joined(JSON.parse(data).node).map(([tag, attributes]) => {
         const written = Object.entries(attributes).map(([name, value]) => ` ${name}="${value}"`);

@@ -1,21 +1,25 @@
-// Leaves out what the pages do not use of Svelte: hydration, `await` in markup (which the compiler
-// refuses without `experimental.async`), `animate:` and `style` attributes (which
-// tests/structure.test.ts refuses). Their conditions become constants, so the bundler drops the code.
-const NEVER_DEFERRED = ['var defer = should_defer_append();', 'const defer = false;'];
+// Leaves out what the pages do not use of Svelte: hydration, custom renderers, and what
+// tests/structure.test.ts refuses: `getAbortSignal`, `$state.eager`, `animate:` and `style`
+// attributes. Their conditions become constants, so the bundler drops the code.
+const neverSet = (flag, value = 'true') => [
+  [`export let ${flag} = false;`, `export const ${flag} = false;`],
+  [`\t${flag} = ${value};\n`, ''],
+];
 const CHANGES = {
   'client/dom/hydration.js': [
-    ['export let hydrating = false;', 'export const hydrating = false;'],
-    ['\thydrating = value;\n', ''],
+    ...neverSet('hydrating', 'value'),
+    ...neverSet('hydrating_data', 'value'),
   ],
-  'client/reactivity/async.js': [
-    ['if (async.length === 0 && pending.length === 0) {', 'if (true) {'],
+  'client/reactivity/effects.js': neverSet('eager_effects_used'),
+  'client/custom-renderer/state.js': [
+    ['export let current_renderer', 'export const current_renderer'],
+    [/\tcurrent_renderer = \w+;\n/g, ''],
   ],
+  'flags/index.js': neverSet('abort_signals_used'),
   'client/dom/blocks/each.js': [
-    NEVER_DEFERRED,
     ['var is_animated = (flags & EACH_IS_ANIMATED) !== 0;', 'const is_animated = false;'],
   ],
-  'client/dom/blocks/branches.js': [NEVER_DEFERRED],
-  'shared/attributes.js': [['if (value) {\n\t\t\t// strip comments', 'if (false) {\n//']],
+  'shared/attributes.js': [['if (value) {\n\t\t\tvalue = String(value).trim();', 'if (false) {']],
 };
 
 export function trimSvelte() {
@@ -23,8 +27,9 @@ export function trimSvelte() {
     name: 'trim-svelte',
     transform(code, id) {
       return CHANGES[id.split('svelte/src/internal/')[1]]?.reduce((made, [from, to]) => {
-        if (!made.includes(from)) throw new Error(`svelte has changed: no "${from}" in ${id}`);
-        return made.replace(from, to);
+        const changed = made.replace(from, to);
+        if (changed === made) throw new Error(`svelte has changed: no "${from}" in ${id}`);
+        return changed;
       }, code);
     },
   };

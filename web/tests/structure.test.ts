@@ -40,6 +40,7 @@ test('pages keep no busy flag beside Action', () => {
 
 test('components use nothing that scripts/trim-svelte.js leaves out', () => {
   expect(matching([...PAGES, 'lib'], /\s(style=["{]|\{style\}|animate:\w)/)).toEqual([]);
+  expect(matching([...PAGES, 'lib'], /getAbortSignal|\$state\.eager/)).toEqual([]);
 });
 
 test('components take their colours from the theme', () => {
