@@ -21,7 +21,7 @@ afterAll(() => void peer.stdin.end());
 
 async function python<T = string>(name: string, ...input: unknown[]): Promise<T> {
   peer.stdin.write(`${JSON.stringify([name, ...input])}\n`);
-  const { result, refused } = JSON.parse((await lines.next()).value);
+  const { result, refused } = JSON.parse((await lines.next()).value!);
   if (refused) throw new Error(refused);
   return result;
 }

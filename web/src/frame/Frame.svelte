@@ -60,9 +60,9 @@
       {#if role}<Places places={role.places} current={place} />{/if}
     {:else}
       <p>
-        {#if width >= (officer ? 26 : 20) * rem}<b
-            >{t('greeting', { name: givenName(self.me.name) })}</b
-          >{/if}
+        {#if width >= (officer ? 26 : 20) * rem}<b>
+            {t('greeting', { name: givenName(self.me.name) })}
+          </b>{/if}
         <span class="meta">{role?.where}</span>
       </p>
     {/if}
@@ -79,9 +79,9 @@
           given={{ compact: !laptop, current: place === 'inbox' }}
         />{/if}
       {#if laptop}
-        <a class="tool" href={guide} aria-label={t('guide')} title={t('guide')}
-          ><Help size={24} /></a
-        >
+        <a class="tool" href={guide} aria-label={t('guide')} title={t('guide')}>
+          <Help size={24} />
+        </a>
       {/if}
       <AccountMenu
         {roles}

@@ -46,7 +46,7 @@
 
 <nav class={{ tabs, many: places.length > 4 }} aria-label={t('places')}>
   {#each places as place (place)}
-    {@const Icon = ICONS[place]}
+    {const Icon = $derived(ICONS[place])}
     <a href={ADDRESSES[place]} aria-current={place === current ? 'page' : undefined}>
       {#if tabs}<Icon size={24} />{/if}<span>{t(`place.${nameOf(place)}`)}</span>
     </a>

@@ -59,7 +59,7 @@
   <main class="page">
     <h1>{t('title')}</h1>
     {#if device.kept && summonses.length}
-      {@const saved = new Date(device.kept.saved)}
+      {const saved = $derived(new Date(device.kept.saved))}
       <p class="second">{t('saved', { when: `${clock(saved)}, ${day(saved)}` })}</p>
       {#each summonses as summons (summons.id)}<Summons {summons} onopen={show} />{/each}
       <!-- Folded: without a connection, a slip cannot be undone. -->

@@ -69,7 +69,7 @@
     <section>
       <h3>{t('kept')}</h3>
       {#each kept.retention as one (one.kind)}
-        {@const disposal = kept.disposals.find(({ kind }) => kind === one.kind)}
+        {const disposal = $derived(kept.disposals.find(({ kind }) => kind === one.kind))}
         <p>
           {one.label}: <b>{one.words}</b>
           <span class="meta">{one.uncertain ? t('kept.uncertain') : `(${one.source})`}</span>
@@ -84,8 +84,9 @@
       <h3>{t('filing')}</h3>
       {#if cell}<p>{t('filing.help')}</p>{/if}
       <div class="buttons">
-        {#if cell}<Button small href="{base}/package" download="">{t('filing.package')}</Button
-          >{/if}
+        {#if cell}<Button small href="{base}/package" download="">
+            {t('filing.package')}
+          </Button>{/if}
         <Button small href={kept.transfer_list} download="">{t('filing.list')}</Button>
       </div>
       {#each kept.filings as one, i (i)}

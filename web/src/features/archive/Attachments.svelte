@@ -22,9 +22,9 @@
       <div>
         <p><b>{one.name}</b> <span class="meta">{t('papers.pages', { n: one.pages })}</span></p>
         {#if one.state === 'here'}
-          <Button small href="{base}/papers/{one.sha256}" download=""
-            >{t('papers.take')}<span class="sr"> {one.name}</span></Button
-          >
+          <Button small href="{base}/papers/{one.sha256}" download="">
+            {t('papers.take')}<span class="sr"> {one.name}</span>
+          </Button>
         {:else}
           <span class="meta">{t(`papers.${one.state}`)}</span>
         {/if}

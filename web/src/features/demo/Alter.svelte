@@ -52,7 +52,7 @@
       {#snippet children({ changes })}
         <div class="row">
           {#each changes as change (change.kind)}
-            {@const Icon = ICONS[change.kind]}
+            {const Icon = $derived(ICONS[change.kind])}
             <button
               class={{ untried: !(change.kind in found) }}
               data-kind={change.kind}

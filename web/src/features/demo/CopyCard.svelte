@@ -23,7 +23,7 @@
   </div>
   <p class="line passage">
     {#if change}
-      {@const words = wordsOf(change)}
+      {const words = $derived(wordsOf(change))}
       {t(`alter.${change.kind}.what`, words)}
       <b>
         {#if side === 'copy'}<del>{words.before}</del>

@@ -27,7 +27,7 @@
     {#snippet children({ people })}
       <ul>
         {#each ROLES as role (role)}
-          {@const person = people.find((person) => person.tour === role)}
+          {const person = $derived(people.find((person) => person.tour === role))}
           {#if person}<RoleCard {role} {person} />{/if}
         {/each}
       </ul>
@@ -35,7 +35,7 @@
         <summary>{t('people', { count: people.length })}</summary>
         <ul>
           {#each people as person (person.phone)}
-            {@const { phone, password, code } = person}
+            {const { phone, password, code } = $derived(person)}
             <li>
               <Button small wide href={entryLink(person)}>{person.name}</Button>
               <p lang="vi">{person.title}</p>

@@ -151,7 +151,7 @@
   </p>
   <nav aria-label={t('tours')}>
     {#each ROLES as role (role)}
-      {@const person = demo.value?.people.find((person) => person.tour === role)}
+      {const person = $derived(demo.value?.people.find((person) => person.tour === role))}
       {#if person}
         <a href={entryLink(person, role)} aria-current={role === tour.role} data-tour-role={role}>
           {t(role)}

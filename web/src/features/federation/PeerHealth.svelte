@@ -57,13 +57,15 @@
     </thead>
     <tbody>
       {#each whole ? found : found.slice(0, FIRST) as one (one.id)}
-        {@const told = figures(one)}
+        {const told = $derived(figures(one))}
         <tr>
           <th scope="row">
             <button
               aria-expanded={opened === one.id}
-              onclick={() => (opened = opened === one.id ? '' : one.id)}>{one.name}</button
+              onclick={() => (opened = opened === one.id ? '' : one.id)}
             >
+              {one.name}
+            </button>
           </th>
           <td class="state">
             <Chip kind={CHIPS[one.state]}>{t(`state.${one.state}`)}</Chip>

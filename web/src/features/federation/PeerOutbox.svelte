@@ -19,7 +19,7 @@
     <summary>{t('peers.outbox', { n: waiting.length })}</summary>
     {#each waiting as one (one.id)}
       <p>
-        <b class:warn={one.fault}>{one.name}{one.session && `: ${one.session}`}</b>
+        <b class={{ warn: one.fault }}>{one.name}{one.session && `: ${one.session}`}</b>
         <span class="meta">
           {one.why}
           {t('peers.outbox.next', { at: moment(one.next_try_at) })}

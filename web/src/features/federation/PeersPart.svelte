@@ -159,7 +159,7 @@
 </script>
 
 {#snippet row(peer: Peer)}
-  {@const body = bodies.find((one) => one.value === peer.body_id)}
+  {const body = $derived(bodies.find((one) => one.value === peer.body_id))}
   <li>
     <div>
       <b>{peer.name}</b>
@@ -199,18 +199,18 @@
       <Button small onclick={() => relocate(peer)}>
         {t('peers.move')}<span class="sr"> {peer.name}</span>
       </Button>
-      {#if atCommittee}<Button small kind="quiet" onclick={() => askWhy(peer)}
-          >{t('peers.remove')}<span class="sr"> {peer.name}</span></Button
-        >{/if}
+      {#if atCommittee}<Button small kind="quiet" onclick={() => askWhy(peer)}>
+          {t('peers.remove')}<span class="sr"> {peer.name}</span>
+        </Button>{/if}
     {:else if peer.removed_at}
       <span class="meta">{t('peers.removed', { day: day(peer.removed_at) })}</span>
       <Button small onclick={() => ask(peer)}>{t('peers.readmit')}</Button>
     {:else}
       <span class="warn"><TriangleAlert size={18} />{t('peers.unconfirmed')}</span>
       <Button small onclick={() => ask(peer)}>{t('peers.confirm')}</Button>
-      {#if atCommittee}<Button small kind="quiet" onclick={() => askWhy(peer)}
-          >{t('peers.remove')}<span class="sr"> {peer.name}</span></Button
-        >{/if}
+      {#if atCommittee}<Button small kind="quiet" onclick={() => askWhy(peer)}>
+          {t('peers.remove')}<span class="sr"> {peer.name}</span>
+        </Button>{/if}
     {/if}
   </li>
 {/snippet}
@@ -243,7 +243,7 @@
     {#if below.length}
       <PeerHealth rows={below}>
         {#snippet details(id)}
-          {@const peer = value.peers.find((one) => one.id === id)}
+          {const peer = $derived(value.peers.find((one) => one.id === id))}
           {#if peer}<Rows>{@render row(peer)}</Rows>{/if}
         {/snippet}
       </PeerHealth>

@@ -81,7 +81,7 @@
   {/if}
   <Rows>
     {#each listed.slice(0, SHOWN) as body (body.id)}
-      {@const name = nameOf(body.committee_id)}
+      {const name = $derived(nameOf(body.committee_id))}
       <li>
         <div>
           <b>{labels.get(body.id)}</b>

@@ -80,7 +80,7 @@
     <h1>{t('accountTitle')}</h1>
     <p class="second">{self.me?.name}, {phone(self.me?.phone ?? '')}</p>
     {#each self.me?.roles ?? [] as held (held)}
-      {@const where = held.cell_name ?? (self.me?.has_bodies && held.body_name)}
+      {const where = $derived(held.cell_name ?? (self.me?.has_bodies && held.body_name))}
       <p class="meta">{t(`role.${held.role}`)}{where ? `, ${where}` : ''}</p>
     {/each}
   </div>

@@ -59,7 +59,7 @@
       {t('resolutionAct')}
     </Button>
   {:else}
-    {@const task = action.task}
+    {const task = $derived(action.task)}
     <Button {kind} wide onclick={() => (reporting = task)}>{work('report')}</Button>
   {/if}
 </TopCard>

@@ -73,7 +73,7 @@
   <div class="head">
     <h1>{title}</h1>
     {#if view}
-      {@const done = counted.filter((task) => task.state === 'done').length}
+      {const done = $derived(counted.filter((task) => task.state === 'done').length)}
       <p class="second">{t('progress', { cell: cell.name, done, all: counted.length })}</p>
     {/if}
     <div class="others"><Sections label={t('more')} sections={others} /></div>
@@ -104,7 +104,7 @@
   </Loaded>
 </main>
 {#if !isAsked && view?.is_new && firstStep?.act}
-  {@const { label, href, press } = firstStep.act}
+  {const { label, href, press } = $derived(firstStep.act)}
   <NextStepBar title={firstStep.label} detail={firstStep.help} brief>
     {#snippet step()}<Button kind="primary" {href} onclick={press}>{label}</Button>{/snippet}
   </NextStepBar>

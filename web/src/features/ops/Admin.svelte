@@ -125,7 +125,7 @@
         <SetupSteps setup={setup.value.unfinished} onchange={setup.reload} />
       {/if}
     {:else if isKnown}
-      {@const Shown = PARTS[part]}
+      {const Shown = $derived(PARTS[part])}
       <Shown />
     {/if}
   </div>

@@ -46,8 +46,8 @@
   <h3>{t('jobs.title')}</h3>
   <Loaded of={jobs}>
     {#snippet children(value)}
-      {@const failing = value.jobs.filter((job) => job.failures)}
-      {@const others = value.jobs.filter((job) => !job.failures)}
+      {const failing = $derived(value.jobs.filter((job) => job.failures))}
+      {const others = $derived(value.jobs.filter((job) => !job.failures))}
       {#if failing.length}
         <p role="status">{t('jobs.some_fail', { n: failing.length })}</p>
         {@render list(failing)}

@@ -70,12 +70,13 @@
               <b>{system.name}</b>
               {#if self.me?.has_bodies}<span class="meta">{system.body_name}</span>{/if}
               {#if system.has_sip_registration || !system.address}
-                <span class="meta">{t(system.has_sip_registration ? 'signedIn' : 'dialsIn')}</span
-                >{/if}
+                <span class="meta">
+                  {t(system.has_sip_registration ? 'signedIn' : 'dialsIn')}
+                </span>{/if}
               {#if system.address}<span class="meta">{system.address}</span>{/if}
-              {#if system.fingerprint}<span class="meta"
-                  >{t('fingerprint')}: {system.fingerprint}</span
-                >{/if}
+              {#if system.fingerprint}<span class="meta">
+                  {t('fingerprint')}: {system.fingerprint}
+                </span>{/if}
               <span class="meta">{t('user')} {system.user}</span>
             </div>
             <Button small kind="quiet" onclick={() => (removing = system)}>
@@ -126,7 +127,7 @@
     {/if}
   </FormDialog>
 {:else if removing}
-  {@const { id, name } = removing}
+  {const { id, name } = $derived(removing)}
   <FormDialog
     title={t('removeTitle', { name })}
     act={t('remove')}

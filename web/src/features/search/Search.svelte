@@ -101,8 +101,9 @@
           <div>
             <b>{[t(hit.kind), hit.name].filter(Boolean).join(': ')}</b>
             <p>
-              {#each hit.pieces as piece, n (n)}{#if n % 2}<mark>{piece}</mark
-                  >{:else}{piece}{/if}{/each}
+              {#each hit.pieces as piece, n (n)}{#if n % 2}<mark>
+                    {piece}
+                  </mark>{:else}{piece}{/if}{/each}
             </p>
             <a href={hit.link}>{hit.cell_name}, {hit.title}, {clock(hit.at)}, {day(hit.at)}</a>
           </div>

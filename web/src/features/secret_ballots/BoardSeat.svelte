@@ -73,7 +73,7 @@
       </div>
     {/if}
     {#if phone.sum}
-      {@const { voters, silent } = phone.sum}
+      {const { voters, silent } = $derived(phone.sum)}
       <h3>{t('voted', { count: voters.length })}</h3>
       <ol>
         {#each named(voters) as person (person.id)}<li>{person.name}</li>{/each}

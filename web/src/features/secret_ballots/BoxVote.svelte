@@ -39,8 +39,8 @@
     <h3>{t('opening', { needed: box.threshold, of: board.length })}</h3>
     <div class="steps" role="status">
       {#each board as person (person)}
-        {@const done = box.opened_by.includes(person)}
-        {@const why = box.stage === 'closed' && hindrance(box, person)}
+        {const done = $derived(box.opened_by.includes(person))}
+        {const why = $derived(box.stage === 'closed' && hindrance(box, person))}
         <Chip kind={done ? 'ok' : why ? 'warn' : undefined}>
           {t(done ? 'opened' : why ? `unopened.${why}` : 'unopened', { name: name(person) })}
         </Chip>

@@ -56,9 +56,9 @@
 {:else if voter.lost}
   <!-- Until the result, an open receipt says so itself. -->
   {#if !voter.reading || motion.state === 'announced'}
-    <Banner title={t('unsent')}
-      >{#if voter.voted}{t('earlier')}{/if}</Banner
-    >
+    <Banner title={t('unsent')}>
+      {#if voter.voted}{t('earlier')}{/if}
+    </Banner>
   {/if}
 {:else if own === 'counted'}
   <Banner kind="ok" title={t('own.counted')}>

@@ -19,7 +19,7 @@
     <Banner kind="ok" title={t('own.counted')} />
   {/if}
 {:else if voter.voted || voter.sending}
-  {@const refused = voter.receipt?.refused}
+  {const refused = $derived(voter.receipt?.refused)}
   <Banner
     kind={refused ? 'warn' : voter.sending ? 'quiet' : 'ok'}
     title="{t(refused ? 'refused' : voter.sending ? 'sending' : 'cast')}."

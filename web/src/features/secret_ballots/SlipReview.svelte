@@ -10,7 +10,7 @@
 
 <ul>
   {#each labels as label, row (row)}
-    {@const mark = marks[row] ?? null}
+    {const mark = $derived(marks[row] ?? null)}
     <li class={mark === null ? blank : kind}>
       {#if kind !== 'question'}<span>{label}</span>{/if}
       <b>{t(mark === null ? blank : COLUMNS[kind][mark]!)}</b>

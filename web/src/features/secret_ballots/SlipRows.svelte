@@ -17,7 +17,7 @@
 <div class={['rows', kind]}>
   {#each labels as label, row (row)}
     {#if kind === 'strike'}
-      {@const struck = marks[row] === null}
+      {const struck = $derived(marks[row] === null)}
       <button
         role="checkbox"
         aria-checked={struck}
@@ -33,7 +33,7 @@
         {#if kind !== 'question'}<p class="name" aria-hidden="true">{row + 1}. {label}</p>{/if}
         <div class="boxes">
           {#each COLUMNS[kind] as name, column (name)}
-            {@const on = marks[row] === column}
+            {const on = $derived(marks[row] === column)}
             <button
               role="radio"
               aria-checked={on}

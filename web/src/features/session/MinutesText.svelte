@@ -23,16 +23,16 @@
     {:else if block.kind === 'table'}
       <WideTable label={block.head.join(', ')}>
         <table>
-          <thead
-            ><tr
-              >{#each block.head as cell, x (x)}<th scope="col">{cell}</th>{/each}</tr
-            ></thead
-          >
+          <thead>
+            <tr>
+              {#each block.head as cell, x (x)}<th scope="col">{cell}</th>{/each}
+            </tr>
+          </thead>
           <tbody>
             {#each block.rows as row, y (y)}
-              <tr
-                >{#each row as cell, x (x)}<td>{cell}</td>{/each}</tr
-              >
+              <tr>
+                {#each row as cell, x (x)}<td>{cell}</td>{/each}
+              </tr>
             {/each}
           </tbody>
         </table>

@@ -19,7 +19,7 @@
   <div class="message" role={isUrgent(notice) ? 'alert' : 'status'}>
     <p><b>{notice.title}</b> <span>{notice.text}</span></p>
     {#each notice.actions ?? [] as { label, press }, index (index)}
-      <div hidden={folded && index > 0} onclickcapture={ignoreSecondTap}>
+      <div hidden={folded && index > 0} role="presentation" onclickcapture={ignoreSecondTap}>
         <Button small kind={index ? 'quiet' : 'second'} onclick={() => press()}>{label}</Button>
       </div>
     {/each}

@@ -17,7 +17,7 @@
 
 <nav aria-label={t('sittings')}>
   {#each sittings as { session_id, number, meets_at } (session_id)}
-    {@const label = t('sitting', { n: number, day: day(meets_at) })}
+    {const label = $derived(t('sitting', { n: number, day: day(meets_at) }))}
     {#if session_id === current}
       <strong aria-current="true">{label}</strong>
     {:else}

@@ -45,7 +45,7 @@
 </script>
 
 {#if !onclose && (devices.several || (button && blur.wanted))}
-  {@const open = () => (choosing = true)}
+  {const open = $derived(() => (choosing = true))}
   {#if button}{@render button(open)}{:else}
     <Button kind="quiet" small wide onclick={open}>{t('open')}</Button>
   {/if}

@@ -17,7 +17,7 @@
 </script>
 
 {#each KINDS as kind (kind)}
-  {@const options = listed(kind)}
+  {const options = $derived(listed(kind))}
   {#if options.length > 1}
     <Select
       label={t(kind)}

@@ -6,13 +6,24 @@
     chosen: V[];
   }
   let { label, options, chosen = $bindable() }: Props = $props();
+
+  function choose(changed: V, checked: boolean) {
+    const isChosen = (value: V) => (value === changed ? checked : chosen.includes(value));
+    chosen = options.map(({ value }) => value).filter(isChosen);
+  }
 </script>
 
 <fieldset>
   <legend>{label}</legend>
   {#each options as option (option.value)}
     <label>
-      <input type="checkbox" value={option.value} bind:group={chosen} />
+      <input
+        type="checkbox"
+        value={option.value}
+        bind:checked={
+          () => chosen.includes(option.value), (checked) => choose(option.value, checked)
+        }
+      />
       <span>{option.label}</span>
     </label>
   {/each}

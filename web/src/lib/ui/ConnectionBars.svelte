@@ -11,7 +11,7 @@
 <svg width={size} height={size} viewBox="0 0 20 20" aria-hidden="true">
   {#each [0, 1, 2] as bar (bar)}
     <rect
-      class:off={bar >= lit}
+      class={{ off: bar >= lit }}
       x={bar * 7}
       y={13 - bar * 5}
       width="5"

@@ -7,12 +7,13 @@
   const cells = $derived(digitCells(String(text)));
 </script>
 
-<span class="digits"
-  ><span class="sr">{text}</span><span aria-hidden="true"
-    >{#each cells as cell, i (i)}{#if cell.digit}<span class="cell">{cell.text}</span
-        >{:else}{cell.text}{/if}{/each}</span
-  ></span
->
+<span class="digits">
+  <span class="sr">{text}</span><span aria-hidden="true">
+    {#each cells as cell, i (i)}{#if cell.digit}<span class="cell">
+          {cell.text}
+        </span>{:else}{cell.text}{/if}{/each}
+  </span>
+</span>
 
 <style>
   .digits {

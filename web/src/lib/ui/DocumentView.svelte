@@ -35,7 +35,7 @@
   {#if trouble}
     <p role="alert">{trouble}</p>
   {:else if sheet}
-    {@const shown = sheet}
+    {const shown = $derived(sheet)}
     <div
       {@attach (element: HTMLElement) => {
         element.replaceChildren(shown.cloneNode(true));

@@ -7,6 +7,7 @@
 </script>
 
 <div lang={other}>
-  <Button small onclick={() => switchLanguage(other)}>{inEnglish ? 'Tiếng Việt' : 'English'}</Button
-  >
+  <Button small onclick={() => switchLanguage(other)}>
+    {inEnglish ? 'Tiếng Việt' : 'English'}
+  </Button>
 </div>

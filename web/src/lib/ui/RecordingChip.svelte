@@ -22,7 +22,7 @@
 {:else if !lost && recorder.state === 'recording'}
   <span class={['chip', { plain }]} role="status"><i></i>{t('recording')}</span>
 {:else}
-  {@const ready = recorder.state === 'waiting'}
+  {const ready = $derived(recorder.state === 'waiting')}
   <span class={['chip', 'not', { plain }]} role="status">
     <CircleOff size={18} />{t(lost ? 'recordingUnknown' : ready ? 'recordingSoon' : 'recordingNot')}
   </span>

@@ -85,7 +85,7 @@
       </span>
     {/if}
     {#if picture}
-      {@const shown = picture}
+      {const shown = $derived(picture)}
       <!-- svelte-ignore a11y_media_has_caption -->
       <video
         {@attach (element: HTMLVideoElement) => {
@@ -108,9 +108,9 @@
   {#if plate || plateBold}
     <figcaption>
       {#if speaking}<Volume size={speaker ? 22 : 18} />{/if}
-      <span
-        >{plate}{#if plateBold}{' '}<b>{plateBold}</b>{/if}</span
-      >
+      <span>
+        {plate}{#if plateBold}{' '}<b>{plateBold}</b>{/if}
+      </span>
       {#if end}<span class="end">{@render end()}</span>{/if}
     </figcaption>
   {/if}

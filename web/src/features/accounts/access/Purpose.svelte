@@ -37,9 +37,9 @@
 <Dialog title={t('ask.why')} {onclose} onsubmit={stateOther}>
   <p class="second">{t('ask.why.help')}</p>
   {#each USUAL as one (one)}
-    <Button class="purpose" busy={action.busy} onclick={() => declare(forRecord(`ask.${one}`))}
-      >{t(`ask.${one}`)}</Button
-    >
+    <Button class="purpose" busy={action.busy} onclick={() => declare(forRecord(`ask.${one}`))}>
+      {t(`ask.${one}`)}
+    </Button>
   {/each}
   <Field label={t('ask.other')} bind:value={other} maxlength={500} error={missing} />
   <ErrorText text={action.error} />

@@ -100,7 +100,7 @@
           <span class="meta">{one.roles.map(words).join('; ')}. {phone(one.phone)}</span>
         </div>
         {#if one.dormant}
-          {@const at = one.last_used_at}
+          {const at = $derived(one.last_used_at)}
           <Chip kind="warn">{at ? t('dormant.since', { day: day(at) }) : t('dormant.never')}</Chip>
         {/if}
         {#if one.state === 'new' && one.managed}

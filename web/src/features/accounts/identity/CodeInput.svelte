@@ -19,7 +19,7 @@
   }
 </script>
 
-<div class="code" class:bad={error}>
+<div class={['code', { bad: error }]}>
   <div class="cells" aria-hidden="true">
     {#each cells as digit, i (i)}
       <span class={['cell', { now: focused && i === Math.min(value.length, length - 1) }]}>

@@ -102,7 +102,7 @@
 {#if leaving}
   <OpenInBrowser onstay={() => (leaving = false)} />
 {:else if entering}
-  {@const me = entering.me}
+  {const me = $derived(entering.me)}
   {#if offering}
     <Lazy
       of={() => import('./PasskeyStep.svelte')}

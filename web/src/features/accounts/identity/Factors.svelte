@@ -109,12 +109,14 @@
                     onclick={() => {
                       naming = one.id;
                       name = one.label;
-                    }}>{t('rename')}</Button
+                    }}
                   >
+                    {t('rename')}
+                  </Button>
                 {/if}
-                <Button kind="quiet" small onclick={() => askToRemove(one)}
-                  >{t('removeFactor')}</Button
-                >
+                <Button kind="quiet" small onclick={() => askToRemove(one)}>
+                  {t('removeFactor')}
+                </Button>
               </p>
             {/if}
           </div>
@@ -130,7 +132,7 @@
   <Button kind="quiet" wide onclick={() => (wanted = 'recovery')}>{t('newRecoveryCodes')}</Button>
 {/if}
 {#if removing}
-  {@const factor = removing}
+  {const factor = $derived(removing)}
   <FormDialog
     title={t('removeQuestion')}
     act={t('removeFactor')}

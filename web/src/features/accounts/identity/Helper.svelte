@@ -10,7 +10,7 @@
 </script>
 
 {#if self.installation?.helper_phone}
-  {@const number = phone(self.installation.helper_phone)}
+  {const number = $derived(phone(self.installation.helper_phone))}
   <a href="tel:{self.installation.helper_phone}">
     <Phone size={24} />
     <span>

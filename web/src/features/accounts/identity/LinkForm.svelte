@@ -126,14 +126,15 @@
     <Field label={s('phone')} type="tel" autocomplete="username" bind:value={phone} />
   {/if}
   {#if alone}
-    <Illustration icon={Fingerprint}>{t('lockWillAsk')} <b>{t('noPasswordNeeded')}</b></Illustration
-    >
+    <Illustration icon={Fingerprint}>
+      {t('lockWillAsk')} <b>{t('noPasswordNeeded')}</b>
+    </Illustration>
   {:else}
     <NewPasswordField bind:value={password} error={missing.password} />
     {#if factor === 'passkey'}
       <p class="second">{t('thenUnlock')}</p>
     {:else if factor === 'card'}
-      {@const label = t('cardCode', { number: link.card_number ?? 1 })}
+      {const label = $derived(t('cardCode', { number: link.card_number ?? 1 }))}
       <b aria-hidden="true">{label}</b>
       <CodeInput {label} bind:value={code} error={missing.code} />
       <p class="second">{t('keepCard')}</p>

@@ -40,7 +40,7 @@
 
 <RecoveryRequests {recoveries} />
 {#if done?.link}
-  {@const link = done.link}
+  {const link = $derived(done.link)}
   <Card ok>
     <p>{t('resets.link', { name: done.name })}</p>
     <p class="link">{link}</p>

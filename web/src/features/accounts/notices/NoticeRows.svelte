@@ -44,7 +44,7 @@
 <Card rows>
   <ul>
     {#each groups as group (group[0].id)}
-      {@const [notice] = group}
+      {const [notice] = $derived(group)}
       <li>
         {#if group.length > 1}
           <details>

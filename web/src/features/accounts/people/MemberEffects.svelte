@@ -85,7 +85,11 @@
 
 <div class="effects" hidden={!warns} bind:this={box}>
   {#each sessions as one (one.id)}
-    {@const when = { title: one.title, time: clock(one.starts_at), day: day(one.starts_at) }}
+    {const when = $derived({
+      title: one.title,
+      time: clock(one.starts_at),
+      day: day(one.starts_at),
+    })}
     <Banner urgent={!!one.obstacle} title={t('effects.session', when)}>
       {t('amend.changes', { changes: one.changes.join('; ') })}
       {#if one.obstacle}{t('effects.obstacle', { why: one.obstacle })}

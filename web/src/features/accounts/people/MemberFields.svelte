@@ -198,7 +198,7 @@
   <Select label={t('member.temporary')} bind:value={form.temporary} options={CHOICES.temporary} />
   <Checkboxes label={t('member.standing')} options={CHOICES.standing} bind:chosen={form.standing} />
   {#if startsPeriod}
-    {@const key = member ? 'effective_on' : 'joined_on'}
+    {const key = $derived(member ? 'effective_on' : 'joined_on')}
     <DateField
       label={roster(key)}
       hint={returnsAfter

@@ -112,7 +112,7 @@
         {t('leader.next')}
       </p>
     {:else if facts.value}
-      {@const heading = t(facts.value.phone ? 'verify' : 'verify.meet')}
+      {const heading = $derived(t(facts.value.phone ? 'verify' : 'verify.meet'))}
       <Warnings member={facts.value} />
       <div>
         <b>{heading}</b>

@@ -22,7 +22,7 @@
 </script>
 
 {#if card}
-  {@const code = card.codes[0] ?? ''}
+  {const code = $derived(card.codes[0] ?? '')}
   <CardPrint {card} phone={member.phone} />
   <p>{t('card.read')}<strong translate="no">{code.slice(0, 3)} {code.slice(3)}</strong></p>
   <p class="meta">{t('card.then')}</p>

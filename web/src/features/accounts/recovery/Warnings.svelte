@@ -17,6 +17,6 @@
   <Banner title={t('warn.inSession')}>{t('warn.inSession.next')}</Banner>
 {/if}
 {#if member.number_change}
-  {@const { by, at } = member.number_change}
+  {const { by, at } = $derived(member.number_change)}
   <Banner title={t('warn.number', { by, day: day(at) })}>{t('warn.number.next')}</Banner>
 {/if}

@@ -79,8 +79,9 @@
         options={choices.map((choice) => ({ value: choice.value, label: choice.words }))}
         bind:chosen={() => itemsOf(value), (items) => onanswer(withItems(question, items))}
       />
-      {#snippet foot()}<Button onclick={() => (choosing = false)}>{t('question.done')}</Button
-        >{/snippet}
+      {#snippet foot()}<Button onclick={() => (choosing = false)}>
+          {t('question.done')}
+        </Button>{/snippet}
     </Dialog>
   {/if}
 </li>

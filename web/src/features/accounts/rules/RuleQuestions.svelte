@@ -110,8 +110,9 @@
     : t('questions.summary', { kept: count - changed, changed })}
   detail={t(ownDocument ? 'questions.once' : 'questions.scope')}
 >
-  {#snippet others()}{#if printed}<Button onclick={() => print()}>{t('questions.print')}</Button
-      >{/if}{/snippet}
+  {#snippet others()}{#if printed}<Button onclick={() => print()}>
+        {t('questions.print')}
+      </Button>{/if}{/snippet}
   {#snippet step()}
     <Button kind="primary" busy={action.busy} onclick={confirm}>
       {t('questions.confirm', { n: count })}
@@ -124,7 +125,9 @@
     <p>{paper.issuer}</p>
     <h2>{forRecord('questions.draft')}</h2>
     {#each questionsOf(printed) as question, index (question.key)}
-      {@const answer = answerInWords(question, answerTo(question), forRecord('question.none'))}
+      {const answer = $derived(
+        answerInWords(question, answerTo(question), forRecord('question.none')),
+      )}
       <p>{index + 1}. {question.text} <b>{answer}</b></p>
     {/each}
     {#if ownDocument || (binding && rules.can_bind)}<p>{forRecord('binding')}</p>{/if}

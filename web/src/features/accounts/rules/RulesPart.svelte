@@ -72,9 +72,9 @@
     <div class="views">
       <h2>{titleOf(view)}</h2>
       {#each views.filter((other) => other !== view) as other (other)}
-        <Button small kind="quiet" onclick={() => ([view, wanted] = [other, ''])}
-          >{titleOf(other)}</Button
-        >
+        <Button small kind="quiet" onclick={() => ([view, wanted] = [other, ''])}>
+          {titleOf(other)}
+        </Button>
       {/each}
     </div>
     {#if view === 'questions'}

@@ -150,7 +150,7 @@
     <p><b>{rule.note}</b></p>
     <p>{aspect(rule) || t('ruling.now')}: <b>{rule.words}</b></p>
     {#if rule.replacement && rule.key === 'eligibility.threshold'}
-      {@const affected = underGuidance.filter(({ key }) => key !== rule.key)}
+      {const affected = $derived(underGuidance.filter(({ key }) => key !== rule.key))}
       <div>
         <p><b>{inTree('replacement.share')}</b></p>
         {#if affected.length}<p>{inTree('replacement.unconfirms', { n: affected.length })}</p>{/if}

@@ -47,7 +47,7 @@
           ondone={() => (writing = false)}
         />
       {:else}
-        {@const { kind, words } = standing(one)}
+        {const { kind, words } = $derived(standing(one))}
         {#if one.impeded}
           <PassSignature impeded={one.impeded} url="{base}/{one.name}/{last.version}" {onchange} />
         {:else}
@@ -57,9 +57,9 @@
         {#if last.mine}
           <Button kind="primary" wide onclick={() => (signing = last)}>{t('sign')}</Button>
         {:else if next}
-          <Button kind="primary" wide href="{list}/{next.name}"
-            >{t('next', { title: next.title })}</Button
-          >
+          <Button kind="primary" wide href="{list}/{next.name}">
+            {t('next', { title: next.title })}
+          </Button>
         {:else}
           <Button wide href={list}>{t('all')}</Button>
         {/if}

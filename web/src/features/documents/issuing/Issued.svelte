@@ -27,7 +27,7 @@
     <h2>{label}</h2>
     <Card rows>
       {#each documents as one (one.name)}
-        {@const { kind, words } = standing(one)}
+        {const { kind, words } = $derived(standing(one))}
         <a href="{list}/{one.name}">
           <div>
             <b>{named(one)}</b>

@@ -32,7 +32,7 @@
 <Banner title={impeded.sentence} />
 <Button wide onclick={() => (asked = impeded)}>{t('pass')}</Button>
 {#if asked && !action.awaitingStepUp}
-  {@const { person, outcome } = asked}
+  {const { person, outcome } = $derived(asked)}
   <FormDialog
     title={t('pass')}
     act={t('pass.yes')}

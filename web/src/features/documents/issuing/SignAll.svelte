@@ -138,7 +138,7 @@
           <div class="list">
             <Card rows label={t('list')}>
               {#each waiting as each (each.one.name)}
-                {@const state = stateOf(each)}
+                {const state = $derived(stateOf(each))}
                 <button class={state} onclick={() => open(each)}>
                   {#if state === 'seen'}<Check size={22} />{:else}<FileText size={22} />{/if}
                   <b>{named(each.one)}</b>
@@ -161,7 +161,7 @@
               <p>{t('outside.only')}</p>
               <Button kind="primary" wide href="{list}/{first.one.name}">{t('outside')}</Button>
             {:else if toOpen}
-              {@const each = toOpen}
+              {const each = $derived(toOpen)}
               <Button kind="primary" wide onclick={() => open(each)}>
                 {t('next', { title: each.one.title })}
               </Button>

@@ -36,7 +36,7 @@
     <h2 id="voted-title">{t(inRound ? 'voted.group.title' : 'voted.title')}</h2>
     <ErrorText text={all.outage} />
     {#each all.value?.resolutions ?? [] as { draft, changes } (draft.id)}
-      {@const adopted = draft.state === 'adopted'}
+      {const adopted = $derived(draft.state === 'adopted')}
       <Card>
         <DraftText title={draft.title} parts={standing(draft.parts)} tasks={standing(draft.tasks)}>
           {#snippet badge()}
@@ -48,7 +48,7 @@
         <details>
           <summary>{t('voted.versions', { n: draft.versions.length })}</summary>
           {#each draft.versions as version (version.number)}
-            {@const change = changes.find((one) => one.version === version.number)}
+            {const change = $derived(changes.find((one) => one.version === version.number))}
             <p><b>{t('voted.version', { n: version.number })}</b> {originOf(version)}</p>
             {#if change}
               <DraftText

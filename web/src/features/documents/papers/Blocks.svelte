@@ -41,15 +41,17 @@
       {#each block.rows as row, y (y)}
         <tr>
           {#each row as cell, x (x)}
-            {@const wordy = cell.text.length > 24 || (y > 0 && cell.text.split(' ').length > 2)}
+            {const wordy = $derived(
+              cell.text.length > 24 || (y > 0 && cell.text.split(' ').length > 2),
+            )}
             {#if isHead(row, y) && cell.text}
-              <th scope="col" colspan={cell.columns} rowspan={cell.rows} class={{ wordy }}
-                >{@render words([cell])}</th
-              >
+              <th scope="col" colspan={cell.columns} rowspan={cell.rows} class={{ wordy }}>
+                {@render words([cell])}
+              </th>
             {:else}
-              <td colspan={cell.columns} rowspan={cell.rows} class={{ wordy }}
-                >{@render words([cell])}</td
-              >
+              <td colspan={cell.columns} rowspan={cell.rows} class={{ wordy }}>
+                {@render words([cell])}
+              </td>
             {/if}
           {/each}
         </tr>
@@ -59,7 +61,7 @@
 {/snippet}
 
 {#snippet single(index: number)}
-  {@const block = blocks[index]!}
+  {const block = $derived(blocks[index]!)}
   {#if block.kind === 'table'}
     <div data-block={index} aria-current={current(index)}>
       <WideTable label={t('table', { n: tables.indexOf(block) + 1 })}>
@@ -83,7 +85,7 @@
 
 {#each groupsOf(blocks, text.unread) as { kind, members }, i (i)}
   {#if kind === 'picture'}
-    {@const page = members[0]!}
+    {const page = $derived(members[0]!)}
     {#if onpicture}
       <p><Button small onclick={() => onpicture(page)}>{t('unread', { page })}</Button></p>
     {/if}
@@ -92,7 +94,7 @@
     <!-- svelte-ignore a11y_no_redundant_roles -->
     <ul role="list">
       {#each members as index (index)}
-        {@const block = blocks[index]!}
+        {const block = $derived(blocks[index]!)}
         <li
           data-block={index}
           aria-current={current(index)}

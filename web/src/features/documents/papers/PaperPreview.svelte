@@ -59,9 +59,9 @@
   {#if preview.doubts}
     <p class="doubts">
       <b>{t('doubts', { count: preview.doubts })}</b>
-      <Button small onclick={showNext}
-        >{t('doubts.show', { n: (shown % preview.doubts) + 1 })}</Button
-      >
+      <Button small onclick={showNext}>
+        {t('doubts.show', { n: (shown % preview.doubts) + 1 })}
+      </Button>
     </p>
   {/if}
   <div class="paper"><div><Reader bind:this={reader} {paper} under={2} /></div></div>

@@ -30,9 +30,9 @@
     {#key open.id}
       <OwnReader session={view.id} document={open} under={2}>
         {#snippet lead()}
-          <ToolButton onclick={() => (openId = '')}
-            ><ChevronLeft size={20} />{t('papers')}</ToolButton
-          >
+          <ToolButton onclick={() => (openId = '')}>
+            <ChevronLeft size={20} />{t('papers')}
+          </ToolButton>
         {/snippet}
       </OwnReader>
     {/key}

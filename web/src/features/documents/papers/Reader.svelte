@@ -218,7 +218,7 @@
       {#if !ready}
         <p class="meta" role="status">{t('loading')}</p>
       {:else if pictured}
-        {@const fit = passive ? 'whole' : large ? 'large' : 'width'}
+        {const fit = $derived(passive ? 'whole' : large ? 'large' : 'width')}
         <PagePicture {paper} {page} {fit} onshown={() => onreach?.(page)} />
       {:else if text}
         <div class="text" style:--size={passive ? undefined : textSize.rem}>

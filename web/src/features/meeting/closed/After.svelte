@@ -214,9 +214,9 @@
               <dd>{receipt.number}</dd>
             </dl>
           </div>
-          <Technical
-            ><p>{t('after.receipt.seal', { hash: shortHash(receipt.sha256) })}</p></Technical
-          >
+          <Technical>
+            <p>{t('after.receipt.seal', { hash: shortHash(receipt.sha256) })}</p>
+          </Technical>
         {:else}
           <p class="second">
             {t(view.needs_pairing ? 'after.receipt.unpaired' : 'after.receipt.none')}

@@ -69,8 +69,10 @@
           : whole
             ? ''
             : t('missing')}
-        onclick={() => void send()}>{t('send', { version })}</Button
+        onclick={() => void send()}
       >
+        {t('send', { version })}
+      </Button>
     {:else}
       <p class="second">{t('only')}</p>
     {/if}

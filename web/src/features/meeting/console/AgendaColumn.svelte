@@ -82,8 +82,8 @@
   {/if}
   <ol>
     {#each items as state (state.item.id)}
-      {@const acts = actsOf(state)}
-      {@const open = unfolded === state.item.id}
+      {const acts = $derived(actsOf(state))}
+      {const open = $derived(unfolded === state.item.id)}
       <li class={state.state} aria-current={state.state === 'current' ? 'step' : undefined}>
         <span class="time">{clock(startOf(state))}</span>
         <div class="what">

@@ -28,7 +28,7 @@
 <!-- The panel says the same in words. -->
 <ol aria-hidden="true">
   {#each controller.view.items as { item, state } (item.id)}
-    {@const current = item.id === now}
+    {const current = $derived(item.id === now)}
     <li class={{ current }} title={item.title} {@attach current ? intoView : undefined}>
       {item.label}
       {#if state === 'done' && !current}<Check size={18} class="done" />

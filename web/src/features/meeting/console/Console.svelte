@@ -150,10 +150,10 @@
   <Frame {controller} {live} media={media.room} {secretary} onleave={() => (leaving = true)}>
     {#if !isOver(live.view)}<KeepAwake />{/if}
     {#if live.view.motions.some((one) => one.box)}
-      {@const console = {
+      {const console = $derived({
         asked: casting && !!live.view.motion?.box,
         onopened: () => (casting = false),
-      }}
+      })}
       <Lazy
         of={() => import('$features/secret_ballots/Secret.svelte')}
         given={{ live, media: media.room, above, onfactor, console }}
@@ -167,8 +167,8 @@
     <PreviewDialog name={self.me?.name ?? ''} speaks={controller.chairs} onjoin={media.join} />
   {/if}
   {#if controller.asking}
-    {@const { kind } = controller.asking}
-    {@const Ask = kind in DIALOGS ? DIALOGS[kind as keyof typeof DIALOGS] : AskDialog}
+    {const { kind } = $derived(controller.asking)}
+    {const Ask = $derived(kind in DIALOGS ? DIALOGS[kind as keyof typeof DIALOGS] : AskDialog)}
     {#key controller.asking}<Ask {controller} asking={controller.asking} />{/key}
   {/if}
   {#if controller.form}<controller.form.Form

@@ -71,8 +71,9 @@
 {/if}
 <ErrorText text={thresholds.error || proposal.outage} />
 {#if proposed?.decision && proposed.decision !== value}
-  {@const { decision, words } = proposed}
-  {@const name = decisions[decision] ?? ''}
+  {const decision = $derived(proposed.decision)}
+  {const words = $derived(proposed.words)}
+  {const name = $derived(decisions[decision] ?? '')}
   <div role="status">
     <p>
       {t('decision.proposed', { words, name })}

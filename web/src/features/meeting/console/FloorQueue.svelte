@@ -67,7 +67,7 @@
     {/if}
     <ol>
       {#each controller.view.queue as id, place (id)}
-        {@const person = controller.person(id)}
+        {const person = $derived(controller.person(id))}
         {#if person}
           <li class="row">
             <span class="lead">{place + 1}</span>
@@ -75,8 +75,9 @@
               <b id="asks-{id}">{person.name}</b>
               <span class="detail">
                 {waited(person)}
-                {#if person.honour}<span class="honour"><Medal size={16} />{person.honour}</span
-                  >{/if}
+                {#if person.honour}<span class="honour">
+                    <Medal size={16} />{person.honour}
+                  </span>{/if}
               </span>
             </div>
             {#if controller.may('lower-hand')}

@@ -71,9 +71,9 @@
       <div role="group" aria-label={t(`more.${name}`)}>
         {#if !compact || name !== opened}<h3>{t(`more.${name}`)}</h3>{/if}
         {#each acts as act, index (index)}
-          <Button small kind="quiet" onclick={() => choose(() => controller.press(act))}
-            >{labelsOf(controller, act).button}</Button
-          >
+          <Button small kind="quiet" onclick={() => choose(() => controller.press(act))}>
+            {labelsOf(controller, act).button}
+          </Button>
         {/each}
       </div>
     {/each}
@@ -109,9 +109,9 @@
     {#snippet foot()}
       {#if !shows('current')}
         <Button kind="quiet" onclick={() => (opened = 'current')}>{t('more.back')}</Button>
-      {:else if onleave}<Button kind="quiet" onclick={() => choose(onleave)}
-          >{t('leave.leave')}</Button
-        >{/if}
+      {:else if onleave}<Button kind="quiet" onclick={() => choose(onleave)}>
+          {t('leave.leave')}
+        </Button>{/if}
       <Button onclick={onclose}>{t('ask.cancel')}</Button>
     {/snippet}
   </Dialog>

@@ -65,13 +65,13 @@
   {#each bySite as group (group.site?.id ?? '')}
     <SiteRoster {controller} {group}>
       {#snippet row(person)}
-        {@const isMissed = person.attendance === 'dropped' && !hasVoted(motion, person.id)}
+        {const isMissed = $derived(person.attendance === 'dropped' && !hasVoted(motion, person.id))}
         <RosterRow {controller} {person} {motion} phone={isMissed ? phoneOf(person.name) : ''} />
       {/snippet}
     </SiteRoster>
   {/each}
   {#each list as group (group.key)}
-    {@const Icon = icons[group.key]}
+    {const Icon = $derived(icons[group.key])}
     <h3 class={{ warn: alarming.includes(group.key) }}>
       <Icon size={20} />
       <b>{t(`group.${group.key}`, { n: group.people.length })}</b>

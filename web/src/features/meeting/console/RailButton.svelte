@@ -19,9 +19,9 @@
 <button aria-expanded={open} {onclick}>
   <span class="label">{label}</span>
   {#if Icon}
-    <span class="sign"
-      ><Icon size={24} />{#if mark}<b>{mark}</b>{/if}</span
-    >
+    <span class="sign">
+      <Icon size={24} />{#if mark}<b>{mark}</b>{/if}
+    </span>
   {/if}
   {@render children?.()}
 </button>

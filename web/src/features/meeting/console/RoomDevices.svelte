@@ -55,15 +55,16 @@
 </script>
 
 {#snippet pairMain(label: string)}
-  <Button small kind="quiet" busy={action.running === 'pair'} onclick={() => pair()}>{label}</Button
-  >
+  <Button small kind="quiet" busy={action.running === 'pair'} onclick={() => pair()}>
+    {label}
+  </Button>
 {/snippet}
 
 <div class="pair">
   <b>{t('waiting.room')}</b>
   {#if self.installation?.gateway}<RoomSystems {session} {action} />{/if}
   {#each devices as device (device.id)}
-    {@const site = siteOfDevice(view, device.id)}
+    {const site = $derived(siteOfDevice(view, device.id))}
     <p class="device">
       <span>
         {#if site}<b>{site.name}:</b>{/if}
@@ -98,7 +99,7 @@
     <ErrorText text={action.error} />
   {:else}
     {#if pairing}
-      {@const site = siteOfDevice(view, pairing.device)}
+      {const site = $derived(siteOfDevice(view, pairing.device))}
       {#if site}<p>{s('code', { name: site.name })}</p>{/if}
       <p class="code">{pairing.code}</p>
       <p class="meta">{t('waiting.room.until', { time: clock(pairing.expires_at) })}</p>

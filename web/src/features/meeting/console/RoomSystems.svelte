@@ -28,7 +28,7 @@
 </script>
 
 {#each listed.value?.systems ?? [] as { id, name, status, device, muted, has_address } (id)}
-  <div class="system" onclickcapture={ignoreSecondTap}>
+  <div class="system" role="presentation" onclickcapture={ignoreSecondTap}>
     <p role="status">
       <b>{name}:</b>
       {t(`status.${status}`)}

@@ -30,17 +30,17 @@
 </script>
 
 {#if unsent && late.value?.deadline_ms}
-  {@const names = unsent.people.map((one) => controller.name(one)).join(', ')}
+  {const names = $derived(unsent.people.map((one) => controller.name(one)).join(', '))}
   <PostNotice
     priority="answer"
     title={t('chairUnsent', { names, length: lengthOf(unsent.ms) })}
     text={t('chairUnsentWhy', { time: clock(late.value.deadline_ms) })}
   />
 {:else if drop && view.motion?.state !== 'open'}
-  {@const { person, to, holdsFloor } = drop}
-  {@const name = controller.name(person)}
-  {@const row = controller.person(person)}
-  {@const sent = drop.sentMs ? t('chairSent', { length: lengthOf(drop.sentMs) }) : ''}
+  {const { person, to, holdsFloor } = $derived(drop)}
+  {const name = $derived(controller.name(person))}
+  {const row = $derived(controller.person(person))}
+  {const sent = $derived(drop.sentMs ? t('chairSent', { length: lengthOf(drop.sentMs) }) : '')}
   {#if drop.lasts}
     <PostNotice
       priority="session"
@@ -48,11 +48,20 @@
       text={t(drop.sendable ? 'chairNowWhy' : 'chairNowMuted')}
     />
   {:else}
-    {@const facts = { name, count: drop.count, length: lengthOf(drop.ms), time: clock(drop.from) }}
-    {@const notKept = drop.sendable ? '' : t('chairNotKept')}
-    {@const mayRepeat =
-      !holdsFloor && row?.connected && row.attendance === 'present' && controller.may('give-floor')}
-    {@const again = { label: t('again'), press: () => controller.do('give-floor', { person }) }}
+    {const facts = $derived({
+      name,
+      count: drop.count,
+      length: lengthOf(drop.ms),
+      time: clock(drop.from),
+    })}
+    {const notKept = $derived(drop.sendable ? '' : t('chairNotKept'))}
+    {const mayRepeat = $derived(
+      !holdsFloor && row?.connected && row.attendance === 'present' && controller.may('give-floor'),
+    )}
+    {const again = $derived({
+      label: t('again'),
+      press: () => controller.do('give-floor', { person }),
+    })}
     <PostNotice
       priority="answer"
       title={t(drop.count > 1 ? 'chairPastMany' : 'chairPast', facts)}

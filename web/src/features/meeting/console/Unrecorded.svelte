@@ -34,10 +34,10 @@
 </script>
 
 {#if missing && lasts}
-  {@const notice = {
+  {const notice = $derived({
     priority: afterMs ? ('weak' as const) : ('answer' as const),
     title: t(`unrecorded.${missing}`),
     actions: [{ label: t(`unrecorded.${source}`), press: switchOn }],
-  }}
+  })}
   {#if lack?.pinned}<NoticeLine {notice} folded />{:else}<PostNotice {...notice} />{/if}
 {/if}

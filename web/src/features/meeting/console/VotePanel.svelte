@@ -109,9 +109,9 @@
           {:else if motion.passed === false}
             <Chip kind="warn">{#snippet icon()}<X size={18} />{/snippet}{t('vote.failed')}</Chip>
           {:else if approve >= motion.needed}
-            <Chip kind="ok"
-              >{#snippet icon()}<Check size={18} />{/snippet}{t('vote.enough.half')}</Chip
-            >
+            <Chip kind="ok">
+              {#snippet icon()}<Check size={18} />{/snippet}{t('vote.enough.half')}
+            </Chip>
           {:else}
             <Chip>{t('vote.not_yet')}</Chip>
           {/if}

@@ -37,14 +37,14 @@
       <RollCall {controller} />
     {:else if work === 'names'}
       {#if motion?.state === 'open'}<h2>
-          {#if motion.approve !== null}<strong
-              >{t('vote.approve')}
+          {#if motion.approve !== null}<strong>
+              {t('vote.approve')}
               {t('step.counted', {
                 approve: motion.approve,
                 base: motion.base,
                 needed: motion.needed,
-              })}</strong
-            >{/if}{motion.text}
+              })}
+            </strong>{/if}{motion.text}
         </h2>{/if}
       <div>
         {#if motion?.state === 'open'}
@@ -63,7 +63,7 @@
     {:else if work === 'motion' || work === 'vote'}
       {#if motion}<VotePanel {controller} {motion} />{/if}
     {:else if work === 'score'}
-      {@const agreeing = controller.view.work.score?.agreed === false}
+      {const agreeing = $derived(controller.view.work.score?.agreed === false)}
       {#if agreeing}<ScorePanel {controller} />{/if}
       <ClosingCheck {controller} />
       <InConsole {controller} />

@@ -44,6 +44,7 @@
     label: t(`draft.item.kind.${value}`),
   }));
   // A new item opens, so that it can be declared secret before anything is typed.
+  // svelte-ignore state_referenced_locally
   let open = $state(!line.title);
   const secret = $derived(line.content === 'state_secret');
   const voted = $derived(line.kind === 'vote');
@@ -100,7 +101,7 @@
     <div class="attached">
       {#if line.content}<b>{k(`content.${line.content}`)}</b>{/if}
       {#if line.id && !secret}
-        {@const id = line.id}
+        {const id = $derived(line.id)}
         <button type="button" onclick={() => onattach?.(id)}>
           {papers ? t('draft.item.papers', { n: papers }) : t('draft.item.attach')}
         </button>
@@ -108,17 +109,19 @@
       {#if stored && resolves && !secret}
         <a href="/phien/{stored.id}/chuan-bi/nghi-quyet/{line.id}">{t('draft.item.resolution')}</a>
       {:else if voted && !secret}
-        <button type="button" aria-expanded={open} onclick={() => (open = !open)}
-          >{t('draft.item.question')}</button
-        >
+        <button type="button" aria-expanded={open} onclick={() => (open = !open)}>
+          {t('draft.item.question')}
+        </button>
       {/if}
     </div>
     <button
       type="button"
       aria-label={t('draft.item.more', { number })}
       aria-expanded={open}
-      onclick={() => (open = !open)}><Ellipsis size={22} /></button
+      onclick={() => (open = !open)}
     >
+      <Ellipsis size={22} />
+    </button>
   </div>
   <div class={['details', { open }]}>
     {#if voted}

@@ -70,9 +70,9 @@
             <TriangleAlert size={18} />{t('permit.revoked', { day: day(permit.revoked_at) })}
           </span>
         {:else if isValidToday(permit)}
-          <span class="ok"
-            ><Check size={18} />{t('permit.until', { day: day(permit.valid_until) })}</span
-          >
+          <span class="ok">
+            <Check size={18} />{t('permit.until', { day: day(permit.valid_until) })}
+          </span>
         {:else}
           <span class="warn">
             <TriangleAlert size={18} />{t('permit.expired', { day: day(permit.valid_until) })}

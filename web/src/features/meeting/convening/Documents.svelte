@@ -182,8 +182,8 @@
             >
               {#snippet icon()}<Trash size={18} />{/snippet}
               {t(draft ? 'draft.document.remove' : 'draft.document.withdraw')}<span class="sr">
-                {document.name}</span
-              >
+                {document.name}
+              </span>
             </Button>
           {/if}
         </li>
@@ -251,9 +251,9 @@
         </div>
       {/if}
       <ErrorText text={uploading.error} />
-      <Button small type="submit" busy={uploading.busy}
-        >{t(converts ? 'draft.upload.preview' : 'draft.upload.send')}</Button
-      >
+      <Button small type="submit" busy={uploading.busy}>
+        {t(converts ? 'draft.upload.preview' : 'draft.upload.send')}
+      </Button>
       {#if replacing}
         <Button small kind="quiet" onclick={() => (replacing = null)}>{t('cancel')}</Button>
       {/if}
@@ -261,7 +261,7 @@
   {/if}
 </section>
 {#if preview}
-  {@const { id } = preview}
+  {const { id } = $derived(preview)}
   <Lazy
     of={() => import('$features/documents/papers/PaperPreview.svelte')}
     given={{

@@ -223,8 +223,10 @@
           kind="primary"
           blocked={session?.amend_obstacle}
           quietReason
-          onclick={() => changes?.askToAmend()}>{t('amend.act')}</Button
+          onclick={() => changes?.askToAmend()}
         >
+          {t('amend.act')}
+        </Button>
       {/snippet}
     </NextStepBar>
   {:else if !isOver(session)}
@@ -236,8 +238,9 @@
         <Button
           kind={joining ? 'primary' : 'second'}
           href={chairs ? `/phien/${id}/chu-tri` : entryPath(session!)}
-          >{t(chairs ? 'draft.chair' : 'draft.enter')}</Button
         >
+          {t(chairs ? 'draft.chair' : 'draft.enter')}
+        </Button>
       {/snippet}
     </NextStepBar>
   {/if}

@@ -214,9 +214,9 @@
   <ErrorText text={action.error || roster.error} />
   {#if action.error && barredAt >= 0}
     <div>
-      <Button busy={action.busy} onclick={() => submit(setApart)}
-        >{k('apart.act', { number: barredAt + 1 })}</Button
-      >
+      <Button busy={action.busy} onclick={() => submit(setApart)}>
+        {k('apart.act', { number: barredAt + 1 })}
+      </Button>
     </div>
   {:else if apart}
     <p role="status">{k('apart.done')}</p>

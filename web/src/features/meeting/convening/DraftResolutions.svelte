@@ -33,12 +33,12 @@
   <Card>
     <div class="stack">
       {#each drafts as { item_id, item_number, version, text, comments } (item_id)}
-        {@const facts = [
+        {const facts = $derived([
           t('item', { number: item_number }),
           version && t('version', { version }),
           comments.length && t('comments', { n: comments.length }),
-        ]}
-        {@const was = unsent && earlierTitle(text?.title ?? '', earlier)}
+        ])}
+        {const was = $derived(unsent && earlierTitle(text?.title ?? '', earlier))}
         <div>
           <b>{text?.title}</b>
           {#if was}<p><mark>{t('card.month', { was })}</mark></p>{/if}

@@ -56,16 +56,16 @@
 <svelte:head><title>{t('draft.title.new')}</title></svelte:head>
 <main class="page">
   <h1>{t('draft.title.new')}</h1>
-  <ForLeaders
-    ><Loaded of={month}
-      >{#snippet children({ next_starts_at })}<DraftForm
+  <ForLeaders>
+    <Loaded of={month}>
+      {#snippet children({ next_starts_at })}<DraftForm
           bind:this={form}
           {cell}
           from={usualDraft(next_starts_at)}
           {save}
-        />{/snippet}</Loaded
-    ></ForLeaders
-  >
+        />{/snippet}
+    </Loaded>
+  </ForLeaders>
 </main>
 {#if form}<SaveBar title={t('draft.save.first')} {form} onconvene={saveAndConvene} />{/if}
 

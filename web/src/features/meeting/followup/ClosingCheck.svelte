@@ -94,7 +94,7 @@
         </div>
       {:else if !turns.length}{t('notes.done')}{/if}
       {#each turns as { item: id, person, name } (`${id} ${person}`)}
-        {@const item = controller.item(id)?.item}
+        {const item = $derived(controller.item(id)?.item)}
         {#if item}
           <div>
             <p>{t('notes.turn', { name, item: item.label })}</p>
@@ -109,7 +109,7 @@
     {#if untracked.length}
       <CheckRow title={t('untracked')} open>
         {#each untracked as { text, person, due }, at (at)}
-          {@const begun = { text, person: person ?? '', due: due ?? '' }}
+          {const begun = $derived({ text, person: person ?? '', due: due ?? '' })}
           <div>
             <p>{text}</p>
             {@render button(course('task.give'), text, { Form: TaskDialog, given: { begun } })}
@@ -125,7 +125,7 @@
       {#if scored}{work.score?.agreed ? t('score.done') : chair('closing.unscored')}{/if}
     </CheckRow>
     {#if check.recorded}
-      {@const { working, sound, picture } = check.recorded}
+      {const { working, sound, picture } = $derived(check.recorded)}
       <CheckRow
         title={t('recording')}
         open={working - Math.min(sound, picture) > working * TOLERATED_SHARE}
@@ -141,8 +141,8 @@
     {#if check.never_counted.length || check.excused_by_outage.length || check.not_yet_due.length}
       <CheckRow title={t('absent')} open={check.never_counted.length > 0}>
         {#if check.excused_by_outage.length}
-          {@const times = check.outages.map(
-            ({ since, until }) => `${clock(since)}–${clock(until)}`,
+          {const times = $derived(
+            check.outages.map(({ since, until }) => `${clock(since)}–${clock(until)}`),
           )}
           <p>
             {t('absent.outage', {
@@ -156,8 +156,8 @@
         {/if}
         {#if check.hall_unseen}<p>{t('absent.hall')}</p>{/if}
         {#each check.never_counted as { person, name, waited, connected, unreached } (person)}
-          {@const wait = connected ? 'absent.connected' : 'absent.waited'}
-          {@const hindrance = unreached ? 'absent.unreached' : wait}
+          {const wait = $derived(connected ? 'absent.connected' : 'absent.waited')}
+          {const hindrance = $derived(unreached ? 'absent.unreached' : wait)}
           <div>
             <p><b>{name}</b><br />{t(waited ? hindrance : 'absent.unexcused')}</p>
             {#if !waited && controller.may('mark-absent')}
@@ -181,7 +181,7 @@
         </p>
       {/each}
       {#each absences as away, at (at)}
-        {@const title = titleOf(away)}
+        {const title = $derived(titleOf(away))}
         <div>
           <p>
             <b>{title}</b><br />

@@ -19,8 +19,8 @@
 <h2>{title}</h2>
 <Rows>
   {#each duties as duty, at (at)}
-    {@const { sentence, urgency } = duty}
-    {@const href = link?.(duty)}
+    {const { sentence, urgency } = $derived(duty)}
+    {const href = $derived(link?.(duty))}
     <li>
       <div>
         {#if href}<a {href}>{sentence}</a>{:else}{sentence}{/if}

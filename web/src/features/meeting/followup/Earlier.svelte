@@ -31,9 +31,9 @@
   {#if reported.outage}<p class="second">{work('unread')}</p>{/if}
   <Rows>
     {#each tasks as task (task.id)}
-      {@const outcome: Reviewed['outcome'] | undefined = task.outcome}
-      {@const unowned = orphaned.includes(task.id) && (!outcome || outcome === 'ongoing')}
-      {@const known = reported.value?.tasks.find(({ id }) => id === task.id)}
+      {const outcome: Reviewed['outcome'] | undefined = $derived(task.outcome)}
+      {const unowned = $derived(orphaned.includes(task.id) && (!outcome || outcome === 'ongoing'))}
+      {const known = $derived(reported.value?.tasks.find(({ id }) => id === task.id))}
       <li>
         <div>
           <b>{task.text}</b>

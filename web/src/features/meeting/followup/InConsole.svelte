@@ -61,12 +61,12 @@
       onremove={(what, id) => controller.do(`withdraw-${what}`, { [what]: id })}
     />
     <div class="acts">
-      <Button small onclick={() => (controller.form = { Form: TaskDialog })}
-        >{t('task.give')}</Button
-      >
-      <Button small onclick={() => (controller.form = { Form: PetitionDialog })}
-        >{t('petition.make')}</Button
-      >
+      <Button small onclick={() => (controller.form = { Form: TaskDialog })}>
+        {t('task.give')}
+      </Button>
+      <Button small onclick={() => (controller.form = { Form: PetitionDialog })}>
+        {t('petition.make')}
+      </Button>
     </div>
   </Panel>
 {/if}

@@ -23,9 +23,9 @@
     </section>
   {/if}
   {#each work?.under_review ?? [] as { id, person } (id)}
-    {@const task = work?.reviewed.find((one) => one.id === id)}
-    {@const known = reported.value?.tasks.find((one) => one.id === id)}
-    {@const mine = !!person && person === live.view?.me}
+    {const task = $derived(work?.reviewed.find((one) => one.id === id))}
+    {const known = $derived(reported.value?.tasks.find((one) => one.id === id))}
+    {const mine = $derived(!!person && person === live.view?.me)}
     {#if task}
       <section>
         <div>

@@ -78,7 +78,7 @@
     <ErrorText text={error} />
     {#if screen}
       {#if stage === 'early'}
-        {@const at = screen.starts_at ?? ''}
+        {const at = $derived(screen.starts_at ?? '')}
         <p role="status">
           {t('stage.early', { time: clock(at), day: day(at) })}
           {#if ready}<b>{t('askedEarly')}</b>{/if}
@@ -99,9 +99,9 @@
         {/if}
         <div class="entry">
           <Button kind="primary" onclick={() => enter(screen.speaks)}>{t('enter')}</Button>
-          {#if screen.speaks}<Button kind="quiet" onclick={() => enter(false)}
-              >{t('enterUnseen')}</Button
-            >{/if}
+          {#if screen.speaks}<Button kind="quiet" onclick={() => enter(false)}>
+              {t('enterUnseen')}
+            </Button>{/if}
         </div>
       {:else if stage === 'out'}
         <Button kind="primary" onclick={() => enter(false)}>{t('enter')}</Button>

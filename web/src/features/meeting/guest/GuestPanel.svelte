@@ -27,9 +27,9 @@
 <div>
   {#if guests.length && !only}<h3>{t('title')}</h3>{/if}
   {#each guests as { id, name, committee, admitted, in_room, bar } (id)}
-    {@const person = controller.person(id)}
-    {@const inside = in_room || !person || person.connected ? 'attending' : 'unconnected'}
-    {@const outside = in_room ? 'outside' : 'waiting'}
+    {const person = $derived(controller.person(id))}
+    {const inside = $derived(in_room || !person || person.connected ? 'attending' : 'unconnected')}
+    {const outside = $derived(in_room ? 'outside' : 'waiting')}
     <GuestRow {name} details="{committee}. {t(admitted ? inside : outside)} {bar}">
       {#if admitted}
         {#if person}

@@ -30,7 +30,7 @@
   data-in-use="true"
 >
   {#if sharer}
-    {@const name = nameOf(screen, sharer)}
+    {const name = $derived(nameOf(screen, sharer))}
     <div class="large">
       <Tile
         {name}

@@ -49,17 +49,17 @@
   <section aria-label={t('title')}>
     <h2>{t('title')}</h2>
     {#each list.value.guests as { id, name, organisation, kind, place, items, has_link } (id)}
-      {@const part = items.length ? t('some', { labels: items.join(', ') }) : t('all')}
-      {@const lapsed = place === 'remote' && !has_link ? t('noLink') : ''}
+      {const part = $derived(items.length ? t('some', { labels: items.join(', ') }) : t('all'))}
+      {const lapsed = $derived(place === 'remote' && !has_link ? t('noLink') : '')}
       <GuestRow {name} details="{t(kind)}, {organisation}. {t(place)}. {part}. {lapsed}">
         {#if place === 'remote'}
-          <Button small kind="quiet" onclick={() => (asked = { act: 'newLink', id, name })}
-            >{t('newLink')}</Button
-          >
+          <Button small kind="quiet" onclick={() => (asked = { act: 'newLink', id, name })}>
+            {t('newLink')}
+          </Button>
         {/if}
-        <Button small kind="quiet" onclick={() => (asked = { act: 'withdraw', id, name })}
-          >{t('withdraw')}</Button
-        >
+        <Button small kind="quiet" onclick={() => (asked = { act: 'withdraw', id, name })}>
+          {t('withdraw')}
+        </Button>
       </GuestRow>
     {:else}
       <p class="meta">{t('rights')}</p>
@@ -76,7 +76,7 @@
   {/if}
 {/if}
 {#if asked}
-  {@const wanted = asked}
+  {const wanted = $derived(asked)}
   <FormDialog
     title={t(wanted.act)}
     act={t(wanted.act)}

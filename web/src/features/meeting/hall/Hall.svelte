@@ -99,7 +99,7 @@
 {#snippet face()}
   <section class="far" aria-label={t('devices')}>
     {#if shown}
-      {@const speaking = shown.speaking && !media?.cutOff}
+      {const speaking = $derived(shown.speaking && !media?.cutOff)}
       <Tile
         name={nameOf(shown)}
         speaker
@@ -175,7 +175,7 @@
       </section>
     </main>
     {#if media}
-      {@const room = media}
+      {const room = $derived(media)}
       <footer>
         {#each captureControls(room) as control (control.id)}
           <button onclick={control.press} aria-pressed={control.pressed}>

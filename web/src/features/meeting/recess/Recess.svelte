@@ -29,7 +29,7 @@
   </RecessScreen>
 {/if}
 {#if readingDraft && draft}
-  {@const { title, title_runs: titleRuns, parts, tasks } = draft}
+  {const { title, title_runs: titleRuns, parts, tasks } = $derived(draft)}
   <Dialog title={next.title} wide pinned onclose={() => (readingDraft = false)}>
     <Lazy
       of={() => import('$features/session/draft/DraftText.svelte')}

@@ -88,7 +88,7 @@
   <HelpBackIn {cell} muted={!!media} onclose={() => (helping.open = false)} />
 {/if}
 {#if shown}
-  {@const request = shown}
+  {const request = $derived(shown)}
   <Sheet
     label={t('question', { name: request.member.name })}
     title

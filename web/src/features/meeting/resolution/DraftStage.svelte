@@ -139,7 +139,7 @@
         : unplaced(comments, textOf(draft))}
     >
       {#snippet tools(comment)}
-        {@const onpropose = proposes && !editing ? () => proposeFrom(comment) : null}
+        {const onpropose = $derived(proposes && !editing ? () => proposeFrom(comment) : null)}
         <CommentTools {live} {draft} {comment} {onpropose} />
       {/snippet}
     </Comments>

@@ -133,8 +133,8 @@
 
 {#snippet undo()}
   {#if removed?.left === outline}
-    {@const { list, at, n, before } = removed}
-    {@const text = before[list][at]!.text.split(/\s+/, 6).join(' ')}
+    {const { list, at, n, before } = $derived(removed)}
+    {const text = $derived(before[list][at]!.text.split(/\s+/, 6).join(' '))}
     <div class="removed" role="status">
       <span>{t(n ? 'removedWith' : 'removed', { text, n })}</span>
       <ToolButton onclick={restore}><Undo size={20} />{t('restore')}</ToolButton>
@@ -166,19 +166,19 @@
           />
         </label>
       {/if}
-      <ToolButton onclick={() => add(tree.withChild(value.parts, part))}
-        ><Plus size={20} />{t('addChild')}</ToolButton
-      >
+      <ToolButton onclick={() => add(tree.withChild(value.parts, part))}>
+        <Plus size={20} />{t('addChild')}
+      </ToolButton>
     </div>
     <ToolButton onclick={() => add(tree.withNext(value.parts, part))}>
       <Plus size={20} />{t('addBelow')}
     </ToolButton>
-    <ToolButton onclick={() => move(part, -1)}
-      ><ArrowUp size={20} /><span class="word">{t('up')}</span></ToolButton
-    >
-    <ToolButton onclick={() => move(part, 1)}
-      ><ArrowDown size={20} /><span class="word">{t('down')}</span></ToolButton
-    >
+    <ToolButton onclick={() => move(part, -1)}>
+      <ArrowUp size={20} /><span class="word">{t('up')}</span>
+    </ToolButton>
+    <ToolButton onclick={() => move(part, 1)}>
+      <ArrowDown size={20} /><span class="word">{t('down')}</span>
+    </ToolButton>
     <ToolButton onclick={() => remove('parts', at)}>
       <Trash size={20} /><span class="word">{t('remove')}</span>
     </ToolButton>
@@ -237,12 +237,12 @@
   {/each}
   {#if removed?.list === 'parts' && removed.at >= value.parts.length}{@render undo()}{/if}
   <div class="tools">
-    <ToolButton onclick={() => add(tree.withLast(value.parts, 'point'))}
-      ><Plus size={20} />{t('addPoint')}</ToolButton
-    >
-    <ToolButton onclick={() => add(tree.withLast(value.parts, 'section'))}
-      ><Plus size={20} />{t('addSection')}</ToolButton
-    >
+    <ToolButton onclick={() => add(tree.withLast(value.parts, 'point'))}>
+      <Plus size={20} />{t('addPoint')}
+    </ToolButton>
+    <ToolButton onclick={() => add(tree.withLast(value.parts, 'section'))}>
+      <Plus size={20} />{t('addSection')}
+    </ToolButton>
   </div>
   <TaskEditor
     tasks={value.tasks}

@@ -79,7 +79,7 @@
   </div>
 {/if}
 {#each waiting as one (one.id)}
-  {@const proposal = t(`proposed.${one.action}`, { name: one.name, time: clock(one.at) })}
+  {const proposal = $derived(t(`proposed.${one.action}`, { name: one.name, time: clock(one.at) }))}
   <div class="amendment" role="group" aria-label={proposal} data-amendment={one.id}>
     <AmendmentWords amendment={one} />
     <Warnings sentences={one.warnings} />

@@ -23,7 +23,7 @@
     <Button kind="quiet" small onclick={onpropose}>{t('enterProposal')}</Button>
   {/if}
   {#if puts}
-    {@const body = { item: draft.id, version: draft.version, part: id }}
+    {const body = $derived({ item: draft.id, version: draft.version, part: id })}
     <PutButton {live} command="put-point" {body} label={t('putPoint')} />
     <p class="meta">{t('putPointWhy')}</p>
   {/if}

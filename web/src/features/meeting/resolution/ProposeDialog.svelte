@@ -102,8 +102,9 @@
           <button
             type="button"
             onclick={() => (kept.value = { ...kept.value, cell: [y, x], change: words })}
-            >{words || '…'}</button
           >
+            {words || '…'}
+          </button>
         {/snippet}
       </DraftTable>
     </section>
@@ -116,15 +117,15 @@
     />
     <CharacterNotice {text} />
     {#if rows && action === 'change'}
-      {@const [y, x] = kept.value.cell!}
+      {const [y, x] = $derived(kept.value.cell!)}
       <p class="second">
-        {#each rows[y] ?? [] as cell, at (at)}{at ? ' | ' : ''}{#if at === x}<b
-              >{cell.text || '…'}</b
-            >{:else}{cell.text}{/if}{/each}
+        {#each rows[y] ?? [] as cell, at (at)}{at ? ' | ' : ''}{#if at === x}<b>
+              {cell.text || '…'}
+            </b>{:else}{cell.text}{/if}{/each}
       </p>
-      <Button kind="quiet" small onclick={() => (kept.value = { ...kept.value, cell: null })}
-        >{t('otherCell')}</Button
-      >
+      <Button kind="quiet" small onclick={() => (kept.value = { ...kept.value, cell: null })}>
+        {t('otherCell')}
+      </Button>
     {/if}
   {/if}
   {#if comment}

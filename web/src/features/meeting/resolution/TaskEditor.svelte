@@ -35,7 +35,7 @@
 
 {#if tasks.length}<h2>{t('tasks')}</h2>{/if}
 {#each tasks as task, at (task.id)}
-  {@const name = t('task', { number: at + 1 })}
+  {const name = $derived(t('task', { number: at + 1 }))}
   <div class="task" role="group" aria-label={name}>
     <GrowingText
       id="{uid}-{task.id}"

@@ -29,7 +29,7 @@
   <Select label={t('whichVersion')} {options} small bind:value={chosen} />
   <Loaded of={text}>
     {#snippet children(shown)}
-      {@const version = draft.versions.find((one) => one.number === shown.version)}
+      {const version = $derived(draft.versions.find((one) => one.number === shown.version))}
       <p class="second">
         <b>{t('version', { number: shown.version })}.</b>
         {#if version}{originOf(version)}.{/if}

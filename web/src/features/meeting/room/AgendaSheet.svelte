@@ -22,8 +22,9 @@
         <span class="time">{clock(entry.started_at ?? entry.expected_at)}</span>
         <span>
           {m('item', { number: entry.item.label, title: entry.item.title })}
-          {#if entry.item.presenter_name}<span class="meta">({entry.item.presenter_name})</span
-            >{/if}
+          {#if entry.item.presenter_name}<span class="meta">
+              ({entry.item.presenter_name})
+            </span>{/if}
           {#if entry.state === 'done'}
             <span class="state ok"><Check size={18} />{s('itemDone')}</span>
           {:else if entry.state === 'current'}

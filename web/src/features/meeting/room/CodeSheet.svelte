@@ -70,8 +70,10 @@
       type="submit"
       wide
       busy={action.busy}
-      blocked={typed.trim() ? '' : s('inRoomCodeWhy')}>{t('checkInHere')}</Button
+      blocked={typed.trim() ? '' : s('inRoomCodeWhy')}
     >
+      {t('checkInHere')}
+    </Button>
   </form>
 </Sheet>
 

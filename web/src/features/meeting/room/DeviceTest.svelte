@@ -210,8 +210,9 @@
             <span>{tested('untried.next')}</span>
           {/if}
         </div>
-        {#if failed}<Button kind="quiet" small onclick={() => check.start()}>{t('retry')}</Button
-          >{/if}
+        {#if failed}<Button kind="quiet" small onclick={() => check.start()}>
+            {t('retry')}
+          </Button>{/if}
       </li>
     </SoundCheck>
     <DeviceChoice onchoose={check.choose} microphone={check.microphone} opening />

@@ -35,7 +35,7 @@
 
 <Sheet label={open?.name ?? t('documents')} title filled={!!open} {above} {onclose}>
   {#if open}
-    {@const shown = open}
+    {const shown = $derived(open)}
     {#key shown.id}
       <OwnReader
         session={view.id}
@@ -49,7 +49,7 @@
       </OwnReader>
     {/key}
   {:else if draft}
-    {@const { title, title_runs: titleRuns, parts, tasks } = draft}
+    {const { title, title_runs: titleRuns, parts, tasks } = $derived(draft)}
     <ToolButton onclick={() => (draftId = '')}>{u('back')}</ToolButton>
     <Lazy
       of={() => import('$features/session/draft/DraftText.svelte')}

@@ -31,7 +31,7 @@
   {#if inSheet || !sheets.open.length}
     <div class="on-stage">
       {#if media}
-        {@const on = media.publisher.wanted.microphone}
+        {const on = $derived(media.publisher.wanted.microphone)}
         <Button small wide onclick={() => media?.publisher.press('microphone', !on)}>
           {on ? room.mute : room.unmute}
         </Button>

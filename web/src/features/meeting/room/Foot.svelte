@@ -91,8 +91,8 @@
   time={now.kind === 'floor' ? floorTime(live) : ''}
 >
   {#if now.kind === 'check-in' && view.mode === 'hybrid' && !here}
-    <Button kind="quiet" small wide onclick={teller ? oncheckin : oncode}
-      >{teller?.online ?? t('checkInHere')}</Button
-    >
+    <Button kind="quiet" small wide onclick={teller ? oncheckin : oncode}>
+      {teller?.online ?? t('checkInHere')}
+    </Button>
   {/if}
 </FootLine>

@@ -87,7 +87,7 @@
     <p class="why">{s('resultWhy')}</p>
     <div class="rows">
       {#each motion.ballots as ballot (ballot.person)}
-        {@const Icon = icons[ballot.choice]}
+        {const Icon = $derived(icons[ballot.choice])}
         <PersonRow
           name={live.name(ballot.person)}
           detail={ballot.by_hand ? s('byHand') : ballot.by_telephone ? s('byTelephone') : ''}

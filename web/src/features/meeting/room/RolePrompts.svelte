@@ -133,8 +133,10 @@
         small
         wide
         kind={view.opened_at ? 'second' : 'primary'}
-        href="/phien/{view.id}/chu-tri">{s('openConsole')}</Button
+        href="/phien/{view.id}/chu-tri"
       >
+        {s('openConsole')}
+      </Button>
     {:else}
       <p>{s('secretaryNow')}</p>
       <Button small wide kind="quiet" href="/phien/{view.id}/thu-ky">{s('openMinutes')}</Button>

@@ -320,8 +320,9 @@
     {/key}
   {/if}
   {#if sheet}
-    <Lazy of={loaders[sheet]!} given={sheetProps}><SheetPlaceholder {above} onclose={close} /></Lazy
-    >
+    <Lazy of={loaders[sheet]!} given={sheetProps}>
+      <SheetPlaceholder {above} onclose={close} />
+    </Lazy>
   {/if}
 {:else}
   <main class="page">

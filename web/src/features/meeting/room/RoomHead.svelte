@@ -36,9 +36,9 @@
   <div class="item">
     {#if warning && !lost}<small>{warning}</small>
     {:else if current}
-      <span class="number"
-        >{t('item', { number: current.item.label, all: view.items.at(-1)?.item.label ?? 0 })}</span
-      >
+      <span class="number">
+        {t('item', { number: current.item.label, all: view.items.at(-1)?.item.label ?? 0 })}
+      </span>
     {/if}
     {#if !untitled}
       <h1 class="long">{current?.item.title ?? `${say(stage)}. ${view.title}`}</h1>
@@ -47,11 +47,12 @@
   {#if counted && !lost && !stale}
     <p class={{ short: present < needed_now }}>
       {#if present < needed_now}<TriangleAlert size={20} />{:else}<Users size={20} />{/if}
-      <span
-        ><span class="long">{t('present')}</span> <b>{present}/{base}</b><span class="long"
-          >, {t('need')} {needed_now}</span
-        ></span
-      >
+      <span>
+        <span class="long">{t('present')}</span> <b>{present}/{base}</b><span class="long">
+          , {t('need')}
+          {needed_now}
+        </span>
+      </span>
     </p>
   {/if}
   {@render children?.()}

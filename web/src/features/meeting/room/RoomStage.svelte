@@ -183,7 +183,7 @@
 {#snippet keepingSpeech()}<Keeping onmute={() => setMicrophone(false)} />{/snippet}
 {#snippet soundOnly()}<SoundOnly {live} {media} />{/snippet}
 {#snippet corner(inSheet: boolean)}
-  {@const side = stage?.otherSide()}
+  {const side = $derived(stage?.otherSide())}
   {#if inSheet}
     {#if media?.hears}<Thumbnail {view} seats={media.seats} />{/if}
   {:else if !phone.current}
@@ -239,13 +239,13 @@
   </nav>
 {/if}
 {#if open === 'agenda'}
-  <Lazy of={() => import('./AgendaSheet.svelte')} given={{ view, above, onclose }}
-    ><SheetPlaceholder {above} {onclose} /></Lazy
-  >
+  <Lazy of={() => import('./AgendaSheet.svelte')} given={{ view, above, onclose }}>
+    <SheetPlaceholder {above} {onclose} />
+  </Lazy>
 {:else if open}
-  <Lazy of={() => import('../followup/InRoom.svelte')} given={{ live, view, above, open, onclose }}
-    ><SheetPlaceholder {above} {onclose} /></Lazy
-  >
+  <Lazy of={() => import('../followup/InRoom.svelte')} given={{ live, view, above, open, onclose }}>
+    <SheetPlaceholder {above} {onclose} />
+  </Lazy>
 {/if}
 
 <style>

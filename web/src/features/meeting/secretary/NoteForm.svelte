@@ -88,12 +88,12 @@
       bind:value={() => draft.person, (person) => change({ person })}
     >
       <option value="">{course('note.nobody')}</option>
-      {#each view.people as { id, name, attendance } (id)}<option value={id}
-          >{attendance.startsWith('absent') ? course('note.absent', { name }) : name}</option
-        >{/each}
-      {#each view.guest_people ?? [] as { id, name, title } (id)}<option value={id}
-          >{name}, {title}</option
-        >{/each}
+      {#each view.people as { id, name, attendance } (id)}<option value={id}>
+          {attendance.startsWith('absent') ? course('note.absent', { name }) : name}
+        </option>{/each}
+      {#each view.guest_people ?? [] as { id, name, title } (id)}<option value={id}>
+          {name}, {title}
+        </option>{/each}
     </select>
     <select aria-label={t('notes.kind')} bind:value={() => draft.kind, (kind) => change({ kind })}>
       {#each KINDS as kind (kind)}<option value={kind}>{t(`notes.kind.${kind}`)}</option>{/each}

@@ -19,11 +19,11 @@
 
 <li>
   <p>
-    <b
-      >{chair(`notes.kind.${note.kind}`)}{note.person && !note.said_at
+    <b>
+      {chair(`notes.kind.${note.kind}`)}{note.person && !note.said_at
         ? `, ${controller.name(note.person)}`
-        : ''}:</b
-    >
+        : ''}:
+    </b>
     <span class="typed">{note.text}</span>
     <span class="meta">
       {note.own
@@ -47,8 +47,9 @@
       small
       kind="quiet"
       onclick={() => (controller.form = { Form: CorrectDialog, given: { note } })}
-      >{t('note.correct')}</Button
     >
+      {t('note.correct')}
+    </Button>
   {/if}
 </li>
 

@@ -20,7 +20,7 @@
 
 <div class="menu">
   {#each GROUPS as name (name)}
-    {@const members = controls.filter(({ group = 'session' }) => group === name)}
+    {const members = $derived(controls.filter(({ group = 'session' }) => group === name))}
     {#if members.length || name === 'device'}
       <div role="group" aria-labelledby="{id}-{name}">
         <h3 id="{id}-{name}">{t(`group.${name}`)}</h3>

@@ -113,8 +113,9 @@
   onpress={actions && (() => actions.press(spot))}
 >
   {#snippet end()}
-    {#if call && call.stage !== 'waiting'}<Phone size={16} /><span class="sr">{t('telephone')}</span
-      >{/if}
+    {#if call && call.stage !== 'waiting'}<Phone size={16} /><span class="sr">
+        {t('telephone')}
+      </span>{/if}
     {#if holder && time}{time}
     {:else if place}<Hand size={16} /><span class="sr">{t('queue')}</span>{place}
     {:else if as !== 'tiny' && !onRoll && spot.seat && !spot.screen && !spot.seat.microphone}

@@ -36,7 +36,7 @@
           {motion.paper.effect}
         </p>
       {:else}
-        {@const barred = motion.barred_callers}
+        {const barred = $derived(motion.barred_callers)}
         <dl>
           {@render count(v('approve'), motion.approve)}
           {@render count(v('disapprove'), motion.disapprove)}

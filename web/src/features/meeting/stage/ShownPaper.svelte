@@ -49,7 +49,7 @@
 
 {#if live.view && document && place}
   {#key id}
-    {@const paper = paperOf(live.view.id, document)}
+    {const paper = $derived(paperOf(live.view.id, document))}
     <p class="sr" role="status">{t('place', { name: document.name, page: place.page })}</p>
     <Reader
       {paper}
@@ -69,9 +69,9 @@
           <span class="narrow"><Chip>{t(browsing ? 'alone' : 'togetherShort')}</Chip></span>
         {/if}
         {#if leads}
-          <ToolButton onclick={() => ((chosen = null), give('put-paper-away'))}
-            >{t('putAway')}</ToolButton
-          >
+          <ToolButton onclick={() => ((chosen = null), give('put-paper-away'))}>
+            {t('putAway')}
+          </ToolButton>
         {/if}
       {/snippet}
       {#snippet foot()}<ErrorText text={error} />{/snippet}

@@ -72,7 +72,7 @@
   <div class="top">
     <div class="large">
       {#if shown.large}
-        {@const spot = shown.large}
+        {const spot = $derived(shown.large)}
         <PersonTile {view} {spot} {time} as="large" pressed={kept} {actions}>
           {#snippet corner()}
             {#if saving && !kept}<span class="chip">{saving}</span>{/if}

@@ -320,7 +320,7 @@
 </script>
 
 {#snippet row(inSheet: boolean)}
-  {@const short = compact || inSheet}
+  {const short = $derived(compact || inSheet)}
   {#if controls.some((one) => !one.rare)}
     <Controls
       controls={short ? compactControls(inSheet) : controls}

@@ -45,7 +45,7 @@
 
 <div class={['strip', { column, small }]}>
   {#each large ? [large, ...strip] : [] as spot (spot.key)}
-    {@const holder = spot.screen ? undefined : floorHolder(view, spot)}
+    {const holder = $derived(spot.screen ? undefined : floorHolder(view, spot))}
     {#if holder && actions.endTurn}
       <div class="turn" role="group" aria-label="{t('onFloor')} {holder.name}">
         {@render tile(spot)}

@@ -59,8 +59,10 @@
       kind={main ? 'primary' : 'second'}
       busy={sending.busy}
       onclick={() => send(false)}
-      blocked={typed.trim() ? '' : t('absentReason')}>{t('sendReply')}</Button
+      blocked={typed.trim() ? '' : t('absentReason')}
     >
+      {t('sendReply')}
+    </Button>
     <Button kind="quiet" small onclick={() => (absent = changing = false)}>{t('cancel')}</Button>
   {:else if reply === 'none' || changing}
     <Button wide kind={main ? 'primary' : 'second'} busy={sending.busy} onclick={() => send(true)}>

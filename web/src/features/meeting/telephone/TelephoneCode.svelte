@@ -33,7 +33,7 @@
 </script>
 
 {#if access.value?.offered}
-  {@const { number } = access.value}
+  {const { number } = $derived(access.value)}
   <Card>
     <div class="parts">
       <h2>{t('title')}</h2>

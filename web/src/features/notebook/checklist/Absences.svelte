@@ -66,7 +66,7 @@
                   {/if}
                   {#if !one.counts}<p class="meta">{t('absences.no_count')}</p>{/if}
                 </div>
-                <div class="acts" onclickcapture={ignoreSecondTap}>
+                <div class="acts" role="presentation" onclickcapture={ignoreSecondTap}>
                   {#if one.answer !== 'none'}
                     <Chip kind={one.answer === 'accepted' ? 'ok' : 'warn'}>
                       {t(`answer.${one.answer}`)}

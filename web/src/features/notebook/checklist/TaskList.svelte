@@ -27,13 +27,13 @@
 
 <section class="tasks" aria-label={t('tasks')}>
   {#each GROUPS as group (group)}
-    {@const tasks = view.tasks.filter((task) => groupOf(task) === group)}
+    {const tasks = $derived(view.tasks.filter((task) => groupOf(task) === group))}
     {#if tasks.length}
       <div class="group">
         <h2>{t(`group.${group}`)}</h2>
         <ul>
           {#each tasks as task (task.key)}
-            {@const Icon = ICONS[task.state]}
+            {const Icon = $derived(ICONS[task.state])}
             <li aria-current={task.key === view.step?.task ? 'step' : undefined}>
               {#if task.act}
                 <button class="what" onclick={() => onact(task)}>{@render words(task)}</button>

@@ -134,7 +134,7 @@
   {/if}
 </main>
 {#if unsaved.length}
-  {@const people = new Set(unsaved.map((one) => one.member_id)).size}
+  {const people = $derived(new Set(unsaved.map((one) => one.member_id)).size)}
   <NextStepBar
     label={t('month', {
       month: from === to ? monthName(from) : `${monthName(from)}–${monthName(to)}`,

@@ -23,7 +23,7 @@
 
 <p class="legend">
   {#each ['paid', 'unpaid', 'exempt'] as const as state (state)}
-    {@const Icon = ICONS[state]}
+    {const Icon = $derived(ICONS[state])}
     <span><i class={state}><Icon size={18} /></i>{t(state)}</span>
   {/each}
 </p>
@@ -38,10 +38,10 @@
     <div class="row" role="row">
       <span class="name" role="rowheader">{line.name}</span>
       {#each MONTHS as month (month)}
-        {@const state = stateOf(line, month)}
+        {const state = $derived(stateOf(line, month))}
         <span class={state} role="cell" aria-label={t(state)}>
           {#if state !== 'none' && state !== 'unrecorded'}
-            {@const Icon = ICONS[state]}
+            {const Icon = $derived(ICONS[state])}
             <Icon size={18} />
           {/if}
         </span>

@@ -52,8 +52,8 @@
 <Loaded of={sent}>
   {#snippet children({ notices })}
     {#each notices.slice(0, most) as notice (notice.id)}
-      {@const { id, recipients, withdrawn_at, reminded_at, from_committee } = notice}
-      {@const unread = recipients.some((one) => !one.read_at)}
+      {const { id, recipients, withdrawn_at, reminded_at, from_committee } = $derived(notice)}
+      {const unread = $derived(recipients.some((one) => !one.read_at))}
       <SentNotice
         {notice}
         sender={from_committee ? notice.issuer : notice.author}
@@ -68,9 +68,9 @@
               {#snippet children({ name, finished, unopened })}
                 <b>{name}</b>
                 <span class="meta">{t('file.finished', { finished, n: recipients.length })}</span>
-                {#if unopened.length}<span class="meta"
-                    >{t('file.unopened', { n: unopened.length })}</span
-                  >{/if}
+                {#if unopened.length}<span class="meta">
+                    {t('file.unopened', { n: unopened.length })}
+                  </span>{/if}
               {/snippet}
             </LinkRows>
           {:else}<UnreadyFile unreadable={file.unreadable} />{/if}
@@ -84,7 +84,8 @@
     {:else}
       <p class="second">{t('none')}</p>
     {/each}
-    {#if notices.length > most}<Button onclick={() => (most = Infinity)}>{t('earlier')}</Button
-      >{/if}
+    {#if notices.length > most}<Button onclick={() => (most = Infinity)}>
+        {t('earlier')}
+      </Button>{/if}
   {/snippet}
 </Loaded>

@@ -53,9 +53,9 @@
 {#each files as { id, name } (id)}
   <div>
     <b>{name}</b>
-    <Button small kind="quiet" onclick={() => (files = files.filter((one) => one.id !== id))}
-      >{t('file.remove')}</Button
-    >
+    <Button small kind="quiet" onclick={() => (files = files.filter((one) => one.id !== id))}>
+      {t('file.remove')}
+    </Button>
   </div>
 {/each}
 <input
@@ -68,9 +68,9 @@
 />
 {#if files.length < enclosing.most}
   <div>
-    <Button small busy={progress !== null} onclick={() => action.busy || input?.click()}
-      >{t('file.add')}</Button
-    >
+    <Button small busy={progress !== null} onclick={() => action.busy || input?.click()}>
+      {t('file.add')}
+    </Button>
     <span class="meta" role="status">
       {#if progress === null}{t('file.hint')}
       {:else if progress < 1}{t('file.uploading', { percent: Math.round(progress * 100) })}

@@ -41,7 +41,7 @@
 <Loaded of={sent}>
   {#snippet children({ notices })}
     {#each notices as notice (notice.id)}
-      {@const { id, withdrawn, from_above } = notice}
+      {const { id, withdrawn, from_above } = $derived(notice)}
       <SentNotice
         {notice}
         sender={from_above ? `${notice.issuer}, ${notice.author}` : notice.author}

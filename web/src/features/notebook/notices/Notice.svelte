@@ -30,9 +30,9 @@
       <Typed {text} />
       {#each files as file (file.id)}
         {#if file.pages}
-          <Card rows
-            ><DocumentRow document={file} href="/tai-lieu/{file.id}?thong-bao={notice}" /></Card
-          >
+          <Card rows>
+            <DocumentRow document={file} href="/tai-lieu/{file.id}?thong-bao={notice}" />
+          </Card>
         {:else}<UnreadyFile unreadable={file.unreadable} />{/if}
       {/each}
       <hr class="rule" />

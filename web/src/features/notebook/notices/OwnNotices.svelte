@@ -16,7 +16,7 @@
 
 <Loaded of={received}>
   {#snippet children({ notices })}
-    {@const shown = notices.filter((one, i) => i < most || !one.read)}
+    {const shown = $derived(notices.filter((one, i) => i < most || !one.read))}
     {#if shown.length}<NoticeRows groups={groupNotices(shown)} onseen={received.reload} />
     {:else}<p class="second">{t('none')}</p>{/if}
     {#if shown.length < notices.length}

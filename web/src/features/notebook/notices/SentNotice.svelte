@@ -51,10 +51,10 @@
         <ErrorText text={action.error} />
         <div class="buttons">
           {#if onremind}
-            {@const remind = onremind}
-            <Button small busy={action.busy} onclick={() => action.run(remind)}
-              >{t('remind')}</Button
-            >
+            {const remind = $derived(onremind)}
+            <Button small busy={action.busy} onclick={() => action.run(remind)}>
+              {t('remind')}
+            </Button>
           {/if}
           {#if onwithdraw}
             <Button small kind="quiet" onclick={() => (asking = true)}>{t('withdraw')}</Button>

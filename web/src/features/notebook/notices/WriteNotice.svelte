@@ -114,7 +114,7 @@
   </FormDialog>
 {/if}
 {#if preview}
-  {@const shown = preview}
+  {const shown = $derived(preview)}
   <Lazy
     of={() => import('$features/documents/papers/PaperPreview.svelte')}
     given={{

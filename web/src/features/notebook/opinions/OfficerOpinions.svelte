@@ -70,9 +70,9 @@
           <b>{task.cell_name}</b>
           <span class="meta">{t('sent', { day: day(task.sent_at) })}</span>
         </div>
-        <Button small onclick={() => open(task)} aria-describedby="opinion-{task.id}"
-          >{t('officer.open')}</Button
-        >
+        <Button small onclick={() => open(task)} aria-describedby="opinion-{task.id}">
+          {t('officer.open')}
+        </Button>
       </li>
     {/each}
   </Rows>
@@ -88,8 +88,8 @@
       {#if !shown}<ErrorText text={action.error} />{/if}
       <Loaded of={tasks}>
         {#snippet children({ opinions })}
-          {@const waiting = opinions.filter((one) => !one.answered_at)}
-          {@const answered = opinions.filter((one) => one.answered_at).reverse()}
+          {const waiting = $derived(opinions.filter((one) => !one.answered_at))}
+          {const answered = $derived(opinions.filter((one) => one.answered_at).reverse())}
           {#if waiting.length}{@render rows(waiting)}{:else}<p class="second">
               {t('leader.none')}
             </p>{/if}
@@ -101,7 +101,7 @@
   </div>
 </InboxPage>
 {#if shown && !action.awaitingStepUp}
-  {@const { task, opinion } = shown}
+  {const { task, opinion } = $derived(shown)}
   {#if opinion.answered_at}
     <Dialog title={task.cell_name} onclose={close}>
       <Exchange {opinion} named />

@@ -41,7 +41,7 @@
 {#if done}<p role="status"><b>{t('answer.done')}</b></p>{/if}
 <Loaded of={received}>
   {#snippet children({ opinions })}
-    {@const answered = opinions.filter((one) => one.answered_at)}
+    {const answered = $derived(opinions.filter((one) => one.answered_at))}
     {#each opinions.filter((one) => !one.answered_at).reverse() as opinion, i (opinion.id)}
       <Card>
         <Exchange {opinion} named />
@@ -50,8 +50,9 @@
             small
             kind={i ? 'second' : 'primary'}
             onclick={() => ([chosen, done, action.error] = [opinion, false, ''])}
-            >{t('answer')}</Button
           >
+            {t('answer')}
+          </Button>
         </div>
       </Card>
     {:else}
@@ -65,7 +66,7 @@
   {/snippet}
 </Loaded>
 {#if chosen}
-  {@const { id } = chosen}
+  {const { id } = $derived(chosen)}
   <AnswerDialog
     opinion={chosen}
     {action}

@@ -55,7 +55,7 @@
         />
       {/if}
       {#if writer}
-        {@const { caller, own } = writer}
+        {const { caller, own } = $derived(writer)}
         {#key chosen}
           <Write to="committee." opinions={own.opinions} onsend={(text) => write(caller, text)}>
             <p class="meta">

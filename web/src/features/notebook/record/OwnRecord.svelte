@@ -4,7 +4,7 @@
   import { resource } from '$lib/state/resource.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
   import { t } from '$texts/vi/record';
-  import Record from './Record.svelte';
+  import MemberRecord from './Record.svelte';
 
   const mine = resource(() => get('/api/me/record'));
 </script>
@@ -17,7 +17,7 @@
   <Loaded of={mine}>
     {#snippet children({ records })}
       {#each records as record (record.standing.id)}
-        <Record {record} own onchange={mine.reload} />
+        <MemberRecord {record} own onchange={mine.reload} />
       {:else}
         <p>{t('none')}</p>
       {/each}

@@ -46,7 +46,7 @@
             <div>
               <b>{t('year', { year })}</b>
               {#each ['paid', 'exempt'] as const as mark (mark)}
-                {@const months = monthsOf(year, mark)}
+                {const months = $derived(monthsOf(year, mark))}
                 {#if months}<span>{t(`dues.${mark}`, { months })}</span>{/if}
               {/each}
             </div>
@@ -84,9 +84,9 @@
           <li>
             <div>
               <b>{self ? t('you') : name}</b>
-              <span class="meta"
-                >{t('read', { times, time: clock(last_at), day: day(last_at) })}</span
-              >
+              <span class="meta">
+                {t('read', { times, time: clock(last_at), day: day(last_at) })}
+              </span>
             </div>
           </li>
         {/each}

@@ -24,12 +24,12 @@
     <tbody>
       {#each joined as one, n (n)}
         <tr>
-          <th scope="row"
-            >{one.name}
+          <th scope="row">
+            {one.name}
             <p class={['meta', { failed: one.device_test && one.device_test !== 'passed' }]}>
               {tested(one.device_test ?? 'untried')}
-            </p></th
-          >
+            </p>
+          </th>
           {#each CHECKS as check (check)}
             <td>
               {#if check === 'voted' && !one.may_vote}

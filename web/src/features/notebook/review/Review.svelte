@@ -28,8 +28,8 @@
       <a href="/tong-ket?nam={other}">{t('year')} {other}</a>
     {/each}
   </header>
-  <ForLeaders
-    ><Loaded of={review}>
+  <ForLeaders>
+    <Loaded of={review}>
       {#snippet children(value)}
         {#if value.year === year}
           <div class="columns">
@@ -41,8 +41,8 @@
           </div>
         {/if}
       {/snippet}
-    </Loaded></ForLeaders
-  >
+    </Loaded>
+  </ForLeaders>
 </main>
 
 <style>

@@ -55,7 +55,7 @@
 <SpacedCard>
   <h2>{t('session')}</h2>
   {#if review.session}
-    {@const { id, meets_at: at, stage } = review.session}
+    {const { id, meets_at: at, stage } = $derived(review.session)}
     <p>
       <b>{t('session.at', { time: clock(at), day: day(at) })}</b>
       {#if stage === 'draft'}<br /><span class="second">{t('session.draft')}</span>{/if}

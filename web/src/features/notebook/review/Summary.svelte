@@ -59,7 +59,7 @@
         <Button small onclick={() => (editing = true)}>{t('summary.edit')}</Button>
         <Button small href="{url}/files/docx">{t('summary.word')}</Button>
         {#if review.session && !review.session.closed}
-          {@const { id } = review.session}
+          {const { id } = $derived(review.session)}
           <Button small busy={action.busy} onclick={() => action.run(() => attach(id))}>
             {t('summary.attach')}
           </Button>

@@ -48,7 +48,7 @@
               <div>
                 <b>{group.name}</b>
                 {#if group.head_id}
-                  {@const n = group.member_ids.length + 1}
+                  {const n = $derived(group.member_ids.length + 1)}
                   <span>{t('group.summary', { name: names([group.head_id]), n })}</span>
                 {:else}
                   <span class="warn">{t('group.headless')}</span>

@@ -100,9 +100,9 @@
                   <li>
                     <div>
                       <span>{one.text}</span>
-                      <span class="meta"
-                        >{t('open.task', { name: one.name, day: day(one.due) })}</span
-                      >
+                      <span class="meta">
+                        {t('open.task', { name: one.name, day: day(one.due) })}
+                      </span>
                     </div>
                   </li>
                 {/each}

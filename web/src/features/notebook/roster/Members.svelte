@@ -138,9 +138,9 @@
     {#each shown as member (member.id)}
       <li>
         <div>
-          {#if leads}<a class="name" href="/dang-vien/{member.id}">{member.name}</a>{:else}<b
-              >{member.name}</b
-            >{/if}
+          {#if leads}<a class="name" href="/dang-vien/{member.id}">{member.name}</a>{:else}<b>
+              {member.name}
+            </b>{/if}
           <span class="meta">{standing(member)}</span>
           {#if member.probation_ends && !member.left_at}
             <span class="meta">{years('probation', { day: day(member.probation_ends) })}</span>
@@ -151,9 +151,9 @@
               <span class="meta">{years('transferred', { to: member.transferred_to })}</span>
             {/if}
           {:else if member.account_waits}
-            <a class="warn" href="/de-nghi"
-              ><TriangleAlert size={18} />{t('members.account_waits')}</a
-            >
+            <a class="warn" href="/de-nghi">
+              <TriangleAlert size={18} />{t('members.account_waits')}
+            </a>
           {:else if !member.has_factor}
             <span class="warn"><TriangleAlert size={18} />{t('members.no_factor')}</span>
           {/if}

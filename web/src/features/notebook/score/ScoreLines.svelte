@@ -19,8 +19,9 @@
         {#if line.whole}<p class="meta">{measured(line)}</p>{/if}
       </div>
       <span>
-        {#if judged && !line.whole}{@render judged(line)}{:else}<b>{line.points}</b
-          >{/if}/{line.most}
+        {#if judged && !line.whole}{@render judged(line)}{:else}<b>
+            {line.points}
+          </b>{/if}/{line.most}
       </span>
     </li>
   {/each}

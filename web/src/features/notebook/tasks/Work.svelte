@@ -31,7 +31,7 @@
   {#if cell.leads}
     <Loaded of={all}>
       {#snippet children({ tasks, orphaned, petitions })}
-        {@const others = tasks.filter((task) => !own.has(task.id))}
+        {const others = $derived(tasks.filter((task) => !own.has(task.id)))}
         <h2>{t('all')}</h2>
         {#if others.length}
           <TaskRows tasks={others} named {orphaned} />

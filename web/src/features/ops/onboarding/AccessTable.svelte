@@ -55,7 +55,7 @@
 </div>
 <Rows>
   {#each ordered as member (member.id)}
-    {@const stage = member.awaits_approval ? 'approval' : member.stage}
+    {const stage = $derived(member.awaits_approval ? 'approval' : member.stage)}
     <li>
       <section class="member">
         <span class="name">
@@ -89,7 +89,7 @@
 </Rows>
 
 {#snippet fact(label: string, mark: Mark, text: string)}
-  {@const Icon = ICONS[mark]}
+  {const Icon = $derived(ICONS[mark])}
   <span class={['fact', mark]}>
     <Icon size={18} />
     <span><span class="label">{label}:</span> {text}</span>

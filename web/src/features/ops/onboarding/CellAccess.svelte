@@ -73,7 +73,7 @@
   {/snippet}
   <ErrorText text={reminding.error} />
   {#if reminded && session && when}
-    {@const link = `${location.origin}/phien/${session.id}/vao`}
+    {const link = $derived(`${location.origin}/phien/${session.id}/vao`)}
     <Banner kind="ok" title={t('reminded')}>
       {#snippet action()}
         <ShareText small text={texts(forRecord)('reminder', { ...when, link })} />

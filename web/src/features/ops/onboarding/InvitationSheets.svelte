@@ -31,7 +31,7 @@
         {#if invitation.qr_svg}<div class="qr" {@attach drawn(invitation.qr_svg)}></div>{/if}
         <div class="words">
           {#if invitation.qr_svg && invitation.expires_at}
-            {@const until = invitation.expires_at}
+            {const until = $derived(invitation.expires_at)}
             <ol class="steps">
               <li>{t('scan')}</li>
               <li>{t('follow')}</li>

@@ -46,7 +46,7 @@
 {/if}
 <Loaded of={progress}>
   {#snippet children(value)}
-    {@const inside = value.stages.find((one) => one.stage === 'in')?.n ?? 0}
+    {const inside = $derived(value.stages.find((one) => one.stage === 'in')?.n ?? 0)}
     {#if !value.people}
       <p class="second">{t('nobody')}</p>
     {:else}

@@ -47,7 +47,9 @@
     {#snippet others()}
       {#if chosen}<Button kind="quiet" onclick={() => (chosenId = '')}>{t('cancel')}</Button>{/if}
       {#each ['email', 'sms'] as const as way (way)}
-        {@const reached = whom.filter((one) => needsInvitation(one) && one.channels.includes(way))}
+        {const reached = $derived(
+          whom.filter((one) => needsInvitation(one) && one.channels.includes(way)),
+        )}
         {#if reached.length}
           <Button busy={action.running === way} onclick={() => oninvite(way, reached)}>
             {t(way, { n: reached.length })}

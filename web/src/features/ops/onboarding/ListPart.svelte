@@ -125,9 +125,9 @@
 {:else if latest}
   <h3>{latest.file_name}</h3>
   {#if latest.state === 'checking' || latest.state === 'importing'}
-    <Banner kind="quiet" title={t(`list.${latest.state}`)}
-      >{t(cell ? 'list.wait.leader' : 'list.wait')}</Banner
-    >
+    <Banner kind="quiet" title={t(`list.${latest.state}`)}>
+      {t(cell ? 'list.wait.leader' : 'list.wait')}
+    </Banner>
   {:else if summary}
     {#if summary.asks_cell && file}
       <Field
@@ -141,7 +141,7 @@
         {t('list.errors.next')}
       </Banner>
     {:else if latest.state === 'imported'}
-      {@const at = latest.changed_at}
+      {const at = $derived(latest.changed_at)}
       <Banner kind="ok" title={t('list.imported', { time: clock(at), day: day(at) })} />
     {:else}
       <p class="meta" role="status">{t(changes ? 'list.checked' : 'list.same')}</p>
@@ -173,12 +173,13 @@
         {#if !step}<Button
             kind="primary"
             href={cell ? '/dang-vien/vao-duoc' : addressOf('invitations')}
-            >{t('list.invite')}</Button
-          >{/if}
+          >
+            {t('list.invite')}
+          </Button>{/if}
       {:else if summary.asks_kind && file}
-        <Button kind={main} onclick={() => file && send(file, 'official')}
-          >{t('list.all_official')}</Button
-        >
+        <Button kind={main} onclick={() => file && send(file, 'official')}>
+          {t('list.all_official')}
+        </Button>
       {:else if (summary.asks_cell && file) || unclear.some((title) => offices[title] !== stored[title])}
         {#if file}
           <Button kind={main} onclick={() => file && send(file, sentKind)}>

@@ -107,7 +107,7 @@
 <svelte:head><title>{t('title')}</title></svelte:head>
 
 {#snippet otherSessions()}
-  {@const others = all.filter((one) => one !== asked)}
+  {const others = $derived(all.filter((one) => one !== asked))}
   {#if others.length}<h2>{t('others')}</h2>{/if}
   {#each others as one (one.id)}
     <Button kind="quiet" small wide onclick={() => show(one)}>{label(one)}</Button>
@@ -159,9 +159,9 @@
     <ErrorText text={action.error} />
     {#if asked && disputing}
       <p class="note">{t('unseen')}</p>
-      <Button kind="primary" wide busy={action.busy} onclick={() => dispute(asked)}
-        >{t('send')}</Button
-      >
+      <Button kind="primary" wide busy={action.busy} onclick={() => dispute(asked)}>
+        {t('send')}
+      </Button>
       <Button wide onclick={() => show(asked)}>{t('back')}</Button>
     {:else if asked}
       {#if locked}
@@ -169,8 +169,10 @@
           kind="primary"
           wide
           busy={action.running === 'unlock'}
-          onclick={() => unlock(locked)}>{t('unlock')}</Button
+          onclick={() => unlock(locked)}
         >
+          {t('unlock')}
+        </Button>
       {/if}
       {#if !answer}
         <Button
@@ -178,18 +180,19 @@
           wide
           busy={action.running === 'answer'}
           onclick={() => give(asked, { answer: 'confirmed', about: '', words: '' })}
-          >{t('yes')}</Button
         >
+          {t('yes')}
+        </Button>
       {/if}
       {#if answer && back}<Button kind="primary" wide href={back}>{t('finish')}</Button>{/if}
-      <Button wide onclick={() => show(asked, true)}
-        >{t(answer === 'disputed' ? 'more' : 'no')}</Button
-      >
+      <Button wide onclick={() => show(asked, true)}>
+        {t(answer === 'disputed' ? 'more' : 'no')}
+      </Button>
     {:else if stranger}
       {#if !held.length}
-        <Button kind={helper ? 'second' : 'primary'} wide href="/dang-ky"
-          >{t('stranger.card')}</Button
-        >
+        <Button kind={helper ? 'second' : 'primary'} wide href="/dang-ky">
+          {t('stranger.card')}
+        </Button>
       {/if}
       {#if helper}<Button kind="primary" wide href="tel:{helper}">{t('stranger.call')}</Button>{/if}
     {/if}

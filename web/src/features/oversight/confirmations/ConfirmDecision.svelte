@@ -39,12 +39,12 @@
   </p>
 {/each}
 {#if vote.count}
-  {@const { issued, returned, valid, invalid, rows } = vote.count}
+  {const { issued, returned, valid, invalid, rows } = $derived(vote.count)}
   <blockquote>
     <p class="strong">{t('count')}</p>
     <p>{t('count.papers', { issued, returned, valid, invalid })}</p>
     {#each rows as { name, marks }, index (index)}
-      {@const result = marks.map(figure).join(', ')}
+      {const result = $derived(marks.map(figure).join(', '))}
       <p>{name ? t('person', { name, result }) : result}</p>
     {/each}
   </blockquote>

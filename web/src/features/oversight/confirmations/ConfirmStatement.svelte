@@ -58,14 +58,16 @@
   <p>{statement.cell_name}{place}</p>
   {#if !statement.completed}<p>{t('unfinished')}</p>{/if}
   {#if record && statement.came_at}
-    {@const periods = record.absences.map(({ start, end }) => `${clock(start)}–${clock(end)}`)}
+    {const periods = $derived(
+      record.absences.map(({ start, end }) => `${clock(start)}–${clock(end)}`),
+    )}
     <p>
       {t('present', { n: record.minutes, of: record.session_minutes })}
       {#if periods.length}{t('away', { periods: periods.join(', ') })}{/if}
     </p>
   {/if}
   {#if record?.circumstance}
-    {@const reason = lookUp(circumstances, `circumstance.${record.circumstance}`)}
+    {const reason = $derived(lookUp(circumstances, `circumstance.${record.circumstance}`))}
     <p>{t('afar', { reason: reason ?? record.circumstance })}</p>
   {/if}
   {#each statement.recovered_at ?? [] as at (at)}

@@ -72,11 +72,11 @@
       <b>{one.statement.name}</b>
       <span class="second">{part(one)}</span>
       {#if one.phone && one.way !== 'device'}
-        <span class="second"
-          >{t(one.phone_verified ? 'phone.verified' : 'phone.cell', {
+        <span class="second">
+          {t(one.phone_verified ? 'phone.verified' : 'phone.cell', {
             phone: phone(one.phone),
-          })}</span
-        >
+          })}
+        </span>
       {/if}
       {#if one.not_counted}<span class="second">{t(`why.${one.not_counted}`)}</span>{/if}
       {#if one.problem && !one.answer}<span class="second">{one.problem}</span>{/if}
@@ -89,9 +89,9 @@
       <Button kind="quiet" small href={one.demo_link} target="_blank">{t('demo')}</Button>
     {/if}
     {#if !readOnly}
-      <Button kind="quiet" small onclick={() => (calling = one)}
-        >{t('enter')}<span class="sr"> {one.statement.name}</span></Button
-      >
+      <Button kind="quiet" small onclick={() => (calling = one)}>
+        {t('enter')}<span class="sr"> {one.statement.name}</span>
+      </Button>
     {/if}
   </li>
 {/snippet}
@@ -113,12 +113,12 @@
       {/if}
       {#if members.length}
         <details>
-          <summary
-            >{t('all', {
+          <summary>
+            {t('all', {
               n: members.filter((member) => member.answer || member.disputes.length).length,
               of: members.length,
-            })}</summary
-          >
+            })}
+          </summary>
           <Rows>
             {#each members as one (one.id)}{@render row(one)}{/each}
           </Rows>

@@ -44,12 +44,13 @@
 <figure>
   <figcaption>
     {#each lines as line, n (n)}
-      {@const newest = line.points[line.points.length - 1]}
+      {const newest = $derived(line.points[line.points.length - 1])}
       <p>
         {#if lines.length > 1}
           <svg width="36" height="12" aria-hidden="true">
-            <g class={{ other: n }}><line x2="36" y1="6" y2="6" /><circle cx="18" cy="6" r="3" /></g
-            >
+            <g class={{ other: n }}>
+              <line x2="36" y1="6" y2="6" /><circle cx="18" cy="6" r="3" />
+            </g>
           </svg>
         {/if}
         <b>{line.title}</b>
@@ -67,10 +68,11 @@
         {#each lines as { points, unit }, n (n)}
           <g class={{ other: n }}>
             {#each points as { at, value }, i (i)}
-              {@const next = points[i + 1]}
+              {const next = $derived(points[i + 1])}
               {#if next}<line x1={x(at)} y1={y(value)} x2={x(next.at)} y2={y(next.value)} />{/if}
-              <circle cx={x(at)} cy={y(value)} r="3"><title>{day(at)}: {value}{unit}</title></circle
-              >
+              <circle cx={x(at)} cy={y(value)} r="3">
+                <title>{day(at)}: {value}{unit}</title>
+              </circle>
             {/each}
           </g>
         {/each}

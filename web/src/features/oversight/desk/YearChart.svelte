@@ -45,7 +45,7 @@
     <text class="quiet" y="187">{t('year.month')}</text>
     <line class="base" x1={LABELS_WIDTH} x2="100%" y1={BASELINE} y2={BASELINE} />
     {#each months as { month, attendance, score, missing }, i (month)}
-      {@const next = months[i + 1]?.score ?? null}
+      {const next = $derived(months[i + 1]?.score ?? null)}
       <g text-anchor="middle">
         {#if attendance !== null}
           <g class={{ low: attendance < (level ?? 0) }}>

@@ -9,7 +9,7 @@
 </script>
 
 {#if enclosure.preview}
-  {@const { preview } = enclosure}
+  {const preview = $derived(enclosure.preview)}
   <Lazy
     of={() => import('$features/documents/papers/PaperPreview.svelte')}
     given={{

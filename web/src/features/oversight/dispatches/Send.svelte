@@ -73,8 +73,8 @@
 
 <Button small kind="quiet" onclick={open}>
   {#snippet icon()}<SendIcon size={18} />{/snippet}
-  {t('send')}</Button
->
+  {t('send')}
+</Button>
 {#if step === 'sent'}<span role="status">{t('send.done')}</span>{/if}
 {#if step === 'open' && !action.awaitingStepUp}
   <FormDialog
@@ -110,8 +110,8 @@
     {#if !to}
       <Loaded of={known}>
         {#snippet children(all)}
-          {@const list = offered ?? all}
-          {@const wide = list.bodies?.length || list.cells.some((one) => !one.cell_id)}
+          {const list = $derived(offered ?? all)}
+          {const wide = $derived(list.bodies?.length || list.cells.some((one) => !one.cell_id))}
           <Select
             label={t('send.to')}
             options={[

@@ -39,7 +39,7 @@
     <a href="{folder}/{one.id}.json" download>{t('envelope')}</a>
   </p>
   {#if one.personal && one.personal_key_id && one.intact}
-    {@const since = day(one.personal.key_since)}
+    {const since = $derived(day(one.personal.key_since))}
     <p class="meta">{t('personal', { by: one.by, key: one.personal_key_id, day: since })}</p>
   {:else if one.personal}<ErrorText text={t('personal.broken')} />{/if}
   {#if !one.intact}<ErrorText text={t('broken')} />{/if}
@@ -58,9 +58,9 @@
         {/each}
         <div class="acts">
           {#if one.moment}<Moment at={one.moment} page={page(one)} {player} />{/if}
-          {#if one.file}<Button small href="{folder(one)}/{one.id}.pdf" target="_blank"
-              >{t('enclosure')}</Button
-            >{/if}
+          {#if one.file}<Button small href="{folder(one)}/{one.id}.pdf" target="_blank">
+              {t('enclosure')}
+            </Button>{/if}
           {#if one.kind === 'finding'}
             {#if onanswer}<Button small onclick={() => onanswer(one)}>{t('answer')}</Button>{/if}
             {#if concluded}<Chip>{t('concluded')}</Chip>

@@ -50,11 +50,12 @@
       {/snippet}
     </Banner>
   {:else if verdict?.answers}
-    {@const { answers, progress, checked_at } = verdict}
-    {@const intact = progress ? withoutFileCounts(answers.intact) : answers.intact}
-    {@const points = answers.points}
-    {@const value = say('check.time', { time: clock(checked_at), day: day(checked_at) })}
-    {@const facts = [...intact.facts, { label: say('check.last'), value }]}
+    {const answers = $derived(verdict.answers)}
+    {const { progress, checked_at } = $derived(verdict)}
+    {const intact = $derived(progress ? withoutFileCounts(answers.intact) : answers.intact)}
+    {const points = $derived(answers.points)}
+    {const value = $derived(say('check.time', { time: clock(checked_at), day: day(checked_at) }))}
+    {const facts = $derived([...intact.facts, { label: say('check.last'), value }])}
     <div class="answers">
       <AnswerCard question="lawful" answer={withoutPoints(answers.lawful, points)} />
       <AnswerCard question="intact" answer={withoutPoints({ ...intact, facts }, points)}>

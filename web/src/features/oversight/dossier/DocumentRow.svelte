@@ -39,15 +39,15 @@
   {#if sealed?.page}<p>{t('dossier.page')}: {seal(sealed.page)}</p>{/if}
   {#each sealed?.files ?? [] as file (file.url)}
     <p>
-      <a href={file.url} target="_blank" rel="noopener"
-        >{t(formOf(file) === 'pdf' ? 'dossier.pdf' : 'dossier.data')}</a
-      >{#if file.pages}, {t('dossier.pages', { n: file.pages })}{/if}: {seal(file)}
+      <a href={file.url} target="_blank" rel="noopener">
+        {t(formOf(file) === 'pdf' ? 'dossier.pdf' : 'dossier.data')}
+      </a>{#if file.pages}, {t('dossier.pages', { n: file.pages })}{/if}: {seal(file)}
     </p>
   {/each}
 {/snippet}
 
 {#snippet check(version: IssuedVersion)}
-  {@const at = version.received_at ?? version.issued_at}
+  {const at = $derived(version.received_at ?? version.issued_at)}
   <p class="meta">
     {issuing('officer.version', { n: version.version, time: clock(at), day: day(at) })}
   </p>
@@ -60,8 +60,10 @@
         small
         kind="quiet"
         busy={rechecking === `${kind}/${version.version}`}
-        onclick={() => onrecheck(kind, version.version)}>{issuing('officer.again')}</Button
+        onclick={() => onrecheck(kind, version.version)}
       >
+        {issuing('officer.again')}
+      </Button>
     </div>
   </Findings>
 {/snippet}
@@ -70,7 +72,7 @@
   <div class="head">
     <b>{number ? `${name}, ${numberOf(number)}` : name}</b>
     {#if sealed?.page}
-      {@const page = sealed.page}
+      {const page = $derived(sealed.page)}
       <Button small onclick={() => onread(page, name)}>
         {t('dossier.read')}<span class="sr"> {name}</span>
       </Button>

@@ -290,9 +290,9 @@
       >
         {#snippet offer()}
           {#if situation.unheard && (step.act !== 'listen' || dossier.state !== 'received' || dossier.read_only)}
-            <Button onclick={() => take('listen')}
-              >{points('playAll', { minutes: minutesOf(viewing.points) })}</Button
-            >
+            <Button onclick={() => take('listen')}>
+              {points('playAll', { minutes: minutesOf(viewing.points) })}
+            </Button>
           {/if}
         {/snippet}
         {#if tab === 'ban-ghi'}

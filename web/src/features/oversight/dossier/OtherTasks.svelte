@@ -32,9 +32,9 @@
   <section>
     <h2>{t('dossier.receipt')}</h2>
     <p>{t('dossier.received', { time, number: dossier.receipt_number })}</p>
-    <Button small kind="quiet" href="/huong-dan/can-bo#xet-mot-ho-so"
-      >{texts(frame)('guide')}</Button
-    >
+    <Button small kind="quiet" href="/huong-dan/can-bo#xet-mot-ho-so">
+      {texts(frame)('guide')}
+    </Button>
   </section>
   {#if !unrecorded}
     <RecordingCopy {base} recording={viewing.player?.recording ?? null} />

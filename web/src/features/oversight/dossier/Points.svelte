@@ -28,7 +28,7 @@
   </header>
   <ul>
     {#each points as point, i (i)}
-      {@const { at, tone, affects, question } = point}
+      {const { at, tone, affects, question } = $derived(point)}
       <li class={{ warns: !!affects }}>
         <span class="time">
           {#if at && onplay}

@@ -28,7 +28,9 @@
     kind={primary ? 'primary' : 'second'}
     blocked={list.value.no_reminder}
     busy={action.busy}
-    onclick={remind}>{t('remind', { n: list.value.to_remind })}</Button
+    onclick={remind}
   >
+    {t('remind', { n: list.value.to_remind })}
+  </Button>
   <ErrorText text={action.error} />
 {/if}

@@ -121,7 +121,7 @@
       error={missing}
     />
     {#if player}
-      {@const time = clock(player.when(player.at))}
+      {const time = $derived(clock(player.when(player.at)))}
       <Button small kind="quiet" onclick={() => (note = `${note}${note ? '\n' : ''}${time}: `)}>
         {t('dossier.note.at', { time })}
       </Button>

@@ -30,7 +30,7 @@
 
 <Loaded of={summary}>
   {#snippet children({ month, met, groups, attendance, cell_size, warnings, votes })}
-    {@const n = groups.filter(({ progress }) => progress === 'reported').length}
+    {const n = $derived(groups.filter(({ progress }) => progress === 'reported').length)}
     <div class={['round', { officer }]}>
       <Banner kind={met ? 'ok' : 'quiet'} title={t('progress', { n, groups: groups.length })}>
         {t(met ? 'met' : 'unmet', { month: writtenMonth(month) })}

@@ -74,20 +74,20 @@
         </tr>
       </thead>
       {#each votes as vote (vote.seq)}
-        {@const result = vote.box ?? vote.paper}
+        {const result = $derived(vote.box ?? vote.paper)}
         <tbody>
           <tr>
-            <th scope="row"
-              ><div class="motion">
+            <th scope="row">
+              <div class="motion">
                 {#if onplay}<Button small onclick={() => onplay(vote)}>
                     {#snippet icon()}<Play size={18} />{/snippet}
                     {say('listen')}<span class="sr"> {vote.title}</span>
                   </Button>{/if}
                 <p><b>{vote.title}</b>{about(vote)}</p>
-              </div></th
-            >
+              </div>
+            </th>
             {#each COUNTS as name (name)}
-              {@const figure = count(vote, name)}
+              {const figure = $derived(count(vote, name))}
               <td class={['n', name, { unknown: figure === '–' }]} data-label={t(`votes.${name}`)}>
                 {figure}
               </td>

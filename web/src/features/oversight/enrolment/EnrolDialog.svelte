@@ -63,14 +63,14 @@
         autocapitalize="none"
         bind:value={contact}
       />
-      <Button kind="primary" type="submit" busy={action.busy}
-        >{t(contact.trim() && canSendTo(contact) ? 'contact.save' : 'contact.keep')}</Button
-      >
+      <Button kind="primary" type="submit" busy={action.busy}>
+        {t(contact.trim() && canSendTo(contact) ? 'contact.save' : 'contact.keep')}
+      </Button>
     {:else}
       {#if member.devices.length || invitation || member.contact}
         <Rows>
           {#each member.devices as device (device.id)}
-            {@const path = `${url}/devices/${device.id}` as const}
+            {const path = $derived(`${url}/devices/${device.id}` as const)}
             <EnrolDevice
               {device}
               {mayChange}
@@ -78,7 +78,10 @@
             />
           {/each}
           {#if invitation}
-            {@const until = { time: clock(invitation.expires_at), day: day(invitation.expires_at) }}
+            {const until = $derived({
+              time: clock(invitation.expires_at),
+              day: day(invitation.expires_at),
+            })}
             <li>
               <div role="status">{t(`open.${invitation.way}`, until)}</div>
               {#if mayChange}
@@ -89,7 +92,7 @@
             </li>
           {/if}
           {#if member.contact}
-            {@const { email, phone, verified_by: by, verified_at } = member.contact}
+            {const { email, phone, verified_by: by, verified_at } = $derived(member.contact)}
             <li>
               <div>
                 <b>{email || phone}</b>

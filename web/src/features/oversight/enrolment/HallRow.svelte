@@ -48,8 +48,9 @@
         <b>{held.number}</b>
       </label>
     {:else if mayChange && status !== 'enrolled'}
-      <Button small {busy} onclick={onqr}>{t('showQr')}<span class="sr">{member.name}</span></Button
-      >
+      <Button small {busy} onclick={onqr}>
+        {t('showQr')}<span class="sr">{member.name}</span>
+      </Button>
     {:else}
       {t(`state.${status}`)}
     {/if}

@@ -15,7 +15,7 @@
 
 <ErrorText text={known.error} />
 {#if known.value}
-  {@const { root, referrals, received, undelivered } = known.value}
+  {const { root, referrals, received, undelivered } = $derived(known.value)}
   <WaitingFirst title={t('petitions')} all={referrals} waits={(one) => !!one.body_id}>
     {#snippet children(list)}<Referrals {list} onchange={known.reload} />{/snippet}
   </WaitingFirst>

@@ -50,8 +50,10 @@
           small
           busy={action.busy}
           onclick={() => forward(one.id)}
-          aria-describedby="received-{one.id}">{t('forward', { n: remaining })}</Button
+          aria-describedby="received-{one.id}"
         >
+          {t('forward', { n: remaining })}
+        </Button>
       {:else if forwarded}<Chip kind="ok">{t('forwarded', { n: forwarded })}</Chip>{/if}
     </li>
   {/each}

@@ -42,7 +42,11 @@
           <p class="meta">{t('step', { ...step, day: day(step.at) })} {step.note}</p>
         {/each}
         {#if one.answered_at}
-          {@const who = { body: one.answered_in, by: one.answered_by, day: day(one.answered_at) }}
+          {const who = $derived({
+            body: one.answered_in,
+            by: one.answered_by,
+            day: day(one.answered_at),
+          })}
           <p><b>{t('answered', who)}</b> {one.answer}</p>
         {/if}
       </div>

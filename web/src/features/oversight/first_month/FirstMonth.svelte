@@ -24,7 +24,7 @@
   <h1 class="sr">{t('title')}</h1>
   <Loaded of={loaded}>
     {#snippet children(month)}
-      {@const step = openStep(month)}
+      {const step = $derived(openStep(month))}
       <StepStrip {month} current={step} />
       <h2 class="sr">{t(step)}</h2>
       {#if step === 'rules'}

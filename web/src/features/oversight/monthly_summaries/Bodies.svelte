@@ -20,7 +20,7 @@
 {#if shown.bodies.length > 12}<Field type="search" label={t('find')} bind:value={wanted} />{/if}
 <ul>
   {#each all ? rows : rows.slice(0, FIRST_ROWS) as { id, name, open, counts, before, ...summary } (id)}
-    {@const worst = VERDICTS.find((one) => counts[one])}
+    {const worst = $derived(VERDICTS.find((one) => counts[one]))}
     <li>
       <div class="name">
         {#if open}<a href={bodyPage(id, month)}><b>{name}</b></a>{:else}<b>{name}</b>{/if}

@@ -58,7 +58,7 @@
       </div>
       <div class="sessions">
         {#each cell.sessions as one, j (j)}
-          {@const readable = cell.readable.includes(one.session_id)}
+          {const readable = $derived(cell.readable.includes(one.session_id))}
           <p>
             <span>
               {facts(one)}.

@@ -74,7 +74,7 @@
     <OthersChanges {edit} />
   </section>
   {#key draft.sha256}
-    {@const { sha256 } = draft}
+    {const { sha256 } = $derived(draft)}
     <DocumentView
       url="{url}/draft/{sha256}.html"
       label={t('draft.preview')}

@@ -77,8 +77,9 @@
       {#if shown.merged.length}
         <nav aria-label={t('merged')}>
           {t('merged')}
-          {#each shown.merged as one (one.id)}<a href={bodyPage(one.id, month)}>{one.name}</a
-            >{/each}
+          {#each shown.merged as one (one.id)}<a href={bodyPage(one.id, month)}>
+              {one.name}
+            </a>{/each}
         </nav>
       {/if}
       <Versions {shown} />

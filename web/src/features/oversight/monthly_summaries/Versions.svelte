@@ -13,7 +13,7 @@
 {#if shown.summaries.length}
   <Rows>
     {#each shown.summaries as one, i (one.id)}
-      {@const url = `/api/officer/bodies/${shown.id}/summaries/${one.id}`}
+      {const url = $derived(`/api/officer/bodies/${shown.id}/summaries/${one.id}`)}
       <li>
         <div class="about">
           <b id="summary-{i}">{t('summary.version', one)}</b>

@@ -153,7 +153,7 @@
             : say(known ? 'board.none' : 'board.loading')}
         >
           {#snippet below(row)}
-            {@const tile = ofOthers.get(cellPath(row))}
+            {const tile = $derived(ofOthers.get(cellPath(row)))}
             {#if tile}<OthersCell {tile} />{/if}
           {/snippet}
         </SessionTable>
@@ -164,11 +164,12 @@
     <NextStep row={next} named />
   {:else if inbox.items.length}
     <NextStepBar title={t('step.inbox', { n: inbox.items.length })} brief>
-      {#snippet step()}<Button kind="primary" href="/cap-tren/hop-thu">{t('open.inbox')}</Button
-        >{/snippet}
+      {#snippet step()}<Button kind="primary" href="/cap-tren/hop-thu">
+          {t('open.inbox')}
+        </Button>{/snippet}
     </NextStepBar>
   {:else if newCells[0]}
-    {@const cell = newCells[0]}
+    {const cell = $derived(newCells[0])}
     <NextStepBar title="{firstMonth('of')} {cell.cell_name}" brief>
       {#snippet step()}
         <Button kind="primary" href={addressOf(cell)}>{firstMonth(nextStep(cell))}</Button>

@@ -17,7 +17,7 @@
 {#if rows.length}
   <ul class="cards" aria-label={t('urgent')}>
     {#each rows as row (row.key)}
-      {@const tile = row.tile}
+      {const tile = $derived(row.tile)}
       <li class={{ next: row.key === next?.key }}>
         <div class="link">
           <RowLink {row}>

@@ -114,17 +114,18 @@
       }}
     />{/each}
   {#if sent.value?.petitions.length}
-    {@const title = t('kind.petition_answer')}
+    {const title = $derived(t('kind.petition_answer'))}
     <Rows>
       {#each sent.value.petitions as petition (petition.id)}
-        {@const { id, text, above, waits_at } = petition}
+        {const { id, text, above, waits_at } = $derived(petition)}
         <li>
           <div><b>{t('petition')}</b>{text}</div>
           {#if !readOnly}<Button
               small
               onclick={() => ask(title, { kind: 'petition_answer', petition: id }, text)}
-              >{title}</Button
-            >{/if}
+            >
+              {title}
+            </Button>{/if}
           {#if waits_at}<Chip>{texts(exchange)('waits', { body: waits_at })}</Chip>
           {:else if above && !readOnly}
             <Button small kind="quiet" onclick={() => pass(petition)}>

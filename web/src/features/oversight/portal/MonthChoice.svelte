@@ -12,9 +12,9 @@
 <span>
   <ChevronDown size={22} />
   <select aria-label={t('month.choose')} bind:value>
-    {#each months as month (month)}<option value={month}
-        >{t('month', { month: writtenMonth(month) })}</option
-      >{/each}
+    {#each months as month (month)}<option value={month}>
+        {t('month', { month: writtenMonth(month) })}
+      </option>{/each}
   </select>
 </span>
 

@@ -18,9 +18,9 @@
     {#if row.status === 'late' && row.tile}
       <RemindCell tile={row.tile} primary />
     {:else}
-      <Button kind="primary" href={rowPage(row)}
-        >{t(row.disputes ? 'open.disputed' : 'open.dossier')}</Button
-      >
+      <Button kind="primary" href={rowPage(row)}>
+        {t(row.disputes ? 'open.disputed' : 'open.dossier')}
+      </Button>
     {/if}
   {/snippet}
 </NextStepBar>

@@ -23,9 +23,9 @@
     </Button>
   {/if}
   {#each tile.dossiers ?? [] as { session_id, meets_at } (session_id)}
-    <Button small kind="quiet" href="/ho-so/{session_id}"
-      >{t('line.accepted', { day: day(meets_at) })}</Button
-    >
+    <Button small kind="quiet" href="/ho-so/{session_id}">
+      {t('line.accepted', { day: day(meets_at) })}
+    </Button>
   {/each}
 </div>
 {#if request === 'open'}

@@ -18,10 +18,10 @@
 </script>
 
 {#if row.tile && !isRestricted(row.tile) && ['in_session', 'late'].includes(row.status)}
-  {@const tile = row.tile}
-  <button class="target" aria-haspopup="dialog" onclick={() => (open = true)}
-    >{@render children()}</button
-  >
+  {const tile = $derived(row.tile)}
+  <button class="target" aria-haspopup="dialog" onclick={() => (open = true)}>
+    {@render children()}
+  </button>
   {#if open}
     <Dialog title={row.name} onclose={() => (open = false)}>
       {#if row.status === 'late'}

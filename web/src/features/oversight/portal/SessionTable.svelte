@@ -72,9 +72,11 @@
     </div>
     <ul>
       {#each rows.slice(0, most) as row (row.key)}
-        {@const round = row.roundAttendance !== undefined}
-        {@const low = !round && row.summary?.anomalies.some(({ kind }) => kind === 'attendance')}
-        {@const partly = round ? 0 : row.summary?.figures?.partly_present}
+        {const round = $derived(row.roundAttendance !== undefined)}
+        {const low = $derived(
+          !round && row.summary?.anomalies.some(({ kind }) => kind === 'attendance'),
+        )}
+        {const partly = $derived(round ? 0 : row.summary?.figures?.partly_present)}
         <li data-status={row.status}>
           <RowLink {row}>
             <span class="row">
@@ -83,16 +85,17 @@
                 {#if round}<span class="meta">{t('round')}</span>
                 {:else if !ofCell && isOfGroup(row)}<span class="meta">{titleOf(row)}</span>{/if}
                 {#if row.tile?.present != null}
-                  <span class="meta"
-                    >{t('presentNow', {
+                  <span class="meta">
+                    {t('presentNow', {
                       present: row.tile.present,
                       base: row.tile.base ?? '',
-                    })}</span
-                  >
+                    })}
+                  </span>
                 {/if}
                 {#each remarks(row) as remark (remark)}<span class="remark">{remark}</span>{/each}
-                {#if partly}<span class="remark">{texts(figures)('partly.n', { n: partly })}</span
-                  >{/if}
+                {#if partly}<span class="remark">
+                    {texts(figures)('partly.n', { n: partly })}
+                  </span>{/if}
               </span>
               {@render figure(t('day'), row.meets_at ? shortDay(row.meets_at) : '')}
               {@render figure(t('attendance'), attendanceOf(row), low)}
@@ -102,10 +105,10 @@
                 )}{/if}
               {#each QUESTIONS as question (question)}
                 {#if row.verdict || (row.disputes && question === 'witnesses') || (hasDossier(row) && row.tile?.to_review)}
-                  <span class="answer"
-                    >{@render column(`${say(`short.${question}`)}:`)}
-                    <Mark {row} {question} /></span
-                  >
+                  <span class="answer">
+                    {@render column(`${say(`short.${question}`)}:`)}
+                    <Mark {row} {question} />
+                  </span>
                 {:else}
                   {@render figure('', '')}
                 {/if}

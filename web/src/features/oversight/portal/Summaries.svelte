@@ -35,8 +35,9 @@
       <li>
         <div>
           <p>
-            {#if named}<a href="/cap-tren/chi-bo/{cellPath(session)}"><b>{session.cell_name}</b></a
-              >{/if}
+            {#if named}<a href="/cap-tren/chi-bo/{cellPath(session)}">
+                <b>{session.cell_name}</b>
+              </a>{/if}
             {#if named && session.body_name}<span class="second">{session.body_name}</span>{/if}
             <a href="/ho-so/{session.session_id}">
               {day(session.opened_at ?? session.starts_at)}: {session.readable === false

@@ -17,9 +17,9 @@
 </script>
 
 {#if tile.followed && tile.recorder === 'recording' && tile.session_id}
-  {@const id = tile.session_id}
-  <Button small kind="quiet" busy={action.busy} onclick={() => visit(id)}
-    >{texts(guest)('visit')}</Button
-  >
+  {const id = $derived(tile.session_id)}
+  <Button small kind="quiet" busy={action.busy} onclick={() => visit(id)}>
+    {texts(guest)('visit')}
+  </Button>
   <ErrorText text={action.error} />
 {/if}

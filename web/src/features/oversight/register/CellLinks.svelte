@@ -27,8 +27,9 @@
       {#snippet children({ name, server, key, changed_at })}
         <b>{name}</b>
         {#if key}<span class="meta">{t('origin', { server, key })}</span>{/if}
-        <span class="meta">{changed_at ? t('changed', { day: day(changed_at) }) : t('unsent')}</span
-        >
+        <span class="meta">
+          {changed_at ? t('changed', { day: day(changed_at) }) : t('unsent')}
+        </span>
       {/snippet}
     </LinkRows>
   {:else if empty}

@@ -13,8 +13,9 @@
 </script>
 
 <WorkPage title={t('cells')}>
-  {#snippet chips()}<Button small kind="quiet" href="/quy-dinh">{say('board.rules')}</Button
-    >{/snippet}
+  {#snippet chips()}<Button small kind="quiet" href="/quy-dinh">
+      {say('board.rules')}
+    </Button>{/snippet}
   <Field type="search" label={say('board.search')} bind:value={text} />
   <CellLinks {text} empty={text ? say('board.search.none', { text }) : t('none')} />
 </WorkPage>

@@ -38,7 +38,7 @@
           <b>{t('permit', { number: permit.number, day: day(permit.issued_at) })}</b>
           {#if permit.from_above}<p class="second">{permit.issuer}</p>{/if}
           {#if permit.revoked_at}
-            {@const { revoked_by: by, reason } = permit}
+            {const { revoked_by: by, reason } = $derived(permit)}
             <p>{t('permit.revoked', { by, when: when(permit.revoked_at), reason })}</p>
             {#if permit.told_at}
               <p class="second">{t('permit.told', { when: when(permit.told_at) })}</p>

@@ -23,7 +23,7 @@
 
 <Loaded of={found}>
   {#snippet children(register)}
-    {@const { server, key, changed_at } = register.cell}
+    {const { server, key, changed_at } = $derived(register.cell)}
     {#if !register.intact}<Banner title={t('damaged')}>{t('damaged.why')}</Banner>{/if}
     {#if key}<Banner title={t('namesake')}>{t('origin', { server, key })}</Banner>{/if}
     <div class="columns">

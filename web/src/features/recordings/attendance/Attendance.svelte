@@ -88,8 +88,9 @@
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <section class="moment" aria-label={t('moment')} tabindex="0">
     <Moment chart={loaded.value} {at} {unrecorded}>
-      {#if !unrecorded}<Button small wide onclick={toggle}>{t(playing ? 'stop' : 'listen')}</Button
-        >{/if}
+      {#if !unrecorded}<Button small wide onclick={toggle}>
+          {t(playing ? 'stop' : 'listen')}
+        </Button>{/if}
     </Moment>
     <p class="meta hint">{t(unrecorded ? 'hint.choose' : 'hint.play')}</p>
     <p class="meta" id="attendance-keys">{t('keys')} {unrecorded ? '' : t('keys.play')}</p>

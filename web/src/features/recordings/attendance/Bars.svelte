@@ -106,9 +106,9 @@
 <div class="bars" aria-hidden="true">
   <div class="head">
     <div class="row">
-      <b class="track" bind:this={scale} bind:clientWidth={width}
-        ><Track {length} labels={axis.centred(marks)} /></b
-      >
+      <b class="track" bind:this={scale} bind:clientWidth={width}>
+        <Track {length} labels={axis.centred(marks)} />
+      </b>
     </div>
     <div class="rows">
       <div class="row">
@@ -121,9 +121,9 @@
         <b class="name">
           {t('voters')}
           {#if chart.lowest}
-            <span class={['lowest', { warn: chart.without_quorum.length }]}
-              >{t(lowestKey(chart), chart.lowest)}</span
-            >
+            <span class={['lowest', { warn: chart.without_quorum.length }]}>
+              {t(lowestKey(chart), chart.lowest)}
+            </span>
           {/if}
         </b>
         {#if chart.lowest}<b class="figure">{t('needed', chart.lowest)}</b>{/if}
@@ -175,14 +175,16 @@
       </div>
     </div>
     {#each chart.members as member, index (member)}
-      {@const absences = listed(member)}
-      {@const spans = member.attended
-        ? {
-            present: [whole],
-            pause: [...chart.pauses, ...chart.server_outages],
-            away: member.absences,
-          }
-        : { absent: [whole], away: gapsOf(member) }}
+      {const absences = $derived(listed(member))}
+      {const spans = $derived(
+        member.attended
+          ? {
+              present: [whole],
+              pause: [...chart.pauses, ...chart.server_outages],
+              away: member.absences,
+            }
+          : { absent: [whole], away: gapsOf(member) },
+      )}
       <div class={['row', { marked: absences.length }]} data-member={index}>
         <span class="name">{nameOf(member)}</span>
         <span class="figure">{member.minutes}</span>

@@ -23,11 +23,11 @@
 {#snippet table(caption: string, heads: string[], rows: string[][])}
   <table>
     <caption>{caption}</caption>
-    <thead
-      ><tr
-        >{#each heads as head (head)}<th scope="col">{head}</th>{/each}</tr
-      ></thead
-    >
+    <thead>
+      <tr>
+        {#each heads as head (head)}<th scope="col">{head}</th>{/each}
+      </tr>
+    </thead>
     <tbody>
       {#each rows as row (row)}
         <tr><th scope="row">{row[0]}</th><td>{row[1]}</td><td>{row[2]}</td></tr>

@@ -66,12 +66,14 @@
   />
 {:else if first}
   <!-- The notice slot reads these once more after the offer is gone. -->
-  {@const lost = { length: lengthOf(total(kept.offered)), time: clock(start ?? 0) }}
-  {@const until = deadline ? t('until', { time: clock(deadline) }) : ''}
-  {@const count = merge(kept.offered, SAME_DROP_MS).length}
-  {@const together = count > 1 ? t('together', { count }) : ''}
-  {@const more = kept.laterMs ? t('more', { length: lengthOf(kept.laterMs) }) : ''}
-  {@const last = kept.due.length ? t('lastSending') : kept.outcome === 'sent' ? t('lastSent') : ''}
+  {const lost = $derived({ length: lengthOf(total(kept.offered)), time: clock(start ?? 0) })}
+  {const until = $derived(deadline ? t('until', { time: clock(deadline) }) : '')}
+  {const count = $derived(merge(kept.offered, SAME_DROP_MS).length)}
+  {const together = $derived(count > 1 ? t('together', { count }) : '')}
+  {const more = $derived(kept.laterMs ? t('more', { length: lengthOf(kept.laterMs) }) : '')}
+  {const last = $derived(
+    kept.due.length ? t('lastSending') : kept.outcome === 'sent' ? t('lastSent') : '',
+  )}
   <PostNotice
     priority="answer"
     title="{last} {t(recorderDown ? 'unrecorded' : 'unheard', lost)} {more} {kept.error}"
@@ -86,7 +88,7 @@
     ]}
   />
 {:else if kept.due.length}
-  {@const length = lengthOf(total(kept.due))}
+  {const length = $derived(lengthOf(total(kept.due)))}
   <PostNotice priority="weak" title={t('sending', { length })} text={t('sendingWhy')} />
 {:else if kept.outcome}
   <PostNotice

@@ -49,8 +49,8 @@
   />
 {:else}
   {#if live.view?.motion?.state !== 'open'}
-    {@const ended = speaker.endedUnnoticed}
-    {@const actions = [{ label: t('read'), press: speaker.dismiss }]}
+    {const ended = $derived(speaker.endedUnnoticed)}
+    {const actions = $derived([{ label: t('read'), press: speaker.dismiss }])}
     {#if ended && !kept.offered.length}
       <PostNotice
         priority="answer"

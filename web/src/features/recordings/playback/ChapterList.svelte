@@ -43,12 +43,12 @@
 
 <ol class="chapters">
   {#each viewing.chapters as chapter, index (index)}
-    {@const current = chapter === viewing.current}
+    {const current = $derived(chapter === viewing.current)}
     <li class={chapter.kind} {@attach current && reveal}>
       {#if unrecorded}
         <div class="row">{@render words(chapter)}</div>
       {:else}
-        {@const heard = viewing.heard(chapter)}
+        {const heard = $derived(viewing.heard(chapter))}
         <button class="row" aria-current={current} onclick={() => play(chapter)}>
           {#if heard}<Check size={16} />{:else}<Play size={16} />{/if}
           <span class="sr">{t(heard ? 'heard' : 'listen')}</span>

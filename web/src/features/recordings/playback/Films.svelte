@@ -33,9 +33,9 @@
   <h2>{t('title')}</h2>
   <p>{t('help')}</p>
   {#each films as film (film.kind)}
-    {@const kind = film.kind === 'audio' ? 'audio' : 'video'}
-    {@const url = `${base}/films/${kind}` as const}
-    {@const percent = film.percent}
+    {const kind = $derived(film.kind === 'audio' ? 'audio' : 'video')}
+    {const url = $derived(`${base}/films/${kind}` as const)}
+    {const percent = $derived(film.percent)}
     <div role="group" aria-label={t(`name.${kind}`)}>
       <h3>{t(`name.${kind}`)}</h3>
       {#if film.state === 'making'}
@@ -43,15 +43,16 @@
         <p>{t('making', { percent })}</p>
         <Button small onclick={() => stop(url)}>{t('stop')}</Button>
       {:else if film.state === 'stopped'}
-        <p class:warn={film.why} role="status">{film.why || t('stopped', { percent })}</p>
+        <p class={{ warn: film.why }} role="status">{film.why || t('stopped', { percent })}</p>
         <Button small onclick={() => ask(url)}>{t('resume')}</Button>
       {:else if film.state === 'done'}
         {#if film.left_out}<p class="warn">{t('left_out', { n: film.left_out })}</p>{/if}
         {#if film.faulty_decoder}<p class="warn">{t('faulty_decoder')}</p>{/if}
         {#if playing === 'video' && kind === 'video'}
-          <!-- svelte-ignore a11y_media_has_caption -->
+          <!-- svelte-ignore a11y_media_has_caption, a11y_autoplay (it appears on a press of Play) -->
           <video src={url} controls autoplay playsinline {onplay}></video>
         {:else if playing === kind}
+          <!-- svelte-ignore a11y_autoplay -->
           <audio src={url} controls autoplay {onplay}></audio>
         {/if}
         <div class="buttons">
@@ -63,9 +64,9 @@
           <Button small onclick={() => use(url, () => startDownload(url))}>
             {t('download', { size: bytes(film.bytes) })}
           </Button>
-          {#if film.left_out || film.faulty_decoder}<Button small onclick={() => ask(url)}
-              >{t('again')}</Button
-            >{/if}
+          {#if film.left_out || film.faulty_decoder}<Button small onclick={() => ask(url)}>
+              {t('again')}
+            </Button>{/if}
           <Button small kind="quiet" href="{url}/parentage" download="">{t('parentage')}</Button>
         </div>
         <p class="meta">{t('hash', { hash: film.sha256 })}</p>

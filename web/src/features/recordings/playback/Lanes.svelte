@@ -17,7 +17,7 @@
 </script>
 
 {#each player.rows as row (rowKey(row))}
-  {@const now = player.followed === rowKey(row)}
+  {const now = $derived(player.followed === rowKey(row))}
   <span class="name">
     {row.name}
     {#if now}<span class="meta">{t('line.listening')}</span>{/if}
@@ -27,16 +27,16 @@
   <div class="track person" onclick={onpoint} aria-hidden="true">
     <i class="thin"></i>
     {#each row.away as mark, i (i)}
-      {@const box = place(mark.at_ms, mark.end_ms ?? total, total)}
+      {const box = $derived(place(mark.at_ms, mark.end_ms ?? total, total))}
       <i class="gone" style:left="{box.left}%" style:width="{box.width}%"></i>
     {/each}
     {#each row.speaking as mark, i (i)}
-      {@const box = place(mark.at_ms, mark.end_ms ?? total, total)}
+      {const box = $derived(place(mark.at_ms, mark.end_ms ?? total, total))}
       <i class={['block', { now }]} style:left="{box.left}%" style:width="max({box.width}%, 4px)"
       ></i>
     {/each}
     {#each row.late as mark, i (i)}
-      {@const box = place(mark.at_ms, mark.end_ms ?? total, total)}
+      {const box = $derived(place(mark.at_ms, mark.end_ms ?? total, total))}
       <i
         class="block late"
         title={mark.label}

@@ -26,7 +26,7 @@
 <div class="scale">
   <div class="bar" aria-hidden="true" bind:clientWidth={width}>
     {#each viewing.chapters as { kind, at, to, title }, index (index)}
-      {@const box = place(at - viewing.start, to - viewing.start, total)}
+      {const box = $derived(place(at - viewing.start, to - viewing.start, total))}
       {#if kind === 'item'}
         <span class="span" style:left="{box.left}%" style:width="{box.width}%">
           {#if (box.width * width) / 100 > NUMBER_PX}{itemLabel(title)}{/if}
@@ -34,9 +34,9 @@
       {/if}
     {/each}
     {#each viewing.points as { kind }, index (index)}
-      <span class={['point', kind]} style:left="{(100 * (lefts[index] ?? 0)) / width}%"
-        ><ChapterIcon {kind} /></span
-      >
+      <span class={['point', kind]} style:left="{(100 * (lefts[index] ?? 0)) / width}%">
+        <ChapterIcon {kind} />
+      </span>
     {/each}
   </div>
   <input

@@ -53,11 +53,12 @@
     <Card>
       <h3>{one.cell_name}, {one.title}</h3>
       {#each one.hits as hit, k (k)}
-        {@const at = new Date(hit.at_ms)}
+        {const at = $derived(new Date(hit.at_ms))}
         <a href={transcriptLink(hit.link)}>
           <u>{hit.name}, {clockSeconds(at)}, {day(at)}</u><br />
-          {#each hit.pieces as piece, n (n)}{#if n % 2}<mark>{piece}</mark
-              >{:else}{piece}{/if}{/each}
+          {#each hit.pieces as piece, n (n)}{#if n % 2}<mark>
+                {piece}
+              </mark>{:else}{piece}{/if}{/each}
         </a>
       {/each}
       {#if one.others}<p class="meta">{t('search.others', { count: one.others })}</p>{/if}

@@ -36,14 +36,14 @@
     </Button>
     <ErrorText text={action.error} />
     {#if advice}
-      {@const empty = advice.state === 'done' && !advice.suggestions.length}
+      {const empty = $derived(advice.state === 'done' && !advice.suggestions.length)}
       <p class="meta" role="status">
         {t(empty ? 'advice.empty' : `advice.${advice.cause ?? advice.state}`)}
         {#if advice.dropped}{t('advice.dropped', { count: advice.dropped })}{/if}
       </p>
       <ul>
         {#each advice.suggestions as { text, cites, topic }, n (n)}
-          {@const line = transcript.words.lines.find((one) => one.id === cites[0])}
+          {const line = $derived(transcript.words.lines.find((one) => one.id === cites[0]))}
           {#if topic && topic !== advice.suggestions[n - 1]?.topic}<li><b>{topic}</b></li>{/if}
           {#if line}
             <Utterance line={{ ...line, text, doubtful: [], mended_by: '' }} {onplay} {notes} />

@@ -101,8 +101,10 @@
             small
             kind={n ? 'quiet' : undefined}
             busy={action.busy}
-            onclick={() => action.run(async () => take())}>{label}</Button
+            onclick={() => action.run(async () => take())}
           >
+            {label}
+          </Button>
         {/each}
       {/if}
     {/if}

@@ -44,7 +44,7 @@
 
 <ErrorText text={transcript.error} />
 {#if transcript.words}
-  {@const received = transcript.words}
+  {const received = $derived(transcript.words)}
   <p class="meta">
     {t(all.length ? 'machine' : 'none')}
     {#if received.stage === 'open'}{t('open')}{/if}
@@ -58,8 +58,8 @@
       </Button>
     </div>
     {#each byItem(received, shown) as { item, lines } (item)}
-      {@const open = narrowed || !!unfolded[item ?? '']}
-      {@const names = [...new Set(lines.map((line) => line.name))].join(', ')}
+      {const open = $derived(narrowed || !!unfolded[item ?? ''])}
+      {const names = $derived([...new Set(lines.map((line) => line.name))].join(', '))}
       <div>
         <button aria-expanded={open} onclick={() => (unfolded[item ?? ''] = !open)}>
           {#if open}<ChevronDown size={22} />{:else}<ChevronRight size={22} />{/if}

@@ -25,7 +25,7 @@
 </dl>
 <ul>
   {#each paper.rows as row, at (at)}
-    {@const person = paper.names[at]}
+    {const person = $derived(paper.names[at])}
     <li>
       <p class="who">
         {#if person}<b>{live.name(person)}</b>{/if}

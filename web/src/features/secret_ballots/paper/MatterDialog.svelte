@@ -105,8 +105,10 @@
       type="submit"
       busy={!!controller.sending}
       blocked={offer ? offer.refused : t('matter.pick')}
-      quietReason>{t('matter.send')}</Button
+      quietReason
     >
+      {t('matter.send')}
+    </Button>
   {/snippet}
 </Dialog>
 

@@ -50,7 +50,7 @@
       </p>
     {/if}
     {#if motion.state === 'closed'}
-      {@const n = paper.confirmed_by.length}
+      {const n = $derived(paper.confirmed_by.length)}
       <div class="steps" role="status">
         {@render step(paper.entered, t(paper.entered ? 'done.entered' : 'due.entered'))}
         {@render step(paper.photographed, t(paper.photographed ? 'done.photo' : 'due.photo'))}

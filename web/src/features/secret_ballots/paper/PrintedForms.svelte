@@ -48,9 +48,9 @@
             <td class="name">{nameOf(person)}</td>
           {/if}
           {#each columns as column (column)}
-            <td
-              >{#if boxes}<span class="box"></span>{/if}</td
-            >
+            <td>
+              {#if boxes}<span class="box"></span>{/if}
+            </td>
           {/each}
         </tr>
       {/each}
@@ -72,16 +72,16 @@
     <p>{t('base', { base: motion.base, needed: motion.needed })}</p>
     <h3>{t('papers')}</h3>
     <table>
-      <thead
-        ><tr
-          >{#each PAPERS as kind (kind)}<th>{forRecord(kind)}</th>{/each}</tr
-        ></thead
-      >
-      <tbody
-        ><tr
-          >{#each PAPERS as kind (kind)}<td></td>{/each}</tr
-        ></tbody
-      >
+      <thead>
+        <tr>
+          {#each PAPERS as kind (kind)}<th>{forRecord(kind)}</th>{/each}
+        </tr>
+      </thead>
+      <tbody>
+        <tr>
+          {#each PAPERS as kind (kind)}<td></td>{/each}
+        </tr>
+      </tbody>
     </table>
     <h3>{t('marks')}</h3>
     {@render rows(paper.columns, false)}

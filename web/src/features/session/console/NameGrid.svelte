@@ -54,7 +54,7 @@
           {#each columns as column (column.value)}<span>{column.label}</span>{/each}
         </div>
         {#each list as person (person.id)}
-          {@const mark = chosen(person)}
+          {const mark = $derived(chosen(person))}
           <div class={['line', { other: mark && usual && mark !== usual }]}>
             <div class="row" role="radiogroup" aria-label={person.name}>
               <span class="name">

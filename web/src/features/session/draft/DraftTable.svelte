@@ -25,7 +25,7 @@
       {#each now as row, y (y)}
         <tr>
           {#each row as { text, columns, rows: height }, x (x)}
-            {@const before = how === 'inserted' ? '' : was[y]![x]!.text}
+            {const before = $derived(how === 'inserted' ? '' : was[y]![x]!.text)}
             <td colspan={columns} rowspan={height} class={{ field: cell }}>
               {#if cell}{@render cell(text, y, x)}
               {:else}<Words runs={replaced(before, how === 'deleted' ? '' : text)} />{/if}

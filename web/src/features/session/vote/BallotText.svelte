@@ -52,9 +52,9 @@
 {#if matches === false}
   <Banner title={v('otherText')} urgent />
 {:else if matches && draft}
-  {@const places = placesOf(draft)}
-  {@const parts = inTreeOrder(draft.parts).filter(changed)}
-  {@const tasks = draft.tasks.filter(changed)}
+  {const places = $derived(placesOf(draft))}
+  {const parts = $derived(inTreeOrder(draft.parts).filter(changed))}
+  {const tasks = $derived(draft.tasks.filter(changed))}
   <div class="card">
     <Warnings sentences={draft.vote_warnings} />
     {#if amendment}
@@ -65,7 +65,7 @@
       {/each}
       {#if draft.title_runs.length}<p><Words runs={draft.title_runs} /></p>{/if}
       {#each parts as part (part.id)}
-        {@const parent = draft.parts.find(({ id }) => id === part.parent)}
+        {const parent = $derived(draft.parts.find(({ id }) => id === part.parent))}
         <p>
           <span class="meta">{places.get(part.id) ?? t('struck')}:</span>
           <!-- A sub-item reads the same under "may" and under "must not". -->
@@ -82,8 +82,9 @@
     {:else}
       <p class="meta">{t('pointStruck')}</p>
     {/if}
-    <button onclick={() => (reading = true)}>{t('readAll', draft)}<ChevronRight size={22} /></button
-    >
+    <button onclick={() => (reading = true)}>
+      {t('readAll', draft)}<ChevronRight size={22} />
+    </button>
   </div>
   {#if reading}
     <Sheet label={t('version', draft)} title apart {above} onclose={() => (reading = false)}>

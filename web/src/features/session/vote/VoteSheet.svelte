@@ -242,7 +242,7 @@
         {#key drawn}
           <div class="options" bind:this={choices} role="radiogroup" aria-label={motion.text}>
             {#each options as option (option.choice)}
-              {@const on = chosen === option.choice}
+              {const on = $derived(chosen === option.choice)}
               <button
                 role="radio"
                 aria-checked={on}

@@ -12,11 +12,11 @@
     {#each controller.view.items as { item } (item.id)}
       <li>
         <b>{item.label}. {item.title}</b>
-        <span class="meta"
-          >{item.presenter_name && `${item.presenter_name}, `}{t('agenda.planned', {
+        <span class="meta">
+          {item.presenter_name && `${item.presenter_name}, `}{t('agenda.planned', {
             minutes: item.minutes,
-          })}</span
-        >
+          })}
+        </span>
       </li>
     {/each}
   </ol>

@@ -37,9 +37,9 @@
       </li>
     {/if}
     <li>
-      <FileText size={22} /><span
-        >{t('waiting.documents', { n: controller.view.documents.length })}</span
-      >
+      <FileText size={22} /><span>
+        {t('waiting.documents', { n: controller.view.documents.length })}
+      </span>
     </li>
     {#if controller.pairsHall}
       <li>

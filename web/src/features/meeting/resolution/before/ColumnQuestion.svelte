@@ -24,17 +24,17 @@
     {#each options as { heading, example }, at (at)}
       <label>
         <input type="radio" {name} checked={at === chosen} onchange={() => onanswer(at)} />
-        <span
-          >{heading}
-          {#if example}<span class="meta">({example})</span>{/if}</span
-        >
+        <span>
+          {heading}
+          {#if example}<span class="meta">({example})</span>{/if}
+        </span>
       </label>
     {/each}
     {#if chosen === undefined}
       <p>{t('ask.open')}</p>
     {:else}
       {#each asked as { id, number } (id)}
-        {@const note = options[chosen]?.values[id]?.note}
+        {const note = $derived(options[chosen]?.values[id]?.note)}
         {#if note}<p>{t('ask.note', { number, note })}</p>{/if}
       {/each}
     {/if}

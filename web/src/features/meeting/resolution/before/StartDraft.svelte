@@ -71,7 +71,7 @@
     {t('start.paste')}
   </Button>
   {#each earlier.value?.sources ?? [] as { id, kind, held_at, text, notes } (id)}
-    {@const continues = kind === 'unfinished' ? id : undefined}
+    {const continues = $derived(kind === 'unfinished' ? id : undefined)}
     <Button kind="quiet" onclick={() => onstart({ text: edited(text), notes, continues })}>
       {t(`start.${kind}`, { day: held_at ? day(held_at) : '' })}
     </Button>
