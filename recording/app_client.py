@@ -49,7 +49,7 @@ class Signer:
         self.key_id = key_id(key.public_key())
 
     @classmethod
-    def load(cls, path: Path) -> "Signer":
+    def load(cls, path: Path) -> Signer:
         """Loads the recorder's PEM signing key, creating it on first start, and writes the public
         key beside it (suffix .spki, SPKI in base64url).
 

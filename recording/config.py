@@ -25,7 +25,7 @@ class RecorderConfig:
     name: str = field(default_factory=lambda: f"/{secrets.token_hex(8)}")  # seat and instance
 
     @classmethod
-    def from_env(cls, environ: Mapping[str, str]) -> "RecorderConfig":
+    def from_env(cls, environ: Mapping[str, str]) -> RecorderConfig:
         """Reads the settings from the environment. Raises BadConfig listing every problem."""
         read = SettingsReader(environ, unreadable="{name} cannot be read: {reason}".format)
         for name in ("CHIBO_APP_URL", "CHIBO_RECORDER_KEY_FILE", "CHIBO_RECORDING_DIR"):

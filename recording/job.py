@@ -9,7 +9,7 @@ from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any, ParamSpec, TypeVar
+from typing import Any
 
 from recording.disk import SessionDisk
 from recording.errors import RecordingError
@@ -33,8 +33,6 @@ from signaling.shared.tasks import spawn
 
 log = logging.getLogger(__name__)
 
-P = ParamSpec("P")
-T = TypeVar("T")
 
 TICK = 1.0
 POLLS_PER_TICK = 5  # checks whether a gap has ended
@@ -276,7 +274,7 @@ class RecordingJob:
             elif self.spec.captions and not self._disk_problem:
                 await self.flush(speech_only=True)
 
-    async def _on_disk(self, work: Callable[P, T], *args: P.args, **_: P.kwargs) -> T:
+    async def _on_disk[**P, T](self, work: Callable[P, T], *args: P.args, **_: P.kwargs) -> T:
         return await asyncio.get_running_loop().run_in_executor(self._thread, work, *args)
 
     async def _open_disk(self, reason: str) -> None:

@@ -100,7 +100,7 @@ def _parse_head(line: bytes) -> SegmentHead | None:
     """Parses and validates the header line, which has no checksum; None if it is invalid."""
     try:
         head = SegmentHead(**json.loads(line))
-    except (ValueError, TypeError, RecursionError):
+    except ValueError, TypeError, RecursionError:
         return None
     texts = {type(value) for value in (head.track, head.participant, head.source)}
     numbers = {type(value) for value in (head.index, head.width, head.height)}

@@ -36,7 +36,7 @@ class Chain:
     seq: int = 0
     head: str = FIRST_PREV
 
-    def line(self, record: Mapping[str, Any]) -> tuple[bytes, "Chain"]:
+    def line(self, record: Mapping[str, Any]) -> tuple[bytes, Chain]:
         """Encodes a record as the next line, with newline; also returns the advanced chain."""
         whole = {**record, "seq": self.seq, "prev": self.head}
         line = encode(whole)
@@ -58,7 +58,7 @@ def parse(lines: Iterable[bytes]) -> tuple[list[Record], Chain]:
     for number, line in enumerate(lines, 1):
         try:
             record = json.loads(line)
-        except (ValueError, RecursionError):
+        except ValueError, RecursionError:
             raise BadManifest(f"{NAME} line {number} is not JSON") from None
         if not isinstance(record, dict) or record.get("seq") != chain.seq:
             raise BadManifest(f"{NAME} line {number} is out of sequence")

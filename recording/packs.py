@@ -127,7 +127,7 @@ def _entries(folder: Path) -> list[os.DirEntry[str]]:
     try:
         with os.scandir(folder / FOLDER) as entries:
             packs = [entry for entry in entries if entry.name.endswith(".zip") and entry.is_file()]
-    except (FileNotFoundError, NotADirectoryError):
+    except FileNotFoundError, NotADirectoryError:
         return []
     return sorted(packs, key=os.fspath)
 

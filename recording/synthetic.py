@@ -8,7 +8,6 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
 from pathlib import Path
-from typing import TypeAlias
 
 import av
 from PIL import Image, ImageDraw
@@ -32,7 +31,7 @@ LIPS = "#7c3428"
 SPOKEN = "Kính thưa các đồng chí, tôi xin phát biểu ý kiến về nội dung này."
 
 
-Samples: TypeAlias = "array[int]"
+type Samples = "array[int]"
 Offset = tuple[float, float]  # from the centre of the picture
 
 

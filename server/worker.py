@@ -140,7 +140,7 @@ class Worker:
             parts=outbox.receivers,
         )
 
-    async def __aenter__(self) -> "Worker":
+    async def __aenter__(self) -> Worker:
         self._task = spawn(Leadership(self.services).run(self.scheduler.run))
         self._standby = spawn(self.scheduler.run_shared())
         self.monitor.start()

@@ -1,7 +1,5 @@
 """The engine's ASGI application: signalling sockets, RoomService, health check and metrics."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import AsyncIterator
@@ -146,7 +144,7 @@ async def _write(websocket: WebSocket, send_queue: SendQueue) -> None:
             async with asyncio.timeout(SEND_TIMEOUT):
                 await websocket.send_bytes(data)
         await websocket.close()
-    except (TimeoutError, WebSocketDisconnect, RuntimeError, OSError):
+    except TimeoutError, WebSocketDisconnect, RuntimeError, OSError:
         send_queue.closed = True
 
 

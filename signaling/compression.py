@@ -1,7 +1,5 @@
 """WebSocket compression (permessage-deflate) for large signalling messages."""
 
-from __future__ import annotations
-
 import logging
 import re
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """Settings of the media engine: read once from the environment, checked as a whole."""
 
-from __future__ import annotations
-
 import os
 import sys
 from collections.abc import Mapping

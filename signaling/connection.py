@@ -1,7 +1,5 @@
 """One participant's connection on the server: its socket, transports and subscriptions."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 from typing import Protocol

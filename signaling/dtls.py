@@ -4,8 +4,6 @@ The only module that touches private names of the two; `CONTRACT` lists them all
 each new version to it.
 """
 
-from __future__ import annotations
-
 import asyncio
 import ctypes
 import time

@@ -1,7 +1,5 @@
 """Dynacast: tells publishers to send only the simulcast layers that somebody asks for. Pure."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass
 

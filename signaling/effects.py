@@ -1,7 +1,5 @@
 """The effects that a room's state machine returns: one type for each, executed in order."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from livekit.protocol.models import DisconnectReason

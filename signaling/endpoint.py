@@ -4,8 +4,6 @@ Nothing heavy is imported at the top. The signalling port is opened first, so th
 its backlog instead of being refused while the rest is loaded.
 """
 
-from __future__ import annotations
-
 import gc
 import socket
 from collections.abc import Callable

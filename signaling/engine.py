@@ -1,7 +1,5 @@
 """The media engine of one process: its rooms, joins and resumes, media ports and timer loop."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import gc

@@ -8,8 +8,6 @@ MediaError
 └── LocalError       a bug or misconfiguration on our side
 """
 
-from __future__ import annotations
-
 
 class MediaError(Exception):
     """Base of all errors raised by this package; `code` is stable, the text is for people."""

@@ -5,8 +5,6 @@ time that joining may take. A copy of the same bytes is to the receiver what a n
 packets would bring: if it has the first one, its replay window drops the second.
 """
 
-from __future__ import annotations
-
 CHANGE_CIPHER = 20  # these three are content types, RFC 5246 §6.2.1
 HANDSHAKE = 22
 APPLICATION = 23

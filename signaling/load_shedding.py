@@ -1,7 +1,5 @@
 """Load shedding: measures the process's lag and decides which video to reduce or drop. Pure."""
 
-from __future__ import annotations
-
 from enum import IntEnum
 from typing import NamedTuple
 

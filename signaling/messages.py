@@ -1,7 +1,5 @@
 """LiveKit's signalling messages: parsing of join parameters and requests, leave messages, ids."""
 
-from __future__ import annotations
-
 import base64
 import binascii
 import re

@@ -4,8 +4,6 @@ They are for the client's only peer connection or, if it has two, for the publis
 The module does no I/O. `name_section` changes the section that it is given.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
 

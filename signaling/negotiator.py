@@ -1,7 +1,5 @@
 """Runs the SDP offer/answer exchanges with one client, and applies their results."""
 
-from __future__ import annotations
-
 import secrets
 from collections.abc import Callable
 

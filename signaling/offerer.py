@@ -1,7 +1,5 @@
 """The server's SDP offers to clients with a separate peer connection for receiving. Pure."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field, replace
 
 from signaling.negotiation import DOWN_FEEDBACK, LAYERED, Bound, Sent, name_section, red_of, rtx_of

@@ -1,7 +1,5 @@
 """A participant's state in a room: identity, permissions, publications, subscriptions. Pure."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 from livekit.protocol.models import ParticipantInfo, ParticipantPermission, TrackInfo, TrackSource

@@ -1,7 +1,5 @@
 """Token revocations, permission changes and room snapshots, which apply on rejoining. Pure."""
 
-from __future__ import annotations
-
 import base64
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """The tracks that one client publishes: matches its SDP sections to its publications."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import replace
 from typing import Protocol

@@ -1,7 +1,5 @@
 """Handlers for the requests that a client sends over its signalling socket."""
 
-from __future__ import annotations
-
 import re
 
 from livekit.protocol.models import DisconnectReason

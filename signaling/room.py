@@ -3,8 +3,6 @@
 Effects are in the order in which they must happen: a track is announced before it is subscribed.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable
 

@@ -1,7 +1,5 @@
 """The runtime of one room: executes its state machine's effects on its connections."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from collections.abc import AsyncIterator, Callable, Iterable

@@ -1,7 +1,5 @@
 """The bounded send queue of one signalling socket."""
 
-from __future__ import annotations
-
 import asyncio
 
 from livekit.protocol.rtc import SignalResponse

@@ -1,7 +1,5 @@
 """Single-process mode: HTTP, WebSocket and media on one event loop."""
 
-from __future__ import annotations
-
 import gc
 import socket
 

@@ -3,8 +3,6 @@
 Open connections keep the old certificate; new ones get the new.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import socket

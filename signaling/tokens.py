@@ -1,7 +1,5 @@
 """The engine's credentials: LiveKit access tokens (HS256 JWTs) and metrics keys."""
 
-from __future__ import annotations
-
 import hashlib
 import hmac
 import logging
@@ -101,7 +99,7 @@ def _verify(token: str, keys: Mapping[str, str], now: float) -> Grants:
         issuer = str(jwt.decode(token, options={"verify_signature": False}).get("iss", ""))
         claims = jwt.decode(
             token,
-            keys.get(issuer, ""),
+            jwt.Key.load(keys.get(issuer, ""), "HS256"),
             algorithms=["HS256"],
             options={
                 "verify_exp": False,
@@ -112,7 +110,7 @@ def _verify(token: str, keys: Mapping[str, str], now: float) -> Grants:
                 "require": ["exp", "iss"],
             },
         )
-    except (jwt.PyJWTError, ValueError, TypeError):
+    except jwt.PyJWTError, ValueError, TypeError:
         raise Denied("invalid token") from None
     if issuer not in keys:
         raise Denied("invalid API key")
@@ -166,7 +164,7 @@ def refresh(grants: Grants, api_key: str, api_secret: str, now: float) -> str:
         "exp": int(now) + REFRESH_TTL,
         "video": dict(grants.video),
     }
-    return jwt.encode(claims, api_secret, algorithm="HS256")
+    return jwt.encode(claims, jwt.Key.load(api_secret, "HS256"), algorithm="HS256")
 
 
 def worker_key(config: MediaConfig) -> str:

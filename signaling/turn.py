@@ -1,7 +1,5 @@
 """Time-limited credentials for TURN servers that share a secret with us, such as coturn."""
 
-from __future__ import annotations
-
 import base64
 import hmac
 from collections.abc import Iterable

@@ -1,7 +1,5 @@
 """LiveKit's RoomService over Twirp: protobuf or JSON to `/twirp/livekit.RoomService/<Method>`."""
 
-from __future__ import annotations
-
 import json
 import logging
 import time
@@ -138,7 +136,7 @@ def parse(kind: type[Message], body: bytes, is_json: bool) -> Message:
             json_format.Parse(body.decode() or "{}", message, ignore_unknown_fields=True)
         else:
             message.ParseFromString(body)
-    except (json_format.ParseError, DecodeError, UnicodeDecodeError, RecursionError):
+    except json_format.ParseError, DecodeError, UnicodeDecodeError, RecursionError:
         raise CallFailed("malformed", "the body does not parse") from None
     return message
 

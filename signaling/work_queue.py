@@ -3,8 +3,6 @@
 Otherwise the offers and answers of a hundred people joining would block media for up to a second.
 """
 
-from __future__ import annotations
-
 import asyncio
 import time
 from collections import deque

@@ -9,14 +9,11 @@ import os
 from collections.abc import Generator
 from fnmatch import fnmatch
 from pathlib import Path
-from typing import TypeVar
 
 import pytest
 
 REAL_TIME_PATHS = ("e2e/*", "faults/*", "interop/test_engine_*")
 REAL_TIME_MARKERS = ("browser", "interop")
-
-Report = TypeVar("Report", pytest.TestReport, pytest.CollectReport)
 
 
 def pytest_itemcollected(item: pytest.Function) -> None:
@@ -29,7 +26,7 @@ def pytest_itemcollected(item: pytest.Function) -> None:
         item.add_marker("real_time")
 
 
-def fail_skip_in_ci(report: Report) -> Report:
+def fail_skip_in_ci[Report: (pytest.TestReport, pytest.CollectReport)](report: Report) -> Report:
     if os.environ.get("CI") and report.skipped and isinstance(report.longrepr, tuple):
         report.outcome = "failed"
         report.longrepr = f"no test may be skipped in CI. {report.longrepr[2]}"

@@ -6,15 +6,13 @@ tests/voting/test_methods.py.
 
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 from voting.electorate import Base
 from voting.paper import PaperResult, Sheet, Slip, count
 from voting.ruleset import RuleSet
 from voting.tally import Tally, Vote, tally
 from voting.threshold import Threshold
-
-Evidence_contra = TypeVar("Evidence_contra", contravariant=True)
 
 
 class Outcome(Protocol):
@@ -30,11 +28,11 @@ class Outcome(Protocol):
     def sentence_vi(self) -> str: ...
 
 
-class Method(Protocol[Evidence_contra]):
+class Method[Evidence](Protocol):
     def voters(self, base: Base, present: Collection[str], in_room: Collection[str]) -> list[str]:
         """Returns who can vote by this method now; the rest still count towards the majority."""
 
-    def count(self, base: Base, threshold: Threshold, evidence: Evidence_contra) -> Outcome:
+    def count(self, base: Base, threshold: Threshold, evidence: Evidence) -> Outcome:
         """Computes the result from votes or a tally sheet. Raises VotingError if inconsistent."""
 
 

@@ -21,7 +21,7 @@ class Threshold(StrEnum):
             case Threshold.AT_LEAST_TWO_THIRDS:
                 return max(1, (2 * base + 2) // 3)
 
-    def compare(self, count: int, base: int) -> "Comparison":
+    def compare(self, count: int, base: int) -> Comparison:
         """Checks `count` out of `base` against this threshold."""
         if not 0 <= count <= base:
             raise ValueError("the count must lie between 0 and the base")
@@ -43,7 +43,7 @@ class Share:
         quotient, remainder = divmod(base * self.numerator, self.denominator)
         return max(1, quotient + 1 if self.strict or remainder else quotient)
 
-    def compare(self, count: int, base: int) -> "Comparison":
+    def compare(self, count: int, base: int) -> Comparison:
         needed_count = self.needed(base)
         return Comparison(self, count, base, needed_count, count >= needed_count)
 

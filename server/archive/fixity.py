@@ -129,7 +129,7 @@ class SessionFixityCheck:
                     unpack_report, await self.services.blobs.get(blob)
                 )
                 self._tally(package.sha256 == sha256, blob)
-            except (BlobMissing, PackageUnusable):
+            except BlobMissing, PackageUnusable:
                 self._tally(False, blob)
 
     async def _check_documents(self) -> None:
@@ -280,6 +280,6 @@ def _is_segment_intact(record: Segment, data: bytes | None, reader: RecordingRea
         return bool(committee_copies.digest_of(data) == record["sha256"])
     try:
         verify_and_decrypt(record, data, reader.identities)
-    except (Conflict, NotFound):
+    except Conflict, NotFound:
         return False
     return True

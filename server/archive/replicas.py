@@ -144,7 +144,7 @@ def _context(session_id: str, item: str) -> str:
 def _decrypt(services: CoreServices, record: DestructionRecord, context: str) -> Any:
     try:
         return json.loads(services.keys.decrypt(from_base64url(record.sealed), context))
-    except (KeysUnusable, VotingError):
+    except KeysUnusable, VotingError:
         raise BadInput("not_our_words") from None
 
 

@@ -16,7 +16,6 @@ from server.base.texts import stored_text
 from voting.texts import logged_text
 from voting.translatable import Language, translate, with_english
 
-M = TypeVar("M", bound=BaseModel)
 T = TypeVar("T")
 
 
@@ -69,7 +68,7 @@ OutboxError = Annotated[
 VoteResult = Annotated[InterfaceText, AfterValidator(lambda text: logged_text("result", text))]
 
 
-def translate_model(model: M, language: Language) -> M:
+def translate_model[M: BaseModel](model: M, language: Language) -> M:
     """Returns a response for one reader. `model` is not changed, so readers can share it."""
     if language == "vi":
         return model
@@ -90,7 +89,7 @@ def extract_english(model: BaseModel) -> dict[int, str]:
     }
 
 
-def attach_english(model: M, english: Mapping[int, str]) -> M:
+def attach_english[M: BaseModel](model: M, english: Mapping[int, str]) -> M:
     """Makes a model that was read from JSON translatable again; see `extract_english`."""
     positions = count()
 

@@ -83,7 +83,7 @@ class Keyring:
         cipher = AESGCM(self._derive("encrypt"))
         try:
             return cipher.decrypt(sealed[:NONCE], sealed[NONCE:], context.encode())
-        except (InvalidTag, ValueError):
+        except InvalidTag, ValueError:
             raise KeysUnusable(say("keys.cannot_open", what=context)) from None
 
     def mac(self, purpose: str, data: bytes) -> str:
@@ -158,7 +158,7 @@ def _rotations(folder: Path) -> tuple[Rotation, ...]:
         return tuple(Rotation(**row) for row in rows)
     except FileNotFoundError:
         return ()
-    except (ValueError, TypeError):
+    except ValueError, TypeError:
         raise KeysUnusable(say("keys.damaged", file=folder / ROTATIONS)) from None
 
 

@@ -34,7 +34,7 @@ QUIET = ("alembic", "uvicorn.error", "httpx", "httpcore", "aiosqlite", "websocke
 class _LineWriter:
     """Writes structlog's lines to the handler's stream; a `LogRecord` would double their cost."""
 
-    def __init__(self, handler: "logging.StreamHandler[TextIO]") -> None:
+    def __init__(self, handler: logging.StreamHandler[TextIO]) -> None:
         self._handler = handler
 
     def info(self, line: str) -> None:

@@ -7,12 +7,8 @@ behind the processing of packages that others sent.
 import asyncio
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
-from typing import ParamSpec, TypeVar
 
 from signaling.shared.tasks import spawn
-
-P = ParamSpec("P")
-T = TypeVar("T")
 
 
 class BoundedThreadPool:
@@ -21,13 +17,15 @@ class BoundedThreadPool:
     def __init__(self, name: str) -> None:
         self._threads = ThreadPoolExecutor(2, name)
 
-    async def __call__(self, work: Callable[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
+    async def __call__[**P, T](self, work: Callable[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
         """Runs `work` in the pool and returns its result."""
         loop = asyncio.get_running_loop()
         return await loop.run_in_executor(self._threads, lambda: work(*args, **kwargs))
 
 
-async def to_thread_uninterrupted(work: Callable[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
+async def to_thread_uninterrupted[**P, T](
+    work: Callable[P, T], *args: P.args, **kwargs: P.kwargs
+) -> T:
     """`asyncio.to_thread`, but a cancellation waits until the thread has finished.
 
     For work that writes files which the caller deletes when it is cancelled.

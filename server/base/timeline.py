@@ -25,13 +25,13 @@ class Timeline:
     def on(self, day: date) -> str:
         return next((value for value, until in self.ended if day < until), self.current)
 
-    def changed(self, value: str, day: date) -> "Timeline":
+    def changed(self, value: str, day: date) -> Timeline:
         """Returns a timeline with this value from `day` on, and the same values before."""
         kept = tuple(period for period in self.ended if period.until < day)
         before = self.ended[len(kept)].value if len(kept) < len(self.ended) else self.current
         return Timeline(kept if before == value else (*kept, Period(before, day)), value)
 
-    def moved(self, day: date, to: date | None) -> "Timeline":
+    def moved(self, day: date, to: date | None) -> Timeline:
         """Moves the change of `day`, dropping a period that becomes empty.
 
         `to` must not pass another change. None applies the change to all earlier days.

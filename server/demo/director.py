@@ -8,7 +8,7 @@ from collections import defaultdict
 from collections.abc import AsyncIterator, Callable, Collection, Coroutine, Sequence
 from contextlib import asynccontextmanager, suppress
 from datetime import UTC, datetime, timedelta
-from typing import Any, TypeVar
+from typing import Any
 
 from server.config import Config
 from server.demo import follow_up, portraits, short_session, subtitles, terminal, tours
@@ -36,7 +36,6 @@ from signaling.shared.tasks import spawn
 
 SAMPLE_KEY = "demo/sample"  # the id of the session that was held without a visitor
 STUCK_MINUTES = 20  # ten times what the sample session takes: by then it is stuck, not slow
-T = TypeVar("T")
 POLL_SECONDS = 0.5
 IDLE_LIMIT = timedelta(minutes=10)  # connected, but pressing nothing
 AWAY_LIMIT = timedelta(minutes=1)  # disconnected, as during a reload
@@ -106,7 +105,7 @@ class Director:
         self._running_sample_id = ""
         self._one_drawing = asyncio.Lock()
 
-    def start(self, work: Coroutine[Any, Any, T]) -> asyncio.Task[T]:
+    def start[T](self, work: Coroutine[Any, Any, T]) -> asyncio.Task[T]:
         """Runs a coroutine in the background until `stop`, and logs its failure."""
         task = spawn(work)
         self._tasks.add(task)
@@ -387,7 +386,7 @@ def _last_visited(conn: Connection) -> str | None:
     return None
 
 
-async def _unless_stuck(work: Coroutine[Any, Any, T]) -> T:
+async def _unless_stuck[T](work: Coroutine[Any, Any, T]) -> T:
     try:
         return await asyncio.wait_for(work, 60 * STUCK_MINUTES)
     except TimeoutError:

@@ -88,7 +88,7 @@ def _for_terminal(line: str, hidden: set[str]) -> str:
     try:
         fields = dict(json.loads(line))
         level = fields.pop("level")
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         return line
     if str(level) in hidden:
         return ""

@@ -81,7 +81,7 @@ def _json_or_raise(answer: httpx.Response) -> Any:
     try:
         problem = answer.json()
         raise ServerRefused(answer.status_code, problem["code"], problem["message"])
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         raise ServerRefused(answer.status_code, "unreadable", answer.text[:200]) from None
 
 
@@ -244,7 +244,7 @@ class HeadlessMember:
                     async for text in socket:
                         await self._take(json.loads(text))
                     beats.cancel()
-            except* (OSError, WebSocketException):
+            except* OSError, WebSocketException:
                 pass
             await asyncio.sleep(RETRY_SECONDS)
 

@@ -38,7 +38,7 @@ class LogVerifier:
     answers: dict[int, str] = field(default_factory=dict)  # hashes promised for future entries
 
     @classmethod
-    def for_session(cls, session: str, installation: Mapping[str, Any]) -> "LogVerifier":
+    def for_session(cls, session: str, installation: Mapping[str, Any]) -> LogVerifier:
         """Creates a verifier that pins the keys of `installation`, as `/api/me` returns it."""
         witness_key = installation["witness"]
         witness = PublicKey.from_text(witness_key["spki"]) if witness_key else None

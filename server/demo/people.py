@@ -170,7 +170,7 @@ async def _peer_people(other_url: str) -> list[models.DemoPerson]:
         async with httpx.AsyncClient(timeout=10, verify=False, trust_env=False) as client:
             answer = await client.get(f"{other_url}/api/demo/people", params={"only": "here"})
         return models.DemoPeople.model_validate_json(answer.content).people
-    except (httpx.HTTPError, ValueError):
+    except httpx.HTTPError, ValueError:
         return []
 
 

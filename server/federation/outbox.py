@@ -14,7 +14,7 @@ from collections import defaultdict
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 import structlog
 
@@ -42,7 +42,6 @@ LONGEST_DELAY = 300.0  # seconds
 BULK_TIME_SLICE = timedelta(seconds=30)  # after it, the lane's other kinds have their turn
 log = structlog.get_logger()
 
-T = TypeVar("T")
 Peer = PeerRow
 PeerError = PeerUnavailable | PeerRefused
 
@@ -60,7 +59,7 @@ class RetryLater(Exception):
 
 
 @dataclass(frozen=True, slots=True)
-class Message(Generic[T]):
+class Message[T]:
     """Something to send. `key`, of at most 64 characters, is unique for its kind and peer."""
 
     key: str
@@ -78,7 +77,7 @@ def explain_error(error: PeerError) -> str:
 
 
 @dataclass(frozen=True, slots=True)
-class Kind(Generic[T]):
+class Kind[T]:
     """A type of outbox message: how to list the pending ones and how to send one.
 
     Its display name is the text `outbox.kind.<name>`. Peers are served concurrently, and none may

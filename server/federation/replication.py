@@ -23,7 +23,7 @@ from server.federation.outbox import (
     has_failed,
     row_id,
 )
-from server.federation.protocol.client import M, PeerClient, upload_resumable
+from server.federation.protocol.client import PeerClient, upload_resumable
 from server.federation.queries.holdings import EVERYTHING, Held
 from server.session.log.events import Event
 from server.store import comparisons
@@ -56,16 +56,16 @@ class Link:
     peer: Peer
     is_retry: bool = False
 
-    async def get(self, path: str, answer: type[M]) -> M:
+    async def get[M: Model](self, path: str, answer: type[M]) -> M:
         return await self.client.get(address(self.peer), path, answer)
 
-    async def post(self, path: str, body: Model, answer: type[M]) -> M:
+    async def post[M: Model](self, path: str, body: Model, answer: type[M]) -> M:
         return await self.client.post_model(address(self.peer), path, body, answer)
 
     async def download(self, path: str) -> bytes:
         return await self.client.fetch(address(self.peer), path)
 
-    async def upload(self, path: str, data: bytes, answer: type[M]) -> M:
+    async def upload[M: Model](self, path: str, data: bytes, answer: type[M]) -> M:
         """Uploads a file to the committee. A retry sends only the missing chunks."""
         to = address(self.peer)
         return await upload_resumable(self.client, to, path, data, answer, self.is_retry)

@@ -104,7 +104,7 @@ def _is_playable(file: Path) -> bool:
             size = sound.getnchannels() * sound.getsampwidth()
             in_limits = 0 < frames <= MAX_SECONDS * sound.getframerate()
             return bool(in_limits and len(sound.readframes(frames)) == frames * size)
-    except (OSError, EOFError, RuntimeError, wave.Error):
+    except OSError, EOFError, RuntimeError, wave.Error:
         return False
 
 

@@ -153,7 +153,7 @@ def _page(encoded: str, height: int) -> Image.Image | None:
     try:
         with Image.open(io.BytesIO(base64.b64decode(encoded)), formats=["WEBP"]) as page:
             return ImageOps.contain(page.convert("RGB"), (WIDTH, height))
-    except (OSError, ValueError, Image.DecompressionBombError):
+    except OSError, ValueError, Image.DecompressionBombError:
         return None
 
 

@@ -62,7 +62,6 @@ class _Control:
 
     async def run(self, stop: asyncio.Event) -> None:
         pause = 0.0
-        # Before Python 3.13, a task group loses a cancellation that coincides with an error.
         while not stop.is_set():
             try:
                 async with connect(self._config, CONTROL_PATH) as socket:

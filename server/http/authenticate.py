@@ -34,11 +34,7 @@ def cookie_name(config: Config) -> str:
 
 
 def cookie(request: HTTPConnection, name: str) -> str:
-    """Reads a cookie without unquoting it.
-
-    Ours are never quoted, and before Python 3.11.10 unquoting a crafted one takes seconds
-    (CVE-2024-7592).
-    """
+    """Reads a cookie without unquoting it: ours are never quoted."""
     pairs = (part.strip().partition("=") for part in request.headers.get("cookie", "").split(";"))
     return next((value for key, _, value in pairs if key == name), "")
 

@@ -55,7 +55,7 @@ async def _check_locked(
     restricted = idle_lock.restrict(route, principal)
     try:
         return await check(core, path, restricted, now)
-    except (Forbidden, NotFound):
+    except Forbidden, NotFound:
         await check(core, path, principal, now)  # raises if unlocking would not help
         raise Forbidden("sign_in_locked") from None
 

@@ -3,10 +3,9 @@
 from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Generic
+from typing import Generic, TypeVar
 
 from starlette.requests import HTTPConnection
-from typing_extensions import TypeVar
 
 from server.http.client_addresses import client_address
 from server.http.routing import ACCOUNTS, MEMBERS, PEERS, Route, Who

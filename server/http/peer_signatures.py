@@ -63,7 +63,7 @@ async def authenticate_peer(
     try:
         key = PublicKey.from_text(row.spki)
         sent_at = datetime.fromisoformat(time)
-    except (ValueError, VotingError):
+    except ValueError, VotingError:
         raise NotSignedIn("peer_signature") from None
     # Not request.url, which would cut a path at an escaped "#" or "?".
     query = request.scope["query_string"].decode("latin-1")

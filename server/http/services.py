@@ -87,5 +87,5 @@ class Services(CoreServices):
     metrics: Metrics
     probes: ProbeState
     recipients: Recipients
-    sso: "Provider | None"
+    sso: Provider | None
     web_bundle: str  # SHA-256 of the web bundle served; empty when none is built

@@ -67,7 +67,7 @@ class Bundle:
 
     assets: dict[str, Asset]
     hash: str
-    _preloaded: ClassVar[dict[Path, "Bundle"]] = {}
+    _preloaded: ClassVar[dict[Path, Bundle]] = {}
 
     @classmethod
     def preload(cls, dist: Path) -> None:
@@ -75,7 +75,7 @@ class Bundle:
         cls._preloaded[dist] = cls.load(dist)
 
     @classmethod
-    def load(cls, dist: Path) -> "Bundle":
+    def load(cls, dist: Path) -> Bundle:
         if dist in cls._preloaded:
             return cls._preloaded[dist]
         assets: dict[str, Asset] = {}

@@ -102,5 +102,5 @@ def _key_owner(config: Config) -> str | None:
         return None
     try:
         return Keyring.open(config.keys_dir).installation_id
-    except (KeysUnusable, ValueError):
+    except KeysUnusable, ValueError:
         return None

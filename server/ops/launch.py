@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from getpass import getuser
 from pathlib import Path
-from typing import Any, BinaryIO, NamedTuple, TypeVar
+from typing import Any, BinaryIO, NamedTuple
 from urllib.parse import urlsplit
 
 import structlog
@@ -54,7 +54,6 @@ from signaling.shared.tasks import spawn
 from voting.signing import PrivateKey, to_base64url
 from voting.translatable import join
 
-T = TypeVar("T")
 log = structlog.get_logger()
 REPORT_EVERY = 30.0  # seconds between progress messages during start-up
 FORBIDDEN = (errno.EACCES, errno.EPERM)  # the errors of binding a port below 1024 without rights
@@ -189,7 +188,7 @@ def prepare_database(config: Config) -> str | None:
         database.close()
 
 
-def _query_database(ask: Callable[[], T], database: Database) -> T:
+def _query_database[T](ask: Callable[[], T], database: Database) -> T:
     """Runs the query `ask`. Raises CannotStart if the database is unavailable."""
     try:
         return ask()

@@ -32,7 +32,7 @@ def _fetch(url: str, timeout: float) -> bytes | None:
             answer = error
         with answer:
             return bytes(answer.read())
-    except (OSError, ValueError, HTTPException):
+    except OSError, ValueError, HTTPException:
         return None
 
 

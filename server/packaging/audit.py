@@ -107,7 +107,7 @@ def _report(command: list[str], folder: str, part: str) -> Any:
         raise NotChecked(str(error)) from None
     try:
         return json.loads(done.stdout)[part]
-    except (ValueError, KeyError):
+    except ValueError, KeyError:
         raise NotChecked("\n  ".join(done.stderr.strip().splitlines()[-3:])) from None
 
 

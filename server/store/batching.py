@@ -3,17 +3,14 @@
 import asyncio
 from collections.abc import Awaitable, Callable, Sequence
 from contextvars import Context
-from typing import Generic, TypeVar
 
 from server.base.errors import Unavailable
 from signaling.shared.tasks import spawn
 
 MAX_BATCH = 500  # items; far below both databases' limits on the parameters of a statement
-K = TypeVar("K")
-T = TypeVar("T")
 
 
-class Batcher(Generic[K, T]):
+class Batcher[K, T]:
     """Runs one batch at a time. `run` returns one result for each item, in order.
 
     An item never joins a batch that has begun, so its result is as fresh as if it had run alone.

@@ -242,7 +242,7 @@ class S3Blobs:
                 return True
         return False
 
-    async def _upload(self, name: str, data: bytes, mode: "PutMode") -> None:
+    async def _upload(self, name: str, data: bytes, mode: PutMode) -> None:
         """Uploads an object, waiting while the bucket answers probes, up to a size-based limit.
 
         The library does not report an upload's progress. Raises TimeoutError.
@@ -287,7 +287,7 @@ class S3Blobs:
     async def list_folder(self, folder: str) -> list[str]:
         return [entry["path"] for entry in await self.list_objects(folder)]
 
-    async def list_objects(self, folder: str) -> list["ObjectMeta"]:
+    async def list_objects(self, folder: str) -> list[ObjectMeta]:
         with translate_s3_errors(folder):
             entries = await obstore.list(self.store, folder).collect_async()
         return [entry for entry in entries if NAME.fullmatch(entry["path"])]
@@ -348,7 +348,7 @@ class S3Blobs:
         return None
 
 
-def _open_bucket(url: str, options: "ClientConfig") -> S3Store:
+def _open_bucket(url: str, options: ClientConfig) -> S3Store:
     """Opens an S3 bucket with few retries, as the default would block for three minutes."""
     return S3Store.from_url(
         url,
@@ -375,7 +375,7 @@ def translate_s3_errors(name: str) -> Iterator[None]:
         raise Unavailable("storage_away") from error
 
 
-async def _stream_body(answer: "GetResult", name: str) -> AsyncIterator[bytes]:
+async def _stream_body(answer: GetResult, name: str) -> AsyncIterator[bytes]:
     with translate_s3_errors(name):
         async for chunk in answer.stream(min_chunk_size=CHUNK):
             yield bytes(chunk)

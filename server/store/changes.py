@@ -33,7 +33,7 @@ class Change:
         return f"{self.writer}:{' '.join(self.topics)}"
 
     @classmethod
-    def decode(cls, payload: str) -> "Change":
+    def decode(cls, payload: str) -> Change:
         writer, _, topics = payload.partition(":")
         return cls(frozenset(topics.split()), writer)
 

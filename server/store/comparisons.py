@@ -25,7 +25,7 @@ class Progress:
     cursor: str = ""  # the last subject of the archive that was compared
     restarted: str = ""  # when the last comparison of everything began
 
-    def after(self, page: Sequence[str], size: int) -> "Progress":
+    def after(self, page: Sequence[str], size: int) -> Progress:
         """Advances the cursor past this page, wrapping to the start after a short last page."""
         return replace(self, cursor=page[-1] if len(page) == size else "")
 

@@ -11,7 +11,7 @@ from contextlib import closing, contextmanager
 from contextvars import copy_context
 from functools import partial
 from pathlib import Path
-from typing import Any, Concatenate, ParamSpec, TypeVar
+from typing import Any, Concatenate
 
 import structlog
 from sqlalchemy import Connection as Connection  # for the signatures of transactions
@@ -30,9 +30,6 @@ FULL = "disk_full"  # the code of a refusal
 READ_ONLY = "25006"  # PostgreSQL's SQLSTATE for a write to a read-only server
 JOURNAL_WAIT = 0.25  # seconds
 log = structlog.get_logger()
-P = ParamSpec("P")
-K = TypeVar("K")
-T = TypeVar("T")
 
 
 class WrongDatabase(Exception):
@@ -73,14 +70,14 @@ class Database:
         self.trouble = ""  # "", or why the last attempt failed: database_away, disk_full
         self.backlog = 0  # transactions of `read` and `write` that wait or run
 
-    async def _run(self, threads: ThreadPoolExecutor, work: Callable[[], T]) -> T:
+    async def _run[T](self, threads: ThreadPoolExecutor, work: Callable[[], T]) -> T:
         self.backlog += 1
         try:
             return await asyncio.get_running_loop().run_in_executor(threads, work)
         finally:
             self.backlog -= 1
 
-    async def read(
+    async def read[**P, T](
         self, f: Callable[Concatenate[Connection, P], T], *args: P.args, **kwargs: P.kwargs
     ) -> T:
         """Runs `f` in a transaction that is rolled back."""
@@ -91,7 +88,9 @@ class Database:
 
         return await self._run(self._readers, run)
 
-    async def read_batched(self, f: Callable[[Connection, list[K]], Sequence[T]], key: K) -> T:
+    async def read_batched[K, T](
+        self, f: Callable[[Connection, list[K]], Sequence[T]], key: K
+    ) -> T:
         """Reads for one key, in one call of `f` with the keys of all concurrent callers.
 
         `f` is a module-level function that returns one result for each key, in order. Nothing is
@@ -107,7 +106,7 @@ class Database:
         """How many calls of `read_batched` are waiting."""
         return sum(batcher.waiting for batcher in self._read_batches.values())
 
-    async def write(
+    async def write[**P, T](
         self, f: Callable[Concatenate[Connection, P], T], *args: P.args, **kwargs: P.kwargs
     ) -> T:
         """Runs `f` and commits; when this returns the change is durable."""
@@ -117,7 +116,7 @@ class Database:
 
         return await self._run(self._writers, partial(copy_context().run, run))
 
-    async def write_batched(
+    async def write_batched[**P, T](
         self, f: Callable[Concatenate[Connection, P], T], *args: P.args, **kwargs: P.kwargs
     ) -> T:
         """Like `write`, but concurrent calls share a transaction and its sync (group commit).
@@ -130,7 +129,7 @@ class Database:
         result: T = await self._write_batches.submit(lambda conn: f(conn, *args, **kwargs))
         return result
 
-    def write_blocking(
+    def write_blocking[**P, T](
         self, f: Callable[Concatenate[Connection, P], T], *args: P.args, **kwargs: P.kwargs
     ) -> T:
         """Runs `f` in a transaction and commits it, blocking the calling thread."""

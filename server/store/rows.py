@@ -5,7 +5,7 @@ from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import fields
 from functools import cache
 from operator import itemgetter
-from typing import Any, TypeVar
+from typing import Any
 
 from sqlalchemy import (
     BindParameter,
@@ -24,12 +24,11 @@ from sqlalchemy.dialects import postgresql, sqlite
 
 from server.store.columns import whole_schema
 
-R = TypeVar("R")
 Values = Mapping[str, object]  # by name: the columns to write, or the parameters of a query
 KEYS: BindParameter[Any] = bindparam("keys", expanding=True)  # for `column.in_(KEYS)`
 
 
-def fetch_all(
+def fetch_all[R](
     conn: Connection, row_type: type[R], query: Executable, parameters: Values | None = None
 ) -> list[R]:
     """Returns all rows as `row_type`. Raises TypeError unless the columns match its fields."""
@@ -38,7 +37,7 @@ def fetch_all(
         return [row_type(*in_field_order(row)) for row in result.all()]
 
 
-def fetch_first(
+def fetch_first[R](
     conn: Connection, row_type: type[R], query: Executable, parameters: Values | None = None
 ) -> R | None:
     with conn.execute(query, parameters) as result:
@@ -47,7 +46,7 @@ def fetch_first(
     return None if row is None else row_type(*in_field_order(row))
 
 
-def fetch_one(conn: Connection, row_type: type[R], query: Executable) -> R:
+def fetch_one[R](conn: Connection, row_type: type[R], query: Executable) -> R:
     """Returns the query's only row as `row_type`. Raises ValueError for any other count."""
     (row,) = fetch_all(conn, row_type, query)
     return row

@@ -43,7 +43,7 @@ def parse_target(address: str) -> sa.URL:
     """Raises TransferFailed unless the address is one of PostgreSQL."""
     try:
         url = sa.make_url(address)
-    except (ArgumentError, ValueError):
+    except ArgumentError, ValueError:
         raise TransferFailed(say("move.no_target")) from None
     if url.get_backend_name() != "postgresql" or not address.isprintable():
         raise TransferFailed(say("move.no_target"))

@@ -208,7 +208,7 @@ class Outside:
     facts: Sequence[Fact] = ()  # of the first answer
     awaited: Sequence[str] | None = None  # who has a device, and can still answer on it
 
-    def __or__(self, other: "Outside") -> "Outside":
+    def __or__(self, other: Outside) -> Outside:
         return Outside(
             presence={**self.presence, **other.presence},
             statements={**self.statements, **other.statements},

@@ -1,10 +1,6 @@
 """The one definition of malformed data, for everything that a peer or a file claims."""
 
-from typing import TypeVar
-
 from voting.errors import VotingError
-
-Value = TypeVar("Value")
 
 
 class Malformed(Exception):
@@ -28,7 +24,7 @@ DATA_ERRORS = (
 )
 
 
-class Known(dict[str, Value]):
+class Known[Value](dict[str, Value]):
     """What a log has introduced so far, by id. Looking up another id raises Malformed."""
 
     def __missing__(self, key: str) -> Value:

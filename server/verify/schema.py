@@ -3,7 +3,7 @@
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, fields
 from types import NoneType
-from typing import Any, TypeAlias
+from typing import Any
 
 from server.verify.malformed import DATA_ERRORS
 from voting.succession import Rotation
@@ -25,7 +25,7 @@ class Format:
 
 # A type, a format, a list of one shape, a table of fields ("?" after a name: it may be left out),
 # or a tuple of shapes of which one must fit. Other fields may stand beside those named.
-Shape: TypeAlias = type | Format | list["Shape"] | Mapping[str, "Shape"] | tuple["Shape", ...]
+type Shape = type | Format | list["Shape"] | Mapping[str, "Shape"] | tuple["Shape", ...]
 
 
 def nullable(shape: Shape) -> Shape:

@@ -142,7 +142,7 @@ class Connection:
             async with asyncio.timeout(0.5):
                 await socket.send(SignalRequest(leave=leave).SerializeToString())
                 await socket.close()
-        except (OSError, WebSocketException, TimeoutError):
+        except OSError, WebSocketException, TimeoutError:
             return
 
     def _join(self, join: JoinResponse, socket: ClientConnection) -> None:

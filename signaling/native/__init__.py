@@ -4,8 +4,6 @@ subscriber, and records them without one for each frame.
 `load` finds what `signaling.native.build` made of exactly these sources, here or for the wheel.
 """
 
-from __future__ import annotations
-
 import hashlib
 import importlib.machinery
 import importlib.util

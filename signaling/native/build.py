@@ -4,8 +4,6 @@
 Python path does the same work. With `--check` it builds for running the tests under sanitizers.
 """
 
-from __future__ import annotations
-
 import os
 import shlex
 import shutil

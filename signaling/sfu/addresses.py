@@ -1,7 +1,5 @@
 """ICE host candidates: the addresses that the media ports listen on, admit and announce."""
 
-from __future__ import annotations
-
 import contextlib
 import ipaddress
 import socket

@@ -1,7 +1,5 @@
 """Picks each track's layers from a subscriber's preferences and bandwidth. Pure."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import groupby

@@ -1,7 +1,5 @@
 """Codec-specific parts of forwarding: keyframe detection and VP8 picture id rewriting."""
 
-from __future__ import annotations
-
 import struct
 from dataclasses import dataclass
 

@@ -1,8 +1,6 @@
 """Compact audio, for a subscriber whose link is thin or who saves data: only the loudest voices,
 with several Opus frames in each packet. At 20 ms a packet, headers are half of all bytes."""
 
-from __future__ import annotations
-
 import math
 from collections import deque
 from dataclasses import replace

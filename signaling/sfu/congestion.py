@@ -5,8 +5,6 @@ it delivered, and probes find out when it carries more. Queueing delay as the si
 LiveKit's send-side estimator; the sizes of cuts and probes follow draft-ietf-rmcat-gcc-02 §5.5.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 

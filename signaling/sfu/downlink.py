@@ -3,8 +3,6 @@
 It decides when layers are selected anew; `layer_selection` decides which.
 """
 
-from __future__ import annotations
-
 import secrets
 from collections.abc import Callable, Set
 
@@ -360,7 +358,8 @@ class Downlink:
             self._needed_rate = selection.choose_within(budget, now)
         # The current layers affect the next choice, and a pause is announced after a delay.
         new_options = (entry.shown for entry in entries)
-        is_stable = budget is None or all(map(_is_same_layer, old_options, new_options))
+        are_same = map(_is_same_layer, old_options, new_options, strict=False)
+        is_stable = budget is None or all(are_same)
         is_stable = is_stable and all(e.paused or e.short_since is None for e in entries)
         # On a long route video moves up to larger layers with time.
         will_grow = self._long_route and any(

@@ -1,7 +1,5 @@
 """A down track: one subscriber's copy of a track, rewritten to hide simulcast layer switches."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from signaling.sfu import media_path

@@ -4,8 +4,6 @@ signaling/native/fanout.c does the same in C; the two must agree to the byte. Ea
 once, however many subscribers there are; for each subscriber only its numbers are stored.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Batches media packets for a recorder on this machine, to be sent over its WebSocket."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 

@@ -1,7 +1,5 @@
 """The ICE-lite agent (RFC 8445 §2.5): credentials, candidate pair selection, consent checks."""
 
-from __future__ import annotations
-
 import asyncio
 import secrets
 from collections.abc import Callable

@@ -4,8 +4,6 @@ A full buffer drops whatever arrives. Before that, a socket filter has the kerne
 receivers' feedback, which then cost neither room nor time. Linux only; elsewhere nothing is done.
 """
 
-from __future__ import annotations
-
 import array
 import contextlib
 import socket

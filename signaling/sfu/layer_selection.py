@@ -1,7 +1,5 @@
 """Selects the layer that one subscriber gets of each track, and sets it on the down tracks."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Set
 from dataclasses import dataclass
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Link statistics from transport-wide feedback: queueing delay, loss, delivered rate. Pure."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Sequence
 from dataclasses import dataclass

@@ -6,8 +6,6 @@ lately talked on beside another counts as background, and gets no such trial: on
 another would overload the link.
 """
 
-from __future__ import annotations
-
 import math
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """Selects the media path of this process: native code where it was built, else Python."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable, Iterator, Mapping
 from functools import cache

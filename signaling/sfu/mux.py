@@ -1,8 +1,6 @@
 """The port multiplexer: all peers share one UDP and one TCP port. A STUN check identifies the peer;
 later packets are routed by its address."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import logging
@@ -223,7 +221,7 @@ class Mux:
         for count in range(BATCH):
             try:
                 data, address = sock.recvfrom(MAX_DATAGRAM)
-            except (BlockingIOError, InterruptedError):
+            except BlockingIOError, InterruptedError:
                 return count
             except OSError:  # an ICMP error of an earlier send surfaces here
                 continue

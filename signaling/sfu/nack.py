@@ -1,7 +1,5 @@
 """NACK generation: tracks the missing packets of an incoming stream and when to request them."""
 
-from __future__ import annotations
-
 INTERVAL = 0.05  # seconds between requests for the same packet, unless the round trip is longer
 MAX_TRIES = 8
 MAX_MISSING = 250  # beyond this a keyframe is cheaper than repair

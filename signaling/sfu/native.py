@@ -1,7 +1,5 @@
 """Python bindings of the native media path: its send queue, transports and UDP port."""
 
-from __future__ import annotations
-
 import secrets
 import socket
 import struct

@@ -3,8 +3,6 @@
 Same interfaces and same bytes as signaling/sfu/fanout.py.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The pacer: spreads video over time on a limited link, so that bursts are not lost. Pure."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable
 from dataclasses import dataclass

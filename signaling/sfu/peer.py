@@ -1,7 +1,5 @@
 """The server's transport to one client: DTLS, SRTP and data channels over an ICE-lite agent."""
 
-from __future__ import annotations
-
 import asyncio
 import secrets
 from collections.abc import Callable
@@ -112,7 +110,7 @@ class Peer:
             async with asyncio.timeout(CONNECT_TIMEOUT):
                 await self.ice.reachable.wait()
                 srtp = await self._handshake.connect(fingerprints, client, self.only_gcm)
-        except (TimeoutError, ConnectionError, ValueError):
+        except TimeoutError, ConnectionError, ValueError:
             self._fail()
             return
         self.begin(srtp)

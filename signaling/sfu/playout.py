@@ -5,8 +5,6 @@ does not depend on an incomplete one, so they skip that one before its retransmi
 The playout-delay header extension asks them to wait.
 """
 
-from __future__ import annotations
-
 NACKS = 3  # so many NACKs within WINDOW mean lasting loss
 WINDOW = 5.0  # seconds
 HOLD = 20.0  # seconds for which the delay outlasts the loss: each change is visible

@@ -1,7 +1,5 @@
 """Bandwidth probing: briefly sends padding at a higher rate and evaluates the result. Pure."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 

@@ -4,10 +4,8 @@ A subscriber that negotiated RED gets it while its link loses packets. Everybody
 Opus, in which packets lost on the uplink are recovered from the redundant blocks that follow them.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
-from typing import Generic, Protocol, TypeVar
+from typing import Protocol
 
 from signaling.wire.rtp import Packet, unwrap
 
@@ -93,10 +91,7 @@ class Stream(Protocol):
     def recover(self, packet: Packet, now: float) -> None: ...
 
 
-S = TypeVar("S", bound=Stream)
-
-
-class RedStream(Generic[S]):
+class RedStream[S: Stream]:
     """The two forms of one audio stream: `whole` (RED as it arrives) and `plain` (Opus).
 
     `payload_type` is that of the RED packets, `inner` that of the data in them.

@@ -5,8 +5,6 @@ REMB cannot rise far above what is being sent, so it only limits after it has sh
 from then on the limit is raised step by step, and each step that fails is waited for longer.
 """
 
-from __future__ import annotations
-
 HEAVY_LOSS = 0.1  # above this a link is congested whatever its REMB says
 STEP = 1.5  # factor by which the limit is raised when trying for more
 FIRST_WAIT = 3.0  # seconds without congestion before the first attempt

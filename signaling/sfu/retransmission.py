@@ -1,7 +1,5 @@
 """The rate limit for retransmissions that a subscriber requests by NACK. Pure."""
 
-from __future__ import annotations
-
 INTERVAL = 0.02  # seconds, or half the round trip, between two retransmissions of a packet
 # At most so many packets in so many seconds, so that a broken client cannot amplify traffic.
 MAX_RESENDS = 200

@@ -3,8 +3,6 @@
 Source: draft-holmer-rmcat-transport-wide-cc-extensions-01 §2.
 """
 
-from __future__ import annotations
-
 from array import array
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Active speaker detection from the audio levels (RFC 6464) in each packet. Pure."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 WINDOW = 0.4  # seconds over which levels are gathered

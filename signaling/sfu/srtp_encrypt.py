@@ -1,7 +1,5 @@
 """SRTP key derivation for the native encryption of outgoing RTP (`native/srtp_encrypt.c`)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from cryptography.hazmat.primitives.ciphers import Cipher, algorithms, modes

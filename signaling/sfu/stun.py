@@ -1,7 +1,5 @@
 """The part of STUN (RFC 8489) that an ICE-lite agent needs: Binding requests and their answers."""
 
-from __future__ import annotations
-
 import hmac
 import socket
 import struct

@@ -1,7 +1,5 @@
 """One subscriber's subscription to one track: preference, current layer and bandwidth cost."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from signaling.sfu.allocator import (

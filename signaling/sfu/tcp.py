@@ -1,7 +1,5 @@
 """ICE over TCP, passive side (RFC 6544), with the two-byte framing of RFC 4571."""
 
-from __future__ import annotations
-
 import asyncio
 import socket
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """VP8 temporal layer selection: lowers the frame rate without a new keyframe. Pure."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from signaling.sfu.codecs import Vp8Descriptor

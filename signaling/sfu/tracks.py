@@ -1,7 +1,5 @@
 """Up tracks: receives each simulcast layer of a published track and passes it to subscribers."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import NamedTuple, Protocol

@@ -3,8 +3,6 @@
 Source: draft-holmer-rmcat-transport-wide-cc-extensions-01 §3.1.
 """
 
-from __future__ import annotations
-
 import struct
 from dataclasses import dataclass
 

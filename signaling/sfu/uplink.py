@@ -1,7 +1,5 @@
 """The uplink from one publisher: demultiplexes packets to layers, sends NACK, PLI and reports."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 

@@ -4,8 +4,6 @@ uvicorn by itself waits forever for a client that sends nothing, or a little at 
 connection takes a file descriptor, and memory for TLS.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import ipaddress

@@ -1,7 +1,5 @@
 """Authentication for metrics: a bearer token if one is set, else loopback only. Pure."""
 
-from __future__ import annotations
-
 import hmac
 import ipaddress
 from collections.abc import Mapping

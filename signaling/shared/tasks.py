@@ -8,13 +8,12 @@ import asyncio
 import logging
 from collections.abc import Coroutine
 from contextvars import Context
-from typing import Any, TypeVar
+from typing import Any
 
-T = TypeVar("T")
 log = logging.getLogger(__name__)
 
 
-def spawn(
+def spawn[T](
     work: Coroutine[Any, Any, T],
     *,
     name: str | None = None,
@@ -37,7 +36,7 @@ def spawn(
     return task
 
 
-async def first_result(*parts: Coroutine[Any, Any, T]) -> T:
+async def first_result[T](*parts: Coroutine[Any, Any, T]) -> T:
     """Runs the parts until one ends, and cancels the others. Of several that end together, the
     first in order counts. Raises an ExceptionGroup with every part's failure."""
     async with asyncio.TaskGroup() as group:

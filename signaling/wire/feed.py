@@ -30,11 +30,11 @@ class Packets(Sequence[TimedPacket]):
     """Packets that stay in their message until they are read, so that C can take them at once."""
 
     message: bytes
-    keys: "array[int]"  # the lower 32 bits of each are the offset of a record
+    keys: array[int]  # the lower 32 bits of each are the offset of a record
     offset_ns: int
 
     @classmethod
-    def of(cls, packets: Sequence[TimedPacket]) -> "Packets":
+    def of(cls, packets: Sequence[TimedPacket]) -> Packets:
         if isinstance(packets, cls):
             return packets
         records = [record(*packet) for packet in packets]
@@ -89,7 +89,7 @@ def parse(message: bytes, offset_ns: int) -> Batch:
     return Batch(message[HEAD.size : at], streams)
 
 
-def _index(message: bytes, at: int) -> "array[int]":
+def _index(message: bytes, at: int) -> array[int]:
     """Returns `SSRC << 32 | offset` for each record from offset `at` on, in ascending order."""
     if (module := native_module()) is not None:
         room = len(message) // _RECORD_AND_SSRC.size

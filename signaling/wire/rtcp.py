@@ -1,7 +1,5 @@
 """RTCP (RFC 3550 §6, RFC 4585, RFC 5104, REMB): parsed into small values and built from them."""
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass

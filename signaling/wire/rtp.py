@@ -1,7 +1,5 @@
 """Parsing and building of RTP packets (RFC 3550 §5.1) and header extensions (RFC 8285)."""
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Iterable
 from dataclasses import dataclass

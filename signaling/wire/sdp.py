@@ -1,7 +1,5 @@
 """SDP (RFC 8866) as WebRTC clients write it: parsed into sections, written from sections."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sized
 from dataclasses import dataclass, field, replace
 

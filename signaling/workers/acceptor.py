@@ -1,7 +1,5 @@
 """The acceptor of the public port: accepts connections, terminates TLS, limits pending ones."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import logging
@@ -64,7 +62,7 @@ class Acceptor:
             else:
                 connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
             await self._serve(connection)
-        except (OSError, TimeoutError):
+        except OSError, TimeoutError:
             pass  # the client is gone
         except Exception:
             log.exception("a connection could not be served")

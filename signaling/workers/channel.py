@@ -4,8 +4,6 @@ The worker receives connections (with the bytes already read from them) and room
 one message, that it is ready. The end of either process closes the channel.
 """
 
-from __future__ import annotations
-
 import array
 import json
 import socket

@@ -4,8 +4,6 @@ A WebSocket's connection is handed over to the worker, so that none of its bytes
 TLS has to be ended); RoomService, health and metrics are answered here with the workers' help.
 """
 
-from __future__ import annotations
-
 import asyncio
 import gc
 import logging

@@ -5,8 +5,6 @@ take the time of its imports, and its own memory for the same code. The kernel e
 with its parent, and the workers with the fork server.
 """
 
-from __future__ import annotations
-
 import contextlib
 import ctypes
 import gc

@@ -3,8 +3,6 @@
 h11 does all parsing. A WebSocket request's raw bytes are kept, because a worker rereads them.
 """
 
-from __future__ import annotations
-
 import asyncio
 import socket
 from dataclasses import dataclass, field

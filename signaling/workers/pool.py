@@ -3,8 +3,6 @@
 A room stays on its worker until the worker reports that it has ended, or is lost.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import json
@@ -167,7 +165,7 @@ class WorkerPool:
             report = json.loads(answer.body)
             cpu = float(report["cpu"])
             rooms = set(report["rooms"])
-        except (OSError, TimeoutError, ValueError, KeyError):
+        except OSError, TimeoutError, ValueError, KeyError:
             if time.monotonic() - worker.heard > STUCK_AFTER:
                 log.error("worker %d does not answer and is replaced", worker.index)
                 worker.send_signal(signal.SIGKILL)

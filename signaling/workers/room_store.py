@@ -1,7 +1,5 @@
 """The control process's store of room state, for restoring a lost worker's rooms. Pure."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from livekit.protocol.models import Room as RoomInfo

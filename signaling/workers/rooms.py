@@ -1,7 +1,5 @@
 """The RoomService proxy of the control process: sends each call to the room's worker, or to all."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import time
@@ -59,7 +57,7 @@ class RoomService:
         except CallFailed as error:
             code = error.code
             text = str(error)
-        except (OSError, TimeoutError):
+        except OSError, TimeoutError:
             code = "unavailable"
             text = "the worker with this room cannot be reached"
         return Response(twirp.STATUS[code], twirp.error_body(code, text), twirp.JSON)

@@ -1,7 +1,5 @@
 """A worker process: an engine whose connections are handed over by the control process."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import json

@@ -1,7 +1,5 @@
 """The control process's handle on one worker: its channel, and HTTP requests to it."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import json

@@ -28,7 +28,7 @@ class NotServed(AssertionError):
 class Crowd:
     """The load generator's process: adds and removes participants and reports each second."""
 
-    def __init__(self, child: "subprocess.Popen[str]") -> None:
+    def __init__(self, child: subprocess.Popen[str]) -> None:
         self.pid = child.pid
         self._child = child
         self._lines = cast(IO[str], child.stdout)

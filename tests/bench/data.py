@@ -1,7 +1,5 @@
 """Benchmark of a member's data use per hour in each data-saving mode, in both directions."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 import tempfile

@@ -94,5 +94,5 @@ def _figure(run: Any, path: Sequence[str | int]) -> float:
     """Returns the number at `path` in a run's results, or infinity if there is none."""
     try:
         return float(reduce(getitem, path, run))
-    except (LookupError, TypeError):
+    except LookupError, TypeError:
         return math.inf

@@ -1,7 +1,5 @@
 """Our engine and a real LiveKit server, each as its own process with one UDP port."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager

@@ -5,8 +5,6 @@ large picture, all others small, and all sound. Sockets, STUN and SRTP are real,
 engine runs in a process of its own, whose CPU time and memory are measured.
 """
 
-from __future__ import annotations
-
 import argparse
 import asyncio
 import contextlib

@@ -4,8 +4,6 @@ From `room.connect` on a page that is loaded, over signalling and media, to the 
 and the first sound of a speaker who is there already. Our engine and LiveKit in one invocation.
 """
 
-from __future__ import annotations
-
 import asyncio
 import tempfile
 from collections.abc import Mapping, Sequence

@@ -4,8 +4,6 @@ Its three layers send a keyframe every 6, 7 and 8 s. Headless viewers join one a
 same times on our engine and on LiveKit, and ask for the largest layer.
 """
 
-from __future__ import annotations
-
 import asyncio
 import statistics
 import tempfile

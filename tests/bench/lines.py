@@ -4,8 +4,6 @@ One Chromium publishes simulcast video and speech; another watches. The packets 
 through a relay that degrades both directions.
 """
 
-from __future__ import annotations
-
 import asyncio
 import statistics
 import tempfile

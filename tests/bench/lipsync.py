@@ -3,8 +3,6 @@
 Chromium sends a flash with a tone each second. Each browser in turn watches it over all links.
 """
 
-from __future__ import annotations
-
 import asyncio
 import statistics
 import tempfile

@@ -31,7 +31,6 @@ from server.federation.outbox import backoff_delay
 from server.federation.protocol.client import (
     KEEP_ALIVE_SECONDS,
     REQUEST_TIMEOUT,
-    M,
     PeerBusy,
     PeerUnavailable,
     parse_response,
@@ -133,7 +132,7 @@ class Sender:
             Session(session_id, headers, report, original.running, original.payloads)
         )
 
-    async def witness(self, line: "Line", session: Session, until: float) -> None:
+    async def witness(self, line: Line, session: Session, until: float) -> None:
         """Sends the session's new headers at the worker's interval."""
         interval = SEND_INTERVAL.total_seconds()
         await asyncio.sleep(self.random.random() * interval)
@@ -149,14 +148,14 @@ class Sender:
                 wait = self._delay(error, 0)
             await asyncio.sleep(min(wait, until - time.monotonic()))
 
-    async def send_headers(self, line: "Line", session: Session) -> None:
+    async def send_headers(self, line: Line, session: Session) -> None:
         known = session.running, session.headers, session.payloads
         body = build_live_status(*known, session.countersigned, session.written)
         body = body.model_copy(update={"session_id": session.id, "cell_id": session.id})
         answer = await line.post(self, "/api/peer/running", body, Countersignature)
         session.countersigned = answer.seq
 
-    async def report(self, line: "Line") -> None:
+    async def report(self, line: Line) -> None:
         """Sends each session's remaining headers and then its report, retrying until accepted."""
         for session in self.sessions:
             failures = 0
@@ -185,7 +184,9 @@ class Line:
     def __init__(self, urls: list[str]) -> None:
         self.urls, self.tally, self._sent = urls, Tally(), 0
 
-    async def post(self, sender: Sender, path: str, body: Model | bytes, answer: type[M]) -> M:
+    async def post[M: Model](
+        self, sender: Sender, path: str, body: Model | bytes, answer: type[M]
+    ) -> M:
         data = body if isinstance(body, bytes) else body.model_dump_json().encode()
         headers = signed_headers(
             sender.keys, sender.receiver, "POST", path, data, datetime.now(UTC)

@@ -42,7 +42,7 @@ def painted(folder: Path) -> Scenery:
     if shutil.which("espeak-ng"):
         try:
             synthetic.speech(sound)
-        except (OSError, subprocess.CalledProcessError):
+        except OSError, subprocess.CalledProcessError:
             synthetic.hum(sound)
     else:
         synthetic.hum(sound)

@@ -1,15 +1,12 @@
 """Speech to send, and how much of it can be understood at the other end (STOI)."""
 
-from __future__ import annotations
-
 import subprocess
 from pathlib import Path
-from typing import TypeAlias
 
 import numpy as np
 from numpy.typing import NDArray
 
-Signal: TypeAlias = NDArray[np.float64]
+type Signal = NDArray[np.float64]
 
 RATE = 10_000  # samples a second, as STOI is defined
 FRAME, HOP, BINS = 256, 128, 512

@@ -1,7 +1,5 @@
 """Measures video and audio quality at a Chromium viewer while its network changes."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass

@@ -22,7 +22,7 @@ class Statements:
     def __init__(self, person: Person, motion: Any) -> None:
         self.person, self.motion = person, motion
 
-    def next(self, choice: str) -> "Statement":
+    def next(self, choice: str) -> Statement:
         body = self.person.ballot(self.motion, choice) | {"command_id": secrets.token_hex(8)}
         return Statement(self.person, choice, json.dumps(body).encode(), _subject(body))
 
@@ -50,7 +50,7 @@ class Ballot:
     line: tuple[asyncio.StreamReader, asyncio.StreamWriter] | None
 
     @classmethod
-    async def ready(cls, port: int, statement: Statement) -> "Ballot":
+    async def ready(cls, port: int, statement: Statement) -> Ballot:
         head = [f"POST /api/sessions/{SESSION}/commands/cast-ballot HTTP/1.1"]
         head += [f"Host: 127.0.0.1:{port}", "Content-Type: application/json", "Connection: close"]
         head += [f"{name}: {value}" for name, value in statement.person.headers.items()]

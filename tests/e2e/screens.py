@@ -179,7 +179,7 @@ class Screen:
         path: str = "",
         *,
         previewed: bool = True,
-    ) -> "Screen":
+    ) -> Screen:
         """Opens a browser for a demo person at their start page or at `path`.
 
         With `previewed`, a console opens as after its preview, with camera and microphone on.

@@ -72,8 +72,8 @@ async def hold_session(accounts: list[Account], starts_at: datetime) -> None:
         await give(scribe, "petition", text="Xin hỗ trợ xi măng")
         await run_session(chair, scribe, [])
     finally:
-        for member in (chair, scribe):
-            await member.leave()
+        for leader in (chair, scribe):
+            await leader.leave()
 
 
 async def test_report_reaches_commune_and_monthly_summary_reaches_province(

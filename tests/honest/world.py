@@ -47,7 +47,7 @@ class Session(Meeting):
     def clock(self) -> datetime:
         return self.time + self.offset
 
-    def wait(self, seconds: float) -> "Session":
+    def wait(self, seconds: float) -> Session:
         self.time += timedelta(seconds=seconds)
         self.now = max(self.clock, self.state.time)
         if self.recorder_on:

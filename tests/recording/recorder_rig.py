@@ -75,7 +75,7 @@ class Process:
                 socket.create_connection((at.hostname, at.port), 1).close()
                 return True
             return httpx.get(self.url.replace("ws:", "http:"), timeout=1).status_code < 500
-        except (httpx.HTTPError, OSError):
+        except httpx.HTTPError, OSError:
             return False
 
     def kill(self) -> None:
@@ -290,7 +290,7 @@ def flashes(path: Path) -> list[float]:
     return _onsets([(float(at), float(bright) > 128) for at, bright in pairs])
 
 
-def _samples(path: Path) -> "memoryview[int]":
+def _samples(path: Path) -> memoryview[int]:
     """Decodes a file to 8 kHz audio samples, concatenated as browsers play them."""
     command = ["ffmpeg", "-v", "error", "-i", str(path), "-ac", "1", "-ar", "8000"]
     command += ["-f", "s16le", "-"]

@@ -38,7 +38,7 @@ def arguments_of(thing: object) -> list[Argument] | None:
         return None
     try:
         parameters = inspect.signature(thing).parameters.values()
-    except (TypeError, ValueError):
+    except TypeError, ValueError:
         return None
     return [
         Argument(param.name, param.kind.name, param.default is param.empty)

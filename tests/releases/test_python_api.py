@@ -24,7 +24,7 @@ def resolve(name: str) -> object:
 def incompatibility(name: str, released: list[Argument]) -> str:
     try:
         current = arguments_of(resolve(name))
-    except (ImportError, AttributeError):
+    except ImportError, AttributeError:
         return "is gone"
     if current is None:
         return ""

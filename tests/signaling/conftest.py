@@ -1,7 +1,5 @@
 """Fixtures that run media tests on both the Python and the native forwarding path."""
 
-from __future__ import annotations
-
 import pytest
 
 from signaling import native

@@ -1,7 +1,5 @@
 """An in-memory publisher and subscribers, using Python or native packet forwarding."""
 
-from __future__ import annotations
-
 import os
 import random
 from typing import Any

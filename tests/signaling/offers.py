@@ -1,7 +1,5 @@
 """A client's SDP offer."""
 
-from __future__ import annotations
-
 OFFER = """v=0
 o=- 1 2 IN IP4 127.0.0.1
 s=-

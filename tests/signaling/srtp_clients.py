@@ -1,7 +1,5 @@
 """Test clients with real sockets and SRTP, whose keys are set directly instead of by DTLS."""
 
-from __future__ import annotations
-
 import os
 import socket
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """Tests which ICE candidates the engine announces and which source addresses it accepts."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import socket

@@ -1,7 +1,5 @@
 """Bandwidth allocation among video tracks."""
 
-from __future__ import annotations
-
 from hypothesis import given
 from hypothesis import strategies as st
 

@@ -1,7 +1,5 @@
 """Tests a subscriber's video and audio quality on simulated bad networks, in virtual time."""
 
-from __future__ import annotations
-
 import pytest
 
 from signaling.sfu.allocator import VideoPreference

@@ -1,7 +1,5 @@
 """Tests compact audio (joined Opus frames, loudest speakers only) for slow subscribers."""
 
-from __future__ import annotations
-
 import random
 from collections.abc import Callable
 

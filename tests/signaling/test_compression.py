@@ -1,7 +1,5 @@
 """Large signalling messages are compressed, each by itself; small ones and old clients are not."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 

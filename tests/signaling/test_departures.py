@@ -1,7 +1,5 @@
 """Tests that participants who vanish without leaving are removed and announced."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator
 from functools import partial

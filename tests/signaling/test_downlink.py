@@ -1,7 +1,5 @@
 """Layer selection from a subscriber's preferences and feedback."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Tests the RTP stream sent to a subscriber across layer switches, loss and restarts."""
 
-from __future__ import annotations
-
 import itertools
 import random
 from collections.abc import Iterator

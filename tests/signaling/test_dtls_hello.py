@@ -3,8 +3,6 @@
 Browsers offer post-quantum keys, which alone take 1,216 bytes, and OpenSSL 4.1 does by itself.
 """
 
-from __future__ import annotations
-
 import asyncio
 import random
 import time

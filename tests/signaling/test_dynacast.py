@@ -1,7 +1,5 @@
 """Tests which simulcast layers publishers are told to send."""
 
-from __future__ import annotations
-
 from livekit.protocol.models import VideoQuality
 
 from signaling.dynacast import PAUSE_DELAY, Dynacast, announcement

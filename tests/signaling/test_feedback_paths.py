@@ -1,7 +1,5 @@
 """Tests that native code and Python process transport-wide feedback identically."""
 
-from __future__ import annotations
-
 import random
 
 import pytest

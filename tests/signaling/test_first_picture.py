@@ -1,7 +1,5 @@
 """Tests a new subscriber's time to the first video frame, in virtual time."""
 
-from __future__ import annotations
-
 import pytest
 
 from signaling.sfu.allocator import VideoPreference

@@ -1,7 +1,5 @@
 """Tests forwarding SRTP media from a publisher to subscribers over real sockets."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from collections.abc import AsyncIterator

@@ -1,7 +1,5 @@
 """Fuzzes everything a client can send, expecting no crash, hang or memory growth."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import random

@@ -1,7 +1,5 @@
 """Tests that forwarded H.264 decodes without errors across layer switches."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from fractions import Fraction
 

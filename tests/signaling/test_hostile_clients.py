@@ -1,7 +1,5 @@
 """Clients that send nonsense over a real socket: they lose their connection, others keep theirs."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import random

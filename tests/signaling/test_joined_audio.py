@@ -1,7 +1,5 @@
 """Under load members get several Opus frames in a packet, and still every frame exactly once."""
 
-from __future__ import annotations
-
 import os
 import random
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Tests that the engine frees its objects for participants who have left."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import gc

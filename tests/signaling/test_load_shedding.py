@@ -1,7 +1,5 @@
 """Load shedding reduces video while the machine lags and restores it; audio is never shed."""
 
-from __future__ import annotations
-
 import pytest
 
 from signaling.load_shedding import LoadShedder, ShedLevel

@@ -1,7 +1,5 @@
 """Publisher, engine and subscriber in virtual time, with seeded loss on both links."""
 
-from __future__ import annotations
-
 import heapq
 import random
 from collections.abc import Callable

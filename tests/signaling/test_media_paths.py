@@ -1,7 +1,5 @@
 """Tests that Python and native forwarding produce identical bytes from the same input."""
 
-from __future__ import annotations
-
 import random
 import socket
 

@@ -1,7 +1,5 @@
 """Tests the engine's UDP and TCP media ports with authenticated and unknown clients."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import socket

@@ -1,7 +1,5 @@
 """Tests building the native forwarding library and falling back to Python without it."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

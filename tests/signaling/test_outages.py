@@ -1,7 +1,5 @@
 """Tests that video recovers after simulcast layers stall at random."""
 
-from __future__ import annotations
-
 import random
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests that packets sent in batches (UDP segmentation offload) arrive unchanged."""
 
-from __future__ import annotations
-
 import random
 import socket
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """DTLS, SRTP and data channels between two of our peers, over a wire inside the test."""
 
-from __future__ import annotations
-
 import time
 
 import pytest

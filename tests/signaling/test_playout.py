@@ -1,7 +1,5 @@
 """Tests that video on a lossy link is repaired before it is played, in virtual time."""
 
-from __future__ import annotations
-
 import pytest
 
 from signaling.sfu.playout import HOLD, LONGEST, PlayoutDelay

@@ -1,7 +1,5 @@
 """Tests forwarding redundant audio (RED) to subscribers with and without RED support."""
 
-from __future__ import annotations
-
 import random
 
 import pytest

@@ -1,7 +1,5 @@
 """Tests the media room's state machine and its messages, without sockets or a clock."""
 
-from __future__ import annotations
-
 import gc
 import itertools
 import time

@@ -1,7 +1,5 @@
 """Tests the history of sent packets against valid and forged transport-wide feedback."""
 
-from __future__ import annotations
-
 from hypothesis import given
 from hypothesis import strategies as st
 

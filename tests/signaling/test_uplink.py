@@ -1,7 +1,5 @@
 """The uplink: assigning packets to layers, feedback to the sender, and ignored packets."""
 
-from __future__ import annotations
-
 import pytest
 
 from signaling.sfu import twcc

@@ -1,7 +1,5 @@
 """However many offers are due at once, media is forwarded between any two of them."""
 
-from __future__ import annotations
-
 import asyncio
 
 from signaling.work_queue import WorkQueue

@@ -1,7 +1,5 @@
 """Connects two peers in memory."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from collections.abc import Callable

@@ -99,7 +99,7 @@ class Change:
 
 @dataclass
 class Round:
-    groups: list["Story"]  # the last sitting of each; one without acts has not met
+    groups: list[Story]  # the last sitting of each; one without acts has not met
     votes_added: bool  # a ruling allows it
 
 
@@ -119,12 +119,12 @@ class Story:
     opened: datetime
     members: dict[str, Member]
     agenda: list[str]
-    earlier: "Story | None" = None  # the sitting that this one continues
+    earlier: Story | None = None  # the sitting that this one continues
     notice: timedelta = timedelta(days=5)
     one_room: bool = False  # everybody sits in the hall, and nothing is recorded
     ballots: str = ""  # how secret votes are held: on paper, or in a box
     departed: str = ""  # the name of a member who left the cell after the summons was sent
-    round: "Round | None" = None  # if the members are one group of a larger cell
+    round: Round | None = None  # if the members are one group of a larger cell
     group: int = 0  # their place among the round's groups
     papers: int = 0
     earlier_tasks: dict[str, bool] = field(default_factory=dict)  # whether each is done
@@ -168,7 +168,7 @@ class Story:
         return self.round is not None
 
     @property
-    def sittings(self) -> list["Story"]:
+    def sittings(self) -> list[Story]:
         return [*(self.earlier.sittings if self.earlier else ()), self]
 
     @property

@@ -61,7 +61,7 @@ class BoxHall(Hall):
         }
         return servers.get(trustee) or self.keys[trustee]
 
-    def report(self, event: log_events.Event) -> "BoxHall":
+    def report(self, event: log_events.Event) -> BoxHall:
         """Appends a system event as the cell's worker does; may raise Unlawful."""
         self.wait(1).append(system.system_events(self.state, event, self.now), log_events.SYSTEM)
         return self
@@ -90,10 +90,10 @@ class BoxHall(Hall):
             signatures.append(log_events.KeySignature(trustee, key.key_id, key.sign(statement)))
         return log_events.BoxKeyed(motion.id, box.id, election, trustees, tuple(signatures))
 
-    def keyed(self) -> "BoxHall":
+    def keyed(self) -> BoxHall:
         return self.report(self.made_key())
 
-    def opened(self) -> "BoxHall":
+    def opened(self) -> BoxHall:
         """Generates the ballot box's key and opens the vote, once the board is elected."""
         if self.motion.box is None:
             self.give("p01", "request-box", motion=self.motion.id)
@@ -105,7 +105,7 @@ class BoxHall(Hall):
         credential = belenios.make_credential(self.random)
         return belenios.make_ballot(self.key.public, marks, credential, self.random)
 
-    def send(self, person: str, ballot: str, **change: Any) -> "BoxHall":
+    def send(self, person: str, ballot: str, **change: Any) -> BoxHall:
         """Casts an encrypted ballot as the ballots route does; may raise Unlawful."""
         signed = self.ballot(person, text_digest(ballot), self.motion.id, **change)
         sent = (signed["ballot"], signed["signature"], belenios.credential_of(ballot))
@@ -113,12 +113,12 @@ class BoxHall(Hall):
         self.stored[text_digest(ballot)] = ballot
         return self
 
-    def mark(self, person: str, marks: Marks) -> "BoxHall":
+    def mark(self, person: str, marks: Marks) -> BoxHall:
         self.give(person, "show-slip", motion=self.motion.id)
         self.send(person, self.encrypted(marks)).give(person, "hide-slip", motion=self.motion.id)
         return self
 
-    def marked(self, *marks: Marks) -> "BoxHall":
+    def marked(self, *marks: Marks) -> BoxHall:
         """Casts one ballot for each set of marks, taking the voters in order."""
         voters = voters_now(self.state, self.motion)[: len(marks)]
         for person, own in zip(voters, marks, strict=True):
@@ -138,7 +138,7 @@ class BoxHall(Hall):
         fields = (trustee, key.key_id, text_digest(tally), share, key.sign(statement))
         return log_events.BoxShare(self.motion.id, self.box.id, *fields)
 
-    def shared(self, *trustees: str) -> "BoxHall":
+    def shared(self, *trustees: str) -> BoxHall:
         tally = self.sum()
         for trustee in trustees:
             events = box_entries.share_events(self.state, self.share_of(trustee, tally))
@@ -155,7 +155,7 @@ class BoxHall(Hall):
         sheet = belenios.sheet(box.slip, result, len(motion.counting.voters), len(box.ballots))
         return log_events.BoxCounted(motion.id, box.id, tally, result, sheet)
 
-    def counted(self) -> "BoxHall":
+    def counted(self) -> BoxHall:
         """Logs the decryption shares and the count of the closed ballot box."""
         self.shared(
             log_events.CELL_TRUSTEE,

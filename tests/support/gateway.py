@@ -60,7 +60,7 @@ class Gateway:
         self.settings = Config.load(env, at_work=False).gateway
 
     @asynccontextmanager
-    async def running(self) -> AsyncIterator["Gateway"]:
+    async def running(self) -> AsyncIterator[Gateway]:
         with self.log.open("ab") as log:
             self.process = await asyncio.create_subprocess_exec(
                 *(sys.executable, "-m", "server.cli", "gateway"),

@@ -70,7 +70,7 @@ class Installation:
     clock: Callable[[], datetime] = utc_now  # a test may replace it at any time
 
     @classmethod
-    def prepare(cls, folder: Path, kind: str, name: str, keep_id: str = "") -> "Installation":
+    def prepare(cls, folder: Path, kind: str, name: str, keep_id: str = "") -> Installation:
         port = free_port()
         env = {
             "CHIBO_DATA": str(folder),

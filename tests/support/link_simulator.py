@@ -4,8 +4,6 @@ One camera with three layers of three temporal levels and one microphone come in
 is under test is the way from our engine to one viewer and back.
 """
 
-from __future__ import annotations
-
 import heapq
 import random
 from collections import Counter, defaultdict

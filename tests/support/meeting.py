@@ -163,7 +163,7 @@ class Meeting:
         self.now = from_text(first.starts_at) - GATHERING
         self._commands = 0
 
-    def copy(self) -> "Meeting":
+    def copy(self) -> Meeting:
         """Returns a session that continues independently. States and entries are immutable."""
         other = copy(self)
         vars(other).update({k: copy(v) for k, v in vars(self).items() if type(v) in (list, dict)})
@@ -201,7 +201,7 @@ class Meeting:
 
     # ---- commanding
 
-    def give(self, actor: str, command: str, **body: Any) -> "Meeting":
+    def give(self, actor: str, command: str, **body: Any) -> Meeting:
         """Advances the clock one second and executes a command; may raise Unlawful."""
         self.wait(1)
         self._commands += 1
@@ -265,13 +265,13 @@ class Meeting:
             passkey_alone=self.passkey_alone,
         )
 
-    def wait(self, seconds: float) -> "Meeting":
+    def wait(self, seconds: float) -> Meeting:
         self.now += timedelta(seconds=seconds)
         if self.recorder_on:
             self.hear_recorder()
         return self
 
-    def hear_recorder(self, state: str = "recording", *tracks: TrackFact) -> "Meeting":
+    def hear_recorder(self, state: str = "recording", *tracks: TrackFact) -> Meeting:
         """Simulates a status report from the recorder at the current time."""
         shown = tracks or (TrackFact(self.state_chair(), "microphone", False, True),)
         self.recording = RecorderFacts(self.now, state, shown, 10**10)
@@ -280,33 +280,33 @@ class Meeting:
     def state_chair(self) -> str:
         return self.state.chair if hasattr(self, "state") else "p01"
 
-    def recorder_stops(self) -> "Meeting":
+    def recorder_stops(self) -> Meeting:
         self.recorder_on = False
         return self.wait(30).tick()
 
-    def recorder_returns(self) -> "Meeting":
+    def recorder_returns(self) -> Meeting:
         self.recorder_on = True
         self.wait(1)
         return self._statement("")
 
-    def confirm(self, *tracks: TrackFact) -> "Meeting":
+    def confirm(self, *tracks: TrackFact) -> Meeting:
         """Logs the recorder's statement that it has these tracks."""
         return self.hear_recorder("recording", *tracks)._statement("")
 
-    def in_sound_and_picture(self) -> "Meeting":
+    def in_sound_and_picture(self) -> Meeting:
         """Logs that the chair's microphone and camera, and a hall's device, are being recorded."""
         people = [self.state.chair, *([ROOM] if self.state.convened.mode == "hybrid" else [])]
         sources = ("microphone", "camera")
         tracks = (TrackFact(person, source, False, True) for person in people for source in sources)
         return self.hear_recorder("recording", *tracks)._statement("") if self.recorder_on else self
 
-    def recorder_on_off(self, state: str, problem: str) -> "Meeting":
+    def recorder_on_off(self, state: str, problem: str) -> Meeting:
         """Simulates the recorder reporting a state other than recording, with its cause."""
         self.recorder_on = False
         self.wait(1).hear_recorder(state)
         return self._statement(problem)
 
-    def _statement(self, problem: str) -> "Meeting":
+    def _statement(self, problem: str) -> Meeting:
         assert self.recording
         point = log_events.Checkpointed(
             hash="0" * 64,
@@ -322,7 +322,7 @@ class Meeting:
         self.append(new_events, log_events.RECORDER)
         return self
 
-    def tick(self) -> "Meeting":
+    def tick(self) -> Meeting:
         """Runs the application's periodic check for a silent recorder."""
         self.append(
             system.silence(self.state, self.recording and self.recording.at, self.now),
@@ -330,7 +330,7 @@ class Meeting:
         )
         return self
 
-    def server_down(self, seconds: float, heard: Iterable[str] = ()) -> "Meeting":
+    def server_down(self, seconds: float, heard: Iterable[str] = ()) -> Meeting:
         """Restarts the application so much later, which disconnects all but the `heard`."""
         heard_at = self.now
         self.now += timedelta(seconds=seconds)
@@ -339,7 +339,7 @@ class Meeting:
 
     # ---- people
 
-    def alive(self, *people: str) -> "Meeting":
+    def alive(self, *people: str) -> Meeting:
         """Marks exactly these people as connected."""
         self.wait(1)
         self.append(
@@ -347,16 +347,16 @@ class Meeting:
         )
         return self
 
-    def connect(self, *people: str) -> "Meeting":
+    def connect(self, *people: str) -> Meeting:
         return self.alive(*self.connected(), *people)
 
-    def drop(self, *people: str) -> "Meeting":
+    def drop(self, *people: str) -> Meeting:
         return self.alive(*(p for p in self.connected() if p not in people))
 
     def connected(self) -> list[str]:
         return [p for p, member in self.state.members.items() if member.connected]
 
-    def certify(self, person: str) -> "Meeting":
+    def certify(self, person: str) -> Meeting:
         key = PrivateKey.generate()
         self.keys[person] = key
         spki = to_base64url(key.public.spki)
@@ -366,7 +366,7 @@ class Meeting:
         self.append([event], person)
         return self
 
-    def check_in(self, person: str, **change: Any) -> "Meeting":
+    def check_in(self, person: str, **change: Any) -> Meeting:
         if self.state.convened.one_room:
             if person not in self.keys:
                 self.certify(person)
@@ -414,41 +414,41 @@ class Meeting:
         }
         return {"ballot": statement, "signature": self.keys[person].sign(statement)}
 
-    def cast(self, person: str, choice: str, on: str = "m1") -> "Meeting":
+    def cast(self, person: str, choice: str, on: str = "m1") -> Meeting:
         return self.give(person, "cast-ballot", **self.ballot(person, choice, on))
 
     # ---- the usual way
 
-    def gather(self, *people: str) -> "Meeting":
+    def gather(self, *people: str) -> Meeting:
         """Connects the chair and the given people, or everybody if none is given."""
         return self.alive(*(people or self.state.members), "p01")
 
-    def open(self) -> "Meeting":
+    def open(self) -> Meeting:
         self.give("p01", "open")
         return self.give("p01", "name-secretary", person="p03")
 
-    def roll_call(self, *people: str) -> "Meeting":
+    def roll_call(self, *people: str) -> Meeting:
         """Holds the roll call: the given people, or all who are connected, check in."""
         self.give("p01", "start-roll-call")
         for person in people or self.connected():
             self.check_in(person)
         return self.give("p01", "finish-roll-call")
 
-    def to_items(self) -> "Meeting":
+    def to_items(self) -> Meeting:
         return self.give("p01", "approve-agenda")
 
-    def item(self, item: str) -> "Meeting":
+    def item(self, item: str) -> Meeting:
         return self.give("p01", "start-item", item=item)
 
-    def to_vote(self) -> "Meeting":
+    def to_vote(self) -> Meeting:
         """Advances to item 2, where motion m1 is proposed."""
         self.item("i1").give("p01", "finish-item", item="i1")
         return self.item("i2")
 
-    def open_vote(self, motion: str = "m1") -> "Meeting":
+    def open_vote(self, motion: str = "m1") -> Meeting:
         return self.give("p01", "open-vote", motion=motion)
 
-    def voted(self, **choices: str) -> "Meeting":
+    def voted(self, **choices: str) -> Meeting:
         """Holds and announces the vote on m1 with the given choices, such as p01="approve"."""
         self.open_vote()
         for person, choice in choices.items():
@@ -456,11 +456,11 @@ class Meeting:
         self.give("p01", "close-vote", motion="m1", despite_disconnected=True)
         return self.give("p01", "announce", motion="m1")
 
-    def to_close(self) -> "Meeting":
+    def to_close(self) -> Meeting:
         """Advances from the decided item 2 to the close of the session."""
         return self.to_agreement().give("p01", "close")
 
-    def to_agreement(self) -> "Meeting":
+    def to_agreement(self) -> Meeting:
         """Advances from the decided item 2 until the minutes are agreed."""
         self.give("p01", "finish-item", item="i2", conclusion="Đã thông qua.")
         self.give("p01", "postpone-item", item="i3", reason="Thiếu hồ sơ")

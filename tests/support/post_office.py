@@ -52,7 +52,7 @@ class PostOffice:
         return AuthResult(success=login.password == self.password.encode(), handled=False)
 
     @contextmanager
-    def open(self, **more: Any) -> Iterator["PostOffice"]:
+    def open(self, **more: Any) -> Iterator[PostOffice]:
         controller = Controller(self, "127.0.0.1", self.port, authenticator=self, **more)
         controller.start()
         try:

@@ -1,7 +1,5 @@
 """A UDP relay that simulates a bad network between real clients and a media engine."""
 
-from __future__ import annotations
-
 import asyncio
 import random
 from collections.abc import AsyncIterator, Callable

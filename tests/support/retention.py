@@ -47,7 +47,7 @@ class Taping:
         self.made = Recorded(self.disk, self.meeting.state.waiting_at, {}, encryptor(recipient))
 
     @classmethod
-    async def begun(cls, cell: Installation) -> "Taping":
+    async def begun(cls, cell: Installation) -> Taping:
         # Its log follows at the end: the application would add to that of a running session.
         await cell.hold(meeting := meeting_of(cell))
         taping = cls(cell, meeting, await session_keys.recipient_for(cell.services, SESSION))

@@ -36,7 +36,7 @@ def report(root: str, sibling: int, descriptor: int, address: str) -> None:
     def works(name: str) -> bool:
         try:
             return attempts[name]() is not False
-        except (OSError, sqlite3.Error):
+        except OSError, sqlite3.Error:
             return False
 
     with ThreadPoolExecutor(1) as thread:

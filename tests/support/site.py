@@ -43,7 +43,7 @@ class Clock:
 class Browser:
     """An HTTP client for one person that keeps cookies and sends Origin and CSRF headers."""
 
-    def __init__(self, site: "Site", address: str = "127.0.0.1") -> None:
+    def __init__(self, site: Site, address: str = "127.0.0.1") -> None:
         transport = httpx.ASGITransport(site.app, client=(address, 50000))
         self.http = httpx.AsyncClient(transport=transport, base_url=ORIGIN, timeout=30)
         self.csrf = ""
@@ -79,7 +79,7 @@ class Site:
         return services
 
     @asynccontextmanager
-    async def running(self) -> AsyncIterator["Site"]:
+    async def running(self) -> AsyncIterator[Site]:
         async with self.app.router.lifespan_context(self.app):
             yield self
 

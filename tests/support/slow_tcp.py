@@ -1,7 +1,5 @@
 """A TCP relay on loopback that simulates delay and loss while keeping bytes in order."""
 
-from __future__ import annotations
-
 import asyncio
 import random
 from collections import deque

@@ -17,7 +17,7 @@ class SmsGateway:
         self.port = 0
 
     @contextmanager
-    def open(self) -> Iterator["SmsGateway"]:
+    def open(self) -> Iterator[SmsGateway]:
         gateway = self
 
         class Handler(BaseHTTPRequestHandler):

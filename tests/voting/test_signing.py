@@ -183,7 +183,7 @@ JSON_VALUES = st.recursive(
 def test_canonical_bytes_match_reference_library(value: Any) -> None:
     try:
         expected = rfc8785.dumps(value)
-    except (rfc8785.CanonicalizationError, UnicodeError):
+    except rfc8785.CanonicalizationError, UnicodeError:
         with pytest.raises(MalformedStatement):
             canonical_bytes(value)
     else:

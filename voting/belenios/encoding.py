@@ -41,7 +41,7 @@ def read(text: str, shape: object = None) -> Any:
     try:
         value = json.loads(text)
         exact = write(value) == text
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         value = None
         exact = False  # raised below: the parser's own error holds the text
     require(exact, "malformed")

@@ -55,5 +55,5 @@ class UnusualReadings(Model):
     night_from: int
     night_to: int
     has_committee: bool = False
-    committee: "UnusualReadings | None" = None  # of the upper committee; None: no answer
+    committee: UnusualReadings | None = None  # of the upper committee; None: no answer
     silent: list[str] = Field(default=[])  # the names of committees that did not answer

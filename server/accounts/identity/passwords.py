@@ -134,5 +134,5 @@ def _verify(password_hash: str, password: str) -> bool:
 def _is_hash_of(password_hash: str, form: str) -> bool:
     try:
         return _hasher.verify(password_hash, form)
-    except (VerificationError, InvalidHashError):
+    except VerificationError, InvalidHashError:
         return False

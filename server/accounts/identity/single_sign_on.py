@@ -202,7 +202,7 @@ async def _identify(
 
 
 @contextmanager
-def _provider_errors(provider: "Provider") -> Iterator[None]:
+def _provider_errors(provider: Provider) -> Iterator[None]:
     """Logs a provider error and converts it into a refusal that the user can act on."""
     label = provider.settings.label
     try:
@@ -216,7 +216,7 @@ def _provider_errors(provider: "Provider") -> Iterator[None]:
         raise Forbidden("sso_refused", label=label, reason=error.reason) from None
 
 
-def _provider(call: Call) -> "Provider":
+def _provider(call: Call) -> Provider:
     if call.services.sso is None:
         raise Conflict("sso_off")
     return call.services.sso
@@ -257,5 +257,5 @@ def _read_attempt_cookie(call: Call) -> flow.Attempt | None:
             bytes.fromhex(encrypted_attempt), "sso-attempt"
         )
         return _ATTEMPT.validate_json(decrypted_attempt)
-    except (KeysUnusable, ValueError):
+    except KeysUnusable, ValueError:
         return None

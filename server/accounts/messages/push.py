@@ -111,7 +111,7 @@ class PushConnections:
         try:
             async with asyncio.timeout(SECONDS), request as response:
                 return response.status_code
-        except (httpx.HTTPError, httpx.InvalidURL, TimeoutError):
+        except httpx.HTTPError, httpx.InvalidURL, TimeoutError:
             return None
 
     def _authorisation(self, service: str) -> dict[str, str]:

@@ -129,7 +129,7 @@ async def send(gateway: Gateway, number: str, text: str) -> str:
         if distrusted := certificate_error(error):
             raise NotSent("sms_certificate", at=at, said=distrusted.verify_message) from None
         raise NotSent("sms_away", at=at) from None
-    except (TimeoutError, httpx.HTTPError):
+    except TimeoutError, httpx.HTTPError:
         raise Unconfirmed("sms_slow", at=at) from None
     reply = answer.decode("utf-8", "replace")
     return check_reply(gateway.accepted, response.status_code, reply, _fixed_values(gateway))

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from dataclasses import replace
 from datetime import date, datetime
-from typing import Any, TypeVar, assert_never
+from typing import Any, assert_never
 
 from server.accounts.access.assignments import apply_assignment
 from server.accounts.bodies.reorganising import apply_approved
@@ -31,7 +31,6 @@ from server.store.database import Connection
 from server.store.tables.accounts import ApprovalRow, ApprovalState
 
 MOST_OWN = 100  # own requests listed at most; an imported list may create thousands
-T = TypeVar("T")
 
 
 class Approval(Model):
@@ -172,7 +171,7 @@ def _apply(conn: Connection, approver: Actor, row: ApprovalRow) -> None:
             assert_never(row.kind)
 
 
-async def write_or_ask(
+async def write_or_ask[T](
     call: Call[MemberBody], write: Callable[[Connection, Actor, str, MemberBody], T], target: str
 ) -> T:
     """Saves a roster entry, or requests the cell's approval if needed and raises Conflict."""

@@ -3,7 +3,6 @@
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from datetime import date
-from typing import TypeVar
 
 from server.accounts.people.models import EligibilityRow, EligibilityView
 from server.accounts.people.rules_view import format_value
@@ -21,7 +20,6 @@ from voting.eligibility import (
 from voting.guidance import SHARE, online_test_source
 from voting.rules import RuleSet
 
-M = TypeVar("M", bound=MemberRow)
 _TITLE_ORDER = {"secretary": 0, "deputy": 1}
 
 
@@ -37,7 +35,7 @@ def standing_of(row: MemberRow) -> MemberStanding:
     )
 
 
-def in_roster_order(rows: Iterable[M], roles: Iterable[RoleRow]) -> list[M]:
+def in_roster_order[M: MemberRow](rows: Iterable[M], roles: Iterable[RoleRow]) -> list[M]:
     """Sorts members: the secretary, the deputies, then the others by given name."""
     rank: dict[tuple[str | None, str | None], int] = {}
     for role in roles:

@@ -164,7 +164,7 @@ def _parse_ruling(setting: RuleSetting, rules: RuleSet, binding: bool) -> tuple[
     try:
         value = parse_value(rule, setting.value.strip())
         rules.adjusted({rule.key: value}, rule.source)
-    except (LookupError, ValueError, RuleNotAdjustable):
+    except LookupError, ValueError, RuleNotAdjustable:
         raise BadInput("rule_days_unfit" if rule.key in DAY_LISTS else "rule_value_unfit") from None
     return rule, value
 

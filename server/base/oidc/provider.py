@@ -191,7 +191,7 @@ class Provider:
             raise ProviderDown("away", f"HTTP {response.status_code}, {url}")
         try:
             answer = json.loads(data)
-        except (ValueError, RecursionError):
+        except ValueError, RecursionError:
             answer = None
         return response.status_code, answer if isinstance(answer, dict) else {}
 
@@ -228,7 +228,7 @@ def verify(
             {"client_id": settings.client_id, "nonce": nonce},
         )
         claims.validate(int(now.timestamp()), int(CLOCK_SKEW.total_seconds()))
-    except (errors.InvalidKeyIdError, errors.BadSignatureError):
+    except errors.InvalidKeyIdError, errors.BadSignatureError:
         raise UnknownKey("signature") from None
     except errors.UnsupportedAlgorithmError:
         raise ProviderError("algorithm") from None

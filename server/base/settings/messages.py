@@ -176,7 +176,7 @@ def _parse_headers(text: str) -> dict[str, str]:
         headers = json.loads(text or "{}")
         if not all(f"{name}{value}".isprintable() for name, value in headers.items()):
             raise ValueError
-    except (ValueError, AttributeError):
+    except ValueError, AttributeError:
         raise BadGateway(say("config.sms_headers")) from None
     return {str(name).strip(): str(value).strip() for name, value in headers.items()}
 

@@ -150,7 +150,7 @@ def read_model_record(folder: Path) -> ModelRecord | None:
     """Reads a downloaded model's name, revision and licence; None if there is no such record."""
     try:
         return ModelRecord(**json.loads((folder / MODEL_RECORD).read_bytes()))
-    except (OSError, ValueError, TypeError):
+    except OSError, ValueError, TypeError:
         return None
 
 

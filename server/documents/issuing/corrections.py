@@ -57,7 +57,9 @@ class Correction:
         if any(_alters(old, new, _NUMERALS) for old, new in changes):  # Ba and Sáu are names
             return "number"
         other = [f"{old} {new}" for old, new in changes if not _respelled(old, new)]
-        if other and not all(map(_respelled, _UNIT.findall(before), _UNIT.findall(self.words))):
+        old_units = _UNIT.findall(before)
+        new_units = _UNIT.findall(self.words)
+        if other and not all(map(_respelled, old_units, new_units, strict=False)):
             return "unit"
         return "length" if len(" ".join(other).split()) > MAX_OTHER_WORDS else None
 

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass
 from functools import wraps
-from typing import Concatenate, ParamSpec, TypeVar
+from typing import Concatenate
 
 from server.base.texts import in_wording, say, stored_text
 from server.documents.signatures.messages import Signer
@@ -31,8 +31,6 @@ DISPOSABLE_DOCUMENTS = (
 FOR_MEMBERS = ("resolution", "conclusion", "notice", "summons")  # read by all, once signed
 OFFICES = ("Bí thư", "Phó Bí thư")  # who may sign for the cell, as rosters name them
 _NO_DECISION = (DecisionKind.RESOLUTION, DecisionKind.ELECT_PRESIDIUM, DecisionKind.ELECT_COMMITTEE)
-P = ParamSpec("P")
-T = TypeVar("T")
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,7 +49,7 @@ class SessionHistory:
         return self.facts
 
 
-def in_session_wording(
+def in_session_wording[**P, T](
     function: Callable[Concatenate[SessionHistory, P], T],
 ) -> Callable[Concatenate[SessionHistory, P], T]:
     """Decorates a function to use the version of the text templates that its session recorded."""

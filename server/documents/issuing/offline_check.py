@@ -74,6 +74,6 @@ def verify_signed_document(
     try:
         record = Record.from_signed_json(sealed)
         findings = verify_signatures(record, pdf, now, trust_dir)
-    except (ValueError, VotingError):
+    except ValueError, VotingError:
         return [finding("issuing.broken", sentence=SignatureFault("unreadable").sentence)]
     return [of_document(record.title, record.version, check) for check in findings]

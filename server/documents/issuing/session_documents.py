@@ -45,7 +45,7 @@ class DocumentVersion:
     error: str = ""  # why the outbox has not sent it
 
     @classmethod
-    def from_row(cls, row: IssuedDocumentRow, error: str = "") -> "DocumentVersion":
+    def from_row(cls, row: IssuedDocumentRow, error: str = "") -> DocumentVersion:
         record = Record.from_signed_json(row.sealed)
         blobs = {form: record.blob_name(form) for form in ("pdf", "html", "docx")}
         return cls(record, row, blobs, error)

@@ -68,5 +68,5 @@ async def signed_upload(call: Call) -> bytes:
         async with call.request.form(max_files=1, max_fields=0) as form:
             file = form.get("file")
             return await file.read() if isinstance(file, UploadFile) else b""
-    except (MultiPartException, HTTPException):
+    except MultiPartException, HTTPException:
         return b""

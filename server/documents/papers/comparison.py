@@ -48,7 +48,7 @@ _PASSES = (
 
 class _NumberedWord(NamedTuple):
     line: int
-    word: "SeenWord"
+    word: SeenWord
 
 
 @dataclass(frozen=True, slots=True)

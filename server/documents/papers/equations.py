@@ -6,7 +6,6 @@ An equation with a construct that is not listed here is reported as unread, neve
 import re
 import unicodedata
 from collections.abc import Callable, Iterable, Iterator
-from typing import TypeVar
 from xml.etree.ElementTree import Element
 
 from server.documents.papers.formatting import Position, shifted, unread
@@ -19,7 +18,6 @@ _CONTAINERS = frozenset(
 )
 _INVISIBLE = ("Pr", "del", "moveFrom", "Start", "End", "proofErr", "Break", "commentReference")
 _FIELD_TOKEN = re.compile(r"(?:\\[a-z]+-?\d* *)+\(|\\?.", re.IGNORECASE | re.DOTALL)
-T = TypeVar("T")
 
 
 class _NotUnderstood(Exception):
@@ -40,7 +38,7 @@ def mathml_text(math: Element) -> str:
     return _one_line(_mathml, math)
 
 
-def _one_line(read: Callable[[T], str], source: T) -> str:
+def _one_line[T](read: Callable[[T], str], source: T) -> str:
     try:
         text = read(source)
     except _NotUnderstood:

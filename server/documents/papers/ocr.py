@@ -50,5 +50,5 @@ async def _words(data_dir: Path, picture: bytes) -> str:
             env = {"OMP_THREAD_LIMIT": "1"}
             await run(Job(command, LIMITS, b"", folder, [data], env=env, isolation="required"))
             return await in_thread_pool((folder / "words.tsv").read_text, "utf-8", "replace")
-        except (LimitExceeded, FileNotFoundError, IsADirectoryError):
+        except LimitExceeded, FileNotFoundError, IsADirectoryError:
             return ""

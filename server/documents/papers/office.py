@@ -70,9 +70,7 @@ def _has_words(text: PaperText) -> bool:
     return any(re.sub(r"\[[^\[\]]*\]", "", block.text).strip() for block in text.blocks)
 
 
-async def read_document(
-    data: bytes, data_dir: Path, cleaned: "_Cleaned | None" = None
-) -> PaperText:
+async def read_document(data: bytes, data_dir: Path, cleaned: _Cleaned | None = None) -> PaperText:
     """Reads and checks a text document, as a paper or a draft. Raises Refused or UnreadableText.
 
     A DOCX is read as it is: its reader leaves out what is hidden or deleted.

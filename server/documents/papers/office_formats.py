@@ -73,7 +73,7 @@ def recognise(data: bytes) -> str:
         raise RejectedOffice("office_not")
     try:
         return _recognise_zip(data) if data.startswith(_ZIP) else _recognise_ole(data)
-    except (zipfile.BadZipFile, zlib.error, OSError, EOFError, ValueError, NotImplementedError):
+    except zipfile.BadZipFile, zlib.error, OSError, EOFError, ValueError, NotImplementedError:
         raise RejectedOffice("office_broken") from None
 
 

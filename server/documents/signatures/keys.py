@@ -52,9 +52,9 @@ def open_signer(key: SoftwareKey | Pkcs11Token | HeldKey, name: str) -> Iterator
             yield PKCS11Signer(
                 session, signing_cert=certificate, key_id=key_id, use_raw_mechanism=raw
             )
-    except (pkcs11.PinIncorrect, pkcs11.PinInvalid, pkcs11.PinLenRange):
+    except pkcs11.PinIncorrect, pkcs11.PinInvalid, pkcs11.PinLenRange:
         raise SignatureFault("pin") from None
-    except (pkcs11.PinLocked, pkcs11.PinExpired):
+    except pkcs11.PinLocked, pkcs11.PinExpired:
         raise SignatureFault("pin_locked") from None
     except pkcs11.PKCS11Error as error:
         raise SignatureFault("token_away", reason=type(error).__name__) from None

@@ -30,7 +30,7 @@ class RevocationData:
                 return cls([], [ocsp.OCSPResponse.load(data)])
         return cls()
 
-    def __add__(self, other: "RevocationData") -> "RevocationData":
+    def __add__(self, other: RevocationData) -> RevocationData:
         return RevocationData(self.lists + other.lists, self.responses + other.responses)
 
     def __bool__(self) -> bool:
@@ -39,7 +39,7 @@ class RevocationData:
     def responses_about(self, certificate: x509.Certificate) -> list[ocsp.OCSPResponse]:
         return [reply for reply in self.responses if certificate.serial_number in _serials(reply)]
 
-    def about(self, certificates: Iterable[x509.Certificate]) -> "RevocationData":
+    def about(self, certificates: Iterable[x509.Certificate]) -> RevocationData:
         certificate_list = list(certificates)
         issuers = {cert.issuer.hashable for cert in certificate_list}
         return RevocationData(

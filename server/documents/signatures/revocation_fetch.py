@@ -255,7 +255,7 @@ class _Store:
                 return self._last_download[source]
         except TimeoutError:
             raise _not_fetched("slow") from None
-        except (httpx.HTTPError, httpx.InvalidURL, OSError, ValueError):
+        except httpx.HTTPError, httpx.InvalidURL, OSError, ValueError:
             raise _not_fetched("unreachable") from None
         finally:
             self._seconds_left -= time.monotonic() - started_at

@@ -61,7 +61,7 @@ class TimestampClient(TimeStamper):
         try:
             async with asyncio.timeout(TSA_TIMEOUT):
                 return await super().async_timestamp(message_digest, md_algorithm)
-        except (TimestampRequestError, httpx.HTTPError, TimeoutError, ValueError, TypeError):
+        except TimestampRequestError, httpx.HTTPError, TimeoutError, ValueError, TypeError:
             raise SignatureFault("stamp_away") from None
 
     async def async_request_tsa_response(self, req: tsp.TimeStampReq) -> tsp.TimeStampResp:

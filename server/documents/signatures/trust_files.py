@@ -9,7 +9,6 @@ import re
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import TypeAlias
 
 from asn1crypto import cms, core, crl, x509
 from cryptography.exceptions import InvalidSignature, UnsupportedAlgorithm
@@ -19,7 +18,7 @@ ALLOW_SHA1 = "allow-sha1-"  # begins the name of a file whose certificates may b
 PARSE_ERRORS = (ValueError, TypeError, LookupError, AttributeError)  # of asn1crypto
 _BLOCK = re.compile(r"^[ \t\ufeff]*-----BEGIN [^-]+-----([^-]+)-----END ", re.M)
 
-TrustItem: TypeAlias = x509.Certificate | crl.CertificateList
+type TrustItem = x509.Certificate | crl.CertificateList
 
 
 @dataclass(slots=True)

@@ -9,7 +9,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 from functools import cache
-from typing import Any, TypeVar
+from typing import Any
 
 import structlog
 
@@ -25,8 +25,6 @@ from server.store.federation import outbox, peers, subjects
 POLL_INTERVAL = timedelta(seconds=10)
 ARCHIVE_INTERVAL = timedelta(minutes=15)  # between two pages of the archive
 log = structlog.get_logger()
-
-T = TypeVar("T")
 
 
 class Comparison:
@@ -213,7 +211,7 @@ def _queue_differences(
         blocked_subjects.update(difference.subject for difference in differences)
 
 
-def after_replicas(kind: Kind[T], names: Collection[str]) -> Kind[T]:
+def after_replicas[T](kind: Kind[T], names: Collection[str]) -> Kind[T]:
     """Wraps an outbox message type so that a session's messages wait for its other records.
 
     They wait until the kinds of record in `names` were compared and their copying was tried.

@@ -6,7 +6,7 @@ Nothing is queued. A poll tells what the committee holds, so either side may hav
 from abc import ABC, abstractmethod
 from collections.abc import Sequence
 from datetime import date, timedelta
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from server.accounts.people import queries as roster_queries
 from server.accounts.people.offices import cited
@@ -48,8 +48,6 @@ ROSTERS_PATH = "/api/peer/register"
 OFFICES_PATH = "/api/peer/offices"
 POLL_INTERVAL = timedelta(minutes=15)
 
-Record = TypeVar("Record", CellRoster, CellOffices)
-
 
 def register_kinds(services: CoreServices, client: PeerClient) -> list[Kind[Any]]:
     """Returns the outbox tasks that send the committee cells' member lists, then their leaders.
@@ -76,7 +74,7 @@ def _waits_after_restore(conn: Connection, peer_id: str) -> bool:
     return not (holds_records and restores.backup_records_departures(conn))
 
 
-class _RecordSender(ABC, Generic[Record]):
+class _RecordSender[Record: (CellRoster, CellOffices)](ABC):
     """Base class that sends a cell's members or leaders when the committee's copy differs."""
 
     needs: Formats

@@ -3,7 +3,6 @@
 import json
 from dataclasses import dataclass, replace
 from datetime import datetime
-from typing import TypeVar
 
 from server.accounts.access import queries as access_log
 from server.base.keys import Keyring
@@ -16,8 +15,6 @@ from server.store.database import Connection
 from server.store.federation import peers, verdicts
 from server.store.tables.oversight import InboxRow, ReviewState
 from server.verify.malformed import DATA_ERRORS
-
-Report = TypeVar("Report", bound=InboxRow)
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,7 +83,7 @@ def signed_decision(conn: Connection, keys: Keyring, row: InboxRow) -> Decision 
     return Decision(record["state"], record["note"], record["account"], at, record["name"])
 
 
-async def with_signed_decision(services: CoreServices, row: Report) -> Report:
+async def with_signed_decision[Report: InboxRow](services: CoreServices, row: Report) -> Report:
     """Returns a received report's row, repaired if it contradicts the officer's signed decision."""
     signed = await services.database.read(signed_decision, services.keys, row)
     if signed is None or signed.is_in(row):

@@ -128,7 +128,7 @@ async def restore_dispatch(call: Call) -> Done:
     try:
         envelope = Envelope.model_validate_json(line)
         dispatch = dispatch_envelopes.verify_own(envelope, services.keys, peer_id)
-    except (ValidationError, dispatch_envelopes.InvalidDispatch):
+    except ValidationError, dispatch_envelopes.InvalidDispatch:
         raise BadInput("not_our_words") from None
     if dispatch.file:
         if hashlib.sha256(enclosure).hexdigest() != dispatch.file:

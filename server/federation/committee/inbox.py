@@ -477,5 +477,5 @@ async def load_received_package(services: CoreServices, blob: str) -> ReportPack
     """Loads a received report from the blob store. Raises Unavailable if missing or damaged."""
     try:
         return await in_thread_pool(unpack_report, await services.blobs.get(blob))
-    except (BlobMissing, PackageUnusable):
+    except BlobMissing, PackageUnusable:
         raise Unavailable("report_damaged") from None

@@ -90,7 +90,7 @@ def is_intact(rows: Sequence[RegisterEntryRow], keys: Sequence[PublicKey]) -> bo
             is_signed = any(key.verify(_statement(row.body), row.signature) for key in keys)
             if not is_signed or (entry.peer_id, entry.cell_id, entry.prev) != expected_position:
                 return False
-    except (ValidationError, VotingError):
+    except ValidationError, VotingError:
         return False
     return True
 

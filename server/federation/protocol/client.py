@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from functools import lru_cache
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 import httpx
 from pydantic import ValidationError
@@ -41,7 +41,6 @@ MAX_RESPONSE_BYTES = 64 * 1024 * 1024  # of an answer; a day's recording is list
 MAX_RESPONSE_SECONDS = 120.0  # from its first byte to its last
 MIN_UPLOAD_RATE = 4096  # slowest upload that the timeout allows for, in bytes a second
 MAX_RETRY_AFTER = 60  # seconds, whatever a busy peer asks for
-M = TypeVar("M", bound=Model)
 CHUNK_BYTES = 64 << 10  # bytes; eight seconds on the slowest connection that a member may have
 KIND = "application/octet-stream"
 
@@ -116,12 +115,16 @@ class PeerClient:
         self.http = peer_http_client()
         self._pacer = Pacer()
 
-    async def post(self, to: PeerAddress, path: str, body: bytes, kind: str, answer: type[M]) -> M:
+    async def post[M: Model](
+        self, to: PeerAddress, path: str, body: bytes, kind: str, answer: type[M]
+    ) -> M:
         """Sends `body` of media type `kind`. Raises PeerUnavailable or PeerRefused."""
         headers = {"content-type": kind, **self._signed(to, "POST", path, body)}
         return await self._call("POST", to, path, headers, body, answer)
 
-    async def post_model(self, to: PeerAddress, path: str, body: Model, answer: type[M]) -> M:
+    async def post_model[M: Model](
+        self, to: PeerAddress, path: str, body: Model, answer: type[M]
+    ) -> M:
         data = body.model_dump_json(by_alias=True).encode()
         return await self.post(to, path, data, "application/json", answer)
 
@@ -154,7 +157,7 @@ class PeerClient:
             return False
         return True
 
-    async def get(self, to: PeerAddress, path: str, answer: type[M]) -> M:
+    async def get[M: Model](self, to: PeerAddress, path: str, answer: type[M]) -> M:
         headers = self._signed(to, "GET", path, b"")
         return await self._call("GET", to, path, headers, None, answer)
 
@@ -181,7 +184,7 @@ class PeerClient:
     async def close(self) -> None:
         await self.http.aclose()
 
-    async def __aenter__(self) -> "PeerClient":
+    async def __aenter__(self) -> PeerClient:
         return self
 
     async def __aexit__(self, *_: object) -> None:
@@ -207,7 +210,7 @@ class PeerClient:
         await self._pacer.wait(len(response.content), rate)
         return response
 
-    async def _call(
+    async def _call[M: Model](
         self,
         method: str,
         to: PeerAddress,
@@ -265,7 +268,7 @@ async def send_bounded_request(
     return httpx.Response(response.status_code, content=bytes(data))
 
 
-def parse_response(response: httpx.Response, answer: type[M]) -> M:
+def parse_response[M: Model](response: httpx.Response, answer: type[M]) -> M:
     """Parses a response into its model.
 
     Raises PeerRefused for a rejection, and PeerUnavailable for any other failure.
@@ -289,7 +292,7 @@ def parse_response(response: httpx.Response, answer: type[M]) -> M:
     raise PeerRefused(response.status_code, code, params)
 
 
-async def upload_resumable(
+async def upload_resumable[M: Model](
     client: PeerClient, to: PeerAddress, path: str, data: bytes, answer: type[M], again: bool
 ) -> M:
     """Uploads a file whole, or on a retry (`again`) only the chunks that have not arrived.

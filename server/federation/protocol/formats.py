@@ -24,7 +24,7 @@ class Formats(Model):
     versions: dict[Name, int] = Field(max_length=100)
     entry_types: list[Name] = Field(max_length=1000)
 
-    def lacks(self, needed: "Formats") -> list[str]:
+    def lacks(self, needed: Formats) -> list[str]:
         """Returns the formats and log entry types in `needed` that this release lacks."""
         later = [
             f"{name} {version}"

@@ -50,6 +50,8 @@ def _joined(*columns: ColumnElement[Any]) -> ColumnElement[str]:
     return func.aggregate_strings(line, "\n")
 
 
-def _stamps(conn: Connection, query: Select[*tuple[Any, ...]], peer_id: str, day: date) -> dict[str, bytes]:
+def _stamps(
+    conn: Connection, query: Select[*tuple[Any, ...]], peer_id: str, day: date
+) -> dict[str, bytes]:
     rows = conn.execute(query.where(reports_to(conn, peer_id, day)).group_by(cell.c.id))
     return {row.id: hashlib.sha256(repr(tuple(row)).encode()).digest() for row in rows}

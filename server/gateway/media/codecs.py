@@ -53,7 +53,7 @@ class AudioDecoder:
             return self._table.take(np.frombuffer(payload, np.uint8))
         try:
             (frame,) = self._codec.decode(av.Packet(payload))
-        except (av.FFmpegError, ValueError):
+        except av.FFmpegError, ValueError:
             return np.zeros(0, np.int16)
         return _samples(frame)
 

@@ -97,7 +97,7 @@ class ToneFilter:
         energies = np.vecdot(halves, halves).tolist()
         self._delayed_power = sum(energies) / len(self._delayed_frame)
         amplitudes = np.abs(halves.dot(self._waves).view(np.complex64)).tolist()
-        if any(map(_is_tone, amplitudes, energies)):
+        if any(map(_is_tone, amplitudes, energies, strict=True)):
             self._frames_to_silence = max(self._frames_to_silence, _FRAMES_SILENCED_AT_TONE)
         if not self._frames_to_silence:
             return previous_output

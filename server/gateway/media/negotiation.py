@@ -172,7 +172,7 @@ class Negotiation:
             try:
                 if is_wanted and (result := self._negotiate_section(section, port, part, session)):
                     section, streams[kind] = result
-            except (ValueError, MalformedMessage):
+            except ValueError, MalformedMessage:
                 raise Unsupported("an address or an attribute is malformed") from None
             sections.append(section)
         if "audio" not in streams:

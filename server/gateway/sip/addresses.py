@@ -20,7 +20,7 @@ class VerbatimUrl(SipURL):
     def localStr(self, _local: object = None) -> str:
         return str(self.original_uri)
 
-    def getCopy(self) -> "VerbatimUrl":
+    def getCopy(self) -> VerbatimUrl:
         return VerbatimUrl(self.original_uri, relaxedparser=True)
 
 

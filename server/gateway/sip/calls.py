@@ -102,7 +102,7 @@ class Calls:
             link, connection = await self.stack.connect(url.host, port, system.fingerprint)
         except ssl.SSLCertVerificationError:
             return "certificate"
-        except (OSError, ValueError, OverflowError):
+        except OSError, ValueError, OverflowError:
             return "unreachable"
 
         def close_link(_task: object = None) -> None:

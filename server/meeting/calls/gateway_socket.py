@@ -2,7 +2,6 @@
 
 import time
 from collections.abc import AsyncIterator, Callable
-from typing import TypeVar
 
 from pydantic import TypeAdapter, ValidationError
 from starlette.websockets import WebSocket
@@ -10,7 +9,6 @@ from starlette.websockets import WebSocket
 from server.base.gateway_protocol import Admission, CallOrder, ControlOrder
 
 TOKEN_INTERVAL = 20.0  # seconds; a media token lasts 60
-Report = TypeVar("Report")
 
 
 class GatewaySocket:
@@ -24,7 +22,7 @@ class GatewaySocket:
     async def send(self, order: CallOrder | ControlOrder) -> None:
         await self._socket.send_text(order.model_dump_json())
 
-    async def reports(self, adapter: TypeAdapter[Report]) -> AsyncIterator[Report]:
+    async def reports[Report](self, adapter: TypeAdapter[Report]) -> AsyncIterator[Report]:
         """Yields reports until the socket closes. Skips unknown ones unlogged: they may be keys."""
         while (message := await self._socket.receive())["type"] != "websocket.disconnect":
             try:

@@ -28,7 +28,7 @@ class CapacitySlot:
     ends: datetime
 
     @classmethod
-    def for_session(cls, starts_at: datetime, minutes: int) -> "CapacitySlot":
+    def for_session(cls, starts_at: datetime, minutes: int) -> CapacitySlot:
         return cls(starts_at - MARGIN_BEFORE, starts_at + timedelta(minutes=minutes) + MARGIN_AFTER)
 
 

@@ -144,7 +144,7 @@ def item_bars(decision: str, contents: Sequence[str], mode: str, rules: RuleSet)
     try:
         kind = DecisionKind(decision)
         bars = bars_in(mode, kind, [Content(name) for name in contents], rules)
-    except (ValueError, RuleMissing):
+    except ValueError, RuleMissing:
         return [say("convening.decision_unknown", decision=decision[:40])]
     return [
         say("convening.barred", why=bar.text_vi, source=_source(bar, kind, rules)) for bar in bars

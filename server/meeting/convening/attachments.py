@@ -82,7 +82,7 @@ async def parse_upload(request: Request) -> AsyncIterator[Upload]:
     try:
         with translate_os_errors():
             form = await request.form(max_files=MAX_PHOTOS, max_fields=6)
-    except (MultiPartException, HTTPException):
+    except MultiPartException, HTTPException:
         raise BadInput("bad_upload") from None
     try:
         yield _validate_form(form)

@@ -51,7 +51,8 @@ async def copy_session(call: Call[CopyBody]) -> SessionDetail:
     texts = {item: text for item, text in logged_texts(state).items() if item in remaining_ids}
     documents = [row for row in documents if row.item_id is None or row.item_id in remaining_ids]
     draft = _as_body(old_session, agenda, body)
-    values = validate_session(draft) | {"participants": old_session.participants}
+    values = validate_session(draft)
+    values["participants"] = old_session.participants
     values["for_month"] = fitting_month(old_session.month, body.starts_at)
     rules = await services.database.read(
         rules_of_cell, old_session.cell_id, vietnamese_day(body.starts_at)

@@ -58,7 +58,7 @@ def _translate_errors() -> Iterator[None]:
         raise
     except UnidentifiedImageError:
         raise RejectedFile("pdf_not") from None
-    except (MemoryError, Image.DecompressionBombError):
+    except MemoryError, Image.DecompressionBombError:
         raise RejectedFile("picture_too_large") from None
     except Exception:  # Pillow's readers raise many types for a damaged file
         raise RejectedFile("picture_broken") from None

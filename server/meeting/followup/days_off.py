@@ -36,7 +36,7 @@ def working_days_after(day: date, count: int, rules: RuleSet) -> date:
 
 
 @cache
-def _calendar(year: int, language: str = "vi") -> "HolidayBase":
+def _calendar(year: int, language: str = "vi") -> HolidayBase:
     from holidays import country_holidays  # takes 0.1 s to import, and most processes need none
 
     return country_holidays("VN", years=year, language=language)

@@ -151,7 +151,7 @@ async def receive_worker_event(call: Call[WorkerNote]) -> Done:
         await session_service(call.services).append_system_event(
             note.session_id, note.type, note.data, call.now
         )
-    except (ValueError, KeyError):
+    except ValueError, KeyError:
         raise BadInput("bad_fields", fields="data") from None
     return Done()
 

@@ -94,7 +94,7 @@ async def validate(call: Call) -> Done:
             http.get(url, params=params, headers=headers) as answer,
         ):
             status = answer.status
-    except (aiohttp.ClientError, TimeoutError):
+    except aiohttp.ClientError, TimeoutError:
         raise Unavailable("media_away") from None
     if status == HTTPStatus.NOT_FOUND and url.endswith("/v1/validate"):
         raise NotFound
@@ -119,7 +119,7 @@ async def relay(call: Call, socket: WebSocket) -> None:
         try:
             async with asyncio.timeout(ENGINE_TIMEOUT):
                 engine = await http.ws_connect(url, params=params, headers=headers)
-        except (aiohttp.ClientError, TimeoutError):
+        except aiohttp.ClientError, TimeoutError:
             await socket.send_denial_response(Response(status_code=502))
             return
         await socket.accept()

@@ -51,7 +51,7 @@ async def _admits_token(call: Call, token: str) -> bool:
     secret = services.config.livekit_api_secret.value
     try:
         claims = api.TokenVerifier(key, secret).verify(token)
-    except (jwt.InvalidTokenError, ValueError):
+    except jwt.InvalidTokenError, ValueError:
         await log_failure(services, "failed.media_token", client_address(call.request))
         return False
     if claims.video is None or claims.video.room == REFUSED_ROOM:

@@ -43,7 +43,7 @@ class CachedLog:
     state: State | None = None
     entries: list[Entry] = field(default_factory=list)  # old payloads are only in the database
     lock: asyncio.Lock = field(default_factory=asyncio.Lock)
-    waiting: "deque[_PendingCommand]" = field(default_factory=deque)
+    waiting: deque[_PendingCommand] = field(default_factory=deque)
     writing: asyncio.Task[None] | None = None
 
 
@@ -304,7 +304,7 @@ def _append(
         beside(conn, state)
 
 
-def _next_batch(waiting: "deque[_PendingCommand]") -> list[_PendingCommand]:
+def _next_batch(waiting: deque[_PendingCommand]) -> list[_PendingCommand]:
     """Dequeues the commands for one transaction. One with a hook, which may fail, runs alone."""
     batch = [waiting.popleft()]
     while waiting and len(batch) < MAX_BATCH and not (batch[0].beside or waiting[0].beside):

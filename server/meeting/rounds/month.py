@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import astuple
 from hashlib import sha256
-from typing import Any, NamedTuple, Protocol, TypeVar
+from typing import Any, NamedTuple, Protocol
 
 from server.session.log.events_convened import RoundLine
 from voting.kinds import REGULAR
@@ -25,9 +25,6 @@ class MonthEntry(Protocol):
     def part(self) -> RoundPart | None: ...
 
 
-S = TypeVar("S", bound=MonthEntry)
-
-
 def part_of(line: RoundLine | None) -> RoundPart | None:
     """Returns None also for a round that has one group, or lacks the session's own."""
     ids = [group.id for group in line.groups] if line else []
@@ -41,7 +38,7 @@ def stored_part(stored: Sequence[Any] | None) -> RoundPart | None:
     return RoundPart(*stored) if stored else None
 
 
-def sessions_meeting_month(completed: Iterable[S]) -> list[S]:
+def sessions_meeting_month[S: MonthEntry](completed: Iterable[S]) -> list[S]:
     """Returns those of a cell's completed sessions of one month that meet its duty, if any.
 
     A regular session does. So does a round, with the first session of each of its groups.

@@ -77,7 +77,7 @@ class GroupSession:
     def label(self) -> str:
         return self.name if self.closed else say("round.broken_off", group=self.name)
 
-    def shares_round(self, other: "GroupSession") -> bool:
+    def shares_round(self, other: GroupSession) -> bool:
         own_part = self.part
         other_part = other.part
         return bool(

@@ -39,7 +39,7 @@ async def _render(services: CoreServices, file: NoticeFileRow) -> None:
         return
     try:
         values = await store_files(services, file.id, Paper("", *await render_attachment([pdf])))
-    except (BadInput, TooLarge):
+    except BadInput, TooLarge:
         values = {"unreadable": True}
     await services.database.write(queries.change_file, file.id, values)
 

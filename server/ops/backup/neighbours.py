@@ -65,7 +65,7 @@ def _read_folder(folder: Path, skipped: Path | None = None) -> tuple[list[Neighb
         try:
             with open_archive(path) as archive:
                 backups.append(Neighbour(archive.made_at, path.name, archive.installation))
-        except (OSError, tarfile.TarError, BackupFailed):
+        except OSError, tarfile.TarError, BackupFailed:
             unreadable.append(path.name)
     return sorted(backups, reverse=True), unreadable
 

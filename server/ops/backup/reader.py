@@ -90,7 +90,7 @@ class BackupArchive:
                     yield data
         except PermissionError:  # no damage: the operator can change that
             raise
-        except (BackupFailed, OSError):
+        except BackupFailed, OSError:
             return
 
     def forget(self, name: str) -> None:
@@ -107,7 +107,7 @@ def installation_in_name(name: str) -> str:
 def _read_list(tar: tarfile.TarFile, entries: Mapping[str, tarfile.TarInfo]) -> Any:
     try:
         return json.loads(gzip.decompress(member(tar, entries[LIST_COPY]).read()))
-    except (KeyError, EOFError, gzip.BadGzipFile, zlib.error):
+    except KeyError, EOFError, gzip.BadGzipFile, zlib.error:
         return json.load(member(tar, entries[LIST]))
 
 

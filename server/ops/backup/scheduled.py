@@ -269,7 +269,7 @@ class _Series:
         for path in backups:  # one at a time: years of segments make long lists
             try:
                 names = read_listing(path)
-            except (BackupUnreadable, PermissionError):
+            except BackupUnreadable, PermissionError:
                 continue
             lasting_names = {
                 "blobs": blob_names.intersection(names),
@@ -322,7 +322,7 @@ class _Series:
         for path in self._sharing_pool():
             try:
                 listing = read_listing(path)
-            except (BackupUnreadable, OSError):
+            except BackupUnreadable, OSError:
                 unreadable_names.append(path.name)
             else:
                 if pool and path not in old_backups:
@@ -351,7 +351,7 @@ class _Series:
         for path in sorted(old_backups, reverse=True):
             try:
                 listing = read_listing(path)
-            except (BackupUnreadable, OSError):
+            except BackupUnreadable, OSError:
                 names_by_backup[path] = []  # not compared, even if the next read succeeds
                 continue
             if uncovered_files := lost_files.among(listing) - covered_files:

@@ -292,7 +292,7 @@ async def _media_status(config: Config, probes: ProbeState, now: datetime) -> st
             probes.record_overload(answer.headers.get(overload.HEADER, ""), now)
             # LiveKit has no /healthz, so any status except a server error counts as healthy.
             return "ok" if answer.status < 500 else "away"
-    except (aiohttp.ClientError, OSError, TimeoutError):
+    except aiohttp.ClientError, OSError, TimeoutError:
         return "away"
 
 

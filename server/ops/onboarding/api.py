@@ -50,7 +50,7 @@ async def upload_list(call: Call) -> models.LatestList:
                 data = await file.read()
                 offices = _OFFICES.validate_json(str(form.get("offices") or "{}"))
                 cell_name = one_line(str(form.get("cell") or "")[:300])
-    except (MultiPartException, HTTPException, ValidationError):
+    except MultiPartException, HTTPException, ValidationError:
         raise BadInput("bad_upload") from None
     if cell_id := call.path.get("cell_id"):
         own_name = await call.services.database.read(accounts.cell_name, cell_id)

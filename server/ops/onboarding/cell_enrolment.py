@@ -26,7 +26,7 @@ async def show_enrolment(call: Call) -> CellEnrolment:
         async with PeerClient(services.keys, services.clock) as client:
             asking = client.get(address(committee), path, EnrolledMembers)
             answer = await asyncio.wait_for(asking, COMMITTEE_TIMEOUT)
-    except (PeerUnavailable, PeerRefused, TimeoutError):
+    except PeerUnavailable, PeerRefused, TimeoutError:
         return CellEnrolment(paired=True, enrolled=None)
     return await services.database.read(as_known_here, cell_id, answer)
 

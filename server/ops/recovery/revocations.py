@@ -71,7 +71,7 @@ def _decrypt(keys: Keyring, month: str, record_id: str, ciphertext: str) -> Revo
     try:
         plaintext = keys.decrypt(bytes.fromhex(ciphertext), f"revocation/{month}/{record_id}")
         return _JSON.validate_json(plaintext)
-    except (KeysUnusable, ValidationError):
+    except KeysUnusable, ValidationError:
         return None
 
 

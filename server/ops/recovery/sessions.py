@@ -154,7 +154,7 @@ def _verify_report(services: CoreServices, session_id: str, sha256: str, data: b
     try:
         package = unpack_report(data)
         verify_report_package(package, services.keys.public_keys)
-    except (PackageUnusable, VotingError):
+    except PackageUnusable, VotingError:
         raise NotOurs from None
     if (package.sha256, package.manifest["session"]) != (sha256, session_id):
         raise NotOurs
@@ -247,7 +247,7 @@ def _verify_document(
         is_signed_by_us = any(
             key.verify(envelope.record, envelope.signature) for key in services.keys.public_keys
         )
-    except (ValueError, VotingError):
+    except ValueError, VotingError:
         raise NotOurs from None
     if not (is_signed_by_us and record.session == session_id and record.matches_pdf(pdf)):
         raise NotOurs

@@ -315,7 +315,7 @@ async def _describe_versioning(url: str) -> str:
     try:
         with translate_s3_errors(url):
             has_versions = await S3Blobs(url, STORAGE_TIMEOUT).assigns_versions()
-    except (Unavailable, BlobMissing):
+    except Unavailable, BlobMissing:
         return say("left_out.unknown")
     return say("left_out.versioned" if has_versions else "left_out.unversioned")
 

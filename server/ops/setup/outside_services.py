@@ -24,7 +24,7 @@ def check_caddy_admin(config: Config) -> Iterator[CheckResult]:
     url = f"http://{CADDY_ADMIN}/reverse_proxy/upstreams"
     try:
         upstreams = httpx.get(url, timeout=TIMEOUT_SECONDS, trust_env=False).json()
-    except (httpx.HTTPError, ValueError):
+    except httpx.HTTPError, ValueError:
         return  # nothing listens there, or another program
     if isinstance(upstreams, list):
         yield fault("caddy_admin_open", address=CADDY_ADMIN)
@@ -37,7 +37,7 @@ def check_conditional_writes(config: Config) -> Iterator[CheckResult]:
     bucket = S3Blobs(config.blob_url, TIMEOUT_SECONDS)
     try:
         refuses = asyncio.run(bucket.refuses_overwrite())
-    except (Unavailable, BlobMissing):
+    except Unavailable, BlobMissing:
         yield note("bucket_condition_unchecked", url=config.blob_url)
         return
     if not refuses:

@@ -4,16 +4,12 @@ import asyncio
 import threading
 from collections.abc import Awaitable, Callable
 from concurrent.futures import Future, ThreadPoolExecutor
-from typing import ParamSpec, TypeVar
-
-P = ParamSpec("P")
-T = TypeVar("T")
 
 
 class _DaemonExecutor(ThreadPoolExecutor):
     """An executor of daemon threads. A normal pool would keep the command from exiting."""
 
-    def submit(self, fn: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> Future[T]:
+    def submit[**P, T](self, fn: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> Future[T]:
         future: Future[T] = Future()
         future.set_running_or_notify_cancel()
 
@@ -27,12 +23,12 @@ class _DaemonExecutor(ThreadPoolExecutor):
         return future
 
 
-def run_with_timeout(seconds: float, work: Callable[[], T]) -> T:
+def run_with_timeout[T](seconds: float, work: Callable[[], T]) -> T:
     """Runs `work` in a thread. Raises TimeoutError even if DNS or a disk blocks it forever."""
     return _DaemonExecutor().submit(work).result(seconds)
 
 
-def run_async_with_timeout(seconds: float, work: Awaitable[T]) -> T:
+def run_async_with_timeout[T](seconds: float, work: Awaitable[T]) -> T:
     """Runs an awaitable with a timeout that holds even if it is waiting for a blocked thread."""
 
     async def run() -> T:

@@ -90,7 +90,7 @@ def inspect_certificate(files: ServedCertificate) -> CertificateReport:
             message = say("answer.other_key", file=files.key, certificate=files.cert)
             return CertificateReport(files, unusable=message)
         return CertificateReport(files, chain, issuer_known=_is_issuer_known(files.cert, files.key))
-    except (ValueError, ssl.SSLError):
+    except ValueError, ssl.SSLError:
         return CertificateReport(files, unusable=say("answer.no_key", file=files.key))
 
 

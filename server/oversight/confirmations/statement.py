@@ -115,7 +115,7 @@ class StatedVote(Model):
     missed: Missed | None = Field(default=None, exclude_if=not_)
     count: StatedCount | None = Field(default=None, exclude_if=not_)
 
-    def without(self, *names: str, choice: bool) -> "StatedVote":
+    def without(self, *names: str, choice: bool) -> StatedVote:
         """Returns a copy without these optional fields and, if asked, without the choice."""
         own_vote = "voted" if choice and self.own in CHOICES else self.own
         return self.model_copy(update={**dict.fromkeys(names), "own": own_vote})
@@ -156,7 +156,7 @@ class MemberStatement(Model):
         was_absent = self.record and self.part in ("absent", "kept_out", "excused")
         return {WHOLE_SESSION} if was_absent else {vote.at for vote in self.votes if vote.missed}
 
-    def only_adds_to(self, old: "MemberStatement") -> bool:
+    def only_adds_to(self, old: MemberStatement) -> bool:
         """Checks if `old` is this statement without the details that an earlier release lacked."""
         if old.record or len(old.votes) != len(self.votes):
             return False
@@ -167,7 +167,7 @@ class MemberStatement(Model):
         votes = tuple(reduced_votes)
         return old == self.model_copy(update={"votes": votes, "record": None})
 
-    def for_link(self) -> "MemberStatement":
+    def for_link(self) -> MemberStatement:
         """Returns a copy without subjects, choices, counts or words, which could reveal a vote."""
         blank_fields = {"title": "", "in_favour": None, "base": None}
         bare_votes = (vote.without(*_DETAILS, choice=True) for vote in self.votes)

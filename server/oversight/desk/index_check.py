@@ -99,7 +99,7 @@ async def _index_signed_report(services: CoreServices, row: InboxRow) -> IndexEn
     try:
         package = await in_thread_pool(unpack_report, await services.blobs.get(row.blob))
         await in_thread_pool(verify_report_package, package, map(PublicKey.from_text, keys))
-    except (BlobMissing, PackageUnusable, Unavailable):
+    except BlobMissing, PackageUnusable, Unavailable:
         return None
     if package.sha256 != row.sha256:
         return None

@@ -95,7 +95,7 @@ class Indexer:
                 package = await in_thread_pool(
                     unpack_report, await self.services.blobs.get(row.blob)
                 )
-            except (BlobMissing, PackageUnusable, Unavailable):
+            except BlobMissing, PackageUnusable, Unavailable:
                 log.warning("report_not_indexed", session=row.session_id)
                 continue
             entry = await in_thread_pool(index_report, row.session_id, package)

@@ -12,7 +12,7 @@ from server.base.user_text import one_line
 from server.oversight.desk.models import SessionFigures, SessionSummary
 from server.store.federation.verdicts import StoredMarks
 
-Value = str | int | date | None
+Value = str | int | float | date | None
 Rows = Sequence[Sequence[Value]]
 APPENDED = ("partly_present", "month")  # last, so that released columns keep their places
 FIGURES = tuple(name for name in SessionFigures.model_fields if name not in APPENDED)

@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 from server.session.log.stages import BROKEN_OFF, Stage
 
@@ -20,7 +20,6 @@ class ReportedSitting(Protocol):
     def earlier_sittings(self) -> Sequence[str] | None: ...
 
 
-S = TypeVar("S", bound=ReportedSitting)
 SittingKey = tuple[str, str, str]  # the ids of the peer, its cell and the sitting
 
 
@@ -38,7 +37,7 @@ def finished_later(rows: Iterable[ReportedSitting]) -> set[SittingKey]:
     }
 
 
-def by_session(rows: Iterable[S]) -> list[list[S]]:
+def by_session[S: ReportedSitting](rows: Iterable[S]) -> list[list[S]]:
     """Groups rows, given oldest first, by their first sitting.
 
     Each group ends with the row whose figures count, also if two continue the same sitting.

@@ -34,7 +34,7 @@ async def export(services: Services, row: ReceivedReport, with_recording: bool) 
     try:
         data = await services.blobs.get(row.blob)
         package = await in_thread_pool(unpack_report, data)
-    except (BlobMissing, PackageUnusable):
+    except BlobMissing, PackageUnusable:
         await services.database.write(verdicts.mark_stale, *key)
         raise Unavailable("report_damaged") from None
     statements, recorder = await load_recorder_statements(services, row.session_id)

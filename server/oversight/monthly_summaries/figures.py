@@ -8,7 +8,7 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
 from datetime import date, datetime, time, timedelta
 from functools import partial
-from typing import Annotated, Literal, TypeVar
+from typing import Annotated, Literal
 
 from pydantic import Field
 
@@ -232,10 +232,9 @@ _CELLS_BEHIND: dict[str, Callable[[MonthCell], bool]] = {
     "not_met": lambda cell: cell.progress not in ("met", "moved"),
 }
 FIGURES = frozenset({*_CELLS_BEHIND, *_SESSIONS_BEHIND})
-C = TypeVar("C", bound=MonthCell)
 
 
-def behind(figure: str, cells: Iterable[C]) -> list[C]:
+def behind[C: MonthCell](figure: str, cells: Iterable[C]) -> list[C]:
     """Filters cells and their sessions to those that contribute to the named statistic."""
     if figure in _CELLS_BEHIND:
         return list(filter(_CELLS_BEHIND[figure], cells))

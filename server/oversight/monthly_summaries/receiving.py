@@ -90,7 +90,7 @@ def _parse_and_verify(
             raise BadInput("summary_unusable")
         record = SummaryRecord.model_validate_json(envelope.body)
         from_base64url(record.authority)
-    except (ValueError, VotingError):
+    except ValueError, VotingError:
         raise BadInput("summary_unusable") from None
     month = record.content.month
     figures = record.content.figures

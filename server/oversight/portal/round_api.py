@@ -63,7 +63,7 @@ async def _permitted_call(call: Call, session_id: str) -> Call:
     path = {"session_id": session_id}
     try:
         await authorise(call.services, call.route, path, call.principal, call.now)
-    except (Forbidden, NotFound):
+    except Forbidden, NotFound:
         raise Forbidden("round_of_others") from None
     return replace(call, path=path)
 

@@ -144,7 +144,7 @@ async def _read_for_upload(services: CoreServices, session_id: str, name: str) -
     """Reads a file as recorded, with the manifest gzipped; empty if the file is gone."""
     try:
         data = await read_raw(services, session_id, name)
-    except (NotFound, Conflict):
+    except NotFound, Conflict:
         return b""
     return await asyncio.to_thread(gzip.compress, data, 6, mtime=0) if name == MANIFEST else data
 

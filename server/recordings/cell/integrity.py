@@ -89,7 +89,7 @@ async def verify_stored_session(services: Services, session_id: str, now: dateti
     )
 
 
-def _answers(evidence: "StoredEvidence", findings: Findings) -> Answers:
+def _answers(evidence: StoredEvidence, findings: Findings) -> Answers:
     """Computes a session's verdict, replaying its log against the rules as the committee does."""
     log = read_log(read_lines(evidence, LOG), Findings())
     law = () if findings.first_break else replay_findings(evidence.read(LOG))
@@ -98,7 +98,7 @@ def _answers(evidence: "StoredEvidence", findings: Findings) -> Answers:
     return answer(log, [*findings.found, *law], manifest=records)
 
 
-async def _hash_stored_files(services: Services, session_id: str, stored: "StoredEvidence") -> None:
+async def _hash_stored_files(services: Services, session_id: str, stored: StoredEvidence) -> None:
     """Hashes each recording segment, on disk or in the store, as files may move meanwhile."""
     try:
         listed = await asyncio.to_thread(load_manifest_index, stored.recording)

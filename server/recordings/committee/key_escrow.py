@@ -45,7 +45,7 @@ async def store_deposit(services: CoreServices, session_id: str, deposit: Deposi
             services, session_id, from_base64url(deposit.key) if deposit.key else b""
         )
         recorder = PublicKey.from_text(deposit.recorder) if deposit.recorder else None
-    except (VotingError, BadConfig):
+    except VotingError, BadConfig:
         raise BadInput("deposit_unusable") from None
     await _store_statements(services, session_id, deposit, recorder)
     stored_key = await session_keys.segment_key(services, session_id)

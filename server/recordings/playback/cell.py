@@ -70,7 +70,7 @@ async def thumbnail_of(reader: RecordingReader, among: Container[tuple[str, int]
     track, index, second = frame
     try:
         picture = await in_thread_pool(thumbnail, await reader.read_plaintext(track, index), second)
-    except (RecordingError, Conflict):
+    except RecordingError, Conflict:
         raise NotFound() from None
     return Response(picture, headers=_HEADERS, media_type="image/jpeg")
 

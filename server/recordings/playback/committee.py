@@ -93,7 +93,7 @@ async def _probe_cell(services: Services, row: ReceivedReport) -> bool:
             client.stream(cell_address, path, {"range": "bytes=0-0"}),
         ):
             return True
-    except (PeerUnavailable, TimeoutError):
+    except PeerUnavailable, TimeoutError:
         return False
 
 

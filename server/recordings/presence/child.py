@@ -40,5 +40,5 @@ def _measure(kind: str, file: bytes) -> tuple[Content, Trace | None]:
         if kind == "video":
             return measures.measure_pictures(grey_pictures(file, measures.SECONDS))
         return measures.measure_sound(np.frombuffer(decoded(file), np.int16).astype(np.float32))
-    except (BadSegment, MemoryError):
+    except BadSegment, MemoryError:
         return "unread", None

@@ -78,7 +78,7 @@ class EmbeddedRecogniser:
         )
         return beam_search(RecognitionStream(self).scores(padded_sound), self.pieces, phrases)
 
-    def open_stream(self, phrases: Sequence[str]) -> "RecognitionStream":
+    def open_stream(self, phrases: Sequence[str]) -> RecognitionStream:
         """Starts streaming recognition. It decodes greedily, so `phrases` are ignored."""
         return RecognitionStream(self)
 

@@ -17,7 +17,7 @@ class ModelLoader:
         self._loading = threading.Lock()
         self._local: LocalRecogniser | None = None
 
-    def local_recogniser(self) -> "LocalRecogniser":
+    def local_recogniser(self) -> LocalRecogniser:
         """Returns the local speech model, used for captions, loading it on first use."""
         from server.recordings.recogniser.embedded import EmbeddedRecogniser
         from server.recordings.recogniser.transducer import load_sherpa_safely
@@ -28,7 +28,7 @@ class ModelLoader:
                 self._local = load_sherpa_safely(folder) if folder else EmbeddedRecogniser()
             return self._local
 
-    def configured_recogniser(self) -> "Recogniser":
+    def configured_recogniser(self) -> Recogniser:
         """Returns the recogniser for transcripts: the remote server if set, else the local one."""
         from server.recordings.recogniser.remote import RemoteRecogniser
 

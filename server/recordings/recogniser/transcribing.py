@@ -99,14 +99,14 @@ def _position_after(segment: Record) -> TrackPosition:
     return segment["index"] + 1, 0
 
 
-def _speech_spans(audio: "_Sound", start_ms: int) -> list[Span]:
+def _speech_spans(audio: _Sound, start_ms: int) -> list[Span]:
     """Finds the speech from `start_ms` on, in milliseconds from the start of the audio."""
     sample_spans = detect_speech(audio.samples[start_ms * PER_MS :])
     return [(start_ms + start // PER_MS, start_ms + end // PER_MS) for start, end in sample_spans]
 
 
 def _recognise_span(
-    audio: "_Sound", span: Span, job: ScribeJob, recogniser: Callable[[], Recogniser]
+    audio: _Sound, span: Span, job: ScribeJob, recogniser: Callable[[], Recogniser]
 ) -> Iterator[Recognised]:
     """Transcribes the parts of one stretch of speech that lie within the job's spans."""
     span_start, span_end = span

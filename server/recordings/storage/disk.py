@@ -39,7 +39,7 @@ class ManifestIndex:
     records: Mapping[tuple[str, int], Record]
     files: Mapping[str, Record]
 
-    def without(self, missing: Container[str]) -> "ManifestIndex":
+    def without(self, missing: Container[str]) -> ManifestIndex:
         """Returns a copy without the segments at these paths, and without tracks left empty."""
         records = {
             at: record for at, record in self.records.items() if record["file"] not in missing
@@ -57,7 +57,7 @@ def load_manifest_index(directory: Path) -> ManifestIndex:
     try:
         stat = (directory / MANIFEST).stat()
         listed = _read_once(directory, stat.st_mtime_ns, stat.st_size, supplement_bytes(directory))
-    except (OSError, RecordingError):
+    except OSError, RecordingError:
         raise NotFound("no_recording") from None
     if not listed.records:
         raise NotFound("no_recording")

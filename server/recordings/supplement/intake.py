@@ -319,7 +319,7 @@ def microphone_records(directory: Path) -> list[Record] | None:
             open_segments += _open_segment(path)
     try:
         return _tail_of(directory).records() + open_segments
-    except (FileNotFoundError, ValueError, KeyError):
+    except FileNotFoundError, ValueError, KeyError:
         return None
 
 

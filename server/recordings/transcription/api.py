@@ -7,7 +7,6 @@ session its chair and secretary may also read it, as their draft.
 import asyncio
 from collections.abc import Awaitable, Callable, Sequence
 from functools import wraps
-from typing import TypeVar
 
 from starlette.responses import Response
 
@@ -45,15 +44,13 @@ from server.store.accounts import assignments as accounts_assignments
 from server.store.database import Connection
 from server.store.rows import Values
 
-T = TypeVar("T")
-B = TypeVar("B")
-Handler = Callable[[Call[B]], Awaitable[T]]
+type Handler[B, T] = Callable[[Call[B]], Awaitable[T]]
 MAX_SEARCHED = 30  # sessions, at most, for one answer
 MAX_SHOWN = 5  # sessions, at most, for one answer
 MAX_HITS_PER_SESSION = 5  # further hits can be found in that session's own transcript
 
 
-def for_chair_or_secretary(handler: Handler[B, T]) -> Handler[B, T]:
+def for_chair_or_secretary[B, T](handler: Handler[B, T]) -> Handler[B, T]:
     """Restricts a handler to the session's current chair and secretary, by its log."""
 
     @wraps(handler)

@@ -212,7 +212,7 @@ def _answers(reply: str) -> list[object]:
         if "{" in piece:
             try:
                 objects.append(json.loads(piece[piece.rindex("{") :] + "}"))
-            except (ValueError, RecursionError):
+            except ValueError, RecursionError:
                 objects.append(None)
     return objects or [None]
 

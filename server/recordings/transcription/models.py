@@ -50,7 +50,7 @@ class Advice(Model):
     dropped: int
     cause: AdviceFailure | None = None  # of a failure, if the model was reached
 
-    def without(self, changed: set[int]) -> "Advice":
+    def without(self, changed: set[int]) -> Advice:
         """Returns a copy without the suggestions that quote one of the corrected utterances."""
         left = [quote for quote in self.suggestions if changed.isdisjoint(quote.cites)]
         return self.model_copy(update={"suggestions": left})

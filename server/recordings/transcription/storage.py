@@ -41,7 +41,7 @@ async def try_load_transcript(services: CoreServices, session_id: str) -> Transc
     """Loads a transcript, or returns None, so that one failure does not stop a scan of many."""
     try:
         return (await load_transcript(services, session_id))[1]
-    except (NotFound, Conflict):
+    except NotFound, Conflict:
         return None
 
 

@@ -2,7 +2,6 @@
 
 import json
 from collections.abc import Callable, Collection, Sequence
-from typing import TypeVar
 
 from server.base.model import Done, Model
 from server.base.texts import UnknownText, say
@@ -27,7 +26,6 @@ from server.store.federation import restores
 from server.store.meeting import events as event_store
 
 ATTEMPTS = 4  # of one request, while the log grows past the entries that it carries
-M = TypeVar("M", bound=Model)
 
 
 class BoxRefused(Exception):
@@ -131,7 +129,7 @@ class CommitteeTrustee:
     def _entries(self, entries: list[KeyPayload]) -> protocol.BoxEntries:
         return protocol.BoxEntries(session_id=self.session, entries=entries)
 
-    async def _with_entries(
+    async def _with_entries[M: Model](
         self,
         route: str,
         types: Collection[str],
@@ -153,7 +151,7 @@ class CommitteeTrustee:
                     raise _refusal_error(refusal) from None
         raise PeerUnavailable("the log keeps growing")
 
-    async def _post_synced(
+    async def _post_synced[M: Model](
         self, route: str, body: Model, answer: type[M], log: Sequence[Entry]
     ) -> M:
         """Posts a request; if the committee lacks log headers, sends them and retries."""
@@ -199,7 +197,7 @@ class CommitteeTrustee:
             raise _own_refusal("unpaired")
         return committee
 
-    async def _post(self, route: str, body: Model, answer: type[M]) -> M:
+    async def _post[M: Model](self, route: str, body: Model, answer: type[M]) -> M:
         to = address(await self._committee())
         return await self.client.post_model(to, f"/api/peer/boxes/{self.box}/{route}", body, answer)
 

@@ -21,7 +21,7 @@ class CurrentBox:
     box: Box
 
     @classmethod
-    def find(cls, state: State, box_id: str) -> "CurrentBox | None":
+    def find(cls, state: State, box_id: str) -> CurrentBox | None:
         """Finds a ballot box by id; None if it is unknown or was replaced by re-keying."""
         motion = motion_of_box(state, box_id)
         return cls(state, motion, motion.box) if motion and motion.box else None

@@ -6,7 +6,7 @@ from collections.abc import Callable, Collection
 from dataclasses import asdict
 from datetime import datetime, timedelta
 from functools import lru_cache
-from typing import Any, ParamSpec, TypeVar
+from typing import Any
 
 import structlog
 
@@ -37,8 +37,6 @@ PART = COMMITTEE_TRUSTEE  # also the name of our key part among a box's secrets
 MAX_BOXES = 300  # in one session
 UNWITNESSED_BALLOTS = 600  # ballots accepted before their log entries are countersigned
 logger = structlog.get_logger()
-P = ParamSpec("P")
-T = TypeVar("T")
 MAX_AGE = timedelta(hours=24)
 
 
@@ -288,7 +286,7 @@ async def _verified_log(call: Call[Any], types: Collection[str]) -> Countersigne
     return await _run_log_check(read_countersigned, await _headers(call), call.body.entries, types)
 
 
-async def _run_log_check(work: Callable[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
+async def _run_log_check[**P, T](work: Callable[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
     """Runs a check in a thread, converting errors from a malformed log to BadInput."""
     try:
         return await in_thread_pool(work, *args, **kwargs)

@@ -5,7 +5,7 @@ A check raises a refusal, or ValueError and the like for a log that no session w
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any, TypeVar
+from typing import Any
 
 from server.base.errors import BadInput, Conflict
 from server.federation.protocol.models import KeyPayload
@@ -27,7 +27,6 @@ from voting.signing import PublicKey
 ENDINGS = frozenset({"closed", "adjourned", "abandoned"})
 KIND_OF_SLIP = {"election": DecisionKind.ELECT_COMMITTEE, "classes": DecisionKind.CLASSIFY_MEMBER}
 AWAY = (Exclusion.ABSENT, Exclusion.EXCUSED_THROUGHOUT)
-E = TypeVar("E")
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,7 +59,7 @@ class CountersignedLog:
     headers: Sequence[Mapping[str, Any]]
     events: Sequence[log_events.LoggedEvent]
 
-    def each(self, kind: type[E]) -> Iterator[tuple[int, E]]:
+    def each[E](self, kind: type[E]) -> Iterator[tuple[int, E]]:
         """Yields the events of one class in log order, each with its sequence number."""
         return ((entry.seq, entry.event) for entry in self.events if isinstance(entry.event, kind))
 

@@ -8,9 +8,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
 from enum import Enum, auto
-from typing import Any, Generic, cast
-
-from typing_extensions import TypeVar
+from typing import Any, Generic, TypeVar, cast
 
 from server.base.texts import say
 from server.session.law.refusal import Unlawful
@@ -40,7 +38,6 @@ class RequiredRole(Enum):
     DEPUTY_OR_SECRETARY = "deputy_or_secretary"
 
 
-Request = TypeVar("Request", bound=Command)
 Body_co = TypeVar("Body_co", covariant=True, default=object)
 
 ROOM = "room"  # stands for the member where the meeting room's own device sends
@@ -111,7 +108,7 @@ class CommandContext(Generic[Body_co]):
     now: datetime
     facts: ExternalFacts = field(default_factory=ExternalFacts)
 
-    def with_body(self, body: Request) -> "CommandContext[Request]":
+    def with_body[Request: Command](self, body: Request) -> CommandContext[Request]:
         """Returns the same situation with another request."""
         return CommandContext(
             state=self.state, body=body, actor=self.actor, now=self.now, facts=self.facts
@@ -148,7 +145,7 @@ class Needs(Enum):
 
 
 @dataclass(frozen=True, slots=True)
-class Law(Generic[Request]):
+class Law[Request: Command]:
     """The definition of one command: its role, stages, preconditions and resulting events.
 
     `ready` checks the conditions that do not depend on the request, so views can call it alone.

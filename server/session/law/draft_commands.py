@@ -14,14 +14,13 @@ from server.session.law.context import (
     Law,
     Lookup,
     Needs,
-    Request,
     RequiredRole,
     Undo,
     law_table,
 )
 from server.session.law.drafts import circulate
 from server.session.law.refusal import Unlawful
-from server.session.law.requests import ItemCommand
+from server.session.law.requests import Command, ItemCommand
 from server.session.log import events as log_events
 from server.session.log.drafts import revised_text
 from server.session.log.resolution import EMPTY, ResolutionText
@@ -36,7 +35,7 @@ _BOTH = RequiredRole.CHAIR_OR_SECRETARY
 _ANY = RequiredRole.PARTICIPANT
 
 
-def _put(
+def _put[Request: Command](
     carries: type[Request], decide: Callable[[CommandContext[Request]], Events]
 ) -> Law[Request]:
     return Law(

@@ -153,7 +153,7 @@ def _picture(text: str) -> bytes:
                 raise unfit
             picture.draft("L", (1, 1))  # decoding at 1/8 scale is enough to detect damage
             picture.load()
-    except (ValueError, OSError, Image.DecompressionBombError):
+    except ValueError, OSError, Image.DecompressionBombError:
         raise unfit from None
     return data
 

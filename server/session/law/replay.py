@@ -11,7 +11,7 @@ from dataclasses import asdict, dataclass, replace
 from datetime import datetime
 from functools import lru_cache
 from itertools import groupby, islice
-from typing import Any, ParamSpec
+from typing import Any
 
 from pydantic import ValidationError
 
@@ -42,7 +42,6 @@ from server.verify.findings import Finding, finding
 from server.verify.malformed import DATA_ERRORS, Malformed
 from voting.eligibility import MemberCircumstance, eligibility
 
-P = ParamSpec("P")
 MAX_NAMED = 5
 _ROOM_FOR_ANYTHING = 1 << 50  # bytes
 # Events that come from their own routes instead of commands. The verifier checks them.
@@ -124,7 +123,7 @@ def find_breaches(session: str, log: Sequence[LoggedEvent]) -> Iterator[Breach]:
                 yield Breach(entry.seq, entry.event.TYPE, reason)
 
 
-def _refusal(check: Callable[P, object], *args: P.args, **kwargs: P.kwargs) -> str:
+def _refusal[**P](check: Callable[P, object], *args: P.args, **kwargs: P.kwargs) -> str:
     """Returns why the law's check refuses these arguments, or "" if they are lawful."""
     try:
         check(*args, **kwargs)
@@ -205,7 +204,7 @@ def _replay_command(state: State, first_entry: LoggedEvent, events: list[Event])
                     expected_events = decide(name, context)
     except Unlawful as refusal:
         return refusal.reason
-    except (ValidationError, Malformed):
+    except ValidationError, Malformed:
         return phrase("law_replay.malformed")
     # A session of law 0 began on release 0.1.0, which wrote the minutes in wording 0.
     if not state.convened.under_law(1) and name == "read-minutes" and expected_events != events:

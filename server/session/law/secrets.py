@@ -5,8 +5,9 @@ the cell's own book, on paper (Law 117/2025/QH15).
 """
 
 from server.base.texts import say
-from server.session.law.context import CommandContext, Request
+from server.session.law.context import CommandContext
 from server.session.law.refusal import Unlawful
+from server.session.law.requests import Command
 from server.session.log.events import AgendaLine
 from server.session.log.state import State
 
@@ -21,7 +22,9 @@ def secret_item_of(state: State, item: str | None) -> AgendaLine | None:
     return next((entry.line for entry in about if entry and entry.line.secret), None)
 
 
-def redact_secret_text(command: str, context: CommandContext[Request]) -> CommandContext[Request]:
+def redact_secret_text[Request: Command](
+    command: str, context: CommandContext[Request]
+) -> CommandContext[Request]:
     """The command with its text about a secret item redacted.
 
     Raises Unlawful for commands that would be meaningless without the text.

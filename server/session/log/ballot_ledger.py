@@ -30,7 +30,7 @@ class LogLedger:
     def head_hash(self, seq: int) -> str | None:
         return self.heads[seq - 1] if 1 <= seq <= len(self.heads) else None
 
-    def with_ballot(self, ballot: Ballot) -> "LogLedger":
+    def with_ballot(self, ballot: Ballot) -> LogLedger:
         """Returns a copy of the ledger with a newly accepted ballot."""
         return replace(
             self,
@@ -39,5 +39,5 @@ class LogLedger:
             counting={**self.counting, (ballot.motion, ballot.member): ballot},
         )
 
-    def with_head(self, head: str) -> "LogLedger":
+    def with_head(self, head: str) -> LogLedger:
         return replace(self, heads=(*self.heads, head))

@@ -10,13 +10,12 @@ from dataclasses import dataclass
 from difflib import SequenceMatcher
 from functools import lru_cache
 from itertools import groupby, takewhile
-from typing import Generic, Literal, TypeVar
+from typing import Literal
 
 from server.session.log.resolution import DraftTask, Part, ResolutionText
 
 RunKind = Literal["kept", "inserted", "deleted"]
 ChangeKind = Literal["kept", "changed", "inserted", "deleted"]
-Row = TypeVar("Row", Part, DraftTask)
 
 # An amount, a date or a document's number is one word: 500.000, 31/01/2027, 12-NQ/CB, 95%.
 _WORD = re.compile(r"\w+(?:[./-]\w+|[,:]\d+)*%?|\S")
@@ -31,7 +30,7 @@ class WordRun:
 
 
 @dataclass(frozen=True, slots=True)
-class RowChange(Generic[Row]):
+class RowChange[Row: (Part, DraftTask)]:
     """How a part or task changed between versions. `row` is the old one only if deleted."""
 
     row: Row
@@ -58,7 +57,9 @@ def difference(old: ResolutionText, new: ResolutionText) -> Difference:
     )
 
 
-def _rows(old_rows: Sequence[Row], new_rows: Sequence[Row]) -> Iterator[RowChange[Row]]:
+def _rows[Row: (Part, DraftTask)](
+    old_rows: Sequence[Row], new_rows: Sequence[Row]
+) -> Iterator[RowChange[Row]]:
     places = {row.id: place for place, row in enumerate(old_rows)}
     ids = {row.id for row in new_rows}
     unmoved_places = _longest_ascending([places[row.id] for row in new_rows if row.id in places])

@@ -61,7 +61,7 @@ class Node:
     appendix: bool = False  # whether the line is the heading of an appendix
     table: bool = False
     # Set by `nest`:
-    parent: "Node | None" = None
+    parent: Node | None = None
     rank: Rank = Rank.PARAGRAPH
     style: Style | None = None
     has_paragraphs: bool = False  # whether this item or an earlier one of its list has any

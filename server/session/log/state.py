@@ -149,8 +149,8 @@ class Member:
     returns: tuple[Interval, ...] = ()  # from leaving to coming back
     how: str = ""  # how the last check-in was made
     arrivals: tuple[Arrival, ...] = ()
-    unmarked: "Member | None" = None  # before the secretary entered them in the meeting room
-    before_removal: "Member | None" = None
+    unmarked: Member | None = None  # before the secretary entered them in the meeting room
+    before_removal: Member | None = None
     vouched_by: tuple[str, ...] = ()
     reason: str = ""  # of absence, leaving or removal
     certificates: tuple[Certificate, ...] = ()
@@ -580,7 +580,7 @@ class State:
     minutes_text: str = ""  # as last read out
     minutes_hash: str = ""
     minutes_stale: bool = False  # up to law 3; see `must_read_again`
-    at_reading: "State | None" = field(default=None, compare=False, repr=False)  # the last one
+    at_reading: State | None = field(default=None, compare=False, repr=False)  # the last one
     minutes_agreed: bool = False
     end_reason: str = ""
     typists: Mapping[TextKey, Typist] = field(default_factory=dict)
@@ -688,7 +688,7 @@ class State:
         guest = self.guests.get(person)
         return guest.in_room if guest else self.members[person].place is Place.IN_ROOM
 
-    def as_read_at(self, now: datetime) -> "State":
+    def as_read_at(self, now: datetime) -> State:
         """Returns the state that minutes read out now describe: what is open has lasted until now.
 
         Before law 5, they were read as of the last entry.

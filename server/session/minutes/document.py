@@ -7,7 +7,6 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import datetime
-from typing import TypeVar
 
 from server.base.texts import has_stop, say, wording_before
 from server.base.times import VIETNAM
@@ -15,7 +14,6 @@ from server.session.minutes.origins import TypedText
 
 # Where a document is dated: the commune whose body the cell reports to, if its name tells one.
 _COMMUNE = re.compile(r"đảng ủy ((?:xã|phường|thị trấn|đặc khu) (.+))", re.I)
-Words = TypeVar("Words", str, TypedText)
 
 
 @dataclass(frozen=True, slots=True)
@@ -102,7 +100,7 @@ def paragraph(text: str, lead: str = "") -> Paragraph:
     return Paragraph((*runs, Run(text)) if text else runs)
 
 
-def sentence(words: Words) -> Words:
+def sentence[Words: (str, TypedText)](words: Words) -> Words:
     """Appends a full stop to typed text that lacks final punctuation."""
     if isinstance(words, TypedText):
         return words.map(sentence)

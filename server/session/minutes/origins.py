@@ -56,14 +56,14 @@ class TypedText:
     def voted(self) -> bool:
         return self.origin is Origin.VOTED
 
-    def map(self, change: Callable[[str], str]) -> "TypedText":
+    def map(self, change: Callable[[str], str]) -> TypedText:
         return replace(self, raw=change(self.raw))
 
-    def brief(self) -> "TypedText":
+    def brief(self) -> TypedText:
         """Omits "not voted on" from the label, for a text such as a reason or an opinion."""
         return replace(self, says_unvoted=False)
 
-    def unlabelled(self, *stated: Origin) -> "TypedText":
+    def unlabelled(self, *stated: Origin) -> TypedText:
         """Keeps the quotation marks but omits the label, if the passage states that origin."""
         return replace(self, origin=Origin.PROPOSED) if self.origin in stated else self
 

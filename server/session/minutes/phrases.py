@@ -6,7 +6,6 @@ from collections.abc import Iterable
 from server.base.texts import say, wording_before
 from server.session.log.resolution import Position, ResolutionText, positions
 from server.session.log.state import State
-from server.session.minutes.document import Words
 from server.session.minutes.origins import TypedText, cite
 from voting.kinds import ONE_ROOM
 from voting.translatable import join, with_english
@@ -44,7 +43,7 @@ def names(people: Iterable[str]) -> str:
     return "; ".join(people)
 
 
-def quoted(words: Words) -> Words:
+def quoted[Words: (str, TypedText)](words: Words) -> Words:
     """Strips trailing full stops and spaces from text that will stand in quotation marks."""
     if isinstance(words, TypedText):
         return words.map(quoted)

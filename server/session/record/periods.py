@@ -10,7 +10,7 @@ class Period:
     start: datetime
     end: datetime
 
-    def overlaps(self, other: "Period") -> bool:
+    def overlaps(self, other: Period) -> bool:
         return self.start < other.end and other.start < self.end
 
 

@@ -70,14 +70,14 @@ class ViewVersion:
         view = self.view(viewer) | {_CLOCK: now}
         return _text({"kind": "snapshot", "view": view, "headers": self._headers_after(after)})
 
-    def update(self, since: "ViewVersion", viewer: Viewer, then: Viewer) -> str | None:
+    def update(self, since: ViewVersion, viewer: Viewer, then: Viewer) -> str | None:
         """Returns the patch from view version `since`, built for viewer `then`; None if equal."""
         key = (since.number, viewer)
         if key not in self._messages or viewer != then:
             self._messages[key] = self._update(since, viewer, then)
         return self._messages[key]
 
-    def _update(self, since: "ViewVersion", viewer: Viewer, then: Viewer) -> str | None:
+    def _update(self, since: ViewVersion, viewer: Viewer, then: Viewer) -> str | None:
         patch = self._patch(since, since.view(then), self.view(viewer), viewer.language)
         if not patch and self.state.seq == since.state.seq:
             return None
@@ -86,7 +86,7 @@ class ViewVersion:
         return _text({"kind": "update", "patch": patch, "headers": headers})
 
     def _patch(
-        self, since: "ViewVersion", old: dict[str, Any], new: dict[str, Any], language: Language
+        self, since: ViewVersion, old: dict[str, Any], new: dict[str, Any], language: Language
     ) -> dict[str, Any]:
         key = since.number, language
         if key not in self._alike_changed:

@@ -242,7 +242,7 @@ class Act(Model):
     body: dict[str, Any]
     params: dict[str, InterfaceText | int | None]
     # Further commands that the same press sends, in order.
-    then: list["Act"] = Field(default_factory=list)
+    then: list[Act] = Field(default_factory=list)
 
 
 class Refusal(Model):

@@ -104,7 +104,7 @@ def _key_of(old: list[Any], new: list[Any]) -> tuple[str, Callable[[Any], str]] 
             are_ids_distinct = _distinct_texts([*map(id_of, old)]) and _distinct_texts(
                 [*map(id_of, new)]
             )
-        except (KeyError, TypeError, IndexError):  # elements of another kind
+        except KeyError, TypeError, IndexError:  # elements of another kind
             continue
         if are_ids_distinct:
             return field, id_of

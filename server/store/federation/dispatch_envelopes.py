@@ -140,7 +140,7 @@ def personal_key_id(dispatch: Dispatch) -> str:
         key = from_base64url(signed.public_key)
         challenge = challenge_of(dict(dispatch), dispatch.at)
         host = passkey_checks.host_of(signed.origin)
-    except (VotingError, ValueError):
+    except VotingError, ValueError:
         return ""
     if (
         passkey_checks.check_assertion(signed.credential, challenge, signed.origin, host, key)

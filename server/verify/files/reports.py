@@ -53,7 +53,7 @@ def sealed_seq(source: Source) -> int:
     try:
         with open_zip(io.BytesIO(source.read(PACKAGE))) as file:
             manifest = read_json(ZipSource(file), MANIFEST)
-    except (zipfile.BadZipFile, Unreadable):
+    except zipfile.BadZipFile, Unreadable:
         return 0
     return int(manifest["head"]["seq"]) if manifest else 0
 

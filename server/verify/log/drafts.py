@@ -20,7 +20,7 @@ DRAFT_ENTRY_TYPES = frozenset(
 )
 _RESULTS = ("vote-announced", "count-announced")
 _MAX_NAMED = 5
-_NO_TEXT: "Data" = {"title": "", "parts": [], "tasks": []}
+_NO_TEXT: Data = {"title": "", "parts": [], "tasks": []}
 Data = Mapping[str, Any]
 
 

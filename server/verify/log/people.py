@@ -65,7 +65,7 @@ class Person:
     revoked: dict[str, int] = field(default_factory=dict)  # The revoking entry's seq, by key id.
     check_ins: dict[str, int] = field(default_factory=dict)  # The last counter used, by key id.
     # Their state before the secretary checked them in, kept so that this can be undone.
-    unmarked: "Person | None" = None
+    unmarked: Person | None = None
 
     def as_attendee(self, rules: RuleSet) -> Attendee:
         barred = self.barred or barred_from_attending(self.standing, rules) is not None

@@ -208,7 +208,7 @@ def _day(certificate: Certificate) -> date:
     try:
         time = datetime.fromisoformat(certificate["statement"]["time"])
         return time.astimezone(_VIETNAM).date() if time.tzinfo else date.min
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return date.min
 
 

@@ -147,7 +147,7 @@ def weigh_vote(
     )
 
 
-def _label(vote: HeldVote, support: "_Support") -> str:
+def _label(vote: HeldVote, support: _Support) -> str:
     """Returns the last part of the text code that sums up how far a vote is confirmed."""
     if support.missing:
         return "missing" if support.confirmable else "unconfirmable"

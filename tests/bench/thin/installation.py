@@ -88,8 +88,7 @@ async def _tls_proxy(port: int, url: str, certificates: Path) -> asyncio.Server:
 async def _pass_on(url: str, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
     target = urlsplit(url)
     inner_reader, inner_writer = await asyncio.open_connection(target.hostname, target.port)
-    with suppress(asyncio.CancelledError):  # Python 3.11 logs a handler that ends with the run
-        await asyncio.gather(_copy(reader, inner_writer), _copy(inner_reader, writer))
+    await asyncio.gather(_copy(reader, inner_writer), _copy(inner_reader, writer))
 
 
 async def _copy(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:

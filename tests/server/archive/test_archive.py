@@ -30,7 +30,8 @@ from voting.rules import rules_at
 
 
 def rows_of(sheet: bytes) -> list[list]:
-    return CalamineWorkbook.from_filelike(io.BytesIO(sheet)).get_sheet_by_index(0).to_python()
+    workbook = CalamineWorkbook.from_filelike(io.BytesIO(sheet))
+    return workbook.get_sheet_by_index(0, load_merged_cells=False).to_python()
 
 
 def test_retention_is_permanent_unless_ruling_sets_period():

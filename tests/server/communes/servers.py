@@ -7,7 +7,7 @@ from contextlib import nullcontext, suppress
 from datetime import datetime, timedelta, tzinfo
 from itertools import count
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 from unittest.mock import patch
 
 import httpx
@@ -26,7 +26,6 @@ from server.worker import Worker
 from tests.support.http_server import HttpServer
 from tests.support.installations import Installation
 
-T = TypeVar("T")
 POLL_INTERVAL = timedelta(minutes=16)  # longer than every poll and backoff
 MAX_ROUNDS = 12
 RETRIED = {"message"}  # these servers have no mail server or SMS gateway
@@ -67,7 +66,7 @@ class Server:
         self.site, self.config, self.clock, self.loop = site, site.config, clock, loop
         self.reachable, self.unreviewed = True, False
 
-    def run(self, work: Awaitable[T]) -> T:
+    def run[T](self, work: Awaitable[T]) -> T:
         return self.loop.run_until_complete(work)
 
     def start(self) -> None:

@@ -45,7 +45,7 @@ def marker(field: str) -> str:
 
 
 class MarkedMeeting(Meeting):
-    def mark(self, actor: str, command: str, **body: Any) -> "MarkedMeeting":
+    def mark(self, actor: str, command: str, **body: Any) -> MarkedMeeting:
         """Gives a command with a marker in each text field that `body` leaves out."""
         paths = {name: f"{command}.{name}" for name in LAWS[command].carries.model_fields}
         markers = {name: marker(path) for name, path in paths.items() if path in TEXT_FIELDS}

@@ -35,11 +35,11 @@ class SecretVote:
             )
         )
 
-    def log(self, *events: log_events.Event) -> "SecretVote":
+    def log(self, *events: log_events.Event) -> SecretVote:
         self.m.wait(1).append(events, log_events.SYSTEM)
         return self
 
-    def request(self) -> "SecretVote":
+    def request(self) -> SecretVote:
         self.attempt += 1
         self.id = belenios.box_id("installation1", "s1", MOTION, self.attempt)
         self.address = BoxAddress("installation1", "s1", MOTION, self.id)
@@ -70,7 +70,7 @@ class SecretVote:
             )
         return election, trustees, self.signatures
 
-    def open(self, *committee: TrusteeSignature, base: Sequence[str] = VOTERS) -> "SecretVote":
+    def open(self, *committee: TrusteeSignature, base: Sequence[str] = VOTERS) -> SecretVote:
         signed = tuple(KeySignature(**sig.model_dump()) for sig in (*self.signatures, *committee))
         rule = self.m.state.motions[MOTION].rule
         return self.log(
@@ -88,7 +88,7 @@ class SecretVote:
         credential = belenios.make_credential(chance(person))
         return belenios.make_ballot(self.box, marks, credential, chance((person, marks)))
 
-    def cast(self, person: str, text: str, **change: Any) -> "SecretVote":
+    def cast(self, person: str, text: str, **change: Any) -> SecretVote:
         self.texts[belenios.digest(text)] = text
         signed = self.m.ballot(person, belenios.digest(text), MOTION, **change)
         ballot, credential = signed["ballot"], belenios.credential_of(text)
@@ -98,7 +98,7 @@ class SecretVote:
             )
         )
 
-    def cast_all(self, *people: str) -> "SecretVote":
+    def cast_all(self, *people: str) -> SecretVote:
         for person in people or MARKS:
             self.cast(person, self.encrypted(person, MARKS[person]))
         return self
@@ -108,13 +108,13 @@ class SecretVote:
         assert box
         return box.counted
 
-    def close(self, counted: Sequence[tuple[str, str]] = ()) -> "SecretVote":
+    def close(self, counted: Sequence[tuple[str, str]] = ()) -> SecretVote:
         listed = tuple(counted or self.last_ballots())
         return self.log(
             log_events.VoteClosed(MOTION, ()), log_events.BoxClosed(MOTION, self.id, listed)
         )
 
-    def share(self, *trustees: str, of: Sequence[tuple[str, str]] = ()) -> "SecretVote":
+    def share(self, *trustees: str, of: Sequence[tuple[str, str]] = ()) -> SecretVote:
         """Logs trustees' decryption shares; by default cell and board, for all last ballots."""
         tally = belenios.add_up(self.box, (self.texts[id_] for _, id_ in of or self.last_ballots()))
         digest, owners = belenios.digest(tally), {"cell": 1, BOARD[0]: 3, BOARD[1]: 4}
@@ -127,7 +127,7 @@ class SecretVote:
             )
         return self
 
-    def counted(self, count: BoxCount) -> "SecretVote":
+    def counted(self, count: BoxCount) -> SecretVote:
         digest, voted = belenios.digest(count.tally), len(self.last_ballots())
         sheet = belenios.sheet(MATTER.slip, count.result, len(VOTERS), voted)
         return self.log(

@@ -57,7 +57,7 @@ class Sender:
     async def _note(self, request) -> None:
         self.asked.append(request.url.path.removeprefix("/api/peer/"))
 
-    async def __aenter__(self) -> "Sender":
+    async def __aenter__(self) -> Sender:
         return self
 
     async def __aexit__(self, *_: object) -> None:

@@ -93,7 +93,7 @@ class Site:
         rules = ok(await self.http.get(f"/api/admin/bodies/{body_id}/rules"))["rules"]
         return next(rule for rule in rules if rule["key"] == key)
 
-    async def body_of(self, cell_id: str, of: "Site | None" = None) -> str:
+    async def body_of(self, cell_id: str, of: Site | None = None) -> str:
         cell = of.root if of else "", cell_id
         return await self.read(store.body_of_cell, cell, vietnam_day(datetime.now(UTC)))
 

@@ -5,7 +5,6 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date
 from itertools import islice
-from typing import TypeVar
 
 from server.accounts.people.lists import cells as lists_cells
 from server.accounts.people.lists import party_cells
@@ -36,8 +35,6 @@ from server.base.names import (
 from server.base.settings.messages import mail_address
 from server.base.texts import say
 from server.base.user_text import shorten
-
-T = TypeVar("T")
 
 MAX_LINES = 300  # three times the largest cells; all are one transaction, of about a second
 SHOWN = 3  # examples quoted in one message
@@ -301,12 +298,12 @@ class TableReader:
         hints: list[str] = []
         cells = dict(row.cells)
 
-        def require_value(code: str, field: str, value: T | None) -> T | None:
+        def require_value[T](code: str, field: str, value: T | None) -> T | None:
             if value is None:
                 errors.append(say(f"csv.{code}", value=shorten(cells.get(field, ""), 40)))
             return value
 
-        def look_up_word(code: str, field: str, words: Mapping[str, T]) -> T | None:
+        def look_up_word[T](code: str, field: str, words: Mapping[str, T]) -> T | None:
             return require_value(code, field, words.get(fold_for_matching(cells.get(field, ""))))
 
         if row.beyond:

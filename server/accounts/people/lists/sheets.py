@@ -116,7 +116,7 @@ def _workbook(data: bytes, limits: Limits) -> list[Sheet]:
     try:
         job_result = runner.run_blocking(runner.Job(command, job_limits, data, background=False))
         answer = _ANSWER.validate_json(job_result.output)
-    except (runner.LimitExceeded, ValidationError):
+    except runner.LimitExceeded, ValidationError:
         raise UnreadableSheet("too_large") from None
     if isinstance(answer, str):
         raise UnreadableSheet(answer)

@@ -39,9 +39,16 @@ def sheets(data: bytes, max_sheets: int, max_rows: int) -> list[dict[str, object
             continue
         if metadata.typ != python_calamine.SheetTypeEnum.WorkSheet:
             continue
-        sheet = book.get_sheet_by_name(metadata.name)
+        sheet = _load_sheet(book, metadata.name)
         visible_sheets.append(_read_sheet(sheet, metadata.name, max_rows))
     return visible_sheets
+
+
+def _load_sheet(book: python_calamine.CalamineWorkbook, name: str) -> python_calamine.CalamineSheet:
+    try:
+        return book.get_sheet_by_name(name, load_merged_cells=True)
+    except python_calamine.MergedCellsNotSupported:  # in ODS
+        return book.get_sheet_by_name(name, load_merged_cells=False)
 
 
 def _read_sheet(
@@ -79,6 +86,6 @@ def main() -> None:
             answer = sheets(data, max_sheets, max_rows)
     except python_calamine.PasswordError:
         answer = "locked"
-    except (python_calamine.CalamineError, zipfile.BadZipFile, NotImplementedError, UnicodeError):
+    except python_calamine.CalamineError, zipfile.BadZipFile, NotImplementedError, UnicodeError:
         answer = "not_a_table"
     sys.stdout.write(json.dumps(answer))

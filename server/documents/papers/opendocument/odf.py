@@ -3,14 +3,14 @@
 import re
 from collections.abc import Iterable, Iterator
 from functools import cache
-from typing import Any, NamedTuple, TypeAlias
+from typing import Any, NamedTuple
 
 from server.base.symbol_fonts import symbols
 from server.base.user_text import paragraphs
 from server.documents.papers.fonts import legacy_font, unicode_runs, unnamed_font
 from server.documents.papers.formatting import Formatted, Position, written_out
 
-Element: TypeAlias = Any  # lxml has no type hints
+type Element = Any  # lxml has no type hints
 
 _OASIS = "urn:oasis:names:tc:opendocument:xmlns"
 NAMESPACES = {

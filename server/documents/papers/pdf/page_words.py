@@ -36,7 +36,7 @@ class Box(NamedTuple):
     bottom: float
 
     @classmethod
-    def around(cls, boxes: Iterable["Box"]) -> "Box":
+    def around(cls, boxes: Iterable[Box]) -> Box:
         lefts, tops, rights, bottoms = zip(*boxes, strict=True)
         return cls(min(lefts), min(tops), max(rights), max(bottoms))
 
@@ -52,16 +52,16 @@ class Box(NamedTuple):
     def area(self) -> float:
         return self.width * self.height
 
-    def grown(self, by: float) -> "Box":
+    def grown(self, by: float) -> Box:
         return Box(self.left - by, self.top - by, self.right + by, self.bottom + by)
 
-    def meets(self, other: "Box", gap: float = 0) -> bool:
+    def meets(self, other: Box, gap: float = 0) -> bool:
         overlaps_vertically = self.top < other.bottom + gap and other.top < self.bottom + gap
         return (
             overlaps_vertically and self.left < other.right + gap and other.left < self.right + gap
         )
 
-    def holds(self, other: "Box") -> bool:
+    def holds(self, other: Box) -> bool:
         return Box.around([self, other]) == self
 
 
@@ -154,7 +154,7 @@ class Line:
     def box(self) -> Box:
         return Box(self.left, self.baseline - self.size, self.right, self.baseline + self.size / 4)
 
-    def is_beside(self, other: "Line") -> bool:
+    def is_beside(self, other: Line) -> bool:
         return abs(self.baseline - other.baseline) < BASELINE_TOLERANCE * max(self.size, other.size)
 
 

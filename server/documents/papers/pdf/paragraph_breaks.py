@@ -49,7 +49,7 @@ class TextColumn:
     leading: float
 
     @classmethod
-    def measure(cls, lines: Sequence[Line]) -> "TextColumn":
+    def measure(cls, lines: Sequence[Line]) -> TextColumn:
         left_edges = sorted(line.left for line in lines)
         right_edges = sorted(line.right for line in lines)
         outlier_count = len(lines) // LINES_PER_OUTLIER

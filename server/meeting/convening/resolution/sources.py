@@ -51,7 +51,7 @@ async def import_file(call: Call) -> models.ImportedDraft:
                 if not isinstance(file, UploadFile):
                     raise BadInput("file_missing")
                 data = await file.read()
-    except (MultiPartException, HTTPException):
+    except MultiPartException, HTTPException:
         raise BadInput("bad_upload") from None
     try:
         paper = await office.read_document(data, call.services.config.data_dir)

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import asdict, dataclass, field
 from datetime import datetime
-from typing import Any, TypeVar
+from typing import Any
 
 from sqlalchemy import Connection, Table, bindparam, insert, select, update
 from sqlalchemy.exc import IntegrityError
@@ -36,7 +36,6 @@ from server.store.tables.bodies import cell_body
 from server.store.tables.meeting import session
 from server.store.tables.people import CellRow, MemberRow, RoleRow, cell, member, role
 
-T = TypeVar("T")
 Row = dict[str, Any]
 CHUNK = 2000  # rows per SQL statement
 PHONE_PLACEHOLDER_LENGTH = 20
@@ -188,7 +187,7 @@ def _update(conn: Connection, table: Table, changes: Mapping[str, Row]) -> None:
             conn.execute(update(table).where(table.c.id == bindparam("row_id")), part)
 
 
-def chunks(items: Sequence[T]) -> Iterator[Sequence[T]]:
+def chunks[T](items: Sequence[T]) -> Iterator[Sequence[T]]:
     return (items[start : start + CHUNK] for start in range(0, len(items), CHUNK))
 
 

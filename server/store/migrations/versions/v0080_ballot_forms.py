@@ -29,7 +29,7 @@ def _forms_at_committee(conn: sa.Connection) -> Iterator[tuple[str, str]]:
     for row in conn.execute(sa.select(committee_box)).all():
         try:
             yield row.id, json.loads(row.slip)["form"]
-        except (ValueError, LookupError, TypeError):
+        except ValueError, LookupError, TypeError:
             continue  # ballots of an unknown form wait for an approval
 
 
@@ -44,5 +44,5 @@ def _forms_at_cell(conn: sa.Connection) -> Iterator[tuple[str, str]]:
         try:
             request = json.loads(body)["data"]
             yield request["box"], request["slip"]["form"]
-        except (ValueError, LookupError, TypeError):
+        except ValueError, LookupError, TypeError:
             continue  # ballots of an unknown form wait for an approval

@@ -70,7 +70,7 @@ def font(name: str) -> str:
 
 def m(tag: str, *content: str, **named: str) -> str:
     parts = [part if part.startswith("<") else f"<m:r><m:t>{part}</m:t></m:r>" for part in content]
-    return f"<m:{tag}>{''.join([*parts, *map(m, named, named.values())])}</m:{tag}>"
+    return f"<m:{tag}>{''.join([*parts, *map(m, named, named.values(), strict=True)])}</m:{tag}>"
 
 
 def field(code: str, data: str = "") -> str:

@@ -151,8 +151,8 @@ async def test_removed_member_rejoining_after_media_engine_restart_is_removed_ag
         async with settled(tmp_path, engine) as town:
             chair, removed, other = town["p01"], town["p02"], town["p03"]
             async with chair.live() as first, removed.live() as second, other.live() as third:
-                for socket in (first, second, third):
-                    await heard(socket, "snapshot")
+                for connection in (first, second, third):
+                    await heard(connection, "snapshot")
                 room, out, token = await entered(removed)
                 await connected(chair, 1)
                 async with asyncio.timeout(PATIENCE):

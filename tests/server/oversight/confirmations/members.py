@@ -103,7 +103,7 @@ class Phone:
     def sign(self, purpose: str, statement: Any) -> str:
         return self.key.sign(signed_statement(f"r{self.n}", purpose, statement))
 
-    async def enrolled(self, officer: httpx.AsyncClient, way: str = "officer") -> "Phone":
+    async def enrolled(self, officer: httpx.AsyncClient, way: str = "officer") -> Phone:
         code = (await invitation(officer, self.n, way))["code"]
         spki = to_base64url(self.key.public.spki)
         body = {"code": code, "spki": spki, "signature": self.sign("enrol", code)}

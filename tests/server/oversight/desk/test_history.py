@@ -74,7 +74,9 @@ def test_csv_and_xlsx_exports_prevent_formula_injection() -> None:
     typed = ["=1+1", "+84", "-1", "@A1", "{=A1}", "a;=1+1", "http://a.vn", "007", "<r>&</r>"]
     book = sheets.as_xlsx([[*typed, -3]])
     *read, number = (
-        CalamineWorkbook.from_filelike(io.BytesIO(book)).get_sheet_by_index(0).to_python()[0]
+        CalamineWorkbook.from_filelike(io.BytesIO(book))
+        .get_sheet_by_index(0, load_merged_cells=False)
+        .to_python()[0]
     )
     assert ([value.strip() for value in read], number) == (typed, -3)
     assert b"<f" not in zipfile.ZipFile(io.BytesIO(book)).read("xl/worksheets/sheet1.xml")

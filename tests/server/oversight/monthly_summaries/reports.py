@@ -124,7 +124,8 @@ def month_url(body_id: str, month: str = MONTH) -> str:
 
 def sheet_of(workbook: bytes, name: str) -> list[dict[str, Any]]:
     """Returns an XLSX sheet's rows as dicts by column header; formulas give their results."""
-    head, *rows = load_workbook(io.BytesIO(workbook)).get_sheet_by_name(name).to_python()
+    sheet = load_workbook(io.BytesIO(workbook)).get_sheet_by_name(name, load_merged_cells=False)
+    head, *rows = sheet.to_python()
     return [dict(zip(head, row, strict=True)) for row in rows]
 
 

@@ -46,7 +46,7 @@ class Room:
         row |= {"participant": f"{person}.0a1b", "start_utc_ms": self.ms(after)}
         self.records.append(row | {"duration_ms": round(seconds * 1000)})
 
-    def goes_on(self, minutes: int, *people: str, heads: bool = True) -> "Room":
+    def goes_on(self, minutes: int, *people: str, heads: bool = True) -> Room:
         for _ in range(minutes):
             for person in people:
                 self.segment(person, 62)
@@ -64,23 +64,23 @@ class Room:
             event = events.RecordingGap(number=number, track=track, participant="", **times)
             self.m.append([event], events.RECORDER)
 
-    def speaks(self, person: str, minutes: int, *heard: str) -> "Room":
+    def speaks(self, person: str, minutes: int, *heard: str) -> Room:
         self.m.give(person, "ask-floor").give("p01", "give-floor", person=person)
         self.goes_on(minutes, *heard)
         self.m.give("p01", "end-floor")
         return self
 
-    def votes(self) -> "Room":
+    def votes(self) -> Room:
         self.m.item("i1").give("p01", "finish-item", item="i1")
         self.m.item("i2").voted(p01="approve", p02="approve", p03="approve")
         return self
 
-    def closes(self) -> "Room":
+    def closes(self) -> Room:
         self.segment("p01", 9)  # some seconds longer than the session
         self.m.to_close()
         return self.finishes()
 
-    def finishes(self) -> "Room":
+    def finishes(self) -> Room:
         self.m.wait(3)
         end = events.RecordingFinished(head="0" * 64, segments=1, duration_ms=1, bytes=1)
         self.m.append([end], events.RECORDER)
