@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 
 // Parts of Svelte that only a few pages use.
 export const SELDOM =
-  'bindings/(select|size|window|universal)|shared/clone|svelte-head|blocks/html|elements/style|media-query|reactive-value';
+  'bindings/(select|size|window|universal)|shared/clone|svelte-head|blocks/html|elements/style|media-query|reactive-value|reactivity/(map|set)';
 
 const icons = (names) => `@lucide/svelte/dist/icons/(${names})\\.svelte`;
 const group = (name, ...patterns) => ({ name, test: new RegExp(patterns.join('|')) });
@@ -47,7 +47,7 @@ const LISTED = [
   // Small modules that most later pages share. They import only each other and `start`.
   group(
     'common',
-    'node_modules/svelte/.*(bindings/(select|size|universal|window)|svelte-head|elements/style|media-query|reactive-value)',
+    'node_modules/svelte/.*(bindings/(select|size|universal|window)|svelte-head|elements/style|media-query|reactive-value|reactivity/set)',
     'src/lib/state/(cell|resource)\\.svelte\\.ts',
     'src/lib/(i18n/written|browser/text-size|ui/double-tap)\\.',
     'src/lib/(api/files|browser/in-app|media/capture-errors|ui/Loaded)\\.',
@@ -99,7 +99,9 @@ function gather(graph) {
     for (const id of withImports(sources.map(source), graph)) {
       // The library and its users stay apart: pages without sound must not wait for them.
       const usesLibrary = withImports([id], graph).some(isMediaLibrary);
-      if (!usesLibrary && !chunks.has(id)) chunks.set(id, name);
+      // Svelte's index files import all its parts, used or not.
+      const isSeldom = new RegExp(`node_modules/svelte/.*(${SELDOM})`).test(id);
+      if (!usesLibrary && !isSeldom && !chunks.has(id)) chunks.set(id, name);
     }
   }
   return chunks;

@@ -1,4 +1,5 @@
-// Leaves out what the pages do not use of Svelte: hydration, custom renderers, and what
+// Leaves out what the pages do not use of Svelte: hydration, custom renderers, `await` in
+// markup (which the compiler refuses without `experimental.async`), and what
 // tests/structure.test.ts refuses: `getAbortSignal`, `$state.eager`, `animate:` and `style`
 // attributes. Their conditions become constants, so the bundler drops the code.
 const neverSet = (flag, value = 'true') => [
@@ -15,7 +16,11 @@ const CHANGES = {
     ['export let current_renderer', 'export const current_renderer'],
     [/\tcurrent_renderer = \w+;\n/g, ''],
   ],
-  'flags/index.js': neverSet('abort_signals_used'),
+  'flags/index.js': [
+    ...neverSet('abort_signals_used'),
+    ...neverSet('async_mode_flag'),
+    ['\tasync_mode_flag = false;\n', ''],
+  ],
   'client/dom/blocks/each.js': [
     ['var is_animated = (flags & EACH_IS_ANIMATED) !== 0;', 'const is_animated = false;'],
   ],
