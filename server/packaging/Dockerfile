@@ -1,11 +1,15 @@
 # In a checkout: docker build -f server/packaging/Dockerfile -t chibo .
-# Both images must be of one Debian release, because the wheel contains native code.
-ARG BASE=docker.io/library/debian:bookworm-slim
-ARG NODE=docker.io/library/node:22-bookworm-slim
+# Both images must be of one Debian release, because Node.js is copied from one into the other.
+ARG BASE=docker.io/library/python:3.14-slim-trixie
+ARG NODE=docker.io/library/node:26-trixie-slim
 
-FROM $NODE AS wheel
+FROM $NODE AS node
+
+FROM $BASE AS wheel
+COPY --from=node /usr/local /opt/node
+ENV PATH=$PATH:/opt/node/bin
 RUN apt-get update \
- && apt-get install -y --no-install-recommends python3-venv python3-dev gcc libc6-dev \
+ && apt-get install -y --no-install-recommends gcc libc6-dev libatomic1 libstdc++6 \
  && python3 -m venv /opt/build
 COPY . /source
 RUN /opt/build/bin/pip wheel --no-cache-dir --no-deps --wheel-dir /wheel /source
@@ -13,7 +17,7 @@ RUN /opt/build/bin/pip wheel --no-cache-dir --no-deps --wheel-dir /wheel /source
 FROM $BASE
 # pg_dump makes backups, ffmpeg films; LibreOffice and Tesseract read uploaded papers.
 RUN apt-get update \
- && apt-get install -y --no-install-recommends python3-venv postgresql-client ffmpeg \
+ && apt-get install -y --no-install-recommends postgresql-client ffmpeg \
     libreoffice-writer-nogui libreoffice-calc-nogui libreoffice-impress-nogui libreoffice-math-nogui \
     fonts-liberation2 fonts-crosextra-carlito fonts-dejavu-core tesseract-ocr tesseract-ocr-vie \
  && apt-get clean && rm -rf /var/lib/apt/lists/*

@@ -60,7 +60,7 @@ services:
 
   livekit:
     <<: *service
-    image: livekit/livekit-server:v1.13.5
+    image: livekit/livekit-server:v1.14.0
     environment:
       LIVEKIT_KEYS: "chibo: ${LIVEKIT_SECRET:-${SECRET}}"
       LIVEKIT_CONFIG: |

@@ -19,7 +19,7 @@ from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 from packaging.version import Version
 
-OLDEST_NODE_MINOR = {20: 19, 22: 12}  # by major version, as Vite requires; any from 23 on
+OLDEST_NODE = 26
 UNBOUNDED = {"certifi", "tzdata"}  # data that must stay current
 DOCUMENTATION = ("README.md", "README.vi.md", "docs", "bench")
 DOCUMENTATION_FOLDER = "share/doc/chibo"  # under the environment's prefix; install.sh links to it
@@ -39,7 +39,7 @@ class Wheel(BuildHookInterface[Any]):
         if library := make_native(root):
             build_data["force_include"][library] = library.relative_to(root)
             platform = re.sub(r"\W", "_", sysconfig.get_platform())
-            build_data["tag"] = f"cp311-abi3-{platform}"
+            build_data["tag"] = f"cp314-abi3-{platform}"
             build_data["pure_python"] = False
 
 
@@ -77,7 +77,7 @@ def make_pages(web: Path) -> Path:
         return built.parent
     if not shutil.which("npm") or not node_is_supported():
         sys.exit(
-            "Building the pages needs Node.js 20.19+ or 22.12+ and npm (https://nodejs.org). "
+            "Building the pages needs Node.js 26 or newer and npm (https://nodejs.org). "
             "Install them, or run `make wheel` on another machine and install that file."
         )
     env = os.environ | {"PYTHON": sys.executable}  # its pip fetches for web/scripts/wheels.js
@@ -92,9 +92,8 @@ def node_is_supported() -> bool:
         output = subprocess.run(["node", "--version"], capture_output=True, text=True).stdout
     except OSError:
         return False
-    match = re.match(r"v(\d+)\.(\d+)", output)
-    major, minor = map(int, match.groups()) if match else (0, 0)
-    return major > 22 or (major in OLDEST_NODE_MINOR and minor >= OLDEST_NODE_MINOR[major])
+    match = re.match(r"v(\d+)\.", output)
+    return match is not None and int(match[1]) >= OLDEST_NODE
 
 
 def make_native(root: Path) -> Path | None:

@@ -22,13 +22,13 @@ FLAGS = ("-O2", "-fPIC", "-shared", "-std=gnu23", "-Wall", "-Wextra", "-Wno-unus
 
 
 def missing() -> str:
-    """Names a missing build requirement, with how to install it; "" if there is none."""
+    """Names a missing build requirement; "" if there is none."""
     if not sys.platform.startswith("linux"):
         return "Linux (recvmmsg, sendmmsg)"
     if shutil.which(_compiler()[0]) is None:
-        return "a C compiler (Debian, Ubuntu: apt install gcc libc6-dev)"
+        return "a C23 compiler, such as GCC 16"
     if not Path(sysconfig.get_path("include"), "Python.h").exists():
-        return "Python's headers (Debian, Ubuntu: apt install python3-dev)"
+        return "Python's headers"
     return ""
 
 

@@ -35,4 +35,4 @@ def _livekit(folder: Path) -> Iterator[tuple[Process, int]]:
         yield process, settings["rtc"]["udp_port"]
 
 
-ENGINES: Mapping[str, Callable[[Path], Any]] = {"chibo": own, "LiveKit 1.13.5": _livekit}
+ENGINES: Mapping[str, Callable[[Path], Any]] = {"chibo": own, "LiveKit 1.14.0": _livekit}

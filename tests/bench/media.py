@@ -57,7 +57,7 @@ def _own(native: str) -> Callable[[Path], Process]:
     return make
 
 
-PYTHON, PEER = "chibo, Python only", "LiveKit 1.13.5"
+PYTHON, PEER = "chibo, Python only", "LiveKit 1.14.0"
 ENGINES: Mapping[str, Callable[[Path], Process]] = {
     "chibo": _own("1"),
     PYTHON: _own("0"),
@@ -186,7 +186,8 @@ def ratio(results: Mapping[str, Any]) -> Row:
     shares = []
     for shape in UNSATURATED:
         runs = [run for run in results["cost"] if run["shape"] == str(shape) and "cost" in run]
-        own, peer = ([r["cost"] for r in runs if r["engine"] == name] for name in ("chibo", PEER))
+        own = [run["cost"] for run in runs if run["engine"] == "chibo"]
+        peer = [run["cost"] for run in runs if run["engine"].startswith("LiveKit")]
         if own and peer:
             share = statistics.median(own) / statistics.median(peer)
             shares.append(f"{share:.2f} with {shape.subscribers} members")

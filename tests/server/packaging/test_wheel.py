@@ -136,7 +136,7 @@ def test_build_without_node_explains_what_to_install(
     monkeypatch.setenv("PATH", str(tmp_path))
     for name in SOURCES:
         (tmp_path / name).touch()
-    with pytest.raises(SystemExit, match=r"Node.js 20.19.* `make wheel`"):
+    with pytest.raises(SystemExit, match=r"Node.js 26.* `make wheel`"):
         make_pages(tmp_path)
     (tmp_path / "dist").mkdir()
     (tmp_path / "dist/verifier.html.gz").touch()  # built elsewhere, later than its sources
