@@ -7,6 +7,8 @@ import socket
 import time
 from collections.abc import Callable, Iterable, Sequence
 
+from aiortc import RTCSctpTransport
+
 from signaling.client.errors import ConnectionLost
 from signaling.client.ice import Address, IceAgent
 from signaling.dtls import Handshake, RecordChannel, Srtp
@@ -26,6 +28,7 @@ OVERLOAD_DELAY = 0.008
 LONG_POLL_INTERVAL = 3 * POLL_INTERVAL
 TIMER_MARGIN = 0.001  # seconds by which a timer may come before its time
 CONNECT_WITHIN = 10.0
+SCTP_PORT = 5000
 NEVER = float("inf")
 MIN_DATAGRAM_SIZE = 13  # bytes; shorter datagrams are ignored
 # The protocols that share the socket are told apart by a datagram's first byte (RFC 7983).
@@ -75,6 +78,9 @@ class MediaTransport:
         self._records = RecordChannel(self._send)
         self._handshake = Handshake(self._records)
         self._handshake.on_end = lambda: self._report_loss("the server ended the media connection")
+        # Its data channels are unused, but LiveKit reads no RTCP until they are connected, and
+        # so would send no lost packet again.
+        self._sctp = RTCSctpTransport(self._handshake.transport)
         self._srtp: Srtp | None = None
         self._path_selected = asyncio.Event()
         self._timer: asyncio.TimerHandle | None = None
@@ -112,6 +118,7 @@ class MediaTransport:
             async with asyncio.timeout(CONNECT_WITHIN):
                 await self._path_selected.wait()
                 self._srtp = await self._handshake.connect(fingerprints, dtls_client)
+                await self._sctp.start(None, SCTP_PORT)
         except TimeoutError:
             ice_ok = self._path_selected.is_set()
             reason = "no DTLS answer from the server" if ice_ok else "no media path to the server"
@@ -153,6 +160,8 @@ class MediaTransport:
         if self._closed:
             return
         with contextlib.suppress(Exception):  # a dead peer must not keep the socket open
+            await self._sctp.stop()
+        with contextlib.suppress(Exception):
             await self._handshake.stop()
         self._closed = True
         self._records.close()

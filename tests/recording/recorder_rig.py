@@ -115,7 +115,7 @@ def livekit_server(folder: Path, redis: str = "", shipped: str = "hosts/livekit.
     if "FAKETIME" in os.environ:
         pytest.skip("LiveKit ignores faketime, so it refuses every token as not valid yet")
     binary = os.environ.get("LIVEKIT_SERVER", str(ROOT / "build" / "livekit-server"))
-    assert Path(binary).exists(), "set LIVEKIT_SERVER to a livekit-server 1.13 binary"
+    assert Path(binary).exists(), "set LIVEKIT_SERVER to a livekit-server binary"
     port = free_port()
     settings = livekit_settings("127.0.0.1")[shipped]
     settings |= {"port": port, "bind_addresses": ["127.0.0.1"], "keys": {KEY: SECRET}}
