@@ -15,8 +15,9 @@ from pathlib import Path
 from types import NoneType, UnionType
 from typing import Annotated, Any, Literal, Union, get_args, get_origin, get_type_hints
 
-from sqlalchemy import ColumnElement, Dialect
+from sqlalchemy import BindParameter, ColumnElement, Dialect, bindparam
 from sqlalchemy.schema import Column, ForeignKey, MetaData, SchemaItem, Table
+from sqlalchemy.sql.operators import OperatorType
 from sqlalchemy.types import (
     JSON,
     Boolean,
@@ -56,6 +57,13 @@ class UtcDateTime(TypeDecorator[datetime]):
         return zoned.astimezone(UTC)
 
 
+def _unbounded(operand: Any) -> Any:
+    """Types a prebuilt query's parameter, which would else take the bound of its column."""
+    if isinstance(operand, BindParameter) and operand.required:
+        return bindparam(operand.key, type_=String(), expanding=operand.expanding)
+    return operand
+
+
 class BoundedString(TypeDecorator[str]):
     """A string column whose maximum length is enforced on SQLite too, as on PostgreSQL.
 
@@ -64,6 +72,10 @@ class BoundedString(TypeDecorator[str]):
 
     impl = String
     cache_ok = True
+
+    class comparator_factory(TypeDecorator.Comparator[str], String.Comparator[str]):
+        def operate(self, op: OperatorType, *others: Any, **options: Any) -> ColumnElement[Any]:
+            return super().operate(op, *map(_unbounded, others), **options)
 
     def __init__(self, length: int) -> None:
         super().__init__(length)

@@ -3,7 +3,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from alembic.autogenerate import compare_metadata
 from alembic.runtime.migration import MigrationContext
-from sqlalchemy import column, table
+from sqlalchemy import bindparam, column, table
 from sqlalchemy.exc import StatementError
 
 from server.accounts.identity.queries.factors import passkeys
@@ -49,6 +49,8 @@ async def test_overlong_string_insert_raises_on_sqlite_and_postgresql(database: 
     assert await database.read(lambda conn: conn.execute(CODES.select()).all()) == []
     sought = CODES.select().where(CODES.c.code_hash == "x" * 65)
     assert await database.read(lambda conn: conn.execute(sought).all()) == []
+    prebuilt = CODES.select().where(CODES.c.code_hash == bindparam("code"))
+    assert await database.read(lambda conn: conn.execute(prebuilt, {"code": "x" * 65}).all()) == []
 
 
 async def test_nul_character_raises_bad_input_on_postgresql(postgres_url: str) -> None:
