@@ -86,6 +86,8 @@ def main() -> None:
             answer = sheets(data, max_sheets, max_rows)
     except python_calamine.PasswordError:
         answer = "locked"
-    except python_calamine.CalamineError, zipfile.BadZipFile, NotImplementedError, UnicodeError:
+    except python_calamine.CalamineError as error:
+        answer = "too_large" if str(error).startswith("Cell limit exceeded") else "not_a_table"
+    except zipfile.BadZipFile, NotImplementedError, UnicodeError:
         answer = "not_a_table"
     sys.stdout.write(json.dumps(answer))
