@@ -163,6 +163,8 @@ def start_basic_program(process: Any, args: Any, *more: Any, **options: Any) -> 
     teardown = os.environ.get("PYTEST_CURRENT_TEST", "").endswith("(teardown)")
     absent = program.is_absolute() and not program.exists()
     basic = program.parent == TESTS or program.name in BASIC_PROGRAMS
-    if not (python or teardown or absent or basic):
+    # Hypothesis asks this while it explains a failure, and does without an answer.
+    explaining = args == ["git", "rev-parse", "--show-toplevel"]
+    if not (python or teardown or absent or basic or explaining):
         pytest.fail(f'starts an outside program: add @pytest.mark.needs("{program.name}")')
     START_PROGRAM(process, args, *more, **options)

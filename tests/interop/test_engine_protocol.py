@@ -10,6 +10,7 @@ import pytest
 import pytest_asyncio
 from livekit import api, rtc
 from livekit.protocol.rtc import SignalRequest, SignalResponse
+from livekit.rtc.participant import ParticipantError
 from playwright.async_api import Browser, Page, async_playwright
 from websockets.asyncio.client import ClientConnection, connect
 
@@ -147,8 +148,10 @@ async def test_updating_own_metadata_requires_permission(engine: EngineProcess):
     seen = minh.room.remote_participants
     await until(lambda: seen["lan"].attributes.get("hand") == "up", 60)
     await until(lambda: seen["lan"].metadata == "speaking", 60)
-    await minh.room.local_participant.set_metadata("chair")  # the SDK hides the refusal
-    await minh.room.local_participant.set_name("chair")
+    with pytest.raises(ParticipantError, match="NotAllowed"):
+        await minh.room.local_participant.set_metadata("chair")
+    with pytest.raises(ParticipantError, match="NotAllowed"):
+        await minh.room.local_participant.set_name("chair")
     await lan.room.local_participant.set_attributes({"hand": ""})
     await until(lambda: "hand" not in seen["lan"].attributes, 60)
     assert lan.room.remote_participants["minh"].metadata == ""

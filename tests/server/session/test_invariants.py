@@ -53,6 +53,7 @@ FURTHER = {
         min_size=1,
         max_size=3,
     ),
+    "name": st.just("Điểm cầu xã"),
     "reason": st.just("Có lý do"),
     "text": st.just("Nội dung"),
     "with_reason": st.booleans(),
@@ -120,6 +121,7 @@ BODIES: dict[str, tuple[str, ...]] = {
     "say": ("text",),
     "conclude": ("text",),
     "hand-chair": ("person",),
+    "name-site": ("name", "people"),
 }
 NOT_BY_CHANCE = {
     *DRAFT_LAWS,  # drafts have random debates of their own

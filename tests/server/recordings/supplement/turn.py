@@ -39,6 +39,8 @@ def encoded(sound: Samples, form: str = "ogg", codec: str = "") -> bytes:
     frame.sample_rate, frame.pts, file = RATE, 0, io.BytesIO()
     with av.open(file, "w", format=form) as out:
         options = {"b": "14000"} if form == "ogg" else {"block_size": "256"}
+        if codec == "pcm_s16le":
+            options = {}
         stream = out.add_stream(codec or usual, rate, options, layout="mono")
         out.mux([*stream.encode(frame), *stream.encode(None)])
     return file.getvalue()
