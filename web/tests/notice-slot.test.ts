@@ -5,7 +5,7 @@ const of = (priority: Notice['priority'], title: string = priority) => ({ priori
 const titles = (notices: Notice[]) => notices.map((notice) => notice.title);
 
 test('the highest priority shows and the others wait in order', () => {
-  const order = ['connection', 'session', 'answer', 'weak', 'receipt', 'info'] as const;
+  const order = ['connection', 'session', 'answer', 'offer', 'weak', 'receipt', 'info'] as const;
   const given = order.map((priority) => of(priority)).reverse();
   expect(titles(chooseNotices([false, ...given, null]))).toEqual(order);
 });

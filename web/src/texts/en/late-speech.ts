@@ -14,7 +14,7 @@ export const t = {
   unrecorded: 'The recording lacks {length} of your speech, from {time}.',
   together: 'Parts: {count}, sent or deleted together.',
   until: 'Can be sent until {time}.',
-  lastSending: 'The previous part is not sent yet.',
+  lastSending: 'Still sending the previous part; keep this page open.',
   lastSent: 'The previous part was sent.',
   more: 'Another {length} is missing after that.',
   send: 'Send to recording',

@@ -17,7 +17,7 @@ export const t = texts({
   unrecorded: 'Bản ghi âm thiếu {length} đồng chí nói, từ {time}.',
   together: 'Gồm {count} đoạn, gửi hoặc xóa cùng lúc.',
   until: 'Gửi được đến {time}.',
-  lastSending: 'Đoạn trước chưa gửi xong.',
+  lastSending: 'Đang gửi đoạn trước, xin để trang mở.',
   lastSent: 'Đã gửi đoạn trước.',
   more: 'Sau đó còn thiếu {length}.',
   send: 'Gửi vào bản ghi',

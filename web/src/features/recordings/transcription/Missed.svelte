@@ -58,7 +58,7 @@
 
 {#if unread.length}
   <PostNotice
-    priority="answer"
+    priority="offer"
     title={t('missedTitle')}
     actions={[
       { label: t('missed'), press: () => (reading = true) },
