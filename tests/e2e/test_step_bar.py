@@ -177,7 +177,7 @@ async def discussion(session: Sitting) -> None:
         await second.give("ask-floor")
         await session.press_during("Mời đồng chí 04", first.give("withdraw-floor"))
         await red(session.chair, "Mời đồng chí 05")
-        await session.chair.sees("Đảng viên 05 đang phát biểu")
+        await session.chair.sees("Đến lượt Đảng viên 05")
     async with session.step_stays("Sang mục 2"):
         await second.give("leave-floor")
         await expect(session.chair.step()).to_have_class(re.compile("primary"))

@@ -65,3 +65,17 @@ test('a speaker who dropped is not said to speak, and the bar does not urge endi
   expect(barOf(view).main).toBeNull();
   expect(speakerLabels(controllerOf(view))?.head).toMatch(/^Chờ .* kết nối lại$/);
 });
+
+test.each([
+  [false, 'Chưa nghe thấy'],
+  [true, 'Đang phát biểu'],
+])('a speaker without a picture here, sending sound: %s, is shown as "%s"', (microphone, label) => {
+  const view = discussionView();
+  const remote = { place: 'remote', connected: true, attendance: 'present', microphone } as const;
+  view.people = view.people.map((person) => ({ ...person, ...remote }));
+  const tile = document.createElement('div');
+  const props = { view, spot: layout(view, []).large!, as: 'large' as const };
+  const shown = mount(PersonTile, { target: tile, props });
+  onTestFinished(() => unmount(shown));
+  expect(tile.textContent).toContain(label);
+});

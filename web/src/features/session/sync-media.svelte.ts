@@ -21,8 +21,10 @@ export function syncMedia(live: LiveSession, current: () => MediaRoom | null) {
   $effect(() => {
     const media = current();
     const line = media?.state === 'on' && media.quality !== 'none' ? media.quality : 'good';
-    const shown = media?.publisher.sent ?? { microphone: false, camera: false };
-    untrack(() => live.report({ line, ...shown }));
+    const camera = !!media?.publisher.camera;
+    // The others' screens call a speaker unheard by it.
+    const microphone = !!media?.publisher.microphone && !media.cutOff;
+    untrack(() => live.report({ line, microphone, camera }));
   });
   $effect(() => untrack(() => reportHearing(live, current)));
 }

@@ -48,7 +48,7 @@ export const chairVote = {
   'step.time_over': 'Item {number} is {n} min over.',
   'step.floor_ends': '{speaker}’s turn will end.',
   'step.too_soon': 'That press came too soon. Wait a second, then press once.',
-  'step.speaking': '{name} is speaking',
+  'step.speaking': '{name} has the floor',
   'step.speaker_lost': 'Waiting for {name} to reconnect',
   'step.step_ends_turn': 'Going on ends {speaker}’s turn.',
   'step.record_first': 'First record the names that you have marked.',

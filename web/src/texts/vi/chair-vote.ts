@@ -50,7 +50,7 @@ export const chairVote = {
   'step.time_over': 'Mục {number} đã quá {n} phút.',
   'step.floor_ends': 'Lượt của đồng chí {speaker} sẽ kết thúc.',
   'step.too_soon': 'Lần bấm vừa rồi quá sớm. Chờ một giây rồi bấm một lần.',
-  'step.speaking': '{name} đang phát biểu',
+  'step.speaking': 'Đến lượt {name}',
   'step.speaker_lost': 'Chờ {name} kết nối lại',
   'step.step_ends_turn': 'Sang bước sau thì lượt của {speaker} kết thúc.',
   'step.record_first': 'Xin ghi những tên đã đánh dấu trước.',

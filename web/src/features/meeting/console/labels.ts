@@ -132,7 +132,7 @@ export function labelsOf(controller: ConsoleController, act: Pressed): ActLabels
   return { ...words, line: t('step.floor_ends', parameters(controller, act)) };
 }
 
-/** What the bar says while somebody speaks and nothing is due. */
+/** What the bar says while somebody has the floor, heard or not, and nothing is due. */
 export function speakerLabels(controller: ConsoleController): Omit<ActLabels, 'button'> | null {
   const { floor, next } = controller.view;
   if (!floor || !controller.chairs) return null;

@@ -54,7 +54,9 @@
     if (spot.screen) return t('sharing');
     if (holder?.attendance === 'dropped' && !spot.own) return t('unheard');
     // The floor is theirs, and nothing comes from their microphone.
-    if (holder && spot.seat && !spot.own && !spot.room && !holder.microphone) return t('unheard');
+    const hasOwnMicrophone = !!spot.seat || (holder?.place === 'remote' && !call);
+    const isSilent = hasOwnMicrophone && !spot.own && !spot.room && !holder?.microphone;
+    if (holder && isSilent) return t('unheard');
     return holder ? t('onFloor') : spot.seat?.speaking ? t('speaking') : '';
   });
   const called = $derived.by(() => {
