@@ -106,7 +106,8 @@ class Caller:
         self._codec, self._frame = codec, b""
         self._sound = sound_loop(codec, CALLER_HERTZ)
         frames = picture_loop("libx264", *size, size[1] * 2000) if size else []
-        self._frames = [H264Encoder._packetize(H264Encoder._split_bitstream(f)) for f in frames]
+        units = map(H264Encoder._split_bitstream, frames)
+        self._frames = [H264Encoder._packetize(unit, max_payload_size=1300) for unit in units]
         self.lines = [Line(bool(size), self._hear), *([Line(True, self._see)] if size else [])]
 
     def offer(self, direction="sendrecv"):
