@@ -27,7 +27,8 @@ def fictional_answers() -> Iterator[str]:
     """Runs the mock web server on a free port and yields its URL."""
     command = "node node_modules/vite/bin/vite.js preview --config mock/vite.config.ts"
     process = subprocess.Popen(
-        [*command.split(), "--host", "127.0.0.1", "--port", "0"],
+        # Several tests run one each, which Vite refuses by default.
+        [*command.split(), "--host", "127.0.0.1", "--port", "0", "--bypass-lock"],
         cwd=ROOT / "web",
         env=os.environ | {"NO_COLOR": "1"},
         stdout=subprocess.PIPE,
