@@ -6,7 +6,7 @@ const PRIORITIES = [
   'session', // recording stopped, quorum lost, chair away
   'news', // a vote was voided; ranks as `info` once it has expired
   'answer', // the person must decide something, such as sending late speech
-  'offer', // something that can wait, such as reading what was missed
+  'offer', // must show on a weak line too: what was missed, the progress of late speech
   'weak', // a weak connection, or a problem with a device
   'receipt', // disappears once it has expired
   'info', // lasting information, such as a guest's presence

@@ -89,7 +89,7 @@
   />
 {:else if kept.due.length}
   {const length = $derived(lengthOf(total(kept.due)))}
-  <PostNotice priority="weak" title={t('sending', { length })} text={t('sendingWhy')} />
+  <PostNotice priority="offer" title={t('sending', { length })} text={t('sendingWhy')} />
 {:else if kept.outcome}
   <PostNotice
     priority={kept.outcome === 'sent' ? 'receipt' : 'answer'}
