@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 /** The console promises and offers only what can happen. */
-import { mount, unmount } from 'svelte';
+import { flushSync, mount, unmount } from 'svelte';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { SessionView } from '$lib/api/types';
 import type { MediaRoom } from '$lib/media/room.svelte';
@@ -9,6 +9,7 @@ import { choicesOf } from '$features/meeting/console/choices';
 import { speakerLabels } from '$features/meeting/console/labels';
 import PersonTile from '$features/meeting/stage/PersonTile.svelte';
 import { layout } from '$features/meeting/stage/layout';
+import { lostVoice } from '$features/meeting/stage/lost-voice.svelte';
 import Notice from '$features/meeting/console/panels/Notice.svelte';
 import Warnings from '$features/meeting/console/Warnings.svelte';
 import { ConsoleController } from '$features/session/console/controller.svelte';
@@ -78,4 +79,9 @@ test.each([
   const shown = mount(PersonTile, { target: tile, props });
   onTestFinished(() => unmount(shown));
   expect(tile.textContent).toContain(label);
+
+  lostVoice.person = view.floor!.person;
+  onTestFinished(() => void (lostVoice.person = ''));
+  flushSync();
+  expect(tile.textContent).toContain('Chưa nghe thấy');
 });

@@ -7,6 +7,7 @@
   import { lengthOf, t } from '$texts/vi/late-speech';
   import { isOver } from '$features/session/sessions';
   import type { ConsoleController } from '$features/session/console/controller.svelte';
+  import { lostVoice } from '../stage/lost-voice.svelte';
   import { lastUnheard, unsentSpeech } from './unheard';
 
   let { controller }: { controller: ConsoleController } = $props();
@@ -27,6 +28,10 @@
   const read = $state<Record<string, number>>({});
   const drop = $derived(!ended && late.value && lastUnheard(late.value, view, read));
   late.poll(() => (lately || unsent ? 5000 : !!drop && 20_000));
+  $effect(() => {
+    if (drop && drop.lasts) lostVoice.person = drop.person;
+    return () => (lostVoice.person = '');
+  });
 </script>
 
 {#if unsent && late.value?.deadline_ms}

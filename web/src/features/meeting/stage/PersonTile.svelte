@@ -21,6 +21,7 @@
     standing,
     type Spot,
   } from './layout';
+  import { lostVoice } from './lost-voice.svelte';
   import type { TileActions } from './tile-actions';
 
   interface Props {
@@ -56,7 +57,7 @@
     // The floor is theirs, and nothing comes from their microphone.
     const hasOwnMicrophone = !!spot.seat || (holder?.place === 'remote' && !call);
     const isSilent = hasOwnMicrophone && !spot.own && !spot.room && !holder?.microphone;
-    if (holder && isSilent) return t('unheard');
+    if (holder && (isSilent || lostVoice.person === holder.id)) return t('unheard');
     return holder ? t('onFloor') : spot.seat?.speaking ? t('speaking') : '';
   });
   const called = $derived.by(() => {
