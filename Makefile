@@ -298,10 +298,10 @@ build/debian: tests/install/make-debian
 	rm -rf $@
 	tests/install/make-debian $@
 
-build/libraries: requirements.txt | .venv/bin/python
+build/libraries: requirements.txt server/packaging/requirements-viet-asr.txt | .venv/bin/python
 	rm -rf $@ $@.new
 	$(PIP) download --python-version 3.14 --no-deps --only-binary :all: --no-binary http-ece \
-		--require-hashes -r $< -d $@.new
+		--require-hashes $(addprefix -r ,$^) -d $@.new
 	mv $@.new $@
 
 # Speech into text where there is no network at all, also with sherpa-onnx and a real language model.

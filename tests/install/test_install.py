@@ -79,7 +79,7 @@ def files(tmp_path_factory: pytest.TempPathFactory) -> Path:
 def machine(files: Path) -> Iterator[Machine]:
     with bare_machine(files) as made:
         made.run(f"echo 127.0.0.1 {NAME} >> /etc/hosts")
-        made.run("install -D root.pem /usr/local/share/ca-certificates/root.crt")
+        made.run("cat root.pem >> /opt/python/ssl/cacert.pem")  # this Python's own authorities
         made.run("cp -a data /var/lib/chibo")
         yield made
 
@@ -102,7 +102,7 @@ def test_documented_install_commands_start_server(served: Machine) -> None:
     assert served.run(f"stat -c %U /proc/$({MAIN})") == "chibo\n"
 
 
-def under_the_unit(machine: Machine, script: str, *, without: str = "^Restart") -> str:
+def under_the_unit(machine: Machine, script: str, *, setting: str = "Restart=no") -> str:
     """Runs a script in a copy of the installed systemd unit and returns its output."""
     machine.run(
         f"install -m 644 {script} paper.docx /opt && rm -rf /var/lib/chibo/probe /run/said"
@@ -110,7 +110,8 @@ def under_the_unit(machine: Machine, script: str, *, without: str = "^Restart") 
     )
     start = f"ExecStart=/opt/chibo/current/bin/python /opt/{script} /var/lib/chibo/probe"
     machine.run(
-        f"sed -e '/^Restart/d;/{without}/d' -e 's|^ExecStart=.*|{start}\\nType=oneshot"
+        f"sed -e '/^Restart/d;/^SystemCallErrorNumber/a {setting}'"
+        f" -e 's|^ExecStart=.*|{start}\\nType=oneshot"
         "\\nStandardOutput=file:/run/said|' /etc/systemd/system/chibo.service"
         " > /run/systemd/system/probe.service && systemctl daemon-reload"
     )
@@ -124,7 +125,8 @@ def test_word_conversion_is_sandboxed_under_systemd_unit(served: Machine) -> Non
 
 
 def test_conversion_is_refused_when_systemd_unit_blocks_sandbox(served: Machine) -> None:
-    assert "office_not_isolated" in under_the_unit(served, "convert.py", without="landlock")
+    denied = "SystemCallFilter=~landlock_create_ruleset landlock_add_rule landlock_restrict_self"
+    assert "office_not_isolated" in under_the_unit(served, "convert.py", setting=denied)
 
 
 def test_manual_is_installed_at_documented_path(served: Machine) -> None:
