@@ -17,7 +17,7 @@ def test_native_build_without_compiler_succeeds_with_notice(
     monkeypatch.setattr(build, "library", lambda: tmp_path / "none.so")
     assert build.main() == 0
     (line,) = capsys.readouterr().out.splitlines()
-    assert "gcc" in line
+    assert "GCC" in line
     assert not list(tmp_path.iterdir())
 
 
