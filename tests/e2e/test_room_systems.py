@@ -69,7 +69,7 @@ async def test_room_system_is_registered_admitted_and_removed(tmp_path: Path):
             await call.wait_closed()
 
         with recorder(services):
-            await people["p01"].give("open")
+            await people["p01"].open_session()
             await chair.press_in_notice("Nối lại")
             await services.database.write(key_values.put, "gateway", {}, datetime.now(UTC))
             await press(chair.page, "Gọi Hội trường")

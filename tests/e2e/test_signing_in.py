@@ -100,7 +100,7 @@ async def test_passkey_alone_signs_in_and_the_roll_call_records_it(tmp_path: Pat
         await page.get_by_role("group", name="Điều khiển").wait_for()
         with recorder(services):
             async with members["p01"].live(), members["p03"].live():
-                await members["p01"].give("open")
+                await members["p01"].open_session()
                 await members["p01"].give("name-secretary", person="p03")
                 await members["p01"].give("start-roll-call")
                 await page.get_by_role("button", name="Có mặt", exact=True).click()

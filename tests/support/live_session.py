@@ -192,6 +192,16 @@ class Person(Device):
         answer: dict[str, Any] = response.json()
         return answer
 
+    async def open_session(self) -> None:
+        """Opens the session, as soon as the recorder has reported for the first time."""
+
+        async def is_opened() -> bool:
+            response = await self.post("commands/open", {"command_id": "open-0001"})
+            assert response.is_success or "recorder_absent" in response.text, response.text
+            return response.is_success
+
+        await until(is_opened)
+
     async def view(self) -> dict[str, Any]:
         url = f"http://{self.address}/api/sessions/{SESSION}/view"
         response = await self.http.get(url, headers=self.headers)
@@ -315,11 +325,7 @@ async def begin_first_item(people: list[Person], leaving: AsyncExitStack) -> Non
     chair = people[0]
     for person in people:
         await heard(await leaving.enter_async_context(person.live()), "snapshot")
-
-    async def opened() -> bool:
-        return (await chair.post("commands/open", {"command_id": "open-0001"})).is_success
-
-    await until(opened, 40)
+    await chair.open_session()
     await chair.give("name-secretary", person="p03")
     await chair.give("start-roll-call")
     await chair.give("mark-all-in-room", people=["p01", "p02", "p03", "p04", "p05"])

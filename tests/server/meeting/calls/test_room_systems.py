@@ -253,7 +253,7 @@ async def test_hall_stays_muted_and_paired_after_second_mute_all_and_failed_redi
         await report(gateway, "status", telephones=0, room_systems=0)
         with recorder(site.services):
             async with chair.live(), site.people["p03"].live(), site.admitted() as call:
-                await chair.give("open")
+                await chair.open_session()
                 await chair.give("mute-all")
                 assert (await order(call, "admission"))["muted"]
                 await chair.give("name-secretary", person="p03")
