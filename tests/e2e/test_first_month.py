@@ -414,7 +414,8 @@ async def approve(voter: Person) -> None:
 
 
 async def session_is_held(month: Month, summons: str) -> None:
-    await month.go_on_to("2026-12-03T19:30")
+    # Absentees are late from 19:32. If that fell after the scoring, the chair would score again.
+    await month.go_on_to("2026-12-03T19:32")
     chair = month.turn(CHAIR, "secretary", "chair, close")
     members = [month.members_turn(name, FIRST_SESSION, "join") for name in ATTENDING[1:]]
     for member in members:
