@@ -123,7 +123,7 @@
 {#if action.running === 'send'}
   <Banner kind="quiet" title={t('list.sending', { percent: Math.round(sent * 100) })} />
 {:else if latest}
-  <h3>{latest.file_name}</h3>
+  <h3 aria-level={cell ? 2 : 3}>{latest.file_name}</h3>
   {#if latest.state === 'checking' || latest.state === 'importing'}
     <Banner kind="quiet" title={t(`list.${latest.state}`)}>
       {t(cell ? 'list.wait.leader' : 'list.wait')}
