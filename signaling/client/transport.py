@@ -12,7 +12,7 @@ from aiortc import RTCSctpTransport
 from signaling.client.errors import ConnectionLost
 from signaling.client.ice import Address, IceAgent
 from signaling.dtls import Handshake, RecordChannel, Srtp
-from signaling.wire.sdp import Transport
+from signaling.wire.sdp import SCTP_PORT, Transport
 
 log = logging.getLogger(__name__)
 
@@ -28,7 +28,6 @@ OVERLOAD_DELAY = 0.008
 LONG_POLL_INTERVAL = 3 * POLL_INTERVAL
 TIMER_MARGIN = 0.001  # seconds by which a timer may come before its time
 CONNECT_WITHIN = 10.0
-SCTP_PORT = 5000
 NEVER = float("inf")
 MIN_DATAGRAM_SIZE = 13  # bytes; shorter datagrams are ignored
 # The protocols that share the socket are told apart by a datagram's first byte (RFC 7983).

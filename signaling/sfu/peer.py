@@ -12,6 +12,7 @@ from signaling.sfu.ice import Path
 from signaling.sfu.mux import Mux, UdpPath
 from signaling.sfu.native import NativeMedia, NativeTransport, sockaddr
 from signaling.shared.tasks import spawn
+from signaling.wire.sdp import SCTP_PORT
 
 CONNECT_TIMEOUT = 30.0  # seconds for ICE and DTLS together
 MAX_PACKET = 1500
@@ -161,7 +162,7 @@ class Peer:
         if sctp is None:
             return
         try:
-            await sctp.start(RTCSctpCapabilities(maxMessageSize=65536), 5000)
+            await sctp.start(RTCSctpCapabilities(maxMessageSize=65536), SCTP_PORT)
         except ConnectionError:
             return
         for label in self._wanted_channels:

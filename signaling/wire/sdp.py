@@ -16,6 +16,7 @@ EXTENSION_IDS = range(1, 256)  # RFC 8285, section 5
 SPELLING = {"vp8": "VP8", "vp9": "VP9", "h264": "H264", "av1": "AV1"}
 SPELLING |= {"g722": "G722", "pcma": "PCMA", "pcmu": "PCMU"}
 DIRECTIONS = ("sendrecv", "sendonly", "recvonly", "inactive")
+SCTP_PORT = 5000  # of the data channels, at both ends; the default of RFC 8841
 
 
 @dataclass(frozen=True, slots=True)
@@ -313,7 +314,7 @@ def _section_lines(section: Section) -> Iterable[str]:
     if section.setup:
         yield f"a=setup:{section.setup}"
     if section.kind == "application":
-        yield "a=sctp-port:5000"
+        yield f"a=sctp-port:{SCTP_PORT}"
         yield "a=max-message-size:65536"
     else:
         yield from _media_lines(section)
