@@ -170,7 +170,10 @@ class RecordChannel:
 
 
 class Transport(RTCDtlsTransport):
-    """A DTLS transport that sends whole flights; aiortc 1.16 cuts a record at 1,500 bytes."""
+    """A DTLS transport that hands each flight to its channel in one piece.
+
+    aiortc would hand over single datagrams, but `RecordChannel` resends whole flights.
+    """
 
     async def _write_ssl(self) -> None:
         assert self._ssl is not None
