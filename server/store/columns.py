@@ -58,7 +58,11 @@ class UtcDateTime(TypeDecorator[datetime]):
 
 
 def _unbounded(operand: Any) -> Any:
-    """Types a prebuilt query's parameter, which would else take the bound of its column."""
+    """Lets a parameter that is filled in later hold a string of any length.
+
+    SQLAlchemy gives a parameter the type of the column that it is compared with. Searching for an
+    overlong value would then raise, instead of finding nothing.
+    """
     if isinstance(operand, BindParameter) and operand.required:
         return bindparam(operand.key, type_=String(), expanding=operand.expanding)
     return operand
