@@ -18,7 +18,8 @@ export PYTHONDONTWRITEBYTECODE :=
 # The pinned libraries have wheels for these versions.
 SUPPORTED := import sys; assert (3, 14) <= sys.version_info < (3, 16)
 # The version in .python-version where the machine has it: only there do all tests run.
-PREFERRED := python$(file < .python-version)
+PYTHON_VERSION := $(file < .python-version)
+PREFERRED := python$(PYTHON_VERSION)
 PYTHON ?= $(shell $(PREFERRED) -c '' 2>/dev/null && echo $(PREFERRED) || echo python3)
 MINUTES ?= 30
 BIN := .venv/bin
@@ -300,7 +301,7 @@ build/debian: tests/install/make-debian
 
 build/libraries: requirements.txt server/packaging/requirements-viet-asr.txt | .venv/bin/python
 	rm -rf $@ $@.new
-	$(PIP) download --python-version 3.14 --no-deps --only-binary :all: --no-binary http-ece \
+	$(PIP) download --python-version $(PYTHON_VERSION) --no-deps --only-binary :all: --no-binary http-ece \
 		--require-hashes $(addprefix -r ,$^) -d $@.new
 	mv $@.new $@
 
@@ -334,19 +335,19 @@ audit: .venv/installed-dev
 
 lock: .venv/installed-dev
 	export UV_CUSTOM_COMPILE_COMMAND='make lock'
-	$(BIN)/uv pip compile --quiet --universal --python-version 3.14 --generate-hashes \
+	$(BIN)/uv pip compile --quiet --universal --python-version $(PYTHON_VERSION) --generate-hashes \
 		pyproject.toml -o requirements.txt
-	$(BIN)/uv pip compile --quiet --universal --python-version 3.14 --generate-hashes \
+	$(BIN)/uv pip compile --quiet --universal --python-version $(PYTHON_VERSION) --generate-hashes \
 		--extra dev --extra viet-asr -c requirements.txt pyproject.toml -o requirements-dev.txt
 	# Only what the extra adds to requirements.txt.
-	$(BIN)/uv pip compile --quiet --universal --python-version 3.14 --generate-hashes \
+	$(BIN)/uv pip compile --quiet --universal --python-version $(PYTHON_VERSION) --generate-hashes \
 		--extra viet-asr -c requirements-dev.txt pyproject.toml \
 		$$(grep -oP '^[\w.-]+(?===)' requirements.txt | sed 's/^/--no-emit-package=/') \
 		--no-annotate -o server/packaging/requirements-viet-asr.txt
-	$(BIN)/uv pip compile --quiet --universal --python-version 3.14 --generate-hashes \
+	$(BIN)/uv pip compile --quiet --universal --python-version $(PYTHON_VERSION) --generate-hashes \
 		--group site -o docs/site/requirements.txt
 	printf '%s\n' $$(grep -o 'sippy==[0-9.]*' pyproject.toml) elperiodic pycryptodome |
-		$(BIN)/uv pip compile --quiet --universal --python-version 3.14 --generate-hashes \
+		$(BIN)/uv pip compile --quiet --universal --python-version $(PYTHON_VERSION) --generate-hashes \
 			--no-deps - -o server/packaging/requirements-sip.txt
 	echo $(TEST_MODEL) | $(BIN)/uv pip compile --quiet --python-version 3.13 --generate-hashes \
 		--no-deps - -o tests/requirements-model.txt
