@@ -166,13 +166,14 @@ async def _send_captions(call: Call, socket: WebSocket) -> int:
 
 
 async def show_missed_speech(call: Call) -> MissedWords:
-    """Returns what was said recently while the member was disconnected.
+    """Returns what the others said recently while the member was disconnected.
 
     Outages come from the log and from the device (`?down=FROM-TO`, in ms), since the log
     has no short ones and none before the roll call.
     """
     state = await call.services.session.state(call.path["session_id"])
-    member = state.members[_require_in_room(call, state)]
+    person = _require_in_room(call, state)
+    member = state.members[person]
     outages = [_parse_span(raw) for raw in call.request.query_params.getlist("down")[-MAX_DROPS:]]
     attended_spans = subtract_spans(_attended_spans(member, call.now), _removals(state, member))
     missed_spans = [
@@ -190,6 +191,7 @@ async def show_missed_speech(call: Call) -> MissedWords:
         line
         for line in transcript.utterances
         if line.said
+        and line.person != person
         and any(line.to_ms > since and line.from_ms < until for since, until in missed_spans)
     )
     return MissedWords(dropped=True, lines=display_lines(transcript, missed_lines))

@@ -245,6 +245,7 @@ async def test_captions_and_missed_speech_are_limited_to_present_members(sitting
 
     assert await missed("p02", sitting.now_ms - 2000) == ["Câu sau đó"]  # too short for the log
     assert await missed("p06", 0) == ["Câu đã nghe", "Câu sau đó"]
+    assert await missed("p04", 0) == ["Câu đã nghe"]  # nobody misses their own words
     assert (await sitting.ask("p02", "missed?down=1e9")).json()["code"] == "missed_when"
 
     removed_ms = sitting.now_ms
