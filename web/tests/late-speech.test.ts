@@ -149,6 +149,14 @@ test('the chair is told of drops until they are read or the speaker has had the 
   expect(lastUnheard(late, turnAt(0), {})).toMatchObject({ count: 2, ms: 6000, sentMs: 500 });
 });
 
+test('a drop ends for the chair as soon as the speaker is heard again', () => {
+  const drop = { person: 'sen', from_ms: 10_000, to_ms: 40_000, sent_ms: 0, sendable: true };
+  const late = { unheard: [{ ...drop, ongoing: true }], settled_ms: 40_000 };
+  const view = { me: 'chair', floor: { person: 'sen' }, contributions: [] } as never;
+  const lasts = (heardAt: number) => lastUnheard(late, view, {}, heardAt)?.lasts;
+  expect([lasts(9000), lasts(43_000)]).toEqual([true, false]);
+});
+
 test('after the close the chair is told whom to remind, until the deadline', () => {
   const drop = {
     person: 'sen',

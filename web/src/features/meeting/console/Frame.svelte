@@ -159,7 +159,7 @@
   <main>
     <div class="notices">
       <Warnings {controller} {live} {media} />
-      {#if recorded && view.contributions?.length}<Unheard {controller} />{/if}
+      {#if recorded && view.contributions?.length}<Unheard {controller} {media} />{/if}
       {#if media}
         <Unrecorded {view} {media} source="microphone" />
         <Unrecorded {view} {media} source="camera" />

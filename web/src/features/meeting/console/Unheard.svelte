@@ -1,7 +1,9 @@
 <!-- Tells the console that a speaker is or was not heard, and offers to give the floor again. -->
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { get } from '$lib/api/client';
   import { clock } from '$lib/i18n/format';
+  import type { MediaRoom } from '$lib/media/room.svelte';
   import PostNotice from '$features/session/PostNotice.svelte';
   import { resource } from '$lib/state/resource.svelte';
   import { lengthOf, t } from '$texts/vi/late-speech';
@@ -10,7 +12,7 @@
   import { lostVoice } from '../stage/lost-voice.svelte';
   import { lastUnheard, unsentSpeech } from './unheard';
 
-  let { controller }: { controller: ConsoleController } = $props();
+  let { controller, media }: { controller: ConsoleController; media: MediaRoom | null } = $props();
   const view = $derived(controller.view);
   const session = $derived(view.id);
   /** A drop is known some seconds later, and its speech may be sent later still. */
@@ -26,7 +28,14 @@
   });
   const unsent = $derived(late.value && unsentSpeech(late.value, view.me));
   const read = $state<Record<string, number>>({});
-  const drop = $derived(!ended && late.value && lastUnheard(late.value, view, read));
+  const holderSpeaks = $derived(
+    media?.seats.some((seat) => seat.speaking && seat.person === view.floor?.person),
+  );
+  let heardAt = $state(0);
+  $effect(() => {
+    if (holderSpeaks) heardAt = untrack(() => controller.now);
+  });
+  const drop = $derived(!ended && late.value && lastUnheard(late.value, view, read, heardAt));
   late.poll(() => (lately || unsent ? 5000 : !!drop && 20_000));
   $effect(() => {
     if (drop && drop.lasts) lostVoice.person = drop.person;

@@ -25,11 +25,16 @@ export function unsentSpeech(
   };
 }
 
-/** The last speaker with drops that ended after `read`, unless they have had the floor again. */
+/**
+ * The last speaker with drops that ended after `read`, unless they have had the floor again.
+ * `heardAt` is when this page last heard the floor's holder begin to speak. The server learns of
+ * that only seconds later.
+ */
 export function lastUnheard(
   { unheard, settled_ms }: Pick<LateSpeech, 'unheard' | 'settled_ms'>,
   view: Pick<SessionView, 'me' | 'floor' | 'contributions'>,
   read: Record<string, number>,
+  heardAt = 0,
 ) {
   const spokeAgain = (person: string, after: number) =>
     view.contributions?.some((one) => one.person === person && Date.parse(one.began_at) >= after);
@@ -50,6 +55,6 @@ export function lastUnheard(
     sentMs: drops.reduce((sum, one) => sum + one.sent_ms, 0),
     sendable: last.sendable,
     holdsFloor,
-    lasts: holdsFloor && last.ongoing,
+    lasts: holdsFloor && last.ongoing && heardAt < last.to_ms,
   };
 }
