@@ -108,16 +108,18 @@ test('after a lost answer and a reload the rest is sent, once, and then erased',
 });
 
 test.each([
-  ['a command', { outbox: { pending: [{}] } }],
-  ['an open vote', { view: { motion: { state: 'open' } } }],
-  ['speech on a weak line', { reported: { microphone: true, line: 'fair' } }],
-])('sending waits for %s', async (_, busy) => {
+  ['a command', { outbox: { pending: [{}] } }, false],
+  ['an open vote', { view: { motion: { state: 'open' } } }, false],
+  ['speech on a weak line', { reported: { microphone: true, line: 'fair' } }, true],
+])('sending waits for %s', async (_, busy, waitsForMute) => {
   openSessions.add({ outbox: { pending: [] }, reported: {}, ...busy } as unknown as LiveSession);
   await kept().approve();
   await pass(60);
   expect(server.received).toEqual([]);
+  expect(kept().waitsForMute).toBe(waitsForMute);
   openSessions.clear();
   await until(() => kept().outcome === 'sent');
+  expect(kept().waitsForMute).toBe(false);
 });
 
 test('a refusal is shown, and the speech is offered again', async () => {

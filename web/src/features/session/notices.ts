@@ -4,7 +4,7 @@
 const PRIORITIES = [
   'connection', // this device is cut off, or its command failed
   'session', // recording stopped, quorum lost, chair away
-  'news', // a vote was voided; ranks as `info` once it has expired
+  'news', // a vote was voided, late speech has arrived; ranks as `info` once it has expired
   'answer', // the person must decide something, such as sending late speech
   'offer', // must show on a weak line too: what was missed, the progress of late speech
   'weak', // a weak connection, or a problem with a device

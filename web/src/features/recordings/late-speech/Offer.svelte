@@ -89,10 +89,14 @@
   />
 {:else if kept.due.length}
   {const length = $derived(lengthOf(total(kept.due)))}
-  <PostNotice priority="offer" title={t('sending', { length })} text={t('sendingWhy')} />
+  <PostNotice
+    priority="offer"
+    title={t(kept.waitsForMute ? 'waitsForMute' : 'sending', { length })}
+    text={t('sendingWhy')}
+  />
 {:else if kept.outcome}
   <PostNotice
-    priority={kept.outcome === 'sent' ? 'receipt' : 'answer'}
+    priority={kept.outcome === 'sent' ? 'news' : 'answer'}
     title={t(kept.outcome)}
     text={t(`${kept.outcome}Why`)}
     actions={[{ label: t('read'), press: () => (kept.outcome = '') }]}

@@ -11,7 +11,7 @@ import { firstOffer, firstPiece, plan, spansOf, type Choices } from './plan';
 import { cacheName, speechSessions } from './sessions.svelte';
 import { merge, subtract, total, type Span } from './spans';
 import { SpeechStore } from './store';
-import { mustWait, sendPiece } from './upload';
+import { isSpeakingOnWeakLine, mustWait, sendPiece } from './upload';
 
 /** 19 MB of samples. */
 const MOST_MINUTES = 10;
@@ -31,6 +31,8 @@ export class KeptSpeech {
   laterMs = $state(0);
   /** Approved, and not yet with the server. */
   due = $state.raw<Span[]>([]);
+  /** What is due stays on the device until the member mutes, or their connection improves. */
+  waitsForMute = $state(false);
   server = $state.raw<LateSpeech | null>(null);
   /** How the last offer ended, until the member has read it. */
   outcome = $state<'' | 'sent' | 'lapsed'>('');
@@ -145,6 +147,7 @@ export class KeptSpeech {
     );
     [this.offered, this.due] = [firstOffer(offered), due];
     this.laterMs = total(subtract(offered, this.offered));
+    this.waitsForMute = due.length > 0 && isSpeakingOnWeakLine();
     if (growing) this.alert();
     await this.#store.remove((block) => needless.includes(block));
   }

@@ -25,11 +25,13 @@ export async function sendPiece(
   await post(`/api/sessions/${session}/late-speech`, { ...piece, audio, signature });
 }
 
+/** The member's microphone is on, and their connection has no room for more. */
+export const isSpeakingOnWeakLine = () =>
+  [...openSessions].some(({ reported }) => reported.microphone && reported.line !== 'good');
+
 /** A command is under way, a ballot may come, or the member speaks over a weak connection. */
 export const mustWait = () =>
+  isSpeakingOnWeakLine() ||
   [...openSessions].some(
-    ({ outbox, view, reported }) =>
-      outbox.pending.length > 0 ||
-      view?.motion?.state === 'open' ||
-      (reported.microphone && reported.line !== 'good'),
+    ({ outbox, view }) => outbox.pending.length > 0 || view?.motion?.state === 'open',
   );
