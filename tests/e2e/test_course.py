@@ -24,7 +24,7 @@ async def begun(account: Account, *items: dict[str, object]) -> tuple[HeadlessMe
     draft = await account.post(
         f"/api/cells/{account.me['cell_id']}/sessions",
         title="Sinh hoạt thường kỳ",
-        starts_at=(datetime.now(UTC) + timedelta(minutes=2)).isoformat(),
+        starts_at=(datetime.now(UTC) + timedelta(seconds=15)).isoformat(),
         place="Nhà văn hóa",
         mode="in_room",
         items=items,
@@ -49,6 +49,12 @@ async def last_month(account: Account) -> None:
     await chair.command("approve-agenda")
     await chair.command("give-task", person=sen, text=TASK, due=due)
     await chair.command("abandon", reason="Mất điện")
+
+
+async def wait_until_absentees_are_late(starts_at: str) -> None:
+    """Nobody is absent without a reason in the two minutes after the summoned time."""
+    late_from = datetime.fromisoformat(starts_at) + timedelta(minutes=2)
+    await asyncio.sleep((late_from - datetime.now(UTC)).total_seconds())
 
 
 async def prepare(chair: Screen, path: str) -> None:
@@ -107,6 +113,7 @@ async def test_session_reviews_last_months_task_and_is_scored(stack: Stack) -> N
         await chair.press("Ghi vào biên bản")
         await expect(dialog).to_have_count(0)
 
+        await wait_until_absentees_are_late(held.view["starts_at"])
         await chair.step().click()
         await expect(dialog).to_contain_text("quy định ít nhất 90 phút")
         await dialog.get_by_role("button").last.click()
@@ -130,10 +137,10 @@ async def test_session_reviews_last_months_task_and_is_scored(stack: Stack) -> N
         await expect(dialog).to_contain_text("Hội nghị tự kiểm điểm: xong 1/1 việc")
         await expect(dialog).to_contain_text("Đã điền theo điểm chấm trước")
         await chair.press("Ghi vào biên bản")
-        await sen.sees("Điểm của buổi họp: 90/100")
-        await chair.press("Thông qua 90 điểm")
+        await sen.sees("Điểm của buổi họp: 88/100")
+        await chair.press("Thông qua 88 điểm")
         await sen.press_control("Việc giao, điểm")
-        await sen.sees("Xếp loại Tốt. Đã thông qua.")
+        await sen.sees("Xếp loại Khá. Đã thông qua.")
         await chair.press_step()
         await chair.sees(re.compile(f"{TASK}.*Đã hoàn thành. “Xong 300 m"))
         await chair.sees(re.compile("Thông báo .chủ trì ghi.*“Đảng phí tháng .* được miễn"))
