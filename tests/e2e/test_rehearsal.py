@@ -6,6 +6,7 @@ from urllib.parse import urljoin, urlsplit
 import pytest
 from playwright.async_api import expect
 
+from tests.e2e.chairing import red
 from tests.e2e.meeting import CALM, CHAIR, SEN
 from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium, picture
 from tests.support.stack import Stack
@@ -49,8 +50,10 @@ async def test_rehearsal_is_labelled_on_every_screen_and_reports_device_checks(s
         await sen.press("Có mặt")
         await chair.press(re.compile("^Tôi có mặt"))
         ballot = sen.page.get_by_role("dialog")
-        while "biểu quyết" not in (await chair.press_step()).lower():
-            pass
+        while "biểu quyết" not in await chair.step().inner_text():
+            await chair.press_step()
+        await red(chair, "biểu quyết")
+        await chair.vote("Tán thành")  # the chair's ballot has opened by itself
         await expect(ballot.get_by_text("HỌP THỬ", exact=True)).to_be_visible()
         await sen.picture("rehearsal-ballot")
         await sen.vote("Tán thành")
