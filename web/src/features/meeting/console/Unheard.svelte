@@ -31,12 +31,14 @@
   const holderSpeaks = $derived(
     media?.seats.some((seat) => seat.speaking && seat.person === view.floor?.person),
   );
-  let heardAt = $state(0);
+  const KEPT_ONSETS = 20;
+  let onsets = $state.raw<number[]>([]);
   $effect(() => {
-    if (holderSpeaks) heardAt = untrack(() => controller.now);
+    if (holderSpeaks) onsets = untrack(() => [...onsets, controller.now].slice(-KEPT_ONSETS));
   });
-  const drop = $derived(!ended && late.value && lastUnheard(late.value, view, read, heardAt));
-  late.poll(() => (lately || unsent ? 5000 : !!drop && 20_000));
+  const drop = $derived(!ended && late.value && lastUnheard(late.value, view, read, onsets));
+  const isArriving = $derived(!!drop && drop.sentMs > 0 && drop.sentMs < drop.ms - 1000);
+  late.poll(() => (lately || unsent || isArriving ? 5000 : !!drop && 20_000));
   $effect(() => {
     if (drop && drop.lasts) lostVoice.person = drop.person;
     return () => (lostVoice.person = '');

@@ -27,14 +27,14 @@ export function unsentSpeech(
 
 /**
  * The last speaker with drops that ended after `read`, unless they have had the floor again.
- * `heardAt` is when this page last heard the floor's holder begin to speak. The server learns of
- * that only seconds later.
+ * `onsets` are the times at which this page heard the floor's holder begin to speak. They end a
+ * drop seconds before the server does.
  */
 export function lastUnheard(
   { unheard, settled_ms }: Pick<LateSpeech, 'unheard' | 'settled_ms'>,
   view: Pick<SessionView, 'me' | 'floor' | 'contributions'>,
   read: Record<string, number>,
-  heardAt = 0,
+  onsets: readonly number[] = [],
 ) {
   const spokeAgain = (person: string, after: number) =>
     view.contributions?.some((one) => one.person === person && Date.parse(one.began_at) >= after);
@@ -46,15 +46,18 @@ export function lastUnheard(
   if (!last) return null;
   const drops = open.filter((one) => one.person === last.person);
   const holdsFloor = view.floor?.person === last.person;
+  const isOngoing = holdsFloor && last.ongoing;
+  const heardAgainAt = isOngoing ? onsets.find((at) => at >= last.to_ms) : undefined;
+  const unsettledMs = heardAgainAt === undefined ? 0 : heardAgainAt - last.to_ms;
   return {
     person: last.person,
     from: Math.min(...drops.map((one) => one.from_ms)),
     to: last.to_ms,
     count: drops.length,
-    ms: total(spansOf(drops)),
+    ms: total(spansOf(drops)) + unsettledMs,
     sentMs: drops.reduce((sum, one) => sum + one.sent_ms, 0),
     sendable: last.sendable,
     holdsFloor,
-    lasts: holdsFloor && last.ongoing && heardAt < last.to_ms,
+    lasts: isOngoing && heardAgainAt === undefined,
   };
 }

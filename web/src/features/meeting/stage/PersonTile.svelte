@@ -56,7 +56,8 @@
     if (holder?.attendance === 'dropped' && !spot.own) return t('unheard');
     // The floor is theirs, and nothing comes from their microphone.
     const hasOwnMicrophone = !!spot.seat || (holder?.place === 'remote' && !call);
-    const isSilent = hasOwnMicrophone && !spot.own && !spot.room && !holder?.microphone;
+    const sendsSound = holder?.microphone || spot.seat?.speaking;
+    const isSilent = hasOwnMicrophone && !spot.own && !spot.room && !sendsSound;
     if (holder && (isSilent || lostVoice.person === holder.id)) return t('unheard');
     return holder ? t('onFloor') : spot.seat?.speaking ? t('speaking') : '';
   });
