@@ -92,6 +92,16 @@ test('a hole that still grows is kept, and not offered yet', () => {
   expect(made).toEqual({ offered: [], due: [], needless: [], growing: true });
 });
 
+test('a short hole is not offered while the rest of its drop still grows', () => {
+  const missing = [
+    { from_ms: 0, to_ms: 1000 },
+    { from_ms: 2000, to_ms: 4000 },
+  ];
+  const server = { missing, settled_ms: 4000, unheard: [] };
+  const made = plan(seconds(0, 1, 2, 3, 4), server, undecided);
+  expect([made.offered, starts(made.needless)]).toEqual([[], [1000]]);
+});
+
 test('a press covers its own spans only', () => {
   const choices = { approved: [span(0, 1000)], discarded: [span(1000, 2000)] };
   const made = plan(seconds(0, 1, 2), lacks(0, 3000), choices);
@@ -153,8 +163,9 @@ test('a drop ends for the chair as soon as the speaker is heard again', () => {
   const drop = { person: 'sen', from_ms: 10_000, to_ms: 40_000, sent_ms: 0, sendable: true };
   const late = { unheard: [{ ...drop, ongoing: true }], settled_ms: 40_000 };
   const view = { me: 'chair', floor: { person: 'sen' }, contributions: [] } as never;
-  const lasts = (heardAt: number) => lastUnheard(late, view, {}, heardAt)?.lasts;
-  expect([lasts(9000), lasts(43_000)]).toEqual([true, false]);
+  expect(lastUnheard(late, view, {}, [9000])).toMatchObject({ lasts: true });
+  const heardAgain = lastUnheard(late, view, {}, [9000, 43_000, 46_000]);
+  expect(heardAgain).toMatchObject({ lasts: false, ms: 33_000 });
 });
 
 test('after the close the chair is told whom to remind, until the deadline', () => {

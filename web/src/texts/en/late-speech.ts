@@ -28,7 +28,7 @@ export const t = {
   discardForGood: 'Delete for good',
   keep: 'Keep',
   sending: 'Sending. Speech not yet sent: {length}.',
-  waitsForMute: 'Weak network: {length} of speech will be sent once you mute.',
+  waitsForMute: 'Weak network: {length} of speech will be sent once you finish and mute.',
   sendingWhy: 'Please keep the page open.',
   sent: 'Sent to the recording.',
   sentWhy: 'This part is not played in the session.',

@@ -31,7 +31,7 @@ export const t = texts({
   discardForGood: 'Xóa hẳn',
   keep: 'Giữ lại',
   sending: 'Đang gửi. Còn {length} lời nói chưa gửi.',
-  waitsForMute: 'Mạng yếu: khi đồng chí tắt tiếng, máy sẽ gửi {length} lời nói.',
+  waitsForMute: 'Mạng yếu: khi đồng chí nói xong và tắt tiếng, máy sẽ gửi {length} lời nói.',
   sendingWhy: 'Xin để trang mở.',
   sent: 'Đã gửi vào bản ghi.',
   sentWhy: 'Đoạn này không phát trong buổi họp.',

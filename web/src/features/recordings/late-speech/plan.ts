@@ -1,7 +1,7 @@
 /** Decides when sound is kept, and what of it is offered, sent or erased. Pure. */
 import type { LateSpeech, SessionView } from '$lib/api/types';
 import { audible, type Block } from './pcm';
-import { intersect, merge, overlap, subtract, type Span } from './spans';
+import { intersect, merge, overlap, SAME_DROP_MS, subtract, type Span } from './spans';
 
 /** The server reports no shorter hole, and so none that began this shortly before `settled_ms`. */
 const SHORTEST_MS = 300;
@@ -47,8 +47,9 @@ export function plan(
   const missing = spansOf(server.missing);
   const lacking = subtract(intersect(merge(blocks, SEAM_MS), missing), discarded);
   const unfinished = (span: Span) => span.end >= server.settled_ms;
-  // One drop is one offer, also if the microphone was off for a part of it.
-  const growing = blocks.some(unfinished) ? intersect(lacking, missing.filter(unfinished)) : [];
+  // One drop is one offer, also if the microphone was off or some sound arrived during it.
+  const openDrops = merge(missing, SAME_DROP_MS).filter(unfinished);
+  const growing = blocks.some(unfinished) ? intersect(lacking, openDrops) : [];
   const due = intersect(lacking, approved).filter(long);
   const muted = missing.filter(
     (hole) =>
