@@ -28,7 +28,8 @@ def _livekit(folder: Path) -> Iterator[tuple[Process, int]]:
     config = Path(process.command[-1])
     settings = json.loads(config.read_text())
     settings["rtc"]["udp_port"] = free_port()
-    # As a full ICE agent it would find a way around the relay.
+    # As a full ICE agent it may find a way around the relay. Since 1.14, a publisher's connection
+    # ignores this setting, so the pages also keep their candidates from it.
     settings["rtc"]["use_ice_lite"] = True
     config.write_text(json.dumps(settings))
     with running(process):

@@ -19,11 +19,17 @@ from tests.support.stack import Stack
 
 LISTEN, SPEAKER = "Chỉ nghe", "Xem người nói"
 WIDTHS = "[...document.querySelectorAll('video')].map(one => one.videoWidth).filter(Boolean)"
-# The relay is the only candidate of the engine that the browser learns.
+# The relay is the only candidate of the engine that the browser learns. The engine learns none of
+# the browser's, because LiveKit would call them directly.
 THROUGH_RELAY = r"""(port, host = '127.0.0.1') => {
-  const peer = RTCPeerConnection.prototype, { setRemoteDescription } = peer;
+  const peer = RTCPeerConnection.prototype, { createOffer, setRemoteDescription } = peer;
   const relay = `a=candidate:1 1 udp 2130706431 ${host} ${port} typ host\r\n`;
   peer.addIceCandidate = async () => {};
+  Object.defineProperty(peer, 'onicecandidate', { set() {} });
+  peer.createOffer = async function (options) {
+    const { type, sdp } = await createOffer.call(this, options);
+    return { type, sdp: sdp.replace(/a=candidate:.*\r\n/g, '') };
+  };
   peer.setRemoteDescription = function ({ type, sdp }) {
     if (location.pathname.endsWith('/vao')) return new Promise(() => {}); // the device test
     (window.peers ??= new Set()).add(this);
