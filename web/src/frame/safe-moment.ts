@@ -15,7 +15,7 @@ export interface Activity {
   idle: number;
   /** There is unsent text, an open dialog or a button at work. */
   unfinished: boolean;
-  /** A part of the old page could not be loaded, and no longer exists. */
+  /** A part of the old page could not be loaded, and will not come without a reload. */
   broken: boolean;
 }
 

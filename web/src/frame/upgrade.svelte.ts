@@ -1,5 +1,9 @@
-/** Notices that the server has another build than this page, and reloads at a safe moment. */
+/**
+ * Reloads the page at a safe moment if the server has another build, or if the browser no longer
+ * asks for a part whose download once failed.
+ */
 import { request } from '$lib/api/client';
+import { isAwaitingCode } from '$lib/browser/lazy-load';
 import { Remembered } from '$lib/state/remembered.svelte';
 import { router } from '$lib/browser/router.svelte';
 import { openSessions } from '$features/session/protocol/open-sessions';
@@ -9,6 +13,8 @@ const IN_SESSION_MS = 30_000;
 const OTHERWISE_MS = 5 * 60_000;
 /** While some servers are upgraded and others not yet, the build changes back and forth. */
 const BETWEEN_RELOADS_MS = 60_000;
+/** An awaited part that fails this often while the server answers is not being asked for. */
+const STUCK_AFTER_FAILURES = 3;
 
 /** The names of the first scripts and styles, whose hashes cover all that they load later. */
 function buildOf(page: Document): string {
@@ -29,6 +35,8 @@ class Upgrade {
   #build = buildOf(document);
   #outdated = false;
   #broken = false;
+  #failuresDespiteServer = 0;
+  #isReloading = false;
   #asked = Date.now();
   #pressed = -Infinity;
   #edited = new Set<Element>();
@@ -65,32 +73,49 @@ class Upgrade {
       void this.#ask();
     }
     for (const field of this.#edited) if (!field.isConnected) this.#edited.delete(field);
-    const step = this.#outdated ? nextStep(this.#activity()) : 'wait';
-    this.offered = step === 'offer';
+    if (!isAwaitingCode()) this.#failuresDespiteServer = 0;
+    const step = this.#needsReload ? nextStep(this.#activity()) : 'wait';
+    this.offered = this.#outdated && step === 'offer';
     if (step === 'reload' && Date.now() - this.#reloaded.value > BETWEEN_RELOADS_MS) {
       void this.#reload();
     }
   }
 
+  get #isStuck(): boolean {
+    return this.#failuresDespiteServer >= STUCK_AFTER_FAILURES;
+  }
+
+  get #needsReload(): boolean {
+    return this.#outdated || this.#isStuck;
+  }
+
   /** Asks once more, so that a working page is never exchanged for a browser's error. */
   async #reload() {
-    this.#outdated = false;
-    await this.#ask();
-    if (!this.#outdated || nextStep(this.#activity()) !== 'reload') return;
+    if (this.#isReloading) return;
+    this.#isReloading = true;
+    const isAnswered = await this.#ask();
+    this.#isReloading = false;
+    this.#outdated &&= isAnswered;
+    if (!isAnswered || !this.#needsReload || nextStep(this.#activity()) !== 'reload') return;
     this.#reloaded.value = Date.now();
     location.reload();
   }
 
-  async #ask() {
-    if (!navigator.onLine || (document.hidden && !openSessions.size)) return;
+  /** Resolves to whether the server answered. */
+  async #ask(): Promise<boolean> {
+    if (!navigator.onLine || (document.hidden && !openSessions.size)) return false;
     this.#asked = Date.now();
     const read = (response: Response) => response.text();
     const page = await request('/', { cache: 'no-cache' }, read).catch(() => '');
     const build = buildOf(new DOMParser().parseFromString(page, 'text/html'));
-    if (!build) return;
+    if (!build) return false;
     this.#outdated = build !== this.#build;
-    // In the same build the part still exists, and only the line had failed.
-    this.#broken &&= this.#outdated;
+    if (this.#broken && !this.#outdated) {
+      // In the same build the part still exists, and only the line had failed.
+      this.#broken = false;
+      this.#failuresDespiteServer += 1;
+    }
+    return true;
   }
 
   #activity(): Activity {
@@ -110,7 +135,7 @@ class Upgrade {
       session: lives.length ? session : null,
       idle: Date.now() - this.#pressed,
       unfinished: typed || !!document.querySelector('dialog[open], .busy'),
-      broken: this.#broken,
+      broken: this.#broken || this.#isStuck,
     };
   }
 }

@@ -26,6 +26,9 @@ export function noteProgress() {
 /** Whether some of the page's code has just arrived. */
 export const isDownloadingCode = (): boolean => Date.now() - progressedAt < PATIENCE_MS;
 
+/** Whether somebody has been waiting for a part of the page for some seconds. */
+export const isAwaitingCode = (): boolean => late.size > 0;
+
 new PerformanceObserver((ended) => {
   for (const { name, transferSize } of ended.getEntries() as PerformanceResourceTiming[]) {
     if (!transferSize || !name.includes('/assets/')) continue;
@@ -61,7 +64,8 @@ export function onSlowLoad(listener: Listener) {
 
 /**
  * A part of a page, asked for until it is there: on a connection that is down for a while it comes late,
- * not never. Browsers ask anew for a module that they could not get. `quiet`: nobody waits for it yet.
+ * not never. Older browsers remember a failed module, and `frame/upgrade.svelte.ts` then reloads the
+ * page. `quiet`: nobody waits for it yet.
  */
 export async function loadWithRetry<T>(load: () => Promise<T>, quiet = false): Promise<T> {
   const begun = Date.now();
