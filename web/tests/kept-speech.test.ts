@@ -96,6 +96,15 @@ test('an offer knows how much speech is missing after it', async () => {
   expect([kept().offered, kept().laterMs]).toEqual([[HOLE], 5000]);
 });
 
+test('nothing is offered while a later drop still lasts', async () => {
+  server.holes = [HOLE, { start: 40_000, end: 900_000 }];
+  for (let n = 40; n < 100; n++) kept().add(blockAt(1000 * n, new Int16Array(RATE).fill(5000)));
+  await until(() => !kept().offered.length);
+  server.holes = [HOLE, { start: 40_000, end: 42_000 }];
+  await until(() => kept().offered.length);
+  expect(total(kept().offered)).toBe(14_000);
+});
+
 test('after a lost answer and a reload the rest is sent, once, and then erased', async () => {
   server.answer = () => ((server.reachable = false), Response.json({}));
   await kept().approve();

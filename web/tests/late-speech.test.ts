@@ -92,16 +92,6 @@ test('a hole that still grows is kept, and not offered yet', () => {
   expect(made).toEqual({ offered: [], due: [], needless: [], growing: true });
 });
 
-test('a short hole is not offered while the rest of its drop still grows', () => {
-  const missing = [
-    { from_ms: 0, to_ms: 1000 },
-    { from_ms: 2000, to_ms: 4000 },
-  ];
-  const server = { missing, settled_ms: 4000, unheard: [] };
-  const made = plan(seconds(0, 1, 2, 3, 4), server, undecided);
-  expect([made.offered, starts(made.needless)]).toEqual([[], [1000]]);
-});
-
 test('a press covers its own spans only', () => {
   const choices = { approved: [span(0, 1000)], discarded: [span(1000, 2000)] };
   const made = plan(seconds(0, 1, 2), lacks(0, 3000), choices);

@@ -145,7 +145,9 @@ export class KeptSpeech {
       this.server,
       this.#store.choices,
     );
-    [this.offered, this.due] = [firstOffer(offered), due];
+    // While a drop lasts, an offer would state only a part of what the meeting missed.
+    this.offered = growing ? [] : firstOffer(offered);
+    this.due = due;
     this.laterMs = total(subtract(offered, this.offered));
     this.waitsForMute = due.length > 0 && isSpeakingOnWeakLine();
     if (growing) this.alert();
