@@ -56,6 +56,7 @@
     if (holder?.attendance === 'dropped' && !spot.own) return t('unheard');
     // The floor is theirs, and nothing comes from their microphone.
     const hasOwnMicrophone = !!spot.seat || (holder?.place === 'remote' && !call);
+    if (spot.own && holder?.place === 'remote' && !call && !spot.seat?.microphone) return '';
     const sendsSound = holder?.microphone || spot.seat?.speaking;
     const isSilent = hasOwnMicrophone && !spot.own && !spot.room && !sendsSound;
     if (holder && (isSilent || lostVoice.person === holder.id)) return t('unheard');
