@@ -247,7 +247,8 @@ _NOTES = {
     "recording.required": "Is the whole session recorded in audio and video?",
     "recording.handed_over_whole": (
         "Does the upper committee's server receive all video of a recording? If not, it receives "
-        "only audio, shared screens, and video of the chair and the current speaker."
+        "only audio, shared screens, video of the chair and the current speaker, and everybody's "
+        "video during roll calls and votes."
     ),
     "recording.listeners_small": (
         "Are listeners recorded only in small video, to save space? The chair, the speaker, the "

@@ -66,7 +66,8 @@ OUTSIDE_SESSIONS: tuple[Rule, ...] = (
         "recording.handed_over_whole",
         False,
         "Máy chủ của cấp trên có nhận về toàn bộ hình của bản ghi không? Nếu không thì chỉ nhận "
-        "tiếng, màn hình trình chiếu, và hình của người chủ trì, người phát biểu trong lúc đó.",
+        "tiếng, màn hình trình chiếu, hình của người chủ trì, người phát biểu trong lúc đó, và "
+        "hình của mọi người lúc điểm danh, biểu quyết.",
     ),
     _choice(
         "recording.listeners_small",

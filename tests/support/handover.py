@@ -21,7 +21,7 @@ from tests.support.recorded_report import recorded
 from tests.support.reported import delivered
 
 OFFICER = f"/api/officer/sessions/{SESSION}"
-SILENT = ("TR_cam5", 0, "p05", "camera", 10)  # of whom nobody asks to be seen
+SILENT = ("TR_cam5", 0, "p05", "camera", 60)  # a listener, outside the roll call and the vote
 
 
 async def reported(

@@ -36,6 +36,7 @@ from server.recordings.committee.evidence_types import (
 from server.recordings.committee.manifest_findings import trusted_manifest
 from server.recordings.committee.selection import (
     SpeakerInterval,
+    roll_calls_and_votes,
     select_segments,
     speaker_intervals,
 )
@@ -52,6 +53,7 @@ from server.store.archive import retention
 from server.store.core import CoreServices
 from server.store.federation.peers import ReceivedReport
 from server.verify.chain import VerifiedEntry, valid_entries
+from server.verify.log.session_times import Span
 from server.verify.malformed import DATA_ERRORS
 from server.verify.recording.manifest import read_supplement
 from server.verify.recording.supplement import late_segments
@@ -69,6 +71,7 @@ class RecordingIndex:
         str, Record
     ]  # segments and late pieces, by the name under which they are played
     shown: Sequence[SpeakerInterval]
+    counts: Sequence[Span]  # the periods of roll calls and votes
     whole: bool  # the copy reaches the end that the recorder reported
 
     @cached_property
@@ -81,7 +84,7 @@ class RecordingIndex:
         return any(str(record["file"]).endswith(".age") for record in self.records.values())
 
     def segments_to_transfer(self, everything: bool) -> list[Record]:
-        return select_segments(list(self.records.values()), self.shown, everything)
+        return select_segments(list(self.records.values()), self.shown, self.counts, everything)
 
 
 _index_cache = OrderedDict[tuple[str, ...], RecordingIndex]()  # the least recently used first
@@ -142,7 +145,8 @@ def _build_index(
     timeline = playback.timeline_of(manifest.records, late_records)
     final_head = received.last_head
     is_complete = final_head in manifest.heads if final_head else timeline.ended
-    return RecordingIndex(state, timeline, records, speaker_intervals(log), is_complete)
+    counts = list(roll_calls_and_votes(log))
+    return RecordingIndex(state, timeline, records, speaker_intervals(log), counts, is_complete)
 
 
 def _fold_readable_log(session_id: str, log: bytes) -> State | None:

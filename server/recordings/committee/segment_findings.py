@@ -41,7 +41,9 @@ class _FileTally:
     """The outcome of comparing the received hashes with the manifest's segments."""
 
     faulty_segments: dict[FileFault, list[Record]]
-    verification_times: list[datetime] = field(default_factory=list)  # one per intact segment
+    # When each intact segment was last hashed: those with a replica, and those without.
+    kept_times: list[datetime] = field(default_factory=list)
+    passed_times: list[datetime] = field(default_factory=list)
     pending_count: int = 0  # segments that must be checked, but have not arrived
     skipped_count: int = 0  # segments that have not arrived, and that the verdict does not need
 
@@ -83,7 +85,8 @@ def _tally_files(segments: Iterable[Record], received: RecordingEvidence) -> _Fi
         elif not arrivals:
             tally.pending_count += 1
         elif latest_digest(arrivals) != ABSENT_DIGEST:
-            tally.verification_times.append(arrivals[record["sha256"]])
+            times = tally.kept_times if has_replica(received, record) else tally.passed_times
+            times.append(arrivals[record["sha256"]])
         elif record["sha256"] in arrivals:  # the cell once had the file
             tally.faulty_segments["file_gone"].append(record)
         else:
@@ -125,13 +128,11 @@ def _progress_findings(
     if tally.pending_count:
         key = "files_away" if received.answer == "away" and not received.wanted else "files_left"
         yield finding(f"committee_recording.{key}", left=tally.pending_count, total=total)
-    verified_count = len(tally.verification_times)
+    verified_count = len(tally.kept_times) + len(tally.passed_times)
     if not verified_count:
         return
     if verified_count == total:
-        first_time = stamp_vi(min(tally.verification_times))
-        last_time = stamp_vi(max(tally.verification_times))
-        yield finding("committee_recording.files", count=total, first=first_time, last=last_time)
+        yield finding("committee_recording.files", count=total)
     elif verified_count + tally.skipped_count == total:
         yield finding(
             "committee_recording.files_sampled",
@@ -142,6 +143,16 @@ def _progress_findings(
         )
     elif tally.pending_count or has_reported_losses:
         yield finding("committee_recording.files_some", count=verified_count, total=total)
+    yield from _hashing_time_findings(tally)
+
+
+def _hashing_time_findings(tally: _FileTally) -> Iterator[Finding]:
+    """Says when the intact files were hashed. A verdict does not hash them all again."""
+    for key, times in (("files_kept", tally.kept_times), ("files_passed", tally.passed_times)):
+        if times:
+            first = stamp_vi(min(times))
+            last = stamp_vi(max(times))
+            yield finding(f"committee_recording.{key}", count=len(times), first=first, last=last)
 
 
 def withheld_file_findings(manifest: Manifest, received: RecordingEvidence) -> Iterator[Finding]:

@@ -1,18 +1,20 @@
 """Selects the files of a recording that the upper committee keeps, and those it checks. Pure.
 
-It keeps all audio, every shared screen, and the camera of whoever presides or has the
-floor while they do. The committee's body can rule that everything is transferred
-(`recording.handed_over_whole`).
+It keeps all audio, every shared screen, the camera of whoever presides or has the floor while
+they do, and every camera during a roll call or a vote. The committee's body can rule that
+everything is transferred (`recording.handed_over_whole`).
 """
 
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
+from enum import IntEnum, auto
 from typing import NamedTuple
 
 from server.recordings.committee.evidence_types import SAMPLE_SIZE, Record
 from server.verify.chain import VerifiedEntry
 from server.verify.log.guests import seats_guest_in_room
 from server.verify.log.session import ENDS
+from server.verify.log.session_times import Span
 from server.verify.recording.manifest import person_of
 
 RULE = "recording.handed_over_whole"
@@ -21,6 +23,16 @@ _NO_END_MS = 2**53  # the end of an interval that is still open: later than any 
 _ROLL_CALL_OR_VOTE_STARTS = ("roll-call-started", "vote-opened")
 _ROLL_CALL_OR_VOTE_ENDS = ("roll-call-finished", "vote-announced", "count-announced", "vote-voided")
 _FLOOR_ENDING_EVENTS = ("floor-ended", "left", "removed", "check-in-struck")
+
+
+class _Rank(IntEnum):
+    """What a segment holds, in the order of transfer."""
+
+    AUDIO = auto()
+    SCREEN = auto()
+    SPEAKER = auto()
+    VOTER = auto()
+    LISTENER = auto()
 
 
 class SpeakerInterval(NamedTuple):
@@ -73,28 +85,35 @@ def _people_in_view(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, set[str
 
 
 def select_segments(
-    segments: Sequence[Record], spans: Sequence[SpeakerInterval], everything: bool
+    segments: Sequence[Record],
+    spans: Sequence[SpeakerInterval],
+    counts: Sequence[Span],
+    everything: bool,
 ) -> list[Record]:
-    """Returns the wanted segments in order of priority: audio, screens, then cameras."""
+    """Returns the wanted segments in order of priority: audio, screens, speakers, other cameras.
+
+    `counts` are the periods of roll calls and votes.
+    """
     spans_by_person = defaultdict[str, list[SpeakerInterval]](list)
     for span in spans:
         spans_by_person[span.person].append(span)
-    wanted_segments = [
-        row
-        for row in segments
-        if everything or not _is_camera_video(row) or in_view(row, spans_by_person[person_of(row)])
-    ]
-    return sorted(wanted_segments, key=lambda row: (_transfer_rank(row), row["start_utc_ms"]))
+
+    def rank(row: Record) -> _Rank:
+        if row["kind"] == "audio":
+            return _Rank.AUDIO
+        if row["source"] != "camera":
+            return _Rank.SCREEN
+        if in_view(row, spans_by_person[person_of(row)]):
+            return _Rank.SPEAKER
+        return _Rank.VOTER if _overlaps(row, counts) else _Rank.LISTENER
+
+    wanted_segments = [row for row in segments if everything or rank(row) < _Rank.LISTENER]
+    return sorted(wanted_segments, key=lambda row: (rank(row), row["start_utc_ms"]))
 
 
-def _is_camera_video(record: Record) -> bool:
-    return bool(record["source"] == "camera" and record["kind"] != "audio")
-
-
-def _transfer_rank(record: Record) -> int:
-    if record["kind"] == "audio":
-        return 0
-    return 2 if _is_camera_video(record) else 1
+def _overlaps(segment: Record, periods: Sequence[Span]) -> bool:
+    start = segment["start_utc_ms"]
+    return any(begin - segment["duration_ms"] <= start <= end for begin, end in periods)
 
 
 def in_view(segment: Record, spans: Sequence[SpeakerInterval]) -> bool:
@@ -109,24 +128,18 @@ def required_files(
 ) -> set[str]:
     """Returns the paths of the files that a complete verdict has hashed.
 
-    These are the files handed over by default, all that show a roll call or a vote, and a sample
-    of the rest. `rank` draws the sample, so the cell must be unable to compute it.
+    These are the files handed over by default, and a sample of the rest. `rank` draws the sample,
+    so the cell must be unable to compute it.
     """
-    required_paths = {
-        row["file"] for row in select_segments(segments, speaker_intervals(log), False)
-    }
-    for begin, end in _roll_calls_and_votes(log):
-        required_paths.update(
-            row["file"]
-            for row in segments
-            if begin - row["duration_ms"] <= row["start_utc_ms"] <= end
-        )
+    counts = list(roll_calls_and_votes(log))
+    handed_over = select_segments(segments, speaker_intervals(log), counts, everything=False)
+    required_paths = {row["file"] for row in handed_over}
     other_segments = [row for row in segments if row["file"] not in required_paths]
     other_segments.sort(key=lambda row: rank(f"{log[0].hash} {row['file']}".encode()))
     return required_paths | {row["file"] for row in other_segments[:SAMPLE_SIZE]}
 
 
-def _roll_calls_and_votes(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, int]]:
+def roll_calls_and_votes(log: Sequence[VerifiedEntry]) -> Iterator[Span]:
     """Yields the beginning and end of each, in epoch ms. An unfinished one lasts to the end."""
     start_times: dict[str, int] = {}
     for entry in log:

@@ -47,6 +47,8 @@ async def test_verdict_completes_without_an_officer_or_a_reachable_cell(pair: Pa
     assert verdict["progress"] is None
     assert "7/11 tệp" in sentences(verdict, "ok")
     assert "Chưa kiểm 4 tệp" in sentences(verdict, "ok")
+    assert "5 tệp có bản lưu ở máy này" in sentences(verdict, "ok")
+    assert "2 tệp không lưu ở máy này, chỉ được kiểm lúc gửi qua" in sentences(verdict, "ok")
 
 
 async def test_check_after_a_members_answer_asks_the_cell_for_no_file(pair: Pair, monkeypatch):
@@ -151,7 +153,7 @@ async def test_standby_workers_check_each_report_once(pair: Pair, monkeypatch: p
     assert [verdict.intact for verdict in checked] == [True]
 
 
-def test_roll_call_and_votes_are_always_required_and_the_key_draws_the_rest():
+def test_roll_call_and_votes_are_always_kept_and_the_key_draws_the_rest():
     meeting = Meeting(convened(6, 0)).gather().open().roll_call().to_items().to_vote()
     meeting.voted(**dict.fromkeys(meeting.state.members, "approve")).to_close()
     log = read_log(log_as_jsonl(meeting.entries).splitlines(), Findings())
@@ -165,3 +167,6 @@ def test_roll_call_and_votes_are_always_required_and_the_key_draws_the_rest():
     second = selection.required_files(files, log, lambda data: str(9 - int(data[-1:])))
     assert first == key_moments | {"later0", "later1"}
     assert second == key_moments | {"later7", "later8"}
+    counts = list(selection.roll_calls_and_votes(log))
+    kept = selection.select_segments(files, [], counts, everything=False)
+    assert {row["file"] for row in kept} == key_moments

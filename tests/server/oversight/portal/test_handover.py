@@ -143,6 +143,15 @@ async def test_silent_members_video_stays_at_cell_until_officer_plays_it(pair: P
         assert stored(pair[1]) == segments(pair[0])  # what was played is kept
 
 
+async def test_silent_members_video_of_the_roll_call_plays_without_the_cell(pair: Pair):
+    await reported(pair, ("TR_cam5", 0, "p05", "camera", 10))
+    await handed_over(pair)
+    await pair[0].stop()
+    async with await pair[1].officer() as officer:
+        assert ok(await officer.get(f"{OFFICER}/recording"))["elsewhere"] == []
+        assert (await officer.get(f"{OFFICER}/recording/TR_cam5-0.webm")).is_success
+
+
 async def test_officer_can_request_remaining_recording_files(pair: Pair, tmp_path: Path):
     await reported(pair, SILENT)
     await handed_over(pair)

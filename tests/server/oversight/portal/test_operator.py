@@ -187,7 +187,7 @@ async def test_recording_of_unreachable_cell_is_unchecked_not_intact(pair: Pair)
 async def test_recording_files_lost_or_replaced_after_first_check_are_flagged(pair: Pair):
     """The loss is found by playback, and the replacement by a requested recheck."""
     await held(pair)
-    assert "lần gần nhất từ" in sentences(await get_verdict(pair[1]), "ok")
+    assert "chỉ được kiểm lúc gửi qua, từ" in sentences(await get_verdict(pair[1]), "ok")
     folder, path = pair[0].config.recording_dir / SESSION, f"/api/officer/sessions/{SESSION}"
     lost, replaced = (folder / f"segments/TR_mic4-0000{n}.webm" for n in (0, 1))
     true = lost.read_bytes()
