@@ -1,6 +1,7 @@
 """API models for the recorder, playback and access logs."""
 
 from datetime import datetime
+from typing import Literal
 
 from server.accounts.access.audit_models import ReadingRecord
 from server.base.interface_text import InterfaceText, OutboxError
@@ -68,6 +69,21 @@ class TimelineMark(Model):
     outcome: str = ""  # of a vote: passed, failed, void; empty while open
 
 
+LineKind = Literal["opinion", "reserved", "conclusion"]
+
+
+class MinutesLine(Model):
+    """An opinion or a conclusion in the minutes. Times count from the recording's start."""
+
+    kind: LineKind
+    name: str  # empty if the minutes name nobody
+    text: str
+    item: str  # its label, such as 3a; empty outside the items
+    at_ms: int  # when the speech begins, or else when the line was written
+    end_ms: int | None  # None if no speech is linked
+    is_unheard: bool  # the recorder heard nothing from this person's own microphone in the item
+
+
 class PaperShowing(Model):
     """A period in which one place in an attachment was shown to everybody."""
 
@@ -99,6 +115,7 @@ class PeerRecording(Model):
 class Recording(PeerRecording):
     """A recording as the player gets it."""
 
+    minutes: tuple[MinutesLine, ...] = ()
     showings: tuple[PaperShowing, ...] = ()  # a committee takes them from its copy of the log
     late_speech_until: datetime | None = None  # after the close, if a drop can still be filled
 

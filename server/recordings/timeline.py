@@ -8,6 +8,7 @@ from recording.playback import PlaybackTrack, Timeline
 from server.base.texts import say
 from server.meeting.live.context import person_of
 from server.recordings.drops import late_marks, late_speech_deadline, lost_marks
+from server.recordings.minutes_lines import minutes_lines
 from server.recordings.models import (
     PaperShowing,
     Recording,
@@ -38,6 +39,7 @@ def recording_of(state: State, timeline: Timeline, base: str) -> Recording:
         duration_ms=clock.length,
         thumbnail=f"{base}/{THUMBNAIL}" if timeline.ended and _has_video(timeline) else None,
         tracks=[_track(track, state, clock, base) for track in timeline.tracks if track.segments],
+        minutes=tuple(minutes_lines(state, timeline)),
         showings=tuple(showings(state, clock)),
         late_speech_until=late_speech_deadline(timeline, state, lost_speech_marks),
         marks=sorted(

@@ -70,6 +70,7 @@ def describe(tracks: list[dict[str, Any]], duration_ms: int) -> dict[str, Any]:
         "thumbnail": None,
         "tracks": tracks,
         "marks": [],
+        "minutes": [],
         "showings": [],
         "gaps": [],
     }

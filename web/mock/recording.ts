@@ -20,6 +20,33 @@ export function chapters(): { chapters: LoggedChapter[] } {
   };
 }
 
+const opinion = { kind: 'opinion', item: '3', is_unheard: false } as const;
+const minutes: Recording['minutes'] = [
+  {
+    ...opinion,
+    name: 'Hà Thị Mến',
+    text: 'Cần 400 m ống, dự toán 11 triệu đồng và 40 ngày công.',
+    at_ms: minute(22),
+    end_ms: minute(25),
+  },
+  {
+    ...opinion,
+    name: 'Tòng Thị Mai',
+    text: 'Nhất trí với dự toán.',
+    at_ms: minute(30),
+    end_ms: null,
+    is_unheard: true,
+  },
+  {
+    ...opinion,
+    kind: 'conclusion',
+    name: 'Lò Văn Chung',
+    text: 'Làm đường ống trước; mái nhà văn hóa bàn vào tháng 3.',
+    at_ms: minute(31),
+    end_ms: minute(32),
+  },
+];
+
 export function recording(): Recording {
   const speakers: [string, string, [number, number][]][] = [
     [
@@ -120,6 +147,7 @@ export function recording(): Recording {
         segments: [{ url: '/thu/room-video.webm', start_ms: 0, duration_ms: minute(102) }],
       },
     ],
+    minutes,
     showings: [],
     marks: [
       ...scale.map(([from, to, label]) => ({

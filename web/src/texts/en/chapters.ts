@@ -1,8 +1,12 @@
 export const t = {
   contents: 'Session contents',
-  'tab.chapters': 'Events',
+  'tab.chapters': 'Minutes',
   'tab.transcript': 'Transcript',
   'tab.people': 'By person',
+  'line.conclusion': 'concludes',
+  'line.reserved': 'reserves an opinion',
+  unheardInItem: 'No speech by this person was detected in the recording of item {item}.',
+  unheardAtAll: 'No speech by this person was detected in the recording.',
   listen: 'Listen',
   heard: 'Heard',
   reload: 'Refresh',

@@ -90,7 +90,7 @@ export const desk = {
   'player.gap': 'This part could not be recorded: {reason}',
   'player.watch': 'Watch',
   'player.open': 'Open recording',
-  'player.locked': 'Press a line under Events to listen.',
+  'player.locked': 'Press a line under Minutes to listen.',
   'player.closed': 'The recording is not open yet. Each opening goes in the access log.',
   'player.locked.why': 'The access log records who opened it and when.',
   'player.failed': 'Part of the video or audio could not be loaded.',

@@ -3,9 +3,13 @@ import { texts } from '$lib/i18n';
 
 export const t = texts({
   contents: 'Nội dung buổi họp',
-  'tab.chapters': 'Diễn biến',
+  'tab.chapters': 'Biên bản',
   'tab.transcript': 'Bản máy chép',
   'tab.people': 'Từng người',
+  'line.conclusion': 'kết luận',
+  'line.reserved': 'bảo lưu ý kiến',
+  unheardInItem: 'Máy không thấy lời nói của đồng chí này trong bản ghi mục {item}.',
+  unheardAtAll: 'Máy không thấy lời nói của đồng chí này trong bản ghi.',
   listen: 'Nghe',
   heard: 'Đã nghe',
   reload: 'Cập nhật',

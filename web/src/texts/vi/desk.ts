@@ -90,7 +90,7 @@ export const desk = {
   'player.gap': 'Đoạn này không ghi được: {reason}',
   'player.watch': 'Xem',
   'player.open': 'Mở bản ghi',
-  'player.locked': 'Bấm một dòng ở Diễn biến để nghe.',
+  'player.locked': 'Bấm một dòng ở Biên bản để nghe.',
   'player.closed': 'Bản ghi chưa mở. Mỗi lần mở đều được ghi vào nhật ký truy cập.',
   'player.locked.why': 'Nhật ký truy cập ghi ai đã mở và lúc nào.',
   'player.failed': 'Không tải được một đoạn hình hoặc tiếng.',

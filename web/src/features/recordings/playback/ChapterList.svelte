@@ -1,6 +1,7 @@
-<!-- A session's chapters in order of time. A press plays one, if there is a recording. -->
+<!-- A session's chapters and minutes in order of time. A press plays a row's recording. -->
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
+  import Info from '@lucide/svelte/icons/info';
   import Play from '@lucide/svelte/icons/play';
   import { texts } from '$lib/i18n';
   import { clock } from '$lib/i18n/format';
@@ -8,12 +9,17 @@
   import { t } from '$texts/vi/chapters';
   import ChapterIcon from './ChapterIcon.svelte';
   import type { Chapter } from './chapters';
+  import { LINE_LEAD_MS, lineAt, rowsOf, type MinutesLine } from './minutes-rows';
   import type { Viewing } from './viewing.svelte';
 
   let { viewing, unrecorded }: { viewing: Viewing; unrecorded: boolean } = $props();
 
-  function play(chapter: Chapter) {
-    viewing.playFrom(chapter.from);
+  const player = $derived(viewing.player);
+  const rows = $derived(rowsOf(viewing.chapters, player?.recording));
+  const currentLine = $derived(player ? lineAt(player.recording.minutes, player.at) : undefined);
+
+  function play(from: number) {
+    viewing.playFrom(from);
     document.querySelector('.viewer .player')?.scrollIntoView({ block: 'nearest' });
   }
 
@@ -41,21 +47,53 @@
   </span>
 {/snippet}
 
+{#snippet quotation({ kind, name, text, item, is_unheard }: MinutesLine)}
+  <span class="quotation">
+    {#if name}
+      <span><b>{name}</b> {kind === 'opinion' ? '' : t(`line.${kind}`)}</span>
+    {/if}
+    <span class="quoted">“{text}”</span>
+    {#if is_unheard}
+      <span class="unheard">
+        <Info size={16} />{item ? t('unheardInItem', { item }) : t('unheardAtAll')}
+      </span>
+    {/if}
+  </span>
+{/snippet}
+
 <ol class="chapters">
-  {#each viewing.chapters as chapter, index (index)}
-    {const current = $derived(chapter === viewing.current)}
-    <li class={chapter.kind} {@attach current && reveal}>
-      {#if unrecorded}
-        <div class="row">{@render words(chapter)}</div>
-      {:else}
-        {const heard = $derived(viewing.heard(chapter))}
-        <button class="row" aria-current={current} onclick={() => play(chapter)}>
-          {#if heard}<Check size={16} />{:else}<Play size={16} />{/if}
-          <span class="sr">{t(heard ? 'heard' : 'listen')}</span>
-          {@render words(chapter)}
-        </button>
-      {/if}
-    </li>
+  {#each rows as row, index (index)}
+    {#if 'line' in row}
+      {const { line, at } = $derived(row)}
+      {const current = $derived(line === currentLine)}
+      <li class="line" {@attach current && reveal}>
+        {#if line.end_ms === null}
+          <div class="row unlinked">{@render quotation(line)}</div>
+        {:else}
+          <button class="row" aria-current={current} onclick={() => play(at - LINE_LEAD_MS)}>
+            <Play size={16} />
+            <span class="sr">{t('listen')}</span>
+            <span class="clock">{clock(at)}</span>
+            {@render quotation(line)}
+          </button>
+        {/if}
+      </li>
+    {:else}
+      {const { chapter } = $derived(row)}
+      {const current = $derived(!currentLine && chapter === viewing.current)}
+      <li class={chapter.kind} {@attach current && reveal}>
+        {#if unrecorded}
+          <div class="row">{@render words(chapter)}</div>
+        {:else}
+          {const heard = $derived(viewing.heard(chapter))}
+          <button class="row" aria-current={current} onclick={() => play(chapter.from)}>
+            {#if heard}<Check size={16} />{:else}<Play size={16} />{/if}
+            <span class="sr">{t(heard ? 'heard' : 'listen')}</span>
+            {@render words(chapter)}
+          </button>
+        {/if}
+      </li>
+    {/if}
   {/each}
 </ol>
 
@@ -111,6 +149,39 @@
   .figures,
   .note {
     padding-left: 28px;
+  }
+  .line .row {
+    align-items: flex-start;
+    padding-block: 8px;
+  }
+  .line .row > :global(svg) {
+    margin-top: 2px;
+  }
+  .quotation {
+    flex: 1 1 10rem;
+    display: grid;
+    gap: 2px;
+    min-width: 0;
+    overflow-wrap: anywhere;
+  }
+  /* The room of the play icon and the time. */
+  .unlinked .quotation {
+    margin-left: calc(2.875rem + 32px);
+  }
+  .quotation b,
+  .quoted {
+    color: var(--ink);
+  }
+  .quoted {
+    white-space: pre-line;
+  }
+  .unheard {
+    display: flex;
+    gap: 6px;
+  }
+  .unheard > :global(svg) {
+    flex: none;
+    margin-top: 2px;
   }
   .passed {
     color: var(--ok);

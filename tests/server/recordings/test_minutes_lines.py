@@ -1,0 +1,64 @@
+"""Lines of the minutes that have no turn, or no speech."""
+
+from recording.playback import PlaybackSegment, PlaybackSpeech, PlaybackTrack, Timeline
+from server.base.times import epoch_ms
+from server.recordings.minutes_lines import minutes_lines
+from server.verify.recording.supplement import TRACK_PREFIX
+from tests.support.meeting import Meeting, convened
+
+
+def in_first_item() -> tuple[Meeting, int]:
+    """Returns the meeting two minutes into its first item, and when that began."""
+    meeting = Meeting(convened(6, 0)).gather().open().roll_call().to_items().item("i1")
+    began_ms = epoch_ms(meeting.state.time)
+    return meeting.wait(120), began_ms
+
+
+def lines_of(meeting: Meeting, began_ms: int, *speech: tuple[str, int, int], tracks=()):
+    """`speech` has each speaker's first and last second in the item."""
+    rows = tuple(
+        PlaybackSpeech(f"{person}.a", began_ms + 1000 * first, began_ms + 1000 * last, 0.5)
+        for person, first, last in speech
+    )
+    timeline = Timeline(began_ms, began_ms + 3_600_000, tracks, (), rows, ended=True)
+    return minutes_lines(meeting.state, timeline)
+
+
+def note(meeting: Meeting, person: str) -> Meeting:
+    return meeting.give("p01", "note", item="i1", person=person, text="Nên làm trước mùa mưa.")
+
+
+def test_opinion_without_a_turn_plays_the_longest_speech_and_not_a_cough():
+    meeting, began_ms = in_first_item()
+    speech = (("p04", 10, 14), ("p04", 30, 50), ("p04", 52, 60), ("p04", 110, 111))
+    (line,) = lines_of(note(meeting, "p04"), began_ms, *speech)
+    assert (line.at_ms, line.end_ms, line.is_unheard) == (30_000, 60_000, False)
+
+
+def test_opinion_is_noted_if_its_author_spoke_only_outside_the_item():
+    meeting, began_ms = in_first_item()
+    (line,) = lines_of(note(meeting, "p04"), began_ms, ("p04", -50, -10), ("p05", 10, 50))
+    assert (line.item, line.end_ms, line.is_unheard) == ("1", None, True)
+
+
+def test_opinion_is_not_noted_if_the_recorder_detected_no_speech_at_all():
+    meeting, began_ms = in_first_item()
+    (line,) = lines_of(note(meeting, "p04"), began_ms)
+    assert not line.is_unheard
+
+
+def test_speech_sent_after_a_drop_counts():
+    meeting, began_ms = in_first_item()
+    piece = PlaybackSegment(0, began_ms + 20_000, 8000, 1, 0, 0, "late-1.ogg")
+    late = PlaybackTrack(f"{TRACK_PREFIX}p04", "p04", "microphone", "audio", (piece,))
+    (line,) = lines_of(note(meeting, "p04"), began_ms, ("p01", 0, 5), tracks=(late,))
+    assert (line.at_ms, line.is_unheard) == (20_000, False)
+
+
+def test_conclusion_plays_the_chairs_speech_after_the_last_turn():
+    meeting, began_ms = in_first_item()
+    meeting.give("p01", "give-floor", person="p04").wait(60).give("p01", "end-floor").wait(60)
+    meeting.give("p01", "finish-item", item="i1", conclusion="Làm đường ống trước.")
+    (line,) = lines_of(meeting, began_ms, ("p01", 0, 100), ("p01", 190, 220), ("p01", 235, 238))
+    assert (line.kind, line.name) == ("conclusion", "Đảng viên 01")
+    assert (line.at_ms, line.end_ms) == (190_000, 220_000)
