@@ -84,8 +84,8 @@ class _Linker:
         speech = [span for period in periods for span in clip_spans(all_speech, *period)]
         is_spoken = entry.person is not None and not entry.is_written
         span = self._reported_span(entry, speech) if is_spoken else None
-        # Without any speech in the manifest, the recorder may have been unable to detect it.
-        is_checked = is_spoken and not is_in_room and bool(self._timeline.speech)
+        is_opinion = is_spoken and entry.kind != "conclusion"
+        lacks_speech = is_opinion and not is_in_room and not speech
         return MinutesLine(
             kind=entry.kind,
             name=self._state.name(entry.person) if entry.person else "",
@@ -93,7 +93,20 @@ class _Linker:
             item=str(self._state.items[entry.item].label) if entry.item else "",
             at_ms=self._position(span[0] if span else epoch_ms(entry.at)),
             end_ms=self._position(span[1]) if span else None,
-            is_unheard=is_checked and entry.kind != "conclusion" and not speech,
+            is_unheard=lacks_speech and not self._has_other_cause(entry.person, periods),
+        )
+
+    def _has_other_cause(self, person: str | None, periods: Sequence[Span]) -> bool:
+        """Whether the opinion may have come as a message, or the recorder may have missed it."""
+        timeline = self._timeline
+        if not timeline.speech:  # it may have been unable to detect any
+            return True
+        own_tracks = {t.track for t in timeline.tracks if person_of(t.participant) == person}
+        gaps = (gap for gap in timeline.gaps if not gap.track or gap.track in own_tracks)
+        message_times = (epoch_ms(sent.at) for sent in self._state.chat if sent.person == person)
+        spans = [*((gap.from_ms, gap.to_ms) for gap in gaps), *((at, at) for at in message_times)]
+        return any(
+            begin <= last and first <= end for begin, end in spans for first, last in periods
         )
 
     def _reported_span(self, entry: _Entry, speech: Sequence[Span]) -> Span | None:

@@ -52,7 +52,8 @@ def check(seed: int) -> int:
         assert line.end_ms >= 1000 * last
         without_voice = minutes_lines(state, timeline_of(story, silent=person))
         (planted,) = (line for line in without_voice if line.text == text)
-        assert planted.is_unheard == (not sits_in_hall(story, person))
+        if not any(act.name == "say" and act.actor == person for act in story.acts):
+            assert planted.is_unheard == (not sits_in_hall(story, person))
     return len(notes)
 
 

@@ -1,7 +1,7 @@
 """A recorded session between two installations, and altered copies of its recording."""
 
 import json
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -20,8 +20,12 @@ def recorded(
     cell_side: Installation,
     *more: tuple[str, int, str, str, float],
     seal: Callable[[bytes], bytes] | None = None,
+    quoted: Sequence[str] = (),
 ) -> Meeting:
-    """Returns a closed session with a recording on disk and its checkpoints in the log."""
+    """Returns a closed session with a recording on disk and its checkpoints in the log.
+
+    The minutes give an opinion of each person in `quoted`, although only p04 speaks.
+    """
     m = meeting_of(cell_side).gather().open().roll_call().to_items()
     assert m.state.waiting_at
     disk = SessionDisk(cell_side.config.recording_dir, SESSION, SESSION)
@@ -48,6 +52,11 @@ def recorded(
 
     m.give("p04", "ask-floor")
     m.item("i1").give("p01", "give-floor", person="p04")
+    floor_second = (m.state.time - m.state.waiting_at).total_seconds()
+    for person in quoted:
+        m.give("p01", "note", item="i1", person=person, text="Nhất trí.")
+    if quoted:
+        recording.speech("p04", floor_second, floor_second + 2)
     segment("TR_cam1", 0, "p01", "camera", 0)
     segment("TR_mic1", 0, "p01", "microphone", 0)
     segment("TR_mic4", 0, "p04", "microphone", 20)

@@ -29,6 +29,7 @@ from server.oversight.verdict.restores import restore_grounds
 from server.oversight.verdict.secret_ballots import count_grounds
 from server.oversight.verdict.sittings import finishing_ground, sitting_grounds
 from server.recordings.committee.evidence_types import RecordingEvidence
+from server.recordings.committee.unheard_opinions import unheard_opinions
 from server.recordings.presence.grounds import recorded_presence
 from server.session.log.stages import Stage
 from server.session.record.record import SessionRecord
@@ -69,6 +70,8 @@ async def gather_outside(
             evidence |= await register_grounds(services, row, log, earlier)
         with attempting("recording", findings):
             evidence |= await recorded_presence(services, row, log, recording)
+        with attempting("recording", findings):
+            evidence |= await unheard_opinions(services, row, log, recording)
         evidence |= note_reconnections(log)
     with attempting("witnesses", findings):
         evidence |= await members_statements(services, row)

@@ -1,6 +1,6 @@
 """Lines of the minutes that have no turn, or no speech."""
 
-from recording.playback import PlaybackSegment, PlaybackSpeech, PlaybackTrack, Timeline
+from recording.playback import PlaybackGap, PlaybackSegment, PlaybackSpeech, PlaybackTrack, Timeline
 from server.base.times import epoch_ms
 from server.recordings.minutes_lines import minutes_lines
 from server.verify.recording.supplement import TRACK_PREFIX
@@ -14,13 +14,13 @@ def in_first_item() -> tuple[Meeting, int]:
     return meeting.wait(120), began_ms
 
 
-def lines_of(meeting: Meeting, began_ms: int, *speech: tuple[str, int, int], tracks=()):
+def lines_of(meeting: Meeting, began_ms: int, *speech: tuple[str, int, int], tracks=(), gaps=()):
     """`speech` has each speaker's first and last second in the item."""
     rows = tuple(
         PlaybackSpeech(f"{person}.a", began_ms + 1000 * first, began_ms + 1000 * last, 0.5)
         for person, first, last in speech
     )
-    timeline = Timeline(began_ms, began_ms + 3_600_000, tracks, (), rows, ended=True)
+    timeline = Timeline(began_ms, began_ms + 3_600_000, tracks, gaps, rows, ended=True)
     return minutes_lines(meeting.state, timeline)
 
 
@@ -44,6 +44,20 @@ def test_opinion_is_noted_if_its_author_spoke_only_outside_the_item():
 def test_opinion_is_not_noted_if_the_recorder_detected_no_speech_at_all():
     meeting, began_ms = in_first_item()
     (line,) = lines_of(note(meeting, "p04"), began_ms)
+    assert not line.is_unheard
+
+
+def test_opinion_is_not_noted_if_the_recorder_was_down_in_the_item():
+    meeting, began_ms = in_first_item()
+    gap = PlaybackGap("", began_ms + 60_000, began_ms + 90_000, "crash")
+    (line,) = lines_of(note(meeting, "p04"), began_ms, ("p05", 10, 50), gaps=(gap,))
+    assert not line.is_unheard
+
+
+def test_opinion_is_not_noted_if_its_author_sent_a_message_in_the_item():
+    meeting, began_ms = in_first_item()
+    meeting.give("p01", "allow-chat", allowed=True).give("p04", "say", text="Làm trước mùa mưa.")
+    (line,) = lines_of(note(meeting, "p04"), began_ms, ("p05", 10, 50))
     assert not line.is_unheard
 
 
