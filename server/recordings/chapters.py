@@ -26,6 +26,12 @@ from server.verify.log.held_vote import short_title
 from voting.paper import PaperResult, Verdict
 from voting.tally import Tally
 
+# Points that have a time, but nothing to hear at it.
+_INAUDIBLE = (
+    *("figures.", "record.absence", "record.other_absences"),
+    *("record.unexcused", "record.always_unexcused"),
+)
+
 
 class Chapter(Model):
     kind: Literal["roll", "item", "vote", "incident"]
@@ -110,7 +116,7 @@ def result_summary(result: Tally | PaperResult) -> tuple[Literal["", "passed", "
 
 def _incidents(points: Sequence[Ground]) -> Iterator[Chapter]:
     for point in points:
-        if point.at and not point.key.startswith("figures."):  # a figure cannot be heard
+        if point.at and not point.key.startswith(_INAUDIBLE):
             yield Chapter(kind="incident", at=point.at, until=point.at, title=point.sentence)
 
 

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from server.oversight.desk.figures import compute_figures
 from server.recordings.chapters import Chapter, chapters_of
+from server.verify.answers import ground
 from tests.server.session.law.scripted import after, clock
 from tests.server.verify.answering import ALL, answers, cast, split
 from tests.support.hall import hall
@@ -38,6 +39,15 @@ def test_removal_and_voided_vote_are_incidents_before_the_repeated_vote() -> Non
     assert "(3/7 tán thành, 3 không tán thành, cần 4), lý do: “Lỗi đường truyền”" in voided.title
     assert (vote.outcome, vote.figures) == ("passed", "5/7, cần 4")
     assert (vote.at, vote.until) == (meeting.state.motions["m2"].opened_at, meeting.state.time)
+
+
+def test_late_arrival_is_no_key_moment_but_a_lost_site_is() -> None:
+    meeting = at_vote(Meeting(convened(7, 0)), *ALL)
+    log = [entry.logged() for entry in meeting.entries]
+    late = ground("record.absence", meeting.now, who="An", what="muộn", reason="", missed="")
+    lost = ground("record.site_lost", meeting.now, site="Bản", length="5 phút", votes="", names="")
+    found = chapters_of(meeting.state.session, log, [late, lost])
+    assert [chapter.title for chapter in found if chapter.kind == "incident"] == [lost.sentence]
 
 
 def test_recess_is_a_chapter_that_interrupts_its_item() -> None:
