@@ -46,6 +46,7 @@ const member = (name: string, more: Partial<Witness> = {}): Witness => ({
   problem: '',
   sampled: false,
   to_call: false,
+  is_call_required: false,
   phone: '',
   phone_verified: false,
   disputes: [],

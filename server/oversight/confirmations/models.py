@@ -108,6 +108,7 @@ class Witness(Model):
     problem: MessageError  # why the message has not gone out
     sampled: bool
     to_call: bool  # sampled, and has not yet answered independently of the cell
+    is_call_required: bool  # `to_call`, however far the results are confirmed
     phone: str
     phone_verified: bool
     disputes: list[DisputeShown]

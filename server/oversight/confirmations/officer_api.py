@@ -106,6 +106,7 @@ def _witness(conn: Connection, call: Call, member: AskedMember, hearing: Hearing
         problem=member.links[-1].error if member.links else "",
         sampled=member.row.sampled,
         to_call=member.to_call,
+        is_call_required=member.is_call_required,
         phone=contact.phone,
         phone_verified=contact.way == "verified_contact",
         disputes=[

@@ -36,10 +36,10 @@ class AskedMember:
 
     @property
     def to_call(self) -> bool:
-        """Whether an officer must telephone this member, who has not answered independently.
+        """Whether this member was drawn for a telephone call, and has not answered independently.
 
-        Only sampled members are called. After a recovery, an answer from a device does not replace
-        the call, because the device may be the lost one.
+        After a recovery, an answer from a device does not replace the call, because the device may
+        be the lost one.
         """
         if self.row.sampled and "recovered_at" in self.row.statement:
             return not any(answer.way == "call" for answer in self.answers)
@@ -49,6 +49,12 @@ class AskedMember:
             "cell_contact",
         )
         return self.row.sampled and lacks_independent_answer
+
+    @property
+    def is_call_required(self) -> bool:
+        """Whether the call is about something that other members' confirmations cannot settle."""
+        statement = self.row.statement
+        return self.to_call and ("recovered_at" in statement or statement["part"] == "put_out")
 
     @property
     def has_answered_in_full(self) -> bool:
@@ -197,7 +203,7 @@ def obstacles(hearing: Hearing, config: Config) -> Iterator[Ground]:
     if renamed_count:
         key = "confirmations.renamed_several" if renamed_count > 1 else "confirmations.renamed"
         yield ground(key, n=renamed_count)
-    if call_count := sum(member.to_call for member in hearing.members):
+    if call_count := sum(member.is_call_required for member in hearing.members):
         yield ground("confirmations.to_call", n=call_count)
 
 

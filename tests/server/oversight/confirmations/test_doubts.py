@@ -46,7 +46,9 @@ async def test_officer_must_still_call_members_who_confirmed_via_cell_given_cont
         for token in (await mailed(committee, office)).values():
             ok(await by_link(http, token, "confirmed"))
         assert await to_call(officer) == {4, 5, 6}
-        assert "Còn 3 đồng chí được chọn ngẫu nhiên" in answer_text(await third_answer(officer))
+        members = await listed(officer)
+        assert [number for number in members if members[number]["is_call_required"]] == [5]
+        assert "Còn 1 đồng chí đã bị mời ra" in answer_text(await third_answer(officer))
 
         call = {"id": (await listed(officer))[6]["id"], "answer": "confirmed"}
         ok(await officer.post(f"{WITNESSES}/call", json=call))
@@ -67,7 +69,7 @@ async def test_officer_must_call_an_enrolled_member_whose_account_was_recovered(
         assert await to_call(officer) & {2, 3} == {3}
 
         ok(await old_phone.answers("confirmed"))
-        assert 3 in await to_call(officer)
+        assert (await listed(officer))[3]["is_call_required"]
         call = {"id": (await listed(officer))[3]["id"], "answer": "confirmed"}
         ok(await officer.post(f"{WITNESSES}/call", json=call))
         assert 3 not in await to_call(officer)
