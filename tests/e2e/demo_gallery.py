@@ -49,7 +49,7 @@ SCREENS: dict[str, tuple[str, str, str, *tuple[str | tuple[str, str], ...]]] = {
     "ho-so-mo": (OFFICER, "/ho-so/{sample}?phan=ban-ghi", "Từng người", *PLAY),
     "van-ban": (OFFICER, "/ho-so/{sample}?phan=van-ban", "Lắp 400 m ống nước"),
     "ho-so-bieu-quyet": (OFFICER, "/ho-so/{sample}?phan=bieu-quyet", "Mỗi nội dung cần 11/20"),
-    "ho-so-nhan-xet": (OFFICER, "/ho-so/{sample}?phan=nhan-xet", "14/22"),
+    "ho-so-nhan-xet": (OFFICER, "/ho-so/{sample}?phan=nhan-xet", "14/22", "Mọi số liệu"),
     "ho-so-viec-khac": (OFFICER, "/ho-so/{sample}?phan=viec-khac", "Đã có đủ"),
     "cap-tren": (OFFICER, "/cap-tren", "Bản Co Mạ"),
     "lich-cap-tren": (OFFICER, "/cap-tren/lich", "Chi bộ bản Nà Lúa"),

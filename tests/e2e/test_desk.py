@@ -18,13 +18,9 @@ pytestmark = pytest.mark.browser
 
 async def write(screen: Screen, act: str, text: str) -> None:
     await screen.press(act)
-    await send(screen, text)
-
-
-async def send(screen: Screen, text: str) -> None:
     await screen.page.get_by_label("Nội dung", exact=True).fill(text)
     await screen.press("Ký và gửi")
-    await screen.page.get_by_role("listitem").filter(has_text=text).wait_for()
+    await screen.page.get_by_role("listitem").filter(has_text=text).last.wait_for()
 
 
 async def test_officers_finding_reaches_cell_and_reply_reaches_officer(
@@ -40,7 +36,9 @@ async def test_officers_finding_reaches_cell_and_reply_reaches_officer(
         await officer.sees("Dự họp 4/6 = 66,66%")
         point = officer.page.get_by_role("listitem").filter(has_text="Dự họp 4/6")
         await point.get_by_role("button", name="Nhận xét").click()
-        await send(officer, "Vì sao vắng hai người?")
+        await point.get_by_label("Nhận xét của đồng chí").fill("Vì sao vắng hai người?")
+        await officer.press("Ký và gửi")
+        await point.get_by_role("listitem").filter(has_text="Vì sao vắng hai người?").wait_for()
         secretary = await of_cell(pair[0], "secretary")
         await exchange(pair[0])
         leader = await seated(browser, secretary, PHONE)
@@ -67,6 +65,10 @@ async def test_officers_finding_reaches_cell_and_reply_reaches_officer(
         await officer.press(re.compile("1 giải trình chờ kết luận"))
         await officer.sees("Do mưa lũ.")
         await write(officer, "Ký kết luận", "Đạt yêu cầu.")
+        await officer.page.evaluate("document.cookie = 'chibo_language=en; path=/'")
+        await officer.page.reload()
+        point = officer.page.get_by_role("listitem").filter(has_text="Attendance was 4/6")
+        await point.get_by_text("Do mưa lũ.").wait_for()
         await exchange(pair[0])
         await leader.page.reload()
         for text in ("Đạt yêu cầu.", "Đã kết luận", "Số 15-CV/ĐU"):

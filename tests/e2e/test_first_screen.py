@@ -1,5 +1,6 @@
 """Browser test that a dossier's page shows its verdict and reasons without scrolling."""
 
+import json
 import re
 
 import pytest
@@ -36,7 +37,7 @@ async def test_dossier_verdict_warnings_and_next_step_show_without_scrolling() -
             await page.goto("/ho-so/khong-toan-ven")
             for words in ("không khớp mã niêm phong", "khác phiếu trong nhật ký"):
                 await expect(page.get_by_text(words)).to_be_in_viewport()
-            await page.get_by_role("tab", name="Biểu quyết").click()
+            await page.get_by_role("button", name="Biểu quyết và xác nhận").click()
             await expect(page.get_by_text("2 phiếu được đổi bằng khóa mới")).to_be_visible()
             await expect(step).to_have_text("Trả lại để bổ sung")
 
@@ -58,15 +59,55 @@ async def test_two_presses_play_the_key_points_in_a_row() -> None:
             await page.get_by_role("button", name="Xét báo cáo của chi bộ").click()
             position = page.get_by_label("Vị trí trong bản ghi")
             for starts, ends_at_second in (
-                ("19:32:", 150),  # the roll call's start
-                ("19:39:", 610),  # its end
-                ("20:00:", 1870),  # the removal
-                ("20:3[12]:", 3745),  # the vote's opening
-                ("20:33:", 3850),  # its result
+                ("19:32:", 130),  # the roll call's start
+                ("19:(39|40):", 610),  # its end
+                ("19:4[45]:", 910),  # item 2
+                ("19:5[67]:", 1630),  # item 3
+                ("20:0[01]:", 1870),  # the removal
+                ("20:1[89]:", 2948),  # item 5
+                ("20:3[12]:", 3730),  # the vote's opening
+                ("20:3[34]:", 3850),  # its result
+                ("20:5[34]:", 5050),  # item 6
             ):
                 await expect(position).to_have_attribute("aria-valuetext", re.compile(starts))
                 await expect(page.get_by_role("button", name="Dừng", exact=True)).to_be_visible()
-                await page.get_by_role("button", name="Tạm dừng").click()
-                await page.get_by_role("button", name="Nghe các điểm chính").click()
+                if starts == "20:0[01]:":
+                    await page.get_by_role("button", name="Tạm dừng").click()
+                    await page.get_by_role("button", name="Nghe các điểm chính").click()
                 await position.fill(str(ends_at_second * 1000))
             await expect(page.get_by_role("button", name="Phát", exact=True)).to_be_visible()
+
+
+async def test_next_dossier_follows_a_decision_and_opens_with_the_same_purpose() -> None:
+    with fictional_answers() as url:
+        async with chromium() as browser, visitor(browser, url) as page:
+
+            async def stated_purpose(label: str) -> tuple[str, str]:
+                async with page.expect_request("**/purpose") as stated:
+                    await page.get_by_role("button", name=label).click()
+                request = await stated.value
+                await expect(page.get_by_label("Vị trí trong bản ghi")).to_be_visible()
+                return request.url.split("/")[-2], json.loads(request.post_data or "")["purpose"]
+
+            review, complaint = "Xét báo cáo của chi bộ", "Xác minh phản ánh"
+            dossier = await (await page.request.get("/api/officer/sessions/s1")).json()
+            accepted = dossier | {"state": "accepted"}
+            await page.route("**/s1/review", lambda route: route.fulfill(json=accepted))
+            await page.goto("/ho-so/s1")
+            await page.get_by_role("button", name="Nghe các điểm chính").click()
+            assert await stated_purpose(review) == ("s1", review)
+            await page.get_by_role("button", name="Chấp nhận hồ sơ").click()
+            await page.get_by_role("dialog").locator(".primary").click()
+            await page.get_by_role("link", name="Hồ sơ tiếp theo (còn 3)").click()
+            await expect(page.get_by_text("Tôi không dự buổi này")).to_be_in_viewport()
+
+            await page.get_by_role("tab", name="Bản ghi").click()
+            assert await stated_purpose("Mở bản ghi") == ("bao-sai", review)
+            await page.get_by_role("button", name="Đổi mục đích").click()
+            await page.get_by_label("Mục đích khác").fill(complaint)
+            assert await stated_purpose("Mở bản ghi") == ("bao-sai", complaint)
+
+            await page.clock.fast_forward("02:01:00")
+            await page.reload()
+            await page.get_by_role("button", name="Mở bản ghi").click()
+            await expect(page.get_by_role("button", name=review)).to_be_visible()

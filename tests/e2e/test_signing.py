@@ -84,7 +84,9 @@ async def test_minutes_are_signed_then_officer_returns_report_and_chair_answers(
         officer = await opened(
             browser, above, signed_in.cookies["chibo"], f"/ho-so/{SESSION}?phan=van-ban", DESKTOP
         )
-        await sees(officer, "Nội dung đúng từng byte", "officer")
+        await sees(officer, "Đã ký, kiểm tra đạt", "officer")
+        await officer.get_by_role("button", name="Chi tiết Biên bản").first.click()
+        await sees(officer, "Nội dung đúng từng byte")
         await press(officer, "Trả lại để bổ sung")
         await officer.get_by_label("Nêu riêng từng phần").select_option("Điểm danh")
         await officer.get_by_label("Điểm danh: lý do").fill("Ai đến muộn?")

@@ -294,7 +294,8 @@ async def the_officer_looks(meeting: Meeting) -> None:
     await officer.press("Xét báo cáo của chi bộ")  # the recent sign-in is proof enough
     await officer.page.wait_for_function(PLAYING)
     await officer.look("16-dossier-player")
-    await officer.page.get_by_role("tab", name="Việc khác").click()
+    await officer.page.get_by_role("tab", name="Văn bản").click()
+    await officer.page.get_by_role("button", name="Việc khác").click()
     await officer.sees("BN 0001")
     assert not officer.troubles + officer.complaints
 

@@ -10,6 +10,7 @@ import {
   FILTERS,
   monthRows,
   nextRow,
+  pendingRows,
   rowPage,
 } from '../src/features/oversight/portal/rows';
 import type { CellTile } from '../src/lib/api/types';
@@ -173,4 +174,8 @@ test("a round's row has all groups' attendance and the worst answer", () => {
     cells: [{ status: 'late' }],
     pending: [{ session_id: 'g1' }, { session_id: 'g2' }],
   });
+});
+
+test('after a decision, a disputed dossier is next, then a broken one', () => {
+  expect(pendingRows(board()).map(({ name }) => name)).toEqual(['Hang Đá', 'Cây Gạo', 'Sao Mai']);
 });

@@ -1,19 +1,14 @@
-/** What a dossier shows without a press, and which excerpts play its key points. */
+/** What a dossier shows without a press, and how its chapters are marked. */
 import { expect, test } from 'vitest';
 import { withoutFileCounts, withoutPoints } from '../src/features/oversight/dossier/summary';
 import {
   chapterAt,
-  excerptsOf,
   itemLabel,
   spread,
   type Chapter,
 } from '../src/features/recordings/playback/chapters';
 import type { Answer, Ground } from '../src/lib/api/types';
 
-const played = (...points: [number, number][]) =>
-  excerptsOf(points.map(([from, to]) => ({ from: from * 1000, to: to * 1000 }))).map(
-    ({ from, to }) => `${from / 1000}-${to / 1000}`,
-  );
 const ground = (tone: Ground['tone'], code: string, sentence = code) =>
   ({ tone, code, sentence }) as Ground;
 const answer = (...grounds: Ground[]): Answer => ({
@@ -22,14 +17,6 @@ const answer = (...grounds: Ground[]): Answer => ({
   grounds,
   facts: [],
   pending: false,
-});
-
-test('a long vote plays its start and its result, with an incident between them', () => {
-  expect(played([0, 300], [100, 115])).toEqual(['0-30', '100-125', '280-310']);
-});
-
-test('an incident within a short vote does not cut off the result', () => {
-  expect(played([0, 45], [20, 25])).toEqual(['0-55']);
 });
 
 test('an answer does not repeat a point, and keeps its other grounds', () => {

@@ -7,7 +7,7 @@
   import { answers } from '$texts/vi/answers';
   import Grounds from './Grounds.svelte';
   import ToneIcon from './ToneIcon.svelte';
-  import { warns, type Question } from './verdict';
+  import { splitGrounds, type Question } from './verdict';
 
   interface Props {
     question: Question;
@@ -16,11 +16,12 @@
     children?: Snippet;
     /** Stands in the fold. */
     details?: Snippet;
+    /** Replaces the fold, where the details need more room than the card has. */
+    fold?: Snippet;
   }
-  let { question, answer, children, details }: Props = $props();
+  let { question, answer, children, details, fold }: Props = $props();
   const t = texts(answers);
-  const rest = $derived(answer.grounds.filter((one) => !answer.sentence.includes(one.sentence)));
-  const folded = $derived(rest.filter((one) => !warns(one) && !one.point));
+  const { shown, folded } = $derived(splitGrounds(answer));
 </script>
 
 <section class="answer tone-{answer.tone}" aria-label={t(question)}>
@@ -32,7 +33,7 @@
       <p class="sentence">{answer.sentence}</p>
     </div>
   </header>
-  <Grounds grounds={rest.filter((one) => !folded.includes(one))} />
+  <Grounds grounds={shown} />
   {#if answer.facts.length}
     <dl>
       {#each answer.facts as { label, value }, i (i)}
@@ -43,7 +44,9 @@
       {/each}
     </dl>
   {/if}
-  {#if folded.length || details}
+  {#if fold}
+    {@render fold()}
+  {:else if folded.length || details}
     <Technical>{@render details?.()}<Grounds grounds={folded} /></Technical>
   {/if}
   {@render children?.()}
@@ -60,7 +63,7 @@
     line-height: 1.4;
     overflow-wrap: anywhere;
   }
-  .answer > :global(details:last-child:not([open])) {
+  .answer > :global(:is(details:not([open]), .disclosure):last-child) {
     margin-bottom: -10px;
   }
   header {

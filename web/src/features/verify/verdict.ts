@@ -6,6 +6,13 @@ export type Question = (typeof QUESTIONS)[number];
 
 export const warns = ({ tone }: Pick<Ground, 'tone'>) => tone === 'bad' || tone === 'doubt';
 
+/** The grounds that an answer's sentence does not state: those to show, and those for its fold. */
+export function splitGrounds({ grounds, sentence }: Answer) {
+  const unstated = grounds.filter((ground) => !sentence.includes(ground.sentence));
+  const isShown = (ground: Ground) => warns(ground) || ground.point;
+  return { shown: unstated.filter(isShown), folded: unstated.filter((ground) => !isShown(ground)) };
+}
+
 /** The answers that nobody should accept unawares, worst first. Silence of members is not one. */
 export function concernsOf(answers: Answers | null): Question[] {
   if (!answers) return [];

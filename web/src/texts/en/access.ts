@@ -13,6 +13,8 @@ export const access = {
   members: 'Who viewed the dossier or recording',
   'members.help':
     'Each time the cell’s leaders or officers view the session’s dossier or open its recording, it is logged here.',
+  'purpose.stated': 'Purpose: {purpose}',
+  'purpose.change': 'Change purpose',
   'ask.why': 'Why are you opening the recording?',
   'ask.why.help': 'The purpose goes in the access log; members who attended can read it.',
   'ask.review': 'Review the cell’s report',

@@ -13,6 +13,7 @@ export const t = {
   'count.roll': 'Roll call',
   'count.vote': 'Votes: {n}',
   'count.incident': 'Incidents: {n}',
+  'count.item': 'Samples: {n}',
   unheard: 'Key moments not heard yet: {n}',
   left: 'Remaining: {points}.',
   playAll: 'Hear key moments ({minutes} min)',

@@ -24,6 +24,8 @@ export const access = {
   'members.help':
     'Mỗi lần lãnh đạo chi bộ và cán bộ cấp trên xem hồ sơ, mở bản ghi của buổi họp đều được ghi lại ở đây.',
 
+  'purpose.stated': 'Mục đích: {purpose}',
+  'purpose.change': 'Đổi mục đích',
   'ask.why': 'Đồng chí mở bản ghi để làm gì?',
   'ask.why.help': 'Mục đích được ghi vào nhật ký truy cập; đảng viên dự họp đọc được.',
   ...purposes,

@@ -16,6 +16,7 @@ export const t = texts({
   'count.roll': 'Điểm danh',
   'count.vote': '{n} biểu quyết',
   'count.incident': '{n} sự việc',
+  'count.item': '{n} trích đoạn',
   unheard: '{n} điểm chính chưa nghe',
   left: 'Còn: {points}.',
   playAll: 'Nghe các điểm chính ({minutes} phút)',

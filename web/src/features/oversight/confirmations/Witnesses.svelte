@@ -18,13 +18,14 @@
     id: string;
     /** Of `GET …/witnesses`; the dossier's bar reads it too. */
     list: Resource<Witnesses>;
+    toCall: readonly Witness[];
     onchange: () => void;
     /** Offer the reminder here: the bar shows another step. */
     reminder: boolean;
     /** The page of the cell's devices; empty if the reader may not change them. */
     hall: string;
   }
-  let { id, list, onchange, reminder, hall }: Props = $props();
+  let { id, list, toCall, onchange, reminder, hall }: Props = $props();
   const t = texts(witnesses);
   const AWAIT_CHECK = ['together', 'shared', 'recovered'];
   let calling = $state.raw<Witness | null>(null);
@@ -36,7 +37,6 @@
       .sort(([, a], [, b]) => Number(!!a.outcome) - Number(!!b.outcome)),
   );
   const readOnly = $derived(!!list.value?.read_only);
-  const toCall = $derived(readOnly ? [] : members.filter((member) => member.to_call));
 
   function changed(next: Witnesses) {
     list.value = next;
@@ -96,7 +96,7 @@
   </li>
 {/snippet}
 
-<section id="xac-nhan" aria-label={t('title')}>
+<section id="xac-nhan" tabindex="-1" aria-label={t('title')}>
   <h2>{t('title')}</h2>
   <Loaded of={list}>
     {#snippet children({ obstacles })}

@@ -12,18 +12,8 @@
   import Unsaved from '$lib/ui/Unsaved.svelte';
   import { dispatches } from '$texts/vi/dispatches';
   import StepUp from '$features/accounts/identity/StepUp.svelte';
+  import type { WriteRequest } from './write-request';
 
-  interface Asked {
-    /** Tells one draft from another. */
-    draft: string;
-    title: string;
-    about?: string;
-    label?: string;
-    maxlength?: number;
-    send: (text: string) => Promise<unknown>;
-    /** Sends it with the author's personal signature, if they have a passkey. */
-    sign?: (text: string) => Promise<unknown>;
-  }
   const t = texts(dispatches);
   const action = new Action({
     stepUp: true,
@@ -34,10 +24,10 @@
     supportsPasskeys() && !!self.me?.factors.some((one) => one.kind === 'passkey'),
   );
   const drafts = $state<Record<string, string>>({});
-  let asked = $state.raw<Asked | null>(null);
+  let asked = $state.raw<WriteRequest | null>(null);
   let draft = $state('');
 
-  export function open(what: Asked) {
+  export function open(what: WriteRequest) {
     action.error = '';
     draft = what.draft;
     drafts[draft] ??= '';

@@ -14,16 +14,18 @@
   import { desk } from '$texts/vi/desk';
   import AnswerCard from '$features/verify/AnswerCard.svelte';
   import DeviceRemedy from '../confirmations/DeviceRemedy.svelte';
+  import Disclosure from './Disclosure.svelte';
   import { withoutFileCounts, withoutPoints } from './summary';
 
   interface Props {
     base: DossierUrl;
     verified: Resource<Verdict>;
-    onwitnesses: () => void;
+    /** The third answer's details are open. The page draws them below the cards. */
+    showsVotes: boolean;
     /** The page of the cell's devices; empty if the reader may not change them. */
     hall: string;
   }
-  let { base, verified, onwitnesses, hall }: Props = $props();
+  let { base, verified, showsVotes = $bindable(), hall }: Props = $props();
   const t = texts(desk);
   const say = texts(words);
   const checking = new Action();
@@ -75,8 +77,8 @@
         {/if}
       </AnswerCard>
       <AnswerCard question="witnesses" answer={withoutPoints(answers.witnesses, points)}>
-        {#snippet details()}
-          <Button small onclick={onwitnesses}>{say('step.witnesses')}</Button>
+        {#snippet fold()}
+          <Disclosure bind:open={showsVotes}>{say('votes.details')}</Disclosure>
         {/snippet}
         {#if hall}<DeviceRemedy answer={answers.witnesses} {hall} />{/if}
       </AnswerCard>

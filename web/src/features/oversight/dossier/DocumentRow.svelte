@@ -1,15 +1,16 @@
-<!-- One document of a dossier: its signed file if there is one, and the results of its check. -->
+<!-- One document of a dossier: its state and its file. A check that passed is folded. -->
 <script lang="ts">
   import type { DossierDocument, IssuedVersion } from '$lib/api/types';
   import { lookUp, texts } from '$lib/i18n';
   import { clock, day } from '$lib/i18n/format';
   import Button from '$lib/ui/Button.svelte';
   import { shortHash } from '$lib/ui/fingerprint';
-  import Technical from '$lib/ui/Technical.svelte';
   import { desk } from '$texts/vi/desk';
   import Changes from '$features/documents/issuing/Changes.svelte';
   import Findings from '$features/documents/issuing/Findings.svelte';
-  import { t as issuing, numberOf } from '$features/documents/issuing/issued';
+  import { t as issuing, lacks, numberOf } from '$features/documents/issuing/issued';
+  import ToneIcon from '$features/verify/ToneIcon.svelte';
+  import Disclosure from './Disclosure.svelte';
   import { formOf, type DocumentEntry } from './documents';
 
   interface Props {
@@ -25,6 +26,13 @@
   const name = $derived(lookUp(desk, `after.kind.${kind}`) ?? issued?.title ?? kind);
   const number = $derived(sealed?.number || issued?.number);
   const earlier = $derived(issued?.versions.slice(1) ?? []);
+  const hasPassed = $derived(!!issued && !!signed && !lacks(issued));
+  /** Caveats on certificates are technical details. */
+  const hasRemarks = $derived(
+    !!signed?.findings.some(({ level, about }) => level !== 'ok' && about !== 'certificate'),
+  );
+  const needsReading = $derived(!!signed && (!hasPassed || hasRemarks));
+  let showsDetails = $derived(needsReading);
   const seal = (file: DossierDocument) => t('dossier.seal', { hash: shortHash(file.sha256) });
 </script>
 
@@ -51,7 +59,7 @@
   <p class="meta">
     {issuing('officer.version', { n: version.version, time: clock(at), day: day(at) })}
   </p>
-  <Changes {version} />
+  {#if version !== signed}<Changes {version} />{/if}
   {#if !version.findings.length}<p>{issuing('officer.checking')}</p>{/if}
   <Findings {version}>
     {#if version === signed}{@render sealedFiles()}{/if}
@@ -70,33 +78,47 @@
 
 <li>
   <div class="head">
-    <b>{number ? `${name}, ${numberOf(number)}` : name}</b>
-    {#if sealed?.page}
-      {const page = $derived(sealed.page)}
-      <Button small onclick={() => onread(page, name)}>
-        {t('dossier.read')}<span class="sr"> {name}</span>
-      </Button>
-    {/if}
-    {#if signed}{@render signedFile(signed, Boolean(unsigned))}{/if}
-    {#if unsigned}
-      <Button small kind="quiet" href={unsigned.url} target="_blank">
-        {issuing('pdf.unsigned')}<span class="sr"> {name}</span>
-      </Button>
-    {/if}
-    {#if !signed && !unsigned}
-      {#each sealed?.files ?? [] as file (file.url)}
-        <Button small kind="quiet" href={file.url} target="_blank">
-          {t('dossier.data')}<span class="sr"> {name}</span>
+    <p class="name">
+      <b>{name}</b>
+      {#if number}<span class="meta">{numberOf(number)}</span>{/if}
+    </p>
+    <p class="state">
+      {#if signed && !unsigned}
+        <ToneIcon tone={hasPassed ? 'good' : 'doubt'} size={18} />
+        {t(hasPassed ? 'dossier.signed' : 'dossier.signed.unproven')}
+      {:else if issued}
+        <ToneIcon tone="open" size={18} />{issuing('officer.missing')}
+      {/if}
+    </p>
+    <div class="files">
+      {#if sealed?.page}
+        {const page = $derived(sealed.page)}
+        <Button small onclick={() => onread(page, name)}>
+          {t('dossier.read')}<span class="sr"> {name}</span>
         </Button>
-      {/each}
-    {/if}
+      {/if}
+      {#if signed}{@render signedFile(signed, Boolean(unsigned))}{/if}
+      {#if unsigned}
+        <Button small kind="quiet" href={unsigned.url} target="_blank">
+          {issuing('pdf.unsigned')}<span class="sr"> {name}</span>
+        </Button>
+      {/if}
+    </div>
+    <div class="details">
+      {#if signed || sealed}
+        <Disclosure bind:open={showsDetails}>
+          {t('dossier.details')}<span class="sr"> {name}</span>
+        </Disclosure>
+      {/if}
+    </div>
   </div>
   {#if issued?.about}<p>{issued.about}</p>{/if}
-  {#if signed}
+  {#if signed}<Changes version={signed} />{/if}
+  {#if showsDetails && signed}
+    <p class="meta">{issuing('officer.help')}</p>
     {@render check(signed)}
-  {:else}
-    {#if issued}<p class="second">{issuing('officer.missing')}</p>{/if}
-    {#if sealed}<Technical>{@render sealedFiles()}</Technical>{/if}
+  {:else if showsDetails}
+    {@render sealedFiles()}
   {/if}
   {#if earlier.length}
     <details>
@@ -111,7 +133,7 @@
 
 <style>
   li {
-    padding: 12px 0 4px;
+    padding: 6px 0;
     border-bottom: 1px solid var(--line);
     overflow-wrap: anywhere;
   }
@@ -119,11 +141,33 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 8px;
-    margin-bottom: 4px;
+    gap: 4px 12px;
   }
-  b {
-    flex: 1 1 240px;
+  .name {
+    flex: 1 1 14rem;
+  }
+  .state {
+    flex: 1 1 14rem;
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    font-size: 1rem;
+  }
+  .files {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
+  }
+  @media (min-width: 900px) {
+    .head {
+      min-height: 48px;
+    }
+    .files {
+      width: 21rem;
+    }
+    .details {
+      min-width: 5.5rem;
+    }
   }
   summary {
     padding: 12px 0;

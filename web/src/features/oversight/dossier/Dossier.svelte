@@ -1,8 +1,8 @@
-<!-- The officer's page of one dossier: three answers, votes, playback, documents, acceptance or return. -->
+<!-- The officer's page of one dossier: four tabs, and a bar with the next step. -->
 <script lang="ts">
-  import { tick } from 'svelte';
+  import { tick, untrack } from 'svelte';
   import { get } from '$lib/api/client';
-  import type { Ground, VoteWitnesses } from '$lib/api/types';
+  import type { DossierDocument, VoteWitnesses } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { resource } from '$lib/state/resource.svelte';
   import { router } from '$lib/browser/router.svelte';
@@ -12,37 +12,36 @@
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import DocumentView from '$lib/ui/DocumentView.svelte';
   import Tabs from '$lib/ui/Tabs.svelte';
+  import Unsaved from '$lib/ui/Unsaved.svelte';
   import { t as points } from '$texts/vi/chapters';
   import { t as course } from '$texts/vi/course';
-  import { t as round } from '$texts/vi/round';
   import { access } from '$texts/vi/access';
   import { answers as words } from '$texts/vi/answers';
   import { desk } from '$texts/vi/desk';
   import Attachments from '$features/archive/Attachments.svelte';
   import VotedText from '$features/documents/issuing/VotedText.svelte';
   import AccessRequest from '$features/accounts/access/AccessRequest.svelte';
-  import Findings from '../portal/Findings.svelte';
   import Contents from '$features/recordings/playback/Contents.svelte';
   import Films from '$features/recordings/playback/Films.svelte';
   import { Viewing } from '$features/recordings/playback/viewing.svelte';
-  import { LEAD_MS, minutesOf } from '$features/recordings/playback/chapters';
+  import { LEAD_MS } from '$features/recordings/playback/chapters';
+  import { minutesOf } from '$features/recordings/playback/key-moments';
   import Attendance from '$features/recordings/attendance/Attendance.svelte';
   import { momentOf } from '$features/recordings/playback/link';
-  import Sittings from '$features/session/Sittings.svelte';
-  import Answers from './Answers.svelte';
+  import Write from '../dispatches/Write.svelte';
   import DossierHeader from './DossierHeader.svelte';
-  import OtherTasks from './OtherTasks.svelte';
-  import Points from './Points.svelte';
-  import { groupDocuments } from './documents';
+  import { Findings } from './findings.svelte';
+  import ListeningTools from './ListeningTools.svelte';
+  import More from './More.svelte';
+  import Disclosure from './Disclosure.svelte';
+  import Overview from './Overview.svelte';
+  import { placeOf, type Section, type Tab } from './places';
+  import { keyOf } from './point-lines';
   import ReportDocuments from './ReportDocuments.svelte';
   import Remind from './Remind.svelte';
-  import { hallPage } from '../enrolment/enrolments';
-  import Witnesses from '../confirmations/Witnesses.svelte';
   import Review from './Review.svelte';
-  import RoundSummary from './RoundSummary.svelte';
   import StepBar from './StepBar.svelte';
   import { nextStep, type Step } from '$features/verify/verdict';
-  import Votes from './Votes.svelte';
   import TallySheets from '$features/secret_ballots/paper/TallySheets.svelte';
   import Versions from './Versions.svelte';
   import Viewer from '$features/recordings/playback/Viewer.svelte';
@@ -56,27 +55,15 @@
   /** The officer has asked to see the dossier. */
   let asked = $state(false);
   let reading = $state.raw<{ url: string; name: string } | null>(null);
-  let findings = $state<Findings>();
+  let writeDialog: Write;
   let reviewing = $state<'accept' | 'return' | null>(null);
   let lacking = $state('');
 
-  const TABS = [
-    'tong-quan',
-    'ban-ghi',
-    'co-mat',
-    'bieu-quyet',
-    'van-ban',
-    'nhan-xet',
-    'cac-to',
-    'viec-khac',
-  ] as const;
-  const part = $derived(new URLSearchParams(router.search).get('phan'));
-  const first = $derived(momentOf(router.search) ? 'ban-ghi' : 'tong-quan');
-  const tab = $derived(
-    part === 'xac-nhan' ? 'bieu-quyet' : (TABS.find((name) => name === part) ?? first),
+  const { tab, section } = $derived(
+    placeOf(router.search, momentOf(router.search) ? 'ban-ghi' : 'tong-quan'),
   );
-  function show(name: (typeof TABS)[number] | 'xac-nhan') {
-    router.go(`${router.path}?phan=${name}`, { replace: true });
+  function show(place: Tab | Section) {
+    router.go(`${router.path}?phan=${place}`, { replace: true });
   }
 
   const verified = resource(() => get(`${base}/verdict`));
@@ -95,7 +82,7 @@
   const loaded = resource(() => get(base));
   // The access log names the opening of the recording on this very page.
   $effect(() => {
-    if (tab === 'viec-khac' && player) void loaded.reload();
+    if (section === 'viec-khac' && player) void loaded.reload();
   });
   const dossier = $derived(loaded.value);
   /** Others follow this cell: the officer may ask to see the dossier. */
@@ -129,28 +116,20 @@
           !viewing.opening.error &&
           !answers?.witnesses.grounds.some(({ code }) => code === 'no_recording'),
   );
-  const documents = $derived(groupDocuments(dossier?.documents ?? []));
-  const addendum = $derived(documents.find((paper) => paper.kind === 'addendum')?.page);
-  const voteCount = $derived(answers?.votes_known === false ? '' : (answers?.votes.length ?? ''));
   const tabs = $derived([
     { value: 'tong-quan', label: say('overview') },
     { value: 'ban-ghi', label: t(unrecorded ? 'dossier.session' : 'dossier.recording') },
     { value: 'co-mat', label: say('attendance') },
-    { value: 'bieu-quyet', label: t('dossier.votes', { n: voteCount }) },
     { value: 'van-ban', label: t('dossier.documents') },
-    { value: 'nhan-xet', label: t('dossier.findings') },
-    ...(dossier?.in_round && !dossier.round_withheld
-      ? [{ value: 'cac-to', label: round('groups') } as const]
-      : []),
-    { value: 'viec-khac', label: t('dossier.other') },
   ] as const);
 
   const witnesses = resource(() => (drawn ? get(`${base}/witnesses`) : null)).poll(15_000);
-  const hall = $derived(
-    dossier && witnesses.value && !witnesses.value.read_only
-      ? hallPage(dossier.peer_id, witnesses.value.cell_id)
-      : '',
-  );
+  const findings = new Findings({
+    base: () => base,
+    points: () => answers?.points ?? [],
+    isWanted: () => drawn,
+    openDialog: (request) => writeDialog.open(request),
+  });
   const disputes = $derived(witnesses.value?.open_disputes ?? 0);
   /** A member's answer that arrives while the page is open changes the third answer. */
   const heard = $derived(
@@ -164,27 +143,35 @@
   const situation = $derived({
     answers,
     disputes,
-    asked: findings?.asked() ?? false,
+    asked: findings.hasAsked,
     toRemind: witnesses.value?.no_reminder ? 0 : (witnesses.value?.to_remind ?? 0),
     invitedHours: (Date.now() - Date.parse(witnesses.value?.asked_at ?? '')) / 3_600_000,
     unheard: canListen ? viewing.unheard.length : 0,
   });
   const step = $derived(nextStep(drawn ? situation : { ...situation, answers: null }));
-  let witnessList = $state<HTMLElement>();
 
-  async function showWitnesses() {
-    show('xac-nhan');
+  async function scrollToSection() {
     await tick();
-    witnessList?.scrollIntoView();
-    witnessList?.focus({ preventScroll: true });
+    const element = section && document.getElementById(section);
+    element?.scrollIntoView();
+    element?.focus({ preventScroll: true });
   }
-  // Once all above it has its height.
-  const toWitnesses = $derived(
-    !!answers && !!witnesses.value && part === 'xac-nhan' && !!witnessList,
-  );
+  function showWitnesses() {
+    show('xac-nhan');
+    void scrollToSection();
+  }
+  /** Opens or closes a section without scrolling. */
+  const fold = (place: Tab | Section) => router.refine(`?phan=${place}`);
+
+  /** Everything above the section that a link names has its height. */
+  const isLaidOut = $derived(!!dossier && checked && !!witnesses.value);
   $effect(() => {
-    if (toWitnesses) witnessList?.scrollIntoView();
+    if (isLaidOut && untrack(() => section)) void scrollToSection();
   });
+
+  function read({ url }: DossierDocument, name: string) {
+    reading = { url, name };
+  }
 
   function playVote({ motion, at }: VoteWitnesses) {
     show('ban-ghi');
@@ -198,24 +185,26 @@
     viewing.playFrom(Date.parse(at) - LEAD_MS.incident);
   }
 
-  async function remarkOn(point: Ground) {
-    show('nhan-xet');
-    await tick();
-    findings?.remarkOn({ ...point, at: unrecorded ? null : point.at });
+  /** Opens the form under the worst point of the answer that is in doubt. */
+  function askCell() {
+    const point = answers?.points.find(
+      ({ question }) => 'about' in step && question === step.about,
+    );
+    const lineKey = point && keyOf([point]);
+    if (!lineKey) return findings.write(null);
+    show('tong-quan');
+    findings.startDraft(lineKey);
   }
 
   async function take(act: Step['act']) {
     if (act === 'accept' || act === 'return') reviewing = act;
-    else if (act === 'ask') {
-      show('nhan-xet');
-      await tick();
-      findings?.find();
-    } else if (act === 'listen') {
+    else if (act === 'ask') askCell();
+    else if (act === 'listen') {
       show('ban-ghi');
       viewing.playKeyPoints();
       await tick();
       document.querySelector('main .player')?.scrollIntoView();
-    } else await showWitnesses();
+    } else showWitnesses();
   }
 </script>
 
@@ -253,85 +242,51 @@
   <main class="dossier">
     <div id="dossier-{tab}" role="tabpanel" aria-labelledby="dossier-tab-{tab}">
       {#if tab === 'tong-quan'}
-        {#if dossier.sittings}
-          <Sittings sittings={dossier.sittings} current={id} base="/ho-so" />
-        {/if}
-        <Answers {base} {verified} {hall} onwitnesses={showWitnesses} />
-        {#if answers}
-          <Points
-            points={answers.points}
-            onplay={canListen ? playPoint : undefined}
-            onremark={dossier.read_only ? undefined : remarkOn}
-          >
-            {#if addendum}
-              <Button
-                small
-                onclick={() => (reading = { url: addendum.url, name: t('after.kind.addendum') })}
-              >
-                {t('dossier.addendum')}
-              </Button>
-            {/if}
-            {#if findings?.explained()}
-              <Button small onclick={() => show('nhan-xet')}>{t('dossier.explained')}</Button>
-            {/if}
-            {#if findings?.petitions() && !dossier.read_only}
-              <Button small kind="quiet" onclick={() => show('nhan-xet')}>
-                {say('points.petitions', { n: findings.petitions() })}
-              </Button>
-            {/if}
-          </Points>
-        {/if}
+        <Overview
+          {id}
+          {dossier}
+          {verified}
+          {witnesses}
+          {findings}
+          {section}
+          offersReminder={step.act !== 'remind' || dossier.state !== 'received'}
+          onfold={fold}
+          oncall={showWitnesses}
+          onplay={canListen ? playPoint : undefined}
+          onplayvote={unrecorded ? undefined : playVote}
+          onread={read}
+        />
       {/if}
       <Viewer
         {viewing}
         compact={tab === 'co-mat'}
-        panelOnly={unrecorded ||
-          !(tab === 'ban-ghi' || tab === 'co-mat' || (tab === 'nhan-xet' && player))}
+        panelOnly={unrecorded || !(tab === 'ban-ghi' || tab === 'co-mat')}
       >
         {#snippet offer()}
           {#if situation.unheard && (step.act !== 'listen' || dossier.state !== 'received' || dossier.read_only)}
             <Button onclick={() => take('listen')}>
-              {points('playAll', { minutes: minutesOf(viewing.points) })}
+              {points('playAll', { minutes: minutesOf(viewing.unheard) })}
             </Button>
           {/if}
         {/snippet}
         {#if tab === 'ban-ghi'}
           <Contents {viewing} {unrecorded}>
-            {#if unrecorded}<p class="hint meta">{course('room.unrecorded')}.</p>{/if}
+            {#if unrecorded}<p class="hint meta">{course('room.unrecorded')}.</p>{:else}
+              <ListeningTools
+                {viewing}
+                onfind={dossier.read_only ? undefined : (moment) => findings.write(moment)}
+              />
+            {/if}
             {#if logged.error}<div class="hint"><ErrorText text={logged.error} /></div>{/if}
             {#if player && !player.able}<Films {base} onplay={() => viewing.pause()} />{/if}
           </Contents>
         {:else if tab === 'co-mat'}
           <Attendance {viewing} {unrecorded} />
-        {:else if tab === 'bieu-quyet'}
-          {#if answers}<Votes
-              votes={answers.votes}
-              known={answers.votes_known}
-              onplay={unrecorded ? undefined : playVote}
-            />{/if}
-          <div class="witnesses" bind:this={witnessList} tabindex="-1">
-            <Witnesses
-              {id}
-              {hall}
-              list={witnesses}
-              onchange={verified.reload}
-              reminder={step.act !== 'remind' || dossier.state !== 'received'}
-            />
-          </div>
-        {:else if tab === 'cac-to'}
-          <RoundSummary {id} officer />
-        {:else if tab === 'viec-khac'}
-          <OtherTasks {base} {dossier} {viewing} {unrecorded} />
         {/if}
-        <!-- The bar and the review read from these two, whichever tab is shown. -->
+        <!-- The review reads from this, whichever tab is shown. -->
         {#if tab === 'van-ban' || reviewing === 'accept'}
           <div class="documents" hidden={tab !== 'van-ban'}>
-            <ReportDocuments
-              {base}
-              {dossier}
-              bind:lacking
-              onread={(document, name) => (reading = { url: document.url, name })}
-            />
+            <ReportDocuments {base} {dossier} bind:lacking onread={read} />
           </div>
         {/if}
         {#if tab === 'van-ban'}
@@ -341,17 +296,29 @@
           </div>
           <Attachments {base} />
           <VotedText {base} inRound={!!dossier.in_round} />
-        {/if}
-        {#if drawn || tab === 'nhan-xet'}
-          <div hidden={tab !== 'nhan-xet'}>
-            <Findings bind:this={findings} {base} {player} readOnly={dossier.read_only} />
+          <div class="more" id="viec-khac" tabindex="-1">
+            <Disclosure
+              bind:open={
+                () => section === 'viec-khac', (open) => fold(open ? 'viec-khac' : 'van-ban')
+              }
+            >
+              {t('dossier.other')} <span class="meta">{t('dossier.other.holds')}</span>
+            </Disclosure>
           </div>
+          {#if section === 'viec-khac'}<More {base} {dossier} {viewing} {unrecorded} />{/if}
         {/if}
       </Viewer>
     </div>
   </main>
   {#if !dossier.read_only}
-    <StepBar {dossier} {situation} {step} {viewing} onact={take}>
+    <StepBar
+      {dossier}
+      {situation}
+      {step}
+      {viewing}
+      onact={take}
+      onconclude={() => findings.conclude()}
+    >
       {#snippet reminder()}<Remind {id} list={witnesses} primary />{/snippet}
     </StepBar>
   {/if}
@@ -364,6 +331,8 @@
     </Dialog>
   {/if}
 {/if}
+<Write bind:this={writeDialog} />
+<Unsaved when={() => Object.values(findings.drafts).some(Boolean)} />
 <Review
   {base}
   sha256={dossier?.sha256 ?? ''}
@@ -389,9 +358,12 @@
   .dossier {
     padding: 12px 24px;
   }
-  .witnesses {
-    padding: 16px var(--side);
+  .more {
+    padding: 4px 20px;
     border-top: 1px solid var(--line);
+  }
+  .more .meta {
+    font-weight: 400;
   }
   .hint {
     padding: 6px 16px;
@@ -416,6 +388,11 @@
   }
   /* The next step has a row of its own, under returning and accepting. */
   @media (max-width: 599px) {
+    .dossier + :global(.bar:not(.brief) .acts > .button) {
+      flex-basis: 0;
+      min-width: min-content;
+      font-size: 1rem;
+    }
     .dossier + :global(.bar.brief .acts > .button) {
       flex-basis: auto;
       min-height: 44px;

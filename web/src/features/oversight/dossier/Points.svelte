@@ -1,61 +1,74 @@
-<!-- The dossier's one list of points, the weighty first. Each plays its moment. -->
+<!-- The dossier's one list: the points, worst first, then calls, petitions and statistics. -->
 <script lang="ts">
-  import Pencil from '@lucide/svelte/icons/pencil';
-  import Play from '@lucide/svelte/icons/play';
+  import Phone from '@lucide/svelte/icons/phone';
   import type { Snippet } from 'svelte';
-  import type { Ground } from '$lib/api/types';
+  import type { DossierUrl } from '$lib/api/routes';
+  import type { Dossier, Ground, Witness } from '$lib/api/types';
   import { texts } from '$lib/i18n';
-  import { clock } from '$lib/i18n/format';
   import Button from '$lib/ui/Button.svelte';
   import { answers } from '$texts/vi/answers';
+  import type { Findings } from './findings.svelte';
   import ToneIcon from '$features/verify/ToneIcon.svelte';
+  import Line from './Line.svelte';
+  import LineFindings from './LineFindings.svelte';
+  import Petitions from './Petitions.svelte';
+  import Point from './Point.svelte';
+  import { quotationsOf, splitPoints } from './point-lines';
+  import Statistics from './Statistics.svelte';
 
   interface Props {
-    points: readonly Ground[];
+    base: DossierUrl;
+    dossier: Dossier;
+    /** Null while there is no verdict. */
+    points: readonly Ground[] | null;
+    findings: Findings;
+    toCall: readonly Witness[];
     onplay?: (at: string) => void;
-    onremark?: (point: Ground) => void;
+    oncall: () => void;
     /** Stands beside the heading. */
     children: Snippet;
   }
-  let { points, onplay, onremark, children }: Props = $props();
+  let { base, dossier, points, findings, toCall, onplay, oncall, children }: Props = $props();
   const t = texts(answers);
+  const { events, statistics } = $derived(splitPoints(points ?? []));
+  const readOnly = $derived(dossier.read_only);
+  const unrecorded = $derived(dossier.report.mode === 'in_room');
+  /** The lines that a newer verdict dropped or reworded while a finding on them was being typed. */
+  const formerLineKeys = $derived.by(() => {
+    const lines = quotationsOf(points ?? []);
+    return Object.keys(findings.drafts).filter((lineKey) => !lines.has(lineKey));
+  });
+  const heading = $derived.by(() => {
+    if (!points) return t('points');
+    return points.length ? t('points.count', { n: points.length }) : t('points.none');
+  });
 </script>
 
 <section aria-label={t('points')}>
   <header>
-    <h2>{points.length ? t('points.count', { n: points.length }) : t('points.none')}</h2>
+    <h2>{heading}</h2>
     {@render children()}
   </header>
   <ul>
-    {#each points as point, i (i)}
-      {const { at, tone, affects, question } = $derived(point)}
-      <li class={{ warns: !!affects }}>
-        <span class="time">
-          {#if at && onplay}
-            <Button small aria-describedby="point-{i}" onclick={() => onplay(at)}>
-              {#snippet icon()}<Play size={18} />{/snippet}
-              <span class="sr">{t('points.play')}</span>
-              {clock(at)}
-            </Button>
-          {:else if at}{clock(at)}{/if}
-        </span>
-        <p id="point-{i}">{point.sentence}</p>
-        {#if affects || tone !== 'info'}
-          <b>
-            <ToneIcon {tone} />
-            <span class="sr">{t(`tone.${tone}`)}:</span>
-            {t(affects === 'result' ? 'points.result' : `short.${question}`)}
-          </b>
-        {/if}
-        <!-- The cell reads a remark, and must not learn from it what members told the committee. -->
-        {#if onremark && question !== 'witnesses'}
-          <Button small kind="quiet" aria-describedby="point-{i}" onclick={() => onremark(point)}>
-            {#snippet icon()}<Pencil size={18} />{/snippet}
-            {t('points.remark')}
-          </Button>
-        {/if}
-      </li>
+    {#each events as point, index (index)}
+      <Point {point} {findings} {readOnly} {unrecorded} {onplay} />
     {/each}
+    {#each formerLineKeys as lineKey (lineKey)}
+      <Line>
+        {#snippet sign()}<ToneIcon tone="info" />{/snippet}
+        {t('points.changed')}
+        {#snippet below()}<LineFindings {findings} {lineKey} moment={null} />{/snippet}
+      </Line>
+    {/each}
+    {#if toCall.length}
+      <Line>
+        {#snippet sign()}<Phone size={20} />{/snippet}
+        {t('calls', { names: toCall.map(({ statement }) => statement.name).join(', ') })}
+        {#snippet actions()}<Button small onclick={oncall}>{t('calls.open')}</Button>{/snippet}
+      </Line>
+    {/if}
+    <Petitions {findings} {readOnly} />
+    <Statistics {base} points={statistics} {findings} {readOnly} />
   </ul>
 </section>
 
@@ -68,45 +81,16 @@
     font-size: 1rem;
     line-height: 1.35;
   }
-  header,
-  li {
-    position: relative;
+  header {
     display: flex;
     flex-wrap: wrap;
     align-items: center;
     gap: 4px 12px;
     min-height: 52px;
-    padding: 5px 16px;
-  }
-  li {
-    border-top: 1px solid var(--line);
+    padding: 2px 16px;
   }
   h2 {
     flex: 1 1 auto;
     font-size: 1.125rem;
-  }
-  p {
-    flex: 1 1 16rem;
-    min-width: 0;
-    overflow-wrap: anywhere;
-  }
-  b {
-    display: flex;
-    align-items: center;
-    gap: 6px;
-  }
-  .time {
-    min-width: 6.75rem;
-  }
-  .warns {
-    background: var(--warn-tint);
-  }
-  @media (max-width: 599px) {
-    li p {
-      order: -1;
-    }
-    .time:empty {
-      display: none;
-    }
   }
 </style>

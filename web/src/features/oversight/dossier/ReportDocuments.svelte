@@ -10,7 +10,7 @@
   import Due from '$features/documents/issuing/Due.svelte';
   import { lacks, t } from '$features/documents/issuing/issued';
   import DocumentRow from './DocumentRow.svelte';
-  import { listDocuments } from './documents';
+  import { isData, listDocuments } from './documents';
 
   interface Props {
     base: DossierUrl;
@@ -25,7 +25,11 @@
   const issued = resource(() => get(`${base}/issued`));
   const action = new Action();
   const issuedDocuments = $derived(issued.value?.documents ?? []);
-  const entries = $derived(listDocuments(dossier.documents, issuedDocuments, dossier.version));
+  const entries = $derived(
+    listDocuments(dossier.documents, issuedDocuments, dossier.version).filter(
+      (entry) => entry.issued || !entry.sealed || !isData(entry.sealed),
+    ),
+  );
   const checking = $derived(
     issuedDocuments.some((one) => one.versions.some(({ findings }) => !findings.length)),
   );
@@ -50,15 +54,8 @@
       <DocumentRow {entry} rechecking={action.running} {onread} onrecheck={recheck} />
     {/each}
   </ul>
-  <p class="second">{t('officer.help')}</p>
 {/if}
 <Loaded of={issued}>
   {#snippet children(value)}<Due of={value} />{/snippet}
 </Loaded>
 <ErrorText text={action.error} />
-
-<style>
-  p {
-    padding: 12px 0;
-  }
-</style>

@@ -4,15 +4,15 @@
   import type { Snippet } from 'svelte';
   import type { Dossier } from '$lib/api/types';
   import { texts } from '$lib/i18n';
-  import { clock, day } from '$lib/i18n/format';
   import Button from '$lib/ui/Button.svelte';
   import NextStepBar from '$lib/ui/NextStepBar.svelte';
   import { answers } from '$texts/vi/answers';
   import { t as points } from '$texts/vi/chapters';
   import { desk } from '$texts/vi/desk';
-  import { minutesOf } from '$features/recordings/playback/chapters';
+  import { minutesOf } from '$features/recordings/playback/key-moments';
   import type { Viewing } from '$features/recordings/playback/viewing.svelte';
   import type { Situation, Step } from '$features/verify/verdict';
+  import Decided from './Decided.svelte';
 
   interface Props {
     dossier: Dossier;
@@ -20,9 +20,10 @@
     step: Step;
     viewing: Viewing;
     onact: (act: Step['act']) => void;
+    onconclude: () => void;
     reminder: Snippet;
   }
-  let { dossier, situation, step: next, viewing, onact, reminder }: Props = $props();
+  let { dossier, situation, step: next, viewing, onact, onconclude, reminder }: Props = $props();
   const t = texts(desk);
   const say = texts(answers);
   const waits = $derived(dossier.state === 'received');
@@ -30,9 +31,9 @@
 
   const listening = $derived(!!viewing.queue.length && !!viewing.player?.playing);
   const unheard = $derived(
-    (['roll', 'vote', 'incident'] as const).flatMap((kind) => {
-      const n = viewing.unheard.filter((point) => point.kind === kind).length;
-      const all = viewing.points.filter((point) => point.kind === kind).length;
+    (['roll', 'vote', 'incident', 'item'] as const).flatMap((kind) => {
+      const n = viewing.unheard.filter(({ chapter }) => chapter.kind === kind).length;
+      const all = viewing.keyMoments.filter(({ chapter }) => chapter.kind === kind).length;
       return n ? [points(`count.${kind}`, { n: n < all ? `${n}/${all}` : n })] : [];
     }),
   );
@@ -53,22 +54,6 @@
     const n = situation.answers?.points.length;
     return act === 'accept' && n ? say('step.accept.points', { n }) : say(`step.${act}.line`);
   });
-
-  /** By whom and when, then what they wrote. */
-  const judged = $derived(
-    [
-      dossier.reviewed_by && dossier.reviewed_at
-        ? t('dossier.reviewed', {
-            name: dossier.reviewed_by,
-            time: clock(dossier.reviewed_at),
-            day: day(dossier.reviewed_at),
-          })
-        : '',
-      dossier.review_note,
-    ]
-      .filter(Boolean)
-      .join(' '),
-  );
 </script>
 
 {#if waits || act === 'disputes'}
@@ -97,8 +82,5 @@
     {/snippet}
   </NextStepBar>
 {:else}
-  <NextStepBar
-    title={dossier.state === 'accepted' ? t('dossier.accepted') : t('dossier.returned')}
-    detail={judged}
-  />
+  <Decided {dossier} {onconclude} />
 {/if}

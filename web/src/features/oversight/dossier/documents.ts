@@ -33,6 +33,10 @@ function place(kind: string): number {
 
 export const formOf = (document: DossierDocument) => document.name.split('.').at(-1) ?? '';
 
+/** Such as the log: it is for programs, and has no form to read. */
+export const isData = ({ page, files }: ReportDocument) =>
+  !page && files.every((file) => formOf(file) !== 'pdf');
+
 export function groupDocuments(documents: readonly DossierDocument[]): ReportDocument[] {
   const found = new Map<string, ReportDocument>();
   for (const document of documents) {

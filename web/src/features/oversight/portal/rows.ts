@@ -245,6 +245,10 @@ export function cardRows(sorted: Row[]): Row[] {
   return [...new Set([...firsts, ...urgent])].slice(0, 3).sort(byUrgency);
 }
 
+/** The dossiers that await this officer, the most urgent first. */
+export const pendingRows = (board: CellBoard | null): Row[] =>
+  sessionRows(board, []).filter(isPending).sort(byUrgency);
+
 /** What to do next: a dossier, which the officer can finish alone, goes before a late report. */
 export const nextRow = (sorted: Row[]): Row | undefined =>
   sorted.find(isPending) ??

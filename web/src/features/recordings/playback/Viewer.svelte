@@ -71,7 +71,7 @@
     if (player?.failed && player.tries !== declined) untrack(() => void inquire(player!));
   });
 
-  // "Listen" spares the press that opens it; still nothing opens before the purpose is stated.
+  // "Listen" spares the press that opens it; still nothing opens without a purpose.
   $effect(() => {
     if (moment?.hear || !ask) untrack(() => panelOnly || begin());
   });
@@ -112,14 +112,10 @@
   </div>
   <div class="side">{@render children()}</div>
 </div>
-{#if viewing.purpose === 'asked' && isOfficerUrl(base)}
+{#if viewing.asksPurpose}
   <Purpose
-    {base}
-    onstated={() => {
-      viewing.purpose = 'stated';
-      void viewing.load();
-    }}
-    onclose={() => (viewing.purpose = 'unasked')}
+    onstated={(purpose) => viewing.openFor(purpose)}
+    onclose={() => (viewing.asksPurpose = false)}
   />
 {/if}
 {#if opening.awaitingStepUp}

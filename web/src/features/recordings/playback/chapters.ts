@@ -1,7 +1,6 @@
-/** A session's chapters, and the excerpts that play its key points. Times are epoch milliseconds. */
+/** A session's chapters. Times are epoch milliseconds. */
 import type { LoggedChapter, Recording, TimelineMark } from '$lib/api/types';
 import { lengthOf } from '$texts/vi/late-speech';
-import { merge } from '../late-speech/spans';
 import { pointsOf } from './points';
 
 export interface Excerpt {
@@ -14,9 +13,7 @@ export type Chapter = Omit<LoggedChapter, 'at' | 'until' | 'routine'> & Excerpt 
 
 /** The chair puts a question, or gives a warning, before the act is logged. */
 export const LEAD_MS = { roll: 0, item: 0, vote: 5000, incident: 15_000 };
-const TAIL_MS = 10_000;
-/** Of a long key point, this much of its start and of its end is played. */
-const EXCERPT_MS = 30_000;
+export const TAIL_MS = 10_000;
 const DROPS = ['late', 'lost', 'presence'];
 
 function fromLog({ at, until, ...chapter }: LoggedChapter): Chapter {
@@ -44,18 +41,6 @@ export function chaptersOf(logged: readonly LoggedChapter[], recording?: Recordi
   return [...logged.map(fromLog), ...marked].sort((a, b) => a.at - b.at);
 }
 
-/** In order of time, and joined where they overlap. */
-export function excerptsOf(points: readonly Excerpt[]): Excerpt[] {
-  const spans = points.flatMap(({ from: start, to }) => {
-    const end = to + TAIL_MS;
-    return [
-      { start, end: Math.min(start + EXCERPT_MS, end) },
-      { start: Math.max(start, end - EXCERPT_MS), end },
-    ];
-  });
-  return merge(spans).map(({ start, end }) => ({ from: start, to: end }));
-}
-
 /** The chapter to mark. A key point stays marked after its end, until the next item begins. */
 export function chapterAt(chapters: readonly Chapter[], now: number): Chapter | undefined {
   const item = chapters.findLast(({ kind, at }) => kind === 'item' && at <= now);
@@ -78,6 +63,3 @@ export function spread(positions: readonly number[], gap: number, width: number)
     return last;
   });
 }
-
-export const minutesOf = (points: readonly Excerpt[]): number =>
-  Math.ceil(excerptsOf(points).reduce((sum, { from, to }) => sum + to - from, 0) / 60_000);

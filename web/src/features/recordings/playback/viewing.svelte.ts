@@ -1,12 +1,14 @@
 /** A page's use of one recording: opening it, and playing a chapter or the key points in a row. */
-import { get } from '$lib/api/client';
+import { get, post } from '$lib/api/client';
 import { isOfficerUrl, type DossierUrl, type SessionUrl } from '$lib/api/routes';
 import type { LoggedChapter } from '$lib/api/types';
 import { Action } from '$lib/state/action.svelte';
 import { self } from '$lib/state/me.svelte';
 import { Remembered } from '$lib/state/remembered.svelte';
+import { keepSittingPurpose, sittingPurpose } from '$features/accounts/access/sitting-purpose';
 import { intersect, merge, total, type Span } from '../late-speech/spans';
-import { chapterAt, chaptersOf, excerptsOf, type Chapter, type Excerpt } from './chapters';
+import { chapterAt, chaptersOf, type Chapter, type Excerpt } from './chapters';
+import { excerptsOf, keyMomentsOf } from './key-moments';
 import { Player } from './player.svelte';
 
 /** A position this far outside the current excerpt means that the listener has moved away. */
@@ -20,7 +22,9 @@ const keyOf = ({ from, to, figures }: Chapter) => `${from}/${to}/${figures}`;
 
 export class Viewing {
   player = $state.raw<Player | null>(null);
-  purpose = $state<'unasked' | 'asked' | 'stated'>('unasked');
+  /** What an officer's openings are logged with. Empty until it is stated. */
+  purpose = $state(sittingPurpose());
+  asksPurpose = $state(false);
   /** The excerpts that are still to play, the current one first. */
   queue = $state.raw<readonly Excerpt[]>([]);
   readonly opening = new Action({ stepUp: true });
@@ -36,16 +40,20 @@ export class Viewing {
 
   chapters = $derived.by(() => chaptersOf(this.logged(), this.player?.recording));
   points = $derived(this.chapters.filter(({ kind }) => kind !== 'item'));
-  unheard = $derived(this.points.filter((point) => !this.heard(point)));
+  keyMoments = $derived(keyMomentsOf(this.chapters, this.player?.recording));
+  unheard = $derived(this.keyMoments.filter(({ chapter }) => !this.heard(chapter)));
   start = $derived(Date.parse(this.player?.recording.started_at ?? ''));
   #now = $derived(this.start + Math.ceil((this.player?.at ?? 0) / 500) * 500);
   current = $derived(chapterAt(this.chapters, this.#now));
-  laterPoints = $derived(this.points.filter(({ from }) => from > this.#now));
+  laterPoints = $derived(
+    this.keyMoments.filter(({ excerpts }) => excerpts.every(({ from }) => from > this.#now)),
+  );
 
   heard(chapter: Chapter): boolean {
     if (this.#kept.value.includes(keyOf(chapter))) return true;
-    if (!this.player) return false;
-    const excerpts = merge(excerptsOf([chapter]).map((excerpt) => this.#inRecording(excerpt)));
+    const moment = this.keyMoments.find((other) => keyOf(other.chapter) === keyOf(chapter));
+    if (!this.player || !moment) return false;
+    const excerpts = merge(moment.excerpts.map((excerpt) => this.#inRecording(excerpt)));
     const needed = intersect(excerpts, [this.#inRecording({ from: chapter.at, to: chapter.to })]);
     return total(intersect(needed, this.player.heard)) > HEARD_SHARE * total(needed);
   }
@@ -68,14 +76,25 @@ export class Viewing {
   open(then?: (player: Player) => void) {
     if (this.player) return then?.(this.player);
     this.#onOpen = then;
-    if (isOfficerUrl(this.base()) && this.purpose !== 'stated') this.purpose = 'asked';
+    if (isOfficerUrl(this.base()) && !this.purpose) this.asksPurpose = true;
     else void this.load();
+  }
+
+  openFor(purpose: string) {
+    this.purpose = purpose;
+    this.asksPurpose = false;
+    void this.load();
   }
 
   /** Each call is written to the access log. */
   load = () =>
     this.opening.run(async () => {
-      this.player = new Player(await get(`${this.base()}/recording`), this.player);
+      const base = this.base();
+      if (isOfficerUrl(base) && this.purpose) {
+        await post(`${base}/purpose`, { purpose: this.purpose });
+        keepSittingPurpose(this.purpose);
+      }
+      this.player = new Player(await get(`${base}/recording`), this.player);
       this.#onOpen?.(this.player);
       this.#onOpen = undefined;
     });

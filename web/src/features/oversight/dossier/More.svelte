@@ -1,8 +1,8 @@
-<!-- What an officer rarely needs of a dossier: receipt, exports, retention and the access log. -->
+<!-- What an officer rarely needs of a dossier: receipt, data files, exports, retention and the access log. -->
 <script lang="ts">
   import type { DossierUrl } from '$lib/api/routes';
   import type { Dossier } from '$lib/api/types';
-  import { texts } from '$lib/i18n';
+  import { lookUp, texts } from '$lib/i18n';
   import Button from '$lib/ui/Button.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import { archive } from '$texts/vi/archive';
@@ -15,6 +15,7 @@
   import type { Viewing } from '$features/recordings/playback/viewing.svelte';
   import Retention from '$features/recordings/retention/Retention.svelte';
   import { hourOrDay } from '../portal/board';
+  import { groupDocuments, isData } from './documents';
   import RecordingCopy from './RecordingCopy.svelte';
 
   interface Props {
@@ -26,6 +27,11 @@
   let { base, dossier, viewing, unrecorded }: Props = $props();
   const t = texts(desk);
   const time = $derived(hourOrDay(dossier.received_at, new Date()));
+  const dataFiles = $derived(
+    groupDocuments(dossier.documents)
+      .filter(isData)
+      .flatMap(({ files }) => files),
+  );
 </script>
 
 <div class="tasks">
@@ -35,6 +41,14 @@
     <Button small kind="quiet" href="/huong-dan/can-bo#xet-mot-ho-so">
       {texts(frame)('guide')}
     </Button>
+  </section>
+  <section>
+    <h2>{t('dossier.data')}</h2>
+    {#each dataFiles as file (file.url)}
+      <Button small kind="quiet" href={file.url} target="_blank">
+        {lookUp(desk, `after.kind.${file.kind}`) ?? file.name}
+      </Button>
+    {/each}
   </section>
   {#if !unrecorded}
     <RecordingCopy {base} recording={viewing.player?.recording ?? null} />
