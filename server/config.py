@@ -42,6 +42,7 @@ ON_TWO_CORES = 25
 _RECIPIENT = re.compile(r"age1[02-9ac-hj-np-z]{58}")  # Bech32, as age writes X25519 keys
 # Matches an unescaped @ in a database password: the text after it would be read as the host.
 _AT_IN_PASSWORD = re.compile(r"postgresql[^:]*://[^:/]*:[^@]*@[^/?]*@")
+_DOSSIER_PREFIX = re.compile(r"[\w-]{1,20}(\.[\w-]{1,20}){0,5}")
 # The variables that name a file with a secret.
 _SECRET_FILE = re.compile(
     r"(CHIBO|LIVEKIT|AWS)_\w+((?<!_CA)_FILE|_TLS_KEY)|CHIBO_SETTINGS_READ|PG(\w+FILE|SSLKEY)"
@@ -123,6 +124,8 @@ class Config:
     words: TranscriptionSettings
     voice: VoiceSettings
     gateway: GatewaySettings = field(default_factory=GatewaySettings, kw_only=True)
+    report_dir: Path | None = field(default=None, kw_only=True)  # for other systems
+    dossier_prefix: str = field(default="", kw_only=True)  # the keeper's part of a dossier code
     seat: str  # the supervisor's slot for this process, unique among running processes
     instance: str = field(default_factory=lambda: secrets.token_hex(8))
     own_engine: bool = False  # the media engine is known to be ours, not a LiveKit server
@@ -219,6 +222,8 @@ class Config:
             words=TranscriptionSettings.read(read),
             voice=VoiceSettings.read(read),
             gateway=GatewaySettings.read(read, public_host),
+            report_dir=read.optional_path("CHIBO_REPORT_DIR"),
+            dossier_prefix=_dossier_prefix(read),
             seat=read.text("CHIBO_SEAT"),
             name=read.text("CHIBO_NAME", DEFAULT_INSTALLATION_NAME),
             operator=read.text("CHIBO_OPERATOR"),
@@ -227,6 +232,7 @@ class Config:
             helper_phone=read.text("CHIBO_HELPER_PHONE"),
         )
         keep_private(*config._private_paths(), *map(env.get, filter(_SECRET_FILE.fullmatch, env)))
+        keep_private(config.report_dir)
         if problems := read.problems + config.problems(at_work):
             raise ConfigError(problems)
         return config
@@ -248,6 +254,7 @@ class Config:
             *self._service_problems(at_work),
             *self._url_problems(),
             *self._storage_problems(),
+            *self._report_folder_problems(),
             *self._plain_traffic_problems(),
         ]
 
@@ -298,6 +305,19 @@ class Config:
             problems.append(say("config.database_password"))
         return problems
 
+    def _report_folder_problems(self) -> list[str]:
+        folder = self.report_dir
+        if folder is None:
+            return []
+        if self.installation_kind != "committee":
+            return [say("config.report_folder_at_cell")]
+        # Another system can read and change everything in the report folder.
+        for private_path in filter(None, self._private_paths()):
+            path = Path(private_path).resolve()
+            if folder.is_relative_to(path) or path.is_relative_to(folder):
+                return [say("config.report_folder_shared", folder=folder, other=path)]
+        return []
+
     def _plain_traffic_problems(self) -> list[str]:
         problems = []
         if self.tls and self.livekit_url.startswith("ws://"):
@@ -327,6 +347,13 @@ def _recipient(read: SettingsReader, name: str) -> str:
     value = read.text(name).strip()
     if value and not _RECIPIENT.fullmatch(value):
         read.problems.append(say("config.recipient", name=name))
+    return value
+
+
+def _dossier_prefix(read: SettingsReader) -> str:
+    value = read.text("CHIBO_DOSSIER_PREFIX").strip()
+    if value and not _DOSSIER_PREFIX.fullmatch(value):
+        read.problems.append(say("config.dossier_prefix", value=value))
     return value
 
 

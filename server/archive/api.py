@@ -1,6 +1,5 @@
 """HTTP handlers for archiving, disposal, fixity checks and the dossier verifier page."""
 
-from collections.abc import Sequence
 from datetime import datetime
 from typing import Literal
 
@@ -9,34 +8,28 @@ from starlette.responses import HTMLResponse, Response
 
 from server.accounts.access import audit_log
 from server.accounts.access.queries import name_of
-from server.archive import disposal, queries
+from server.archive import deposit_index, disposal, dossier_numbers, queries
 from server.archive.dossier import load_dossier_source, write_dossier
 from server.archive.fixity_job import CHECK_PERIOD_RULE, CHECK_REQUESTED_KEY
-from server.archive.metadata import KINDS, Retention, retention_schedule
-from server.archive.queries import ArchivedSession
-from server.archive.tables import FilingRow
+from server.archive.metadata import Retention
 from server.archive.transfer_package import build_filing_package
 from server.archive.verifier_page import verifier_page
 from server.base.errors import BadInput, Conflict
 from server.base.interface_text import FixityFault
 from server.base.model import Model
-from server.base.names import title_order
-from server.base.texts import say
 from server.base.threads import in_thread_pool
-from server.base.times import VIETNAM, date_vi
 from server.base.user_text import one_line
 from server.federation.committee.dossiers import access_dossier
 from server.http.call import Call
 from server.http.files import ZipResponse, session_file_stem
-from server.oversight.desk.sheets import SHEET_FORMATS, Value, as_xlsx
+from server.oversight.desk.sheets import SHEET_FORMATS
 from server.oversight.exports.downloads import record_download, wants_recording
 from server.recordings.keys.session_keys import is_cell
 from server.store import key_values
 from server.store.accounts import assignments
-from server.store.accounts.rulings import RuleBook, rules_on
+from server.store.accounts.rulings import rules_on
 from server.store.database import Connection
 from server.store.federation.peers import ReceivedReport
-from voting.ruleset import RuleSet
 
 MAX_FILINGS = 50  # of one session
 MAX_REFERENCE_LENGTH = 300  # characters
@@ -169,45 +162,20 @@ async def decide_disposal_as_admin(call: Call[disposal.DisposalBody]) -> disposa
 async def download_transfer_list(call: Call) -> Response:
     """Downloads a spreadsheet of the dossiers of a cell, or of all that the officer may see."""
 
-    def rows(conn: Connection) -> list[list[Value]]:
+    def read(conn: Connection) -> list[deposit_index.ListedDossier]:
+        today = call.actor.today
         if "cell_id" in call.path:
-            stored = queries.sessions_of_cell(conn, call.path["cell_id"])
+            sessions = queries.sessions_of_cell(conn, call.path["cell_id"])
         else:
-            me = call.account_id
-            scope = assignments.access_scope(conn, me, call.actor.today)
-            stored = queries.received_sessions(conn, scope)
-        stored = sorted(stored, key=lambda session: title_order(session.cell_name))
-        book = RuleBook(conn)
-        transfers = queries.transferred(conn)
-        rules = (
-            book.of_records((s.peer_id, s.cell_id), s.starts_at, call.actor.today) for s in stored
-        )
-        return [
-            [n, *_transfer_list_row(s, its_rules, transfers.get(s.session_id))]
-            for n, (s, its_rules) in enumerate(zip(stored, rules, strict=True), 1)
-        ]
+            scope = assignments.access_scope(conn, call.account_id, today)
+            sessions = queries.received_sessions(conn, scope)
+        prefix = call.services.config.dossier_prefix
+        return deposit_index.list_dossiers(conn, sessions, prefix, today)
 
-    head = [
-        say(f"archive.field.{name}") for name in ("order", "identifier", "creator", "title", "day")
-    ]
-    head += [say("archive.field.kept", label=say(f"archive.kind.{kind}")) for kind in KINDS]
-    head += [say(f"archive.field.{name}") for name in ("checked", "transferred")]
-    listed: list[Sequence[Value]] = [head, *await call.services.database.read(rows)]
-    data = await in_thread_pool(as_xlsx, listed, (7, 28, 30, 40, 12, 26, 26, 26, 30, 40))
+    await call.services.database.write(dossier_numbers.number_new_dossiers)
+    dossiers = await call.services.database.read(read)
+    data = await in_thread_pool(deposit_index.build_workbook, dossiers)
     return _download(data, "muc-luc-ho-so-nop-luu.xlsx", SHEET_FORMATS["xlsx"][0])
-
-
-def _transfer_list_row(
-    row: ArchivedSession, rules: RuleSet, filing: FilingRow | None
-) -> list[Value]:
-    status = "archive.damaged" if row.faults else "archive.sound"
-    return [
-        *map(one_line, (row.session_id, row.cell_name, row.title)),
-        row.meets_at.astimezone(VIETNAM).date(),
-        *(term.words for term in retention_schedule(rules, row.starts_at) if term.kind in KINDS),
-        say(status, day=date_vi(row.checked_at)) if row.checked_at else None,
-        f"{date_vi(filing.at)}, {filing.by}: {filing.reference}" if filing else None,
-    ]
 
 
 async def show_fixity_status(call: Call) -> StoreChecked:

@@ -15,6 +15,7 @@ from server.archive.ballot_periods import last_required_day
 from server.archive.committee_holds import APPROVES_BALLOTS, BALLOTS_OF
 from server.archive.disposal import load_disposal_state, subject_of
 from server.archive.fixity_job import WAKE_FIXITY_CHECKS, run_due_fixity_checks
+from server.archive.report_folder.job import report_folder_job
 from server.base.errors import Conflict, Refused
 from server.base.texts import say
 from server.base.times import VIETNAM, to_text, vietnam_day
@@ -300,4 +301,5 @@ def jobs(services: CoreServices, client: PeerClient) -> list[Job]:
         Job("fixity_checks", partial(run_due_fixity_checks, services), WAKE_FIXITY_CHECKS),
         Job("disposals", partial(dispose_due, services, client), ["disposal"]),
         Job("old_ballots", partial(destroy_old_ballots, services, client), max_interval=3600),
+        report_folder_job(services),
     ]

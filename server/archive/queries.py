@@ -4,9 +4,19 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
-from sqlalchemy import ColumnElement, Connection, delete, func, insert, literal, select, true
+from sqlalchemy import (
+    ColumnElement,
+    Connection,
+    delete,
+    exists,
+    func,
+    insert,
+    literal,
+    select,
+    true,
+)
 
-from server.archive.tables import ArchiveCheckRow, FilingRow, archive_check, filing
+from server.archive.tables import ArchiveCheckRow, FilingRow, archive_check, dossier_number, filing
 from server.base.access_scope import AccessScope
 from server.store.accounts.scopes import scope_filter
 from server.store.rows import fetch_all, fetch_first, fetch_one, insert_if_absent
@@ -66,6 +76,13 @@ def received_sessions(conn: Connection, scope: AccessScope) -> Sequence[Archived
     return _sessions(
         conn, _ARCHIVED_SESSIONS.c.peer_id != "", scope_filter(scope, _ARCHIVED_SESSIONS)
     )
+
+
+def sessions_without_dossier_number(conn: Connection) -> Sequence[ArchivedSession]:
+    sessions = _ARCHIVED_SESSIONS.c
+    has_number = exists().where(dossier_number.c.session_id == sessions.session_id)
+    query = _ALL.where(~has_number).order_by(sessions.since, sessions.session_id)
+    return fetch_all(conn, ArchivedSession, query)
 
 
 def _sessions(conn: Connection, *which: ColumnElement[bool]) -> Sequence[ArchivedSession]:

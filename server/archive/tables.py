@@ -4,6 +4,8 @@ import datetime as dt
 from dataclasses import dataclass
 from typing import Annotated
 
+from sqlalchemy import UniqueConstraint
+
 from server.store.columns import Key, Sql, table
 
 
@@ -30,3 +32,25 @@ class ArchiveCheckRow:
 
 
 archive_check = table("archive_check", ArchiveCheckRow)
+
+
+# The year and the serial number in a dossier's code. Never changed.
+@dataclass(frozen=True, slots=True)
+class DossierNumberRow:
+    session_id: Key
+    year: int
+    number: int
+
+
+dossier_number = table("dossier_number", DossierNumberRow, UniqueConstraint("year", "number"))
+
+
+# Upper committee: what was written to the report folder. Append-only.
+@dataclass(frozen=True, slots=True)
+class FolderEntryRow:
+    source: Annotated[str, Sql(120, primary_key=True)]  # a report's hash or a decision's signature
+    name: Annotated[str, Sql(255, index=True)]
+    written_at: dt.datetime
+
+
+folder_entry = table("folder_entry", FolderEntryRow)

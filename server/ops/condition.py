@@ -64,6 +64,7 @@ class HealthStatus:
     bad_trust_files: tuple[str, ...] = ()  # names in the trust folder
     backups: BackupStatus | None = None  # None: a trial installation has no backups
     damaged: int = 0  # sessions with stored data that was found damaged
+    report_folder_problem: str = ""
     waiting_since: datetime | None = None  # the oldest undelivered message
     unsendable: int = 0  # outbox messages that fail because of a fault on this side
     failing_channels: Mapping[str, str] = field(default_factory=dict)  # why, by email or sms
@@ -184,6 +185,9 @@ def _delivery_alarms(health: HealthStatus, now: datetime) -> list[Alarm]:
         alarms.append(Alarm("report_waiting", params={"since": health.waiting_since}))
     if health.unsendable:
         alarms.append(Alarm("outbox_fault"))
+    if health.report_folder_problem:
+        params = {"problem": health.report_folder_problem}
+        alarms.append(Alarm("report_folder_failing", params=params))
     for channel, problem in health.failing_channels.items():
         alarms.append(Alarm(f"{channel}_failing", params={"problem": problem}))
     if health.committee_away and now - health.committee_away > UNWITNESSED:

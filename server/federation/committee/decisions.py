@@ -1,8 +1,9 @@
 """Signs officers' decisions on reports, and detects database rows that contradict them."""
 
 import json
-from dataclasses import dataclass, replace
+from dataclasses import asdict, dataclass, replace
 from datetime import datetime
+from typing import Any
 
 from server.accounts.access import queries as access_log
 from server.base.keys import Keyring
@@ -15,6 +16,7 @@ from server.store.database import Connection
 from server.store.federation import peers, verdicts
 from server.store.tables.oversight import InboxRow, ReviewState
 from server.verify.malformed import DATA_ERRORS
+from voting.signing import PublicKey
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,6 +59,9 @@ def sign_decision(conn: Connection, keys: Keyring, report: InboxRow) -> None:
         keys.seal.key_id,
         keys.seal.sign(statement),
     )
+    replaced = own_records.decision(conn, row.session_id, row.sha256)
+    if replaced and replaced.signature:
+        peers.save_former_decision(conn, asdict(replaced))
     own_records.put_decision(conn, signed_decision)
 
 
@@ -71,16 +76,23 @@ def signed_decision(conn: Connection, keys: Keyring, row: InboxRow) -> Decision 
     key = next((key for key in keys.public_keys if key.key_id == stored.key_id), None)
     if key is None:
         return None
-    try:
-        record = json.loads(stored.body)
-        about = record["purpose"], record["session"], record["sha256"]
-        signed = key.verify(record, stored.signature)
-    except DATA_ERRORS:
-        return Decision()
-    if not signed or about != ("report-decision", row.session_id, row.sha256):
+    record = verified_record(stored, key)
+    if record is None:
         return Decision()
     at = from_text(record["reviewed_at"])
     return Decision(record["state"], record["note"], record["account"], at, record["name"])
+
+
+def verified_record(stored: SignedDecision, key: PublicKey) -> dict[str, Any] | None:
+    """Returns a stored decision's statement, or None unless the key signed it for that report."""
+    try:
+        record: dict[str, Any] = json.loads(stored.body)
+        about = record["purpose"], record["session"], record["sha256"]
+        is_signed = key.verify(record, stored.signature)
+    except DATA_ERRORS:
+        return None
+    is_about_report = about == ("report-decision", stored.session_id, stored.sha256)
+    return record if is_signed and is_about_report else None
 
 
 async def with_signed_decision[Report: InboxRow](services: CoreServices, row: Report) -> Report:

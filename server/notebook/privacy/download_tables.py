@@ -64,7 +64,7 @@ LEFT_OUT = {
     " confirmation_link confirmation_answer committee_opinion opinion_link enrolment_invitation"
     " member_device verified_contact notice_report followed followed_header inbox inbox_former"
     " signed_decision verdict_summary session_figures petition referral monthly_draft"
-    " monthly_summary parcel_piece received_file handed_file file_check",
+    " monthly_summary parcel_piece received_file handed_file file_check former_decision",
     "duties": "approval reset revocation held_revocation access_line cell_officer reading_grant"
     " stated_purpose filing disposal kept_recording peer_destruction ruling ruling_withdrawal"
     " tree_change list_import installation peer upkeep",
@@ -79,4 +79,5 @@ NAMES_NOBODY = (
     " peer_nonce petition_topic prepared_score proposed_key received_paper received_placement"
     " received_ruling recording recovered_session registered_cell restore_statement room_system"
     " signatures_owed signing_reminder stored_file told_cell yearly_review confirmation_round"
+    " dossier_number folder_entry"
 )

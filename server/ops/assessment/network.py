@@ -128,6 +128,8 @@ def stores(config: Config, environ: Mapping[str, str]) -> Iterator[str]:
     if config.recording_url:
         yield say("description.store.moved", place=place(config.recording_url))
     yield say("description.store.keys", place=config.keys_dir)
+    if config.report_dir:
+        yield say("description.store.reports", place=config.report_dir)
     if folder := config.upkeep.backup_dir:
         code = "backups_with_keys" if config.upkeep.backup_passphrase_file else "backups"
         yield say(f"description.store.{code}", place=folder)

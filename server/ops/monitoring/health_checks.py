@@ -14,6 +14,7 @@ import structlog
 
 from server.accounts.messages.failures import failing_channels
 from server.archive import queries as archive_queries
+from server.archive.report_folder import status as report_folder
 from server.base.errors import Unavailable
 from server.base.machine import free_bytes
 from server.base.probe_state import RECORDER_SILENCE, ProbeState
@@ -93,6 +94,7 @@ async def check_health(services: CoreServices, probes: ProbeState, now: datetime
         bad_trust_files=bad_trust_files,
         backups=None if config.demo else stored_health.backups,
         damaged=stored_health.damaged,
+        report_folder_problem=stored_health.report_folder_problem,
         waiting_since=stored_health.waiting_since,
         unsendable=stored_health.unsendable,
         failing_channels=stored_health.failing_channels,
@@ -150,6 +152,7 @@ class _StoredHealth:
     recorder_problem: str = ""
     scribe: transcription_health.TranscriberHeartbeat | None = None  # also None if switched off
     damaged: int = 0
+    report_folder_problem: str = ""
     waiting_since: datetime | None = None
     unsendable: int = 0
     failing_channels: Mapping[str, str] = field(default_factory=dict)
@@ -193,6 +196,7 @@ def _read_stored_health(conn: Connection, config: Config, now: datetime) -> _Sto
         recorder_problem=recorder["problem"],
         scribe=transcription_health.last_heartbeat(conn) if config.words.recognises else None,
         damaged=archive_queries.count_damaged(conn),
+        report_folder_problem=report_folder.describe_problem(conn),
         waiting_since=min(filter(None, waiting_times), default=None),
         unsendable=outbox.count_faults(conn),
         failing_channels=failing_channels(conn, now),

@@ -56,6 +56,7 @@ DECLARATIONS = (
     ),
     Declaration("review", "peers", "peer former_key proposed_key enrolment_code"),
     Declaration("review", "documents", "issued_document issued_draft document_number filing"),
+    Declaration("review", "dossier_codes", "dossier_number"),
     Declaration("review", "logs", "audit access_line access_head record_reading database_fault"),
     Declaration(
         "review", "roster", "member member_period roster_change party_group list_import", "cell"
@@ -96,7 +97,7 @@ DECLARATIONS = (
         "review",
         "evidence",
         "followed_header key_directory received_file inbox_former register_entry"
-        " registered_offices committee_box",
+        " registered_offices committee_box former_decision",
         "committee",
     ),
     Declaration(
@@ -110,6 +111,7 @@ DECLARATIONS = (
     Declaration("derived", "questions_to_members", "confirmation_round confirmation"),
     Declaration("derived", "transfers", "outbox handover changed_subject recovered_session"),
     Declaration("derived", "on_request", "film"),
+    Declaration("derived", "report_folder", "folder_entry", "committee"),  # from the folder
     Declaration(
         "harmless", "sign_ins", "sign_in device_key stated_purpose throttle recovery_request"
     ),

@@ -340,6 +340,31 @@ def _check_backup_folder(folder: Path, user: str) -> CheckResult:
     return good("backup_folder", **params)
 
 
+def check_report_folder(config: Config) -> Iterator[CheckResult]:
+    if folder := config.report_dir:
+        user = machine.service_user(config.data_dir)
+        try:
+            yield run_with_timeout(STORAGE_TIMEOUT, partial(_check_report_folder, folder, user))
+        except TimeoutError:
+            yield fault("disk_silent", path=folder)
+
+
+def _check_report_folder(folder: Path, user: str) -> CheckResult:
+    params = {"folder": folder, "user": user, "quoted": shlex.quote(str(folder))}
+    if closed_parent := _inaccessible_parent(folder, user):
+        name = "CHIBO_REPORT_DIR"
+        return fault("closed_above", name=name, path=folder, above=closed_parent, user=user)
+    if not os.path.isdir(folder):
+        return fault("report_folder_missing", **params)
+    if os.statvfs(folder).f_flag & os.ST_RDONLY:
+        return fault("report_folder_read_only", **params)
+    if not all(machine.has_permission(user, right, folder) for right in "rwx"):
+        return fault("report_folder_unwritable", **params)
+    if machine.has_service() and any(map(folder.is_relative_to, KEPT_FROM_SERVICE)):
+        return note("report_folder_kept_from_service", **params)
+    return good("report_folder", **params)
+
+
 def _check_passphrase_file(file: Path, user: str) -> CheckResult:
     params = {"file": file, "user": user, "quoted": shlex.quote(str(file)), "least": MIN_LENGTH}
     if closed_parent := _inaccessible_parent(file, user):

@@ -141,6 +141,7 @@ def run_offline_checks(config: Config) -> Iterator[CheckResult]:
     yield from check_confinement(config)
     yield from checks.check_gateway(config)
     yield from checks.check_backups(config)
+    yield from checks.check_report_folder(config)
     yield from send_check.check_mail_server(config)
     yield from send_check.check_sms_gateway(config)
     yield from check_single_sign_on(config)

@@ -28,7 +28,7 @@ from server.base.times import from_text
 from server.store import comparisons, revocations
 from server.store.accounts.scopes import cell_filter, scope_filter
 from server.store.federation.outbox import end_backoff
-from server.store.rows import Values, fetch_all, fetch_first
+from server.store.rows import Values, fetch_all, fetch_first, insert_if_absent
 from server.store.tables.documents import signatures_owed
 from server.store.tables.federation import PeerRow, SentReport, enrolment_code, outbox, peer
 from server.store.tables.oversight import (
@@ -38,6 +38,7 @@ from server.store.tables.oversight import (
     ReviewState,
     followed,
     followed_header,
+    former_decision,
     inbox,
     inbox_former,
 )
@@ -434,6 +435,10 @@ def save_returned_report(conn: Connection, row: InboxRow) -> None:
     """Archives a report that was sent back to its cell, before the correction replaces it."""
     names = inbox_former.c.keys()
     conn.execute(insert(inbox_former).values(**{name: getattr(row, name) for name in names}))
+
+
+def save_former_decision(conn: Connection, values: Values) -> None:
+    insert_if_absent(conn, former_decision, values)
 
 
 def returned_reports(conn: Connection, peer_id: str, session_id: str) -> Sequence[InboxFormerRow]:

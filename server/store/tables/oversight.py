@@ -97,6 +97,19 @@ class InboxFormerRow:
 inbox_former = table("inbox_former", InboxFormerRow)
 
 
+# Signed decisions that a later one on the same version of a report replaced; never changed.
+@dataclass(frozen=True, slots=True)
+class FormerDecisionRow:
+    signature: Annotated[str, Sql(120, primary_key=True)]
+    session_id: Id
+    sha256: Annotated[str, Sql(64)]
+    body: str  # JSON, exactly as signed
+    key_id: str
+
+
+former_decision = table("former_decision", FormerDecisionRow)
+
+
 # The figures of an ended session, local or reported. They can be rebuilt from the logs.
 @dataclass(frozen=True, slots=True)
 class SummaryRow:

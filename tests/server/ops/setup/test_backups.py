@@ -1,4 +1,4 @@
-"""`chibo setup` and `chibo check` validate the backup folder and passphrase."""
+"""`chibo setup` and `chibo check` validate the backup folder, passphrase and report folder."""
 
 import shutil
 import threading
@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from server.base import machine
+from server.config import Config
 from server.ops.setup import checks
 from tests.server.ops.setup.administrator import Administrator, needs_thread_timeout
 
@@ -76,3 +77,23 @@ def test_setup_check_times_out_on_hung_backup_disk(
     monkeypatch.setattr(machine, "free_bytes", lambda _: 1 << 40)
     assert "không trả lời" in faults(admin, f"CHIBO_BACKUP_DIR={tmp_path}")
     back.set()
+
+
+def test_setup_checks_the_report_folder(
+    admin: Administrator, root_folder: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    folder = root_folder / "bao cao"
+    settings = {"CHIBO_KIND": "committee", "CHIBO_DATA": str(admin.data)}
+    config = Config.load(settings | {"CHIBO_REPORT_DIR": str(folder)})
+    monkeypatch.setattr(machine, "service_user", lambda _: "nobody")
+
+    def result() -> str:
+        return str(*checks.check_report_folder(config))
+
+    assert f"install -d -m 2770 -o nobody '{folder}'" in result()
+    folder.mkdir(mode=0o700)
+    assert f"chown nobody '{folder}'" in result()
+    shutil.chown(folder, "nobody")
+    assert "ghi được báo cáo" in result()
+    monkeypatch.setattr(machine, "has_service", lambda: True)
+    assert "không được systemd cho giữ tệp" in result()

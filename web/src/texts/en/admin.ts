@@ -294,6 +294,7 @@ export const admin = {
   'audit.do.disposal.withdraw': 'Stopped destruction of part of a dossier',
   'audit.do.disposal.ballots': 'Destroyed secret ballots past their retention period',
   'audit.do.disposal.destroy': 'Destroyed part of a dossier',
+  'audit.do.report_folder.write': 'Wrote to the folder for other systems',
   'audit.do.recording.approve': 'Approved destruction of a recording',
   'audit.do.recording.withdraw': 'Stopped destruction of a recording',
   'audit.do.recording.destroy': 'Made a certificate and destroyed a recording',

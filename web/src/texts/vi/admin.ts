@@ -300,6 +300,7 @@ export const admin = {
   'audit.do.disposal.withdraw': 'Dừng việc hủy một phần hồ sơ',
   'audit.do.disposal.ballots': 'Hủy phiếu kín đã hết thời hạn lưu',
   'audit.do.disposal.destroy': 'Hủy một phần hồ sơ',
+  'audit.do.report_folder.write': 'Ghi vào thư mục cho hệ thống khác',
   'audit.do.recording.approve': 'Duyệt hủy bản ghi',
   'audit.do.recording.withdraw': 'Dừng việc hủy bản ghi',
   'audit.do.recording.destroy': 'Lập chứng nhận và hủy bản ghi',
