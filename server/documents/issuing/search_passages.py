@@ -29,7 +29,7 @@ def index_issued(
     session_id: str,
     history: SessionHistory | None,
     changed: str | None = None,
-) -> None:
+) -> Collection[Passage]:
     """Re-indexes a session's documents for search: all, or those of the `changed` one's kind.
 
     It takes the newest version of each and the newest signed one, which members may read.
@@ -42,6 +42,7 @@ def index_issued(
         for passage in document_passages(records, history, title)
     }
     search_index.put_documents(conn, session_id, unique_passages.values(), title)
+    return unique_passages.values()
 
 
 def drop_from_index(conn: Connection, session_id: str, names: Collection[str]) -> None:

@@ -79,5 +79,5 @@ NAMES_NOBODY = (
     " peer_nonce petition_topic prepared_score proposed_key received_paper received_placement"
     " received_ruling recording recovered_session registered_cell restore_statement room_system"
     " signatures_owed signing_reminder stored_file told_cell yearly_review confirmation_round"
-    " dossier_number folder_entry"
+    " dossier_number folder_entry index_seal"
 )

@@ -103,7 +103,7 @@ DECLARATIONS = (
     Declaration(
         "derived",
         "indexes",
-        "summary session_figures petition passage paper_passage signatures_owed",
+        "summary session_figures petition passage paper_passage signatures_owed index_seal",
     ),
     Declaration(
         "derived", "checks", "verdict_summary archive_check stored_file file_check recording_sample"

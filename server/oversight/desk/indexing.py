@@ -27,6 +27,7 @@ from server.documents.reports import queries as reports
 from server.documents.reports.bundle import LOG, PackageUnusable, ReportPackage, unpack_report
 from server.documents.search import queries as search_index
 from server.documents.search.log_passages import passages_of
+from server.federation.committee.index_seals import seal_index
 from server.oversight.desk import queries
 from server.oversight.desk.figures import compute_figures
 from server.oversight.desk.queries import UnsummarisedSession
@@ -99,10 +100,16 @@ class Indexer:
                 log.warning("report_not_indexed", session=row.session_id)
                 continue
             entry = await in_thread_pool(index_report, row.session_id, package)
-            await database.write(store_index_entry, row, entry)
+            await database.write(self._store_and_seal, row, entry, package)
         if not rows:
             self._after = last
         return bool(own or rows)
+
+    def _store_and_seal(
+        self, conn: Connection, row: UnsummarisedSession, entry: IndexEntry, package: ReportPackage
+    ) -> None:
+        passages = store_index_entry(conn, row, entry)
+        seal_index(conn, self.services.keys, row.peer_id, package, entry.figures, passages)
 
     async def _index_summonses(self) -> None:
         """Reindexes the summonses of unopened sessions, as older releases indexed differently."""
@@ -112,7 +119,10 @@ class Indexer:
             await database.write(index_issued, issuing.OURS, session_id, history)
 
 
-def store_index_entry(conn: Connection, row: UnsummarisedSession, entry: IndexEntry) -> None:
+def store_index_entry(
+    conn: Connection, row: UnsummarisedSession, entry: IndexEntry
+) -> list[Passage]:
+    """Returns all passages that it stored, including those of the session's documents."""
     session_id = row.session_id
     queries.put(conn, row, INDEX_VERSION, entry.figures)
     if row.peer_id and entry.figures and (earlier_ids := entry.figures["sittings"]):
@@ -123,10 +133,11 @@ def store_index_entry(conn: Connection, row: UnsummarisedSession, entry: IndexEn
                 verdicts.mark_stale(conn, row.peer_id, other.session_id)
     queries.put_petitions(conn, session_id, entry.petitions if row.peer_id else {})
     search_index.put(conn, session_id, entry.passages)
-    index_issued(conn, row.peer_id, session_id, entry.history)
+    document_passages = index_issued(conn, row.peer_id, session_id, entry.history)
     if row.peer_id and entry.owed:
         issuing.put_owed(conn, session_id, entry.owed.versions, entry.owed.due)
         update_signature_summary(conn, row.peer_id, session_id)
+    return [*entry.passages, *document_passages]
 
 
 def index_report(session_id: str, package: ReportPackage) -> IndexEntry:

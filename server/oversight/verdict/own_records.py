@@ -1,5 +1,6 @@
 """Checks the committee's own records of a session for damage, and reports it in the verdict."""
 
+from server.base.keys import Keyring
 from server.base.times import stamp_vi
 from server.federation.committee.access_heads import load_access_log
 from server.federation.committee.decisions import (
@@ -7,9 +8,11 @@ from server.federation.committee.decisions import (
     signed_decision,
     with_signed_decision,
 )
+from server.federation.committee.index_seals import has_unsealed_index
 from server.federation.queries import own_records
 from server.oversight.desk.index_check import check_index
 from server.store.core import CoreServices
+from server.store.database import Connection
 from server.store.tables.oversight import InboxRow
 from server.verify.answers import Outside, ground
 from server.verify.catalogue import phrase
@@ -25,8 +28,23 @@ async def check_own_records(services: CoreServices, row: InboxRow) -> bool:
     return not repaired and verified is row
 
 
+async def repair_own_records(services: CoreServices, row: InboxRow) -> None:
+    """Like `check_own_records`, but derives the index again only if a seal does not match."""
+    if not await services.database.read(_match_their_seals, services.keys, row):
+        await check_own_records(services, row)
+
+
+def _match_their_seals(conn: Connection, keys: Keyring, row: InboxRow) -> bool:
+    if has_unsealed_index(conn, keys, row):
+        return False
+    decision = signed_decision(conn, keys, row)
+    if decision is None or not decision.is_in(row):
+        return False
+    return load_access_log(conn, row.session_id).intact
+
+
 async def own_record_grounds(services: CoreServices, row: InboxRow) -> Outside:
-    await check_own_records(services, row)
+    await repair_own_records(services, row)
     read = services.database.read
     blame = phrase("committee_database.not_the_cell")
     grounds = [

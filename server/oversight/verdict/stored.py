@@ -13,7 +13,7 @@ from server.base.threads import in_thread_pool
 from server.documents.reports import queries as reports
 from server.http.web_bundle import Bundle
 from server.oversight.desk.indexing import RECEIPT_PRIORITY
-from server.oversight.verdict.own_records import check_own_records
+from server.oversight.verdict.own_records import repair_own_records
 from server.oversight.verdict.recording import ASK_INTERVAL, Trigger, collect_recording
 from server.oversight.verdict.reported_logs import log_of_package, valid_entries_of_package
 from server.oversight.verdict.verdict import verdict_of, verify_received_report
@@ -53,7 +53,7 @@ async def current_verdict(services: CoreServices, row: ReceivedReport, pages: st
     database = services.database
     now = services.clock()
     try:
-        await check_own_records(services, row)
+        await repair_own_records(services, row)
         data = await _package(services, row)
     except Exception:  # the new check repeats both steps, and reports what fails
         return await check_and_store(services, row, pages, "opened")

@@ -133,6 +133,16 @@ summary = table(
 )
 
 
+# Upper committee: a keyed hash of the figures and search text derived from a report.
+@dataclass(frozen=True, slots=True)
+class IndexSealRow:
+    session_id: Key
+    mac: str
+
+
+index_seal = table("index_seal", IndexSealRow)
+
+
 # Upper committee: the petitions in cells' reports.
 @dataclass(frozen=True, slots=True)
 class PetitionRow:

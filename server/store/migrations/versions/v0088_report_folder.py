@@ -1,4 +1,4 @@
-"""Adds dossier numbers, the entries of the report folder, and decisions that were replaced."""
+"""Adds dossier numbers, the report folder's entries, replaced decisions and index seals."""
 
 import sqlalchemy as sa
 from alembic import op
@@ -32,4 +32,10 @@ def upgrade() -> None:
         sa.Column("body", sa.Text(), server_default="", nullable=False),
         sa.Column("key_id", sa.Text(), server_default="", nullable=False),
         sa.PrimaryKeyConstraint("signature", name="pk_former_decision"),
+    )
+    op.create_table(
+        "index_seal",
+        sa.Column("session_id", sa.String(40), nullable=False),
+        sa.Column("mac", sa.Text(), server_default="", nullable=False),
+        sa.PrimaryKeyConstraint("session_id", name="pk_index_seal"),
     )

@@ -1,8 +1,10 @@
 """Tampering with the committee's own database is detected; officers see signed data."""
 
 from datetime import UTC, datetime, timedelta
+from unittest.mock import AsyncMock
 
 import httpx
+import pytest
 from sqlalchemy import Executable, func, select
 
 from server.accounts.access.tables import access_head, access_line
@@ -10,6 +12,7 @@ from server.archive.fixity import SessionFixityCheck
 from server.documents.search.tables import passage
 from server.federation.tables import database_fault, signed_decision
 from server.oversight.desk.indexing import Indexer
+from server.oversight.verdict import own_records
 from server.store.tables.accounts import account
 from server.store.tables.oversight import inbox, summary
 from tests.support.delivery import closed
@@ -80,6 +83,23 @@ async def test_tampered_committee_rows_raise_doubt_and_signed_values_are_shown(p
         parts = ("own_figures", "own_passages", "own_decision", "own_access")
         assert await own_grounds(officer) == dict.fromkeys(parts, "doubt")
         assert "khác với hồ sơ đã ký" in (await administrator.get("/api/me/notices")).text
+
+
+async def test_verdict_derives_the_index_again_only_if_its_rows_differ_from_their_seal(
+    pair: Pair, monkeypatch: pytest.MonkeyPatch
+):
+    cell, committee = pair
+    await delivered(pair, closed(cell, "Đào 40 m3 đất"))
+    await Indexer(committee.services).index()
+    check_index = AsyncMock(wraps=own_records.check_index)
+    monkeypatch.setattr(own_records, "check_index", check_index)
+    async with await committee.officer() as officer:
+        assert await own_grounds(officer) == {}
+        check_index.assert_not_called()
+        await edit(committee, passage.update().filter_by(kind="document").values(words="khac"))
+        assert await own_grounds(officer) == {"own_passages": "doubt"}
+        await edit(committee, summary.update().values(figures=None))
+        assert await own_grounds(officer) == {"own_passages": "doubt", "own_figures": "doubt"}
 
 
 async def test_signed_review_decision_overrides_tampered_database_row(pair: Pair):
