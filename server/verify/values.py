@@ -1,5 +1,6 @@
 """Kinds of value in evidence, with bounds that keep arithmetic on them from overflowing."""
 
+import re
 from base64 import b64decode
 from datetime import date, datetime, timedelta, timezone
 from typing import Any
@@ -10,8 +11,12 @@ from voting.signing import PublicKey
 
 VIETNAM = timezone(timedelta(hours=7))
 
+_USUAL_TIME = re.compile(r"\d{4}-\d\d-\d\dT([01]\d|2[0-3]):[0-5]\d:[0-5]\d\.\d{3}Z", re.ASCII)
+
 
 def parse_log_time(text: str) -> datetime:
+    if _USUAL_TIME.fullmatch(text):  # for these, it gives what the slow strptime gives
+        return datetime.fromisoformat(text)
     return datetime.strptime(text, "%Y-%m-%dT%H:%M:%S.%f%z")
 
 

@@ -71,47 +71,40 @@ async def gather_evidence(
     findings: Findings,
 ) -> CommitteeEvidence:
     """Loads the evidence. A recording or other log that cannot be read is added to `findings`."""
-    read = services.database.read
-    session = (row.peer_id, row.session_id)
-
     with attempting("recording", findings):
         recording = await examine_recording(services, row, log, recording)
-    key_rows = await read(directory.keys_of, *session)
-    reused_key_ids = await read(directory.reused_key_ids, *session)
-    arrivals = await read(store.arrivals, *session)
     hashes = await countersigned_hashes(services, row)
-    live_results = await read(store.reported_live_results, *session)
-
     earlier_logs: list[list[VerifiedEntry]] = []
     round_logs: list[list[VerifiedEntry]] = []
     with attempting("other_sessions", findings):
-        earlier_logs = await _earlier_logs(services, *session)
+        earlier_logs = await _earlier_logs(services, row.peer_id, row.session_id)
         round_logs = await _round_logs(services, row, log)
-    same_day_sessions = await read(_same_day_sessions, row, _same_meeting(log, round_logs))
+    same_meeting_ids = _same_meeting(log, round_logs)
 
-    sender_keys = await read(_sender_keys, row.peer_id)
-    boxes = await read(_box_evidence, row.session_id, sender_keys, services.keys.public_keys)
-    review_notes = await read(_review_notes, row)
-    sent_permits = await read(_permits_sent, row.peer_id)
-    downtimes = await read(all_downtimes)
+    def read(conn: Connection) -> CommitteeEvidence:
+        session = (row.peer_id, row.session_id)
+        key_rows = directory.keys_of(conn, *session)
+        arrivals = store.arrivals(conn, *session)
+        sender_keys = _sender_keys(conn, row.peer_id)
+        return CommitteeEvidence(
+            countersigned_hashes=hashes,
+            arrival_times=_arrival_times(arrivals, key_rows),
+            device_keys=[_key_event(key) for key in key_rows],
+            reused_key_ids=directory.reused_key_ids(conn, *session),
+            differing_live_results=store.reported_live_results(conn, *session),
+            recording=replace(recording, earlier=None in arrivals.values()),
+            boxes=_box_evidence(conn, row.session_id, sender_keys, services.keys.public_keys),
+            same_day_sessions=_same_day_sessions(conn, row, same_meeting_ids),
+            earlier_logs=earlier_logs,
+            round_logs=round_logs,
+            sender_keys=sender_keys,
+            review_notes=_review_notes(conn, row),
+            permits=_permits_sent(conn, row.peer_id),
+            downtimes=all_downtimes(conn),
+            web_bundle=web_bundle,
+        )
 
-    return CommitteeEvidence(
-        countersigned_hashes=hashes,
-        arrival_times=_arrival_times(arrivals, key_rows),
-        device_keys=[_key_event(key) for key in key_rows],
-        reused_key_ids=reused_key_ids,
-        differing_live_results=live_results,
-        recording=replace(recording, earlier=None in arrivals.values()),
-        boxes=boxes,
-        same_day_sessions=same_day_sessions,
-        earlier_logs=earlier_logs,
-        round_logs=round_logs,
-        sender_keys=sender_keys,
-        review_notes=review_notes,
-        permits=sent_permits,
-        downtimes=downtimes,
-        web_bundle=web_bundle,
-    )
+    return await services.database.read(read)
 
 
 def _arrival_times(

@@ -39,8 +39,9 @@ async def countersigned_hashes(services: CoreServices, row: InboxRow) -> dict[in
 
 
 async def restore_grounds(services: CoreServices, row: InboxRow) -> Outside:
-    restores = await services.database.read(declared_restores, row.peer_id)
-    own_restores = await services.database.read(own)
+    restores, own_restores = await services.database.read(
+        lambda conn: (declared_restores(conn, row.peer_id), own(conn))
+    )
     return _grounds(restores, row.received_at) | _own_grounds(own_restores, row.received_at)
 
 

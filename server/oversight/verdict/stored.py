@@ -95,8 +95,9 @@ async def check_and_store(
         recording, has_more_files = await collect_recording(services, row, entries, trigger)
     now = services.clock()
     retry = now + RETRY_DELAY
-    before = await services.database.read(store.get, row)
-    revision = await services.database.write(store.schedule, row, retry)
+    before, revision = await services.database.write(
+        lambda conn: (store.get(conn, row), store.schedule(conn, row, retry))
+    )
     try:
         if unread:
             verdict = verdict_of(unread, now)
