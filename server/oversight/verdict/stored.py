@@ -48,8 +48,16 @@ class StoredVerdict(Verdict):
 async def current_verdict(services: CoreServices, row: ReceivedReport, pages: str) -> Verdict:
     """Returns the stored verdict, or a new one if it is invalid. `pages` is our web bundle's hash.
 
-    An old verdict is then renewed in the background.
+    An old or unfinished verdict is then renewed in the background, before any other.
     """
+    verdict = await _stored_or_new_verdict(services, row, pages)
+    await services.database.write(store.move_to_front, row, services.clock())
+    return verdict
+
+
+async def _stored_or_new_verdict(
+    services: CoreServices, row: ReceivedReport, pages: str
+) -> Verdict:
     database = services.database
     now = services.clock()
     try:

@@ -23,8 +23,9 @@ from server.verify.answers import Answer, Answers
 from voting.translatable import translate
 
 STALE = "verdict_stale"  # the topic that wakes the job
-# Two times in the past serve as priorities in the column `due_at`. See `next_to_check`.
+# Three times in the past serve as priorities in the column `due_at`. See `next_to_check`.
 AT_ONCE = datetime(2000, 1, 1, tzinfo=UTC)
+OPENED = AT_ONCE - timedelta(days=1)  # an officer is reading it
 WHEN_IDLE = AT_ONCE + timedelta(days=1)  # due, but after every other report
 FILES_DELAY = timedelta(seconds=45)  # a recording arrives as thousands of files
 SAME_DAY = timedelta(hours=12)  # a verdict names the cell's other sessions within this time
@@ -107,6 +108,13 @@ def recheck_by(conn: Connection, peer_id: str, session_id: str, by: datetime) ->
         changes.note(conn, STALE)
 
 
+def move_to_front(conn: Connection, report: InboxRow, now: datetime) -> None:
+    """If the report is due, has it checked before the reports that no officer has opened."""
+    is_waiting = and_(verdict_summary.c.due_at > OPENED, verdict_summary.c.due_at <= now)
+    row = _is_row_of(report.peer_id, report.session_id)
+    conn.execute(update(verdict_summary).where(row, is_waiting).values(due_at=OPENED))
+
+
 def mark_undecided_stale(conn: Connection, /, **of_cell: str) -> None:
     """Invalidates all verdicts, or one cell's. Reports under review are verified again first."""
     _mark_undecided(conn, *(followed.c[name] == value for name, value in of_cell.items()))
@@ -162,7 +170,7 @@ def cell_answers(conn: Connection, peer_id: str, session_id: str) -> CellAnswers
 
 
 def next_to_check(conn: Connection, now: datetime) -> InboxRow | None:
-    """Returns the next report to verify: changed, new, due, then discarded decided ones."""
+    """Returns the next report to verify: opened, changed, new, due, then discarded decided."""
     scheduled_reports = (
         select(inbox).join(verdict_summary, _OF_REPORT).order_by(verdict_summary.c.due_at)
     )

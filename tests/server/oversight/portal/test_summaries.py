@@ -12,6 +12,7 @@ from server.oversight.verdict import stored as stored_verdicts
 from server.oversight.verdict.stored import VerdictChecker
 from server.recordings.queries import received
 from server.store.federation import peers, verdicts
+from server.store.tables.oversight import inbox
 from tests.support.correspondence import CELL, DOSSIER, reported
 from tests.support.installations import SESSION, Pair, ok
 from tests.support.meeting import Meeting
@@ -82,6 +83,23 @@ async def test_cached_verdict_is_refreshed_on_new_evidence_or_age(
     assert not [
         row for row in stored.intact.grounds if "niêm phong" in row.sentence and row.tone == "good"
     ]
+
+
+async def test_opened_dossier_is_checked_before_reports_that_waited_longer(
+    pair: Pair, reported: Meeting
+):
+    services = pair[1].services
+    read = services.database.read
+    await VerdictChecker(services).run()
+    opened = await read(peers.received, SESSION)
+    waiting = {column.name: getattr(opened, column.name) for column in inbox.c}
+    waiting |= {"session_id": "s2", "number": opened.number + 1}
+    await services.database.write(peers.put_received, waiting)
+    await services.database.write(verdicts.recheck_by, *KEY, services.clock())
+    assert (await read(verdicts.next_to_check, services.clock())).session_id == "s2"
+    async with await pair[1].officer() as officer:
+        ok(await officer.get(f"{DOSSIER}/verdict"))
+    assert (await read(verdicts.next_to_check, services.clock())).session_id == SESSION
 
 
 async def test_one_stored_verdict_serves_both_languages(pair: Pair, reported: Meeting) -> None:
