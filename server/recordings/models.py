@@ -8,6 +8,7 @@ from server.base.interface_text import InterfaceText, OutboxError
 from server.base.model import Model
 from server.session.law.checkpoint import RecordingGap
 from server.session.view.agenda_models import ShownPlace
+from voting.ballot import Choice
 
 
 class RecorderJob(Model):
@@ -95,6 +96,38 @@ class PaperShowing(Model):
     place: ShownPlace
 
 
+class RecordedVoter(Model):
+    """A member of the voting base, in a roll call or a vote."""
+
+    person: str
+    name: str
+    absent: bool  # from its beginning to its end
+    at_ms: int | None = None  # of the check-in, or of the ballot that counts
+    choice: Choice | None = None  # only in a count of the kind `named`
+
+
+class RecordedCount(Model):
+    """A roll call or a vote, from its opening until its result was announced."""
+
+    # An open vote is `named` if its choices are shown, and otherwise `unnamed`.
+    kind: Literal["roll", "named", "unnamed", "secret", "paper"]
+    at_ms: int
+    end_ms: int
+    text: str  # of the motion
+    base: int
+    needed: int  # to be present, or in favour
+    voters: tuple[RecordedVoter, ...]
+
+
+class VoiceGain(Model):
+    """By how much a track is amplified during a stretch of speech."""
+
+    track: str
+    at_ms: int
+    end_ms: int
+    decibels: float
+
+
 class PeerRecording(Model):
     """A recording as a cell describes it to its committee.
 
@@ -118,6 +151,8 @@ class Recording(PeerRecording):
     minutes: tuple[MinutesLine, ...] = ()
     showings: tuple[PaperShowing, ...] = ()  # a committee takes them from its copy of the log
     late_speech_until: datetime | None = None  # after the close, if a drop can still be filled
+    counts: tuple[RecordedCount, ...] = ()
+    gains: tuple[VoiceGain, ...] = ()
 
 
 class HandedRecording(Recording):

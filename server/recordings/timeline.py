@@ -1,7 +1,7 @@
 """Builds the player's timeline: media files and log markers on one clock. Pure."""
 
 from collections.abc import Iterable
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, datetime
 from typing import NamedTuple
 
 from recording.playback import PlaybackTrack, Timeline
@@ -16,6 +16,9 @@ from server.recordings.models import (
     TimelineMark,
     TrackListed,
 )
+from server.recordings.playback.clock import RecordingClock
+from server.recordings.playback.counts import recorded_counts
+from server.recordings.playback.loudness import voice_gains
 from server.session.law.checkpoint import RecordingGap
 from server.session.log.outage_reasons import reason_text
 from server.session.log.state import Interval, Item, Member, Motion, MotionStage, State
@@ -42,6 +45,8 @@ def recording_of(state: State, timeline: Timeline, base: str) -> Recording:
         minutes=tuple(minutes_lines(state, timeline)),
         showings=tuple(showings(state, clock)),
         late_speech_until=late_speech_deadline(timeline, state, lost_speech_marks),
+        counts=recorded_counts(state, clock),
+        gains=voice_gains(timeline),
         marks=sorted(
             (
                 *marks(state, clock),
@@ -61,23 +66,6 @@ def recording_of(state: State, timeline: Timeline, base: str) -> Recording:
             if not gap.track  # a single track's gaps show as holes between its segments
         ],
     )
-
-
-class RecordingClock:
-    """Converts times to milliseconds since the recording's start, clamped to its length."""
-
-    def __init__(self, start_ms: int, end_ms: int) -> None:
-        self.start = datetime.fromtimestamp(start_ms / 1000, UTC)
-        self.length = end_ms - start_ms
-
-    def at(self, time: datetime) -> int:
-        return self.clamp((time - self.start) // timedelta(milliseconds=1))
-
-    def until(self, time: datetime | None) -> int | None:
-        return None if time is None else self.at(time)
-
-    def clamp(self, ms: int) -> int:
-        return min(max(ms, 0), self.length)
 
 
 def sections(state: State) -> list[tuple[Interval, Item | None]]:

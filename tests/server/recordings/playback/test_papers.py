@@ -3,7 +3,8 @@
 from dataclasses import replace
 from datetime import timedelta
 
-from server.recordings.timeline import RecordingClock, marks
+from server.recordings.playback.clock import RecordingClock
+from server.recordings.timeline import marks
 from server.session.log.events import DocumentLine
 from tests.support.meeting import meeting
 
