@@ -41,7 +41,7 @@ SHARED |= {"wav", "__name__"}
 OUTSIDE = {
     *names("recording", "synthetic webm"),
     *names("server", "accounts.messages.sms base.settings.messages"),
-    *names("server", "recordings.films.render session.law.paper_ballots"),
+    *names("server", "recordings.films.cards session.law.paper_ballots"),
     *names("server.documents.render", "docx pdf"),
     *names("server.documents.signatures", "isolation keys timestamps token_subprocess"),
 }

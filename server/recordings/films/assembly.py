@@ -80,9 +80,8 @@ class FilmRenderJob:
         part = await in_thread_pool(footage.script.part, number)
         if self.kind == "audio":
             part = replace(part, shots=())
-        needed_files = {
-            clip.file for clip in (*part.voices, *(s.picture for s in part.shots)) if clip
-        }
+        pictures = (clip for shot in part.shots for clip in shot.clips)
+        needed_files = {clip.file for clip in (*part.voices, *pictures)}
         scale = 2 if footage.script.screens else 1  # so that a shared page can be read
         data, used_files = await render.render_part(
             part, await footage.files(needed_files), scale, self.folder

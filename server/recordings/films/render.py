@@ -8,21 +8,22 @@ import asyncio
 import os
 import shutil
 import time
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import replace
+from itertools import count, pairwise
 from pathlib import Path
 from typing import Any
 
 import ffmpeg
 import structlog
-from PIL import Image, ImageDraw, ImageFont
 
 from server.base.confined.runner import MB, Job, LimitExceeded, Limits, MachineFault, run
 from server.base.errors import Conflict, Unavailable
 from server.base.texts import say
 from server.base.threads import to_thread_uninterrupted
-from server.documents.render.glyphs import FONTS
-from server.recordings.films.script import FRAME_MS, PART_MS, Clip, EditList, Part, Shot
+from server.recordings.films import cards
+from server.recordings.films.cards import HEIGHT, TITLE_HEIGHT, WIDTH
+from server.recordings.films.script import FRAME_MS, PART_MS, Clip, EditList, Part, Shot, Take
 from server.recordings.queries.films import AUDIO_DECODER
 
 FPS = 1000 // FRAME_MS
@@ -39,9 +40,6 @@ _INPUT_OPTIONS = {
 }
 _H264 = {"vcodec": "libx264", "preset": "veryfast", "crf": 27, "bf": 0, "g": 5 * FPS, "r": FPS}
 log = structlog.get_logger()
-WIDTH = 640  # of a camera's picture
-HEIGHT = 360  # of a camera's picture
-TITLE_HEIGHT = 56  # of the band of text above the picture
 
 
 async def render_part(
@@ -87,15 +85,15 @@ async def join_parts(script: EditList, pictures: bool, folder: Path) -> Path:
 
 
 def _part_graph(part: Part, files: Mapping[str, bytes], scale: int, folder: Path) -> Any:
-    def read(clip: Clip, kind: str, number: int) -> Any:
-        name = f"{kind}{number}.webm"
+    input_numbers = count()
+
+    def read(clip: Clip, kind: str) -> Any:
+        name = f"{kind}{next(input_numbers)}.webm"
         (folder / name).write_bytes(files[clip.file])
         return ffmpeg.input(name, **_INPUT_OPTIONS[kind])[f"{kind}:0"]
 
     audible_clips = [clip for clip in part.voices if clip.file in files]
-    voices = [
-        _voice(read(clip, "a", n), clip.start - part.start) for n, clip in enumerate(audible_clips)
-    ]
+    voices = [_voice(read(clip, "a"), clip, part.start) for clip in audible_clips]
     sound = _mix_audio(voices, part.end - part.start)
     codec = {"acodec": "flac", "sample_fmt": "s16", "threads": 1}
     if not part.shots:
@@ -108,40 +106,92 @@ def _part_graph(part: Part, files: Mapping[str, bytes], scale: int, folder: Path
     for n, shot in enumerate(part.shots):
         if shot.picture and shot.picture.file not in files:
             shot = replace(shot, picture=None, instead=say("film.unseen"))
-        draw_title_card(shot, warning, scale, folder / f"{n}.png")
+        cards.draw_background(shot, warning, scale, folder / f"{n}.png")
         card = ffmpeg.input(f"{n}.png", framerate=FPS, threads=1).filter("format", "yuv420p")
         shot_video = card.filter("loop", loop=-1, size=1).setpts("N")
         if shot.picture:
-            picture = _picture(read(shot.picture, "v", n), shot.picture, shot, scale)
+            picture = _picture(read(shot.picture, "v"), shot.picture, shot, scale)
             shot_video = shot_video.overlay(
                 picture, x="(W-w)/2", y=f"(H+{TITLE_HEIGHT * scale}-h)/2"
             )
+        if shot.count:
+            shot_video = _with_faces(shot_video, shot, files, read, scale)
+            shot_video = shot_video.overlay(_ballots(shot, n, scale, folder))
         shots.append(shot_video.trim(end_frame=(shot.end - shot.start) // FRAME_MS))
     video = ffmpeg.concat(*shots).filter("settb", f"1/{FPS}").setpts("N")
     return ffmpeg.output(video, sound, "part.mkv", **codec, **_H264)
 
 
 def _picture(stream: Any, clip: Clip, shot: Shot, scale: int) -> Any:
-    """Aligns and scales a video for a shot. Holds the last frame, as static screens send none."""
-    phase = clip.start % FRAME_MS
     size = WIDTH * scale, HEIGHT * scale
+    frames = _frames_from(stream, clip, shot.start)
+    return frames.filter(
+        "scale", *size, force_original_aspect_ratio="decrease", force_divisible_by=2
+    )
+
+
+def _frames_from(stream: Any, clip: Clip, start: int) -> Any:
+    """Returns a clip's frames from this time on. Holds the last, as static screens send none."""
+    phase = clip.start % FRAME_MS
     return (
         # `tpad` needs the frame rate, which the `setpts` of ffmpeg 7 discards.
         stream.filter("tpad", stop=-1, stop_mode="clone")
         .setpts(f"PTS+{phase / 1000}/TB")
         .filter("fps", FPS, start_time=0)
-        .trim(start_frame=(shot.start - clip.start + phase) // FRAME_MS)
+        .trim(start_frame=(start - clip.start + phase) // FRAME_MS)
         .setpts("N")
-        .filter("scale", *size, force_original_aspect_ratio="decrease", force_divisible_by=2)
     )
 
 
-def _voice(stream: Any, delay_ms: int) -> Any:
-    """Shifts an audio stream to its position in the part, filling missing packets with silence."""
+def _with_faces(
+    video: Any, shot: Shot, files: Mapping[str, bytes], read: Callable[[Clip, str], Any], scale: int
+) -> Any:
+    """Lays each face's video over its tile. Without one, the background shows the initials."""
+    for face, tile in zip(shot.faces, cards.tiles(len(shot.faces), scale), strict=True):
+        for take in face.takes:
+            if take.clip.file in files:
+                picture = _face(read(take.clip, "v"), take, shot.start, tile)
+                video = video.overlay(picture, x=tile.left, y=tile.top, eof_action="pass")
+    return video
+
+
+def _face(stream: Any, take: Take, shot_start: int, tile: cards.Tile) -> Any:
+    size = tile.width, tile.height
+    return (
+        _frames_from(stream, take.clip, take.start)
+        # `overlay` drops the last frame of an input that ends.
+        .trim(end_frame=(take.end - take.start) // FRAME_MS + 1)
+        .filter("scale", *size, force_original_aspect_ratio="increase", flags="area")
+        .filter("crop", *size)
+        .setpts(f"N+{(take.start - shot_start) // FRAME_MS}")
+    )
+
+
+def _ballots(shot: Shot, number: int, scale: int, folder: Path) -> Any:
+    """Returns the names, ballots and figures of a count, as a transparent video."""
+    ballot_times = (face.voter.at_ms for face in shot.faces if face.voter)
+    changes = {at for at in ballot_times if at is not None and shot.start < at < shot.end}
+    concat_list = ""
+    for begins, ends in pairwise(sorted({shot.start, shot.end, *changes})):
+        name = f"{number}-{begins - shot.start}.png"
+        cards.draw_ballots(shot, begins, scale, folder / name)
+        concat_list += f"file {name}\nduration {ends - begins}ms\n"
+    (folder / f"ballots{number}").write_text(concat_list, "utf-8")
+    return ffmpeg.input(f"ballots{number}", f="concat", threads=1)
+
+
+def _voice(stream: Any, clip: Clip, part_start: int) -> Any:
+    """Shifts a clip to its position in the part, fills missing packets and applies its gains."""
     gap_options = {"async": 1, "first_pts": 0, "min_hard_comp": 0.01}
     stream = stream.filter("aresample", RATE, **gap_options).filter(
         "aformat", channel_layouts="mono"
     )
+    for gain in clip.gains:
+        begins = (gain.at_ms - clip.start) / 1000
+        ends = (gain.end_ms - clip.start) / 1000
+        period = f"gte(t,{begins})*lt(t,{ends})"
+        stream = stream.filter("volume", f"{gain.decibels}dB", enable=period)
+    delay_ms = clip.start - part_start
     if delay_ms < 0:
         stream = stream.filter("apad").filter("atrim", start_sample=-delay_ms * RATE // 1000)
     elif delay_ms > 0:
@@ -220,28 +270,3 @@ class _Progress:
         if time.monotonic() - self._progressed_at > STALL_TIMEOUT:
             raise MachineFault("ffmpeg stalled")
         return b""
-
-
-def draw_title_card(shot: Shot, warning: str, scale: int, target: Path) -> None:
-    """Draws a shot's title card with Pillow, so that no user text enters an ffmpeg command.
-
-    A `warning` replaces the line that names the vote or item.
-    """
-    card = Image.new("RGB", (WIDTH * scale, (TITLE_HEIGHT + HEIGHT) * scale), "black")
-    pen = ImageDraw.Draw(card)
-    pen.rectangle((0, 0, card.width, TITLE_HEIGHT * scale - 1), "#26262b")
-
-    def write(text: str, x: int, y: int, room: int, anchor: str, bold: bool = False) -> None:
-        file, size = ("Tinos-Bold.ttf", 21) if bold else ("Tinos-Regular.ttf", 18)
-        font = ImageFont.truetype(FONTS / file, size * scale)
-        line = " ".join(text.split())[:200]
-        while font.getlength(line) > room * scale:
-            line = line[:-2] + "…"
-        pen.text((x * scale, y * scale), line, "white", font, anchor)
-
-    write(shot.name, 10, 23, WIDTH - 160, "ls", bold=True)
-    write(shot.hour, WIDTH - 10, 23, 140, "rs")
-    write(warning or shot.matter, 10, 47, WIDTH - 20, "ls")
-    if shot.picture is None:
-        write(shot.instead, WIDTH // 2, TITLE_HEIGHT + HEIGHT // 2, WIDTH - 20, "mm")
-    card.save(target, compress_level=1)

@@ -14,13 +14,24 @@ from itertools import pairwise
 from server.base.texts import say
 from server.base.times import VIETNAM
 from server.base.user_text import shorten
-from server.recordings.models import Recording, SegmentListed, TimelineMark, TrackListed
+from server.recordings.models import (
+    RecordedCount,
+    RecordedVoter,
+    Recording,
+    SegmentListed,
+    TimelineMark,
+    TrackListed,
+    VoiceGain,
+)
 
 FRAME_MS = 50
 PART_MS = 30_000  # rendered and stored in one step: an interruption loses no more
 MIN_SPEECH_MS = 2000  # no cut to a speaker without the floor who speaks for less
 SEGMENT_GAP_MS = 500  # the last frame is held this long between two segments
 RESULT_MS = 8000  # how long a vote's result is shown
+TITLE_MS = 5000  # how long the title card is shown
+MAX_FILMED_FACES = 40  # more would not fit into one ffmpeg command
+AFTER_COUNT_MS = 3000  # how long the faces stay after a roll call or vote
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,6 +41,33 @@ class Clip:
     file: str
     start: int
     who: str
+    gains: tuple[VoiceGain, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class TitleCard:
+    committee: str
+    cell: str
+    title: str
+    details: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Take:
+    """The period in which a clip is seen."""
+
+    clip: Clip
+    start: int
+    end: int
+
+
+@dataclass(frozen=True, slots=True)
+class Face:
+    """A tile of a roll call or vote: a voter, or a meeting room's camera."""
+
+    name: str
+    voter: RecordedVoter | None
+    takes: tuple[Take, ...]
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,6 +79,14 @@ class Shot:
     matter: str  # the vote or the item
     hour: str
     instead: str  # shown where there is no picture
+    title: TitleCard | None = None  # fills the whole frame
+    count: RecordedCount | None = None
+    faces: tuple[Face, ...] = ()  # of the count
+
+    @property
+    def clips(self) -> list[Clip]:
+        face_clips = [take.clip for face in self.faces for take in face.takes]
+        return [self.picture] if self.picture else face_clips
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,13 +98,14 @@ class Part:
 
 
 class EditList:
-    """Chooses the shots: the newest screen, else whoever has the floor, else the last speaker.
+    """Chooses the shots: a roll call or vote, else the newest screen, else the speaker.
 
-    All audio tracks are mixed.
+    The title card replaces the first seconds of the picture. All audio tracks are mixed.
     """
 
-    def __init__(self, recording: Recording) -> None:
+    def __init__(self, recording: Recording, title: TitleCard | None = None) -> None:
         self.recording = recording
+        self._title = title
         self.length = _round_up_to_frame(recording.duration_ms)
         self.parts = -(-self.length // PART_MS)
         pictures = [track for track in recording.tracks if track.kind == "video"]
@@ -82,13 +129,38 @@ class EditList:
                 shot = replace(shots.pop(), end=ends)
             shots.append(shot)
         voices = [
-            _clip(track, segment)
+            self._voice(track, segment)
             for track in self.recording.tracks
             if track.kind == "audio"
             for segment in track.segments
             if segment.start_ms < end and start < segment.start_ms + segment.duration_ms
         ]
-        return Part(start, end, tuple(shots), tuple(voices))
+        return Part(start, end, tuple(map(self._with_faces, shots)), tuple(voices))
+
+    def _voice(self, track: TrackListed, segment: SegmentListed) -> Clip:
+        end = segment.start_ms + segment.duration_ms
+        gains = (
+            gain
+            for gain in self.recording.gains
+            if gain.track == track.id and gain.at_ms < end and segment.start_ms < gain.end_ms
+        )
+        return replace(_clip(track, segment), gains=tuple(gains))
+
+    def _with_faces(self, shot: Shot) -> Shot:
+        if (count := shot.count) is None:
+            return shot
+        faces = []
+        for voter in count.voters:
+            if not voter.absent:
+                cameras = [camera for camera in self._cameras if camera.person == voter.person]
+                faces.append(Face(voter.name, voter, _takes(cameras, shot.start, shot.end)))
+        for camera in self._cameras:
+            if camera.person is None and _takes([camera], count.at_ms, count.end_ms):
+                faces.append(Face(camera.name, None, _takes([camera], shot.start, shot.end)))
+        filmed_places = [place for place, face in enumerate(faces) if face.takes]
+        for place in filmed_places[MAX_FILMED_FACES:]:
+            faces[place] = replace(faces[place], takes=())
+        return replace(shot, faces=tuple(faces))
 
     def chapters(self) -> str:
         """Returns the session's title and a chapter per agenda item as an FFMETADATA file."""
@@ -124,6 +196,9 @@ class EditList:
             yield from (mark.at_ms, self._end(mark))
         for begins, ends, _ in self._votes:
             yield from (begins, ends)
+        yield TITLE_MS
+        for count in self.recording.counts:
+            yield from (count.at_ms, count.end_ms + AFTER_COUNT_MS)
         for gap in self.recording.gaps:
             yield from (gap.from_ms, gap.to_ms)
         for track in (*self.screens, *self._cameras):
@@ -132,6 +207,20 @@ class EditList:
         yield start + -(round(self.recording.started_at.timestamp() * 1000) + start) % 60_000
 
     def _shot(self, at: int, end: int) -> Shot:
+        if self._title and at < TITLE_MS:
+            return Shot(at, end, None, "", "", "", "", title=self._title)
+        shot = self._speaker_shot(at, end)
+        counts = [c for c in self.recording.counts if c.at_ms <= at < c.end_ms + AFTER_COUNT_MS]
+        is_gap = any(gap.from_ms <= at < gap.to_ms for gap in self.recording.gaps)
+        if not counts or is_gap:
+            return shot
+        count = counts[-1]
+        results = [text for begins, ends, text in self._votes if count.at_ms < begins <= at < ends]
+        name = say(f"film.count.{count.kind}", text=count.text)
+        matter = results[0] if results else self.recording.cell_name
+        return replace(shot, picture=None, name=name, matter=matter, instead="", count=count)
+
+    def _speaker_shot(self, at: int, end: int) -> Shot:
         speaker = self._speaker(at)
         picture = _newest_screen(self.screens, at)
         names = [speaker.label] if speaker else []
@@ -182,6 +271,24 @@ def _first(tracks: list[TrackListed], at: int) -> Clip | None:
             if at < last.start_ms + last.duration_ms + SEGMENT_GAP_MS:
                 return _clip(track, last)
     return None
+
+
+def _takes(cameras: list[TrackListed], start: int, end: int) -> tuple[Take, ...]:
+    """Returns the clips of one person's cameras that are seen in a period, in order."""
+    cuts = {start, end}
+    for camera in cameras:
+        for segment in camera.segments:
+            held_until = segment.start_ms + segment.duration_ms + SEGMENT_GAP_MS
+            times = map(_round_up_to_frame, (segment.start_ms, held_until))
+            cuts.update(at for at in times if start < at < end)
+    takes: list[Take] = []
+    for begins, ends in pairwise(sorted(cuts)):
+        clip = _first(cameras, begins)
+        if takes and takes[-1].clip == clip:
+            takes[-1] = replace(takes[-1], end=ends)
+        elif clip:
+            takes.append(Take(clip, begins, ends))
+    return tuple(takes)
 
 
 def _newest_screen(screens: list[TrackListed], at: int) -> Clip | None:

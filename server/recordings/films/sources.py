@@ -12,6 +12,7 @@ from server.base.threads import in_thread_pool
 from server.recordings.committee.received import load_recording_index
 from server.recordings.drops import is_late_track
 from server.recordings.films.script import EditList
+from server.recordings.films.title import title_card
 from server.recordings.playback.reader import RecordingReader, open_recording
 from server.recordings.queries import received_files
 from server.recordings.timeline import recording_of, segment_name
@@ -88,7 +89,8 @@ async def load_footage(services: CoreServices, session_id: str) -> Footage:
         raise Conflict("film_too_early")
     if not reader.timeline.ended and services.clock() - state.ended_at < RECORDER_GRACE_PERIOD:
         raise Conflict("film_too_early")
-    script = EditList(await in_thread_pool(recording_of, state, live_timeline, ""))
+    recording = await in_thread_pool(recording_of, state, live_timeline, "")
+    script = EditList(recording, await in_thread_pool(title_card, state))
     if script.length > MAX_HOURS * HOUR_MS:
         raise Conflict("film_too_long", hours=MAX_HOURS)
     segment_by_name = {segment_name(*key): key for key in reader.records}
