@@ -10,6 +10,11 @@ SCREENS = {
     "hop": ("/phien/dang-vien-hop/phong",),
     "xem-tai-lieu": ("/phien/dang-vien-xem-tai-lieu/phong",),
     "chieu-tai-lieu": ("/phien/chieu-tai-lieu/chu-tri", "Thêm", "Tài liệu"),
+    "xem-bieu-quyet": (
+        "/ho-so/xem-bieu-quyet?phan=ban-ghi",
+        "Mở bản ghi",
+        "Xét báo cáo của chi bộ",
+    ),
     "da-chieu": ("/ho-so/da-chieu?phan=ban-ghi", "Mở bản ghi", "Xét báo cáo của chi bộ"),
     "luoi": ("/phien/dang-vien-hop/phong", "Xem tất cả"),
     "thiet-bi": ("/phien/dang-vien-hop/phong", "Thêm", "Thiết bị, nền"),

@@ -30,7 +30,7 @@ WATCH = """async ([seconds]) => {
   const found = [], end = performance.now() + seconds * 1000;
   while (performance.now() < end) {
     await new Promise(done => setTimeout(done, 100));
-    const box = document.querySelector('.main .screen').getBoundingClientRect();
+    const box = document.querySelector('.main').getBoundingClientRect();
     const top = document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2);
     const shown = [...document.querySelectorAll('.main video')].find(
       v => path(v) && v.checkVisibility({visibilityProperty: true}));
@@ -44,7 +44,7 @@ WATCH = """async ([seconds]) => {
       at: Number(document.querySelector('.player input[type=range]').value),
       name: words('.main .plate.top'),
       notice: words('.main .notice'),
-      front: !shown || top === shown,
+      front: !shown || top === shown || !!shown.closest('.face'),
       picture: shown ? {path: path(shown), time: shown.currentTime * 1000, look} : null,
       sounds: [...document.querySelectorAll('audio')].filter(a => !a.paused && a.dataset.file).map(
         a => ({path: a.dataset.file, time: (a.currentTime - a.dataset.start) * 1000})),

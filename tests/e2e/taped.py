@@ -72,6 +72,8 @@ def describe(tracks: list[dict[str, Any]], duration_ms: int) -> dict[str, Any]:
         "marks": [],
         "minutes": [],
         "showings": [],
+        "counts": [],
+        "gains": [],
         "gaps": [],
     }
 

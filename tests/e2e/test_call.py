@@ -36,8 +36,12 @@ HEARS = """hertz => [...document.querySelectorAll('audio')].filter(a => !a.pause
   const context = window.listening ??= new AudioContext();
   if (!audio.meter || audio.metered !== audio.srcObject) {
     audio.metered = audio.srcObject;
-    audio.input = audio.srcObject ? context.createMediaStreamSource(audio.srcObject)
-      : context.createMediaElementSource(audio);
+    try {
+      audio.input = audio.srcObject ? context.createMediaStreamSource(audio.srcObject)
+        : context.createMediaElementSource(audio);
+    } catch {
+      return false; // a voice that the player raises has a source already
+    }
     audio.meter = audio.input.connect(context.createAnalyser());
   }
   const levels = new Float32Array(1024);

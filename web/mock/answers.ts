@@ -16,7 +16,7 @@ import { board, dossier, rules } from './officer.ts';
 import { brokenVerdict, disputedVerdict, openVerdict, verdict } from './verdicts.ts';
 import { disputedWitnesses, linkedStatement, witnesses } from './witnesses.ts';
 import { attendance } from './attendance.ts';
-import { chapters, recording } from './recording.ts';
+import { chapters, openVote, recording } from './recording.ts';
 import { listedPaper, paperText, showing, showings } from './papers.ts';
 import { privacyNotices } from './privacy.ts';
 import * as review from './review.ts';
@@ -228,7 +228,11 @@ const bySession: Record<string, (id: string) => unknown> = {
   recording: (id) =>
     id in verdicts
       ? { ...recording(), marks: [] }
-      : { ...recording(), showings: id === 'da-chieu' ? showings : [] },
+      : {
+          ...recording(),
+          showings: id === 'da-chieu' ? showings : [],
+          counts: id === 'xem-bieu-quyet' ? [openVote()] : [],
+        },
   attendance,
   chapters,
   films: () => ({ films: [] }),

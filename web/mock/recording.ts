@@ -1,5 +1,5 @@
 /** Fictional recording, for looking at the screens without a server. Development and tests only. */
-import type { LoggedChapter, Recording } from '../src/lib/api/types.ts';
+import type { LoggedChapter, RecordedCount, Recording } from '../src/lib/api/types.ts';
 import { at, minute } from './clock.ts';
 
 export function chapters(): { chapters: LoggedChapter[] } {
@@ -46,6 +46,28 @@ const minutes: Recording['minutes'] = [
     end_ms: minute(32),
   },
 ];
+
+const VOTERS = (
+  'Chung Thịnh Sen Mến Ngọc Minh Duyên Lợi Xuân Tủa Phúc Hoan Bình Thu Dũng Hiền ' +
+  'Mai Tâm Quý Lan Hùng Thoa Nam Hương Toàn Vân Khánh Thắng Oanh Quang Páo Sơn'
+).split(' ');
+
+/** A vote of 32 members, of whom two are absent. A ballot is cast every second. */
+export function openVote(): RecordedCount {
+  const voters = VOTERS.map((name, place) => {
+    const absent = place >= 30;
+    const choice = place === 7 ? 'disapprove' : place === 14 ? 'abstain' : 'approve';
+    return {
+      person: `p${String(place + 1).padStart(2, '0')}`,
+      name: `Lò Văn ${name}`,
+      absent,
+      at_ms: absent ? null : (((place * 13) % 30) - 15) * 1000,
+      choice: absent ? null : choice,
+    } as const;
+  });
+  const text = 'Ưu tiên kinh phí cho đường ống';
+  return { kind: 'named', at_ms: 0, end_ms: minute(1), text, base: 32, needed: 17, voters };
+}
 
 export function recording(): Recording {
   const speakers: [string, string, [number, number][]][] = [
@@ -149,6 +171,8 @@ export function recording(): Recording {
     ],
     minutes,
     showings: [],
+    counts: [],
+    gains: [],
     marks: [
       ...scale.map(([from, to, label]) => ({
         at_ms: minute(from),

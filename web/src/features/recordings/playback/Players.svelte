@@ -1,10 +1,13 @@
 <!-- The player: video and audio of a recording, and what the session had before it then. -->
 <script lang="ts">
   import FileText from '@lucide/svelte/icons/file-text';
+  import Maximize from '@lucide/svelte/icons/maximize';
   import { texts } from '$lib/i18n';
   import type { DossierUrl, SessionUrl } from '$lib/api/routes';
   import { desk } from '$texts/vi/desk';
+  import { t as say } from '$texts/vi/player';
   import Controls from './Controls.svelte';
+  import CountView from './CountView.svelte';
   import Everybody from './Everybody.svelte';
   import Thumbnail from './Thumbnail.svelte';
   import { handleShortcut } from './shortcuts';
@@ -16,7 +19,10 @@
   import type { Player } from './player.svelte';
   import VideoTrack from './VideoTrack.svelte';
   import AudioTrack from './AudioTrack.svelte';
-  import SpeedAndSize from './SpeedAndSize.svelte';
+  import PlayedCaptions from './PlayedCaptions.svelte';
+  import { preferences } from './preferences.svelte';
+  import SoundControls from './SoundControls.svelte';
+  import ViewerName from './ViewerName.svelte';
   import { seenAt, trackKey } from './timeline';
   import ViewModes from './ViewModes.svelte';
   import PersonPicker from './PersonPicker.svelte';
@@ -35,8 +41,12 @@
   const showing = $derived(showingAt(recording, player.at));
   const main = $derived(player.main);
   const mainTrack = $derived(main ? player.pictureOf(main) : null);
+  /** Beside a shared screen, the speaker comes first. */
   const others = $derived(
-    [...new Set([...seen, ...pictured])].filter((key) => key !== main).slice(0, 3),
+    (player.screen && main
+      ? [...new Set([main, ...seen])]
+      : [...new Set([...seen, ...pictured])].filter((key) => key !== main)
+    ).slice(0, 3),
   );
 
   let stage = $state<HTMLElement | null>(null);
@@ -61,20 +71,31 @@
 <svelte:window onkeydown={(event) => handleShortcut(event, player, fill)} />
 
 <section class="player on-stage" aria-label={t('player.title')} bind:this={stage}>
-  <div class="ways"><ViewModes {player} /></div>
+  <div class="ways">
+    <ViewModes {player} />
+    {#if fills}<button onclick={fill}><Maximize size={20} />{t('player.fill')}</button>{/if}
+  </div>
   <div class="pictures">
-    <div class="main">
+    <div class={['main', { counting: player.count }]}>
       {#if player.everybody}
         <Everybody {player} {seen} />
+      {:else if player.count}
+        <CountView {player} count={player.count} />
+      {:else if player.screen}
+        <VideoTrack {player} track={player.screen} name={player.screen.name} large />
+        <p class="sharer">{say('screen', { name: player.screen.name })}</p>
       {:else if main}
         <VideoTrack {player} track={mainTrack} name={player.nameOf(main)} large />
         <PersonPicker {player} {main} />
       {:else}
         <p class="none">{t('player.no_picture')}</p>
       {/if}
+      <ViewerName />
       <Notice {player} />
     </div>
-    {#if player.vote}
+    {#if player.count}
+      <!-- The faces need the whole width. -->
+    {:else if player.vote}
       <div class="vote"><Matter {...player.vote} /></div>
     {:else if showing}
       <div class="paper"><PaperThen {base} session={recording.session_id} {showing} /></div>
@@ -84,7 +105,9 @@
       </div>
     {/if}
   </div>
-  {#if player.item}
+  {#if preferences.captions.value}
+    <div class="captions"><PlayedCaptions {base} {player} /></div>
+  {:else if player.item}
     <p class="item">
       <b>{player.item.label}</b>
       {#each player.papers as paper, i (i)}
@@ -94,7 +117,7 @@
   {/if}
   {#each voices as track (track.id)}<AudioTrack {player} {track} />{/each}
   <div class="buttons"><Controls {player} /></div>
-  <div class="buttons more"><SpeedAndSize {player} fill={fills ? fill : undefined} /></div>
+  <div class="buttons more"><SoundControls {player} /></div>
 </section>
 
 <style>
@@ -114,6 +137,23 @@
   }
   .ways {
     grid-area: ways;
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: flex-end;
+  }
+  .captions {
+    grid-area: item;
+    align-self: center;
+  }
+  .sharer {
+    position: absolute;
+    top: 0;
+    left: 0;
+    padding: 2px 10px;
+    border-bottom-right-radius: var(--r-chip);
+    background: var(--veil);
+    font-size: 1rem;
   }
   .pictures {
     grid-area: pictures;
@@ -128,6 +168,23 @@
     min-width: 0;
     border-radius: var(--r-tile);
     background: var(--stage-2);
+  }
+  .counting {
+    display: flex;
+    flex-direction: column;
+    border-radius: 0;
+    background: none;
+  }
+  /* No notice covers a face. */
+  .counting > :global(div.notice) {
+    top: 0;
+    bottom: auto;
+  }
+  .counting > :global(div.notice:has(button)) {
+    position: static;
+    align-self: center;
+    padding-block: 4px 0;
+    transform: none;
   }
   .others {
     flex: 1;
@@ -172,8 +229,10 @@
     grid-area: more;
     display: flex;
     flex-wrap: wrap;
+    align-items: center;
     justify-content: flex-end;
   }
+  .ways button,
   .buttons :global(button) {
     display: inline-flex;
     align-items: center;
@@ -187,6 +246,7 @@
     font-size: 1rem;
     font-weight: 600;
   }
+  .ways button:hover,
   .buttons :global(button:hover:enabled:not(.play)) {
     background: var(--stage-2);
   }
@@ -207,6 +267,9 @@
     .main {
       flex: none;
       aspect-ratio: 16 / 9;
+    }
+    .counting {
+      aspect-ratio: auto;
     }
     .others {
       grid-auto-flow: column;

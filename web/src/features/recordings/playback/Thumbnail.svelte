@@ -4,17 +4,22 @@
   import { texts } from '$lib/i18n';
   import { desk } from '$texts/vi/desk';
   import type { Player } from './player.svelte';
+  import { cameraAt } from './timeline';
   import VideoTrack from './VideoTrack.svelte';
 
   let { player, key }: { player: Player; key: string } = $props();
   const t = texts(desk);
   const name = $derived(player.nameOf(key));
+  /** A screen that is shown large is not shown again. */
+  const track = $derived(
+    player.screen ? cameraAt(player.recording, key, player.at) : player.pictureOf(key),
+  );
   /** A given name leaves more of a small picture to be seen; a place keeps its own. */
   const short = $derived(key.startsWith('place:') ? name : givenName(name));
 </script>
 
 <button class={{ speaks: player.speaker === key }} onclick={() => player.watch(key)}>
-  <VideoTrack {player} track={player.pictureOf(key)} {name} />
+  <VideoTrack {player} {track} {name} />
   <span class="foot">
     <span class="sr">{t('player.watch')} {name}</span><span aria-hidden="true">{short}</span>
   </span>

@@ -191,6 +191,7 @@
       :is(
         .ways,
         p.item,
+        .captions,
         .scale,
         .buttons.more,
         .pictures > :not(.main),
@@ -207,7 +208,7 @@
       contain: size;
     }
     .split {
-      grid-template-columns: minmax(0, 1.27fr) minmax(0, 1fr);
+      grid-template-columns: minmax(0, 1.65fr) minmax(0, 1fr);
     }
     .compact {
       grid-template: 'panel detail' minmax(0, 1fr) / minmax(0, 1fr) 20rem;

@@ -4,6 +4,8 @@
  */
 import type { Recording, TrackListed } from '$lib/api/types';
 import { merge, type Span } from '../late-speech/spans';
+import { countAt } from './counts';
+import { Mixer } from './mixer';
 import { playable, type TrackPlayer } from './track-player';
 import { nextVote, attachmentsAt, voteAt } from './matter';
 import { stillHeard } from './points';
@@ -14,6 +16,7 @@ import {
   nameOf,
   nextTurn,
   personRows,
+  screenAt,
   segmentAt,
   speakerAt,
   trackKey,
@@ -43,6 +46,8 @@ export class Player {
   /** The person or place chosen to be seen large; null follows the floor. */
   chosen = $state<string | null>(null);
   everybody = $state(false);
+  /** From 0 to 1. */
+  volume = $state(1);
   loading = $state(false);
   /** The address of a file of this moment that could not be played; '' while all are. */
   failed = $state('');
@@ -61,6 +66,7 @@ export class Player {
   interrupted = false;
 
   #reels = new Set<TrackPlayer>();
+  #mixer: Mixer | undefined;
   #last: string | null = null;
   #frame = 0;
   #before = 0;
@@ -81,6 +87,7 @@ export class Player {
     this.seek(before.at);
     this.heard = stillHeard(before.heard, before.recording, recording);
     this.speed = before.speed;
+    this.volume = before.volume;
     this.chosen = before.chosen;
     this.everybody = before.everybody;
     this.#last = before.#last;
@@ -91,6 +98,9 @@ export class Player {
   speaker = $derived.by(() => speakerAt(this.recording, this.at));
   item = $derived.by(() => itemAt(this.recording, this.at));
   vote = $derived.by(() => voteAt(this.recording, this.at));
+  /** The roll call or vote, and the shared screen, unless the viewer has chosen another view. */
+  count = $derived.by(() => (this.#follows ? countAt(this.recording, this.at) : null));
+  screen = $derived.by(() => (this.#follows ? screenAt(this.recording, this.at) : null));
   papers = $derived.by(() => (this.item ? attachmentsAt(this.recording, this.item.at_ms) : []));
   rows = $derived.by(() => personRows(this.recording));
   /** Whose row stands out: the person chosen, or whoever speaks. */
@@ -111,6 +121,10 @@ export class Player {
         (mark) => ['late', 'lost'].includes(mark.kind) && covers(mark, this.at),
       ) ?? null,
   );
+
+  get #follows(): boolean {
+    return this.chosen === null && !this.everybody;
+  }
 
   /** Whose picture is large now. */
   get main(): string | null {
@@ -142,6 +156,7 @@ export class Player {
   }
 
   start() {
+    this.#mixer = new Mixer(this.recording.gains);
     this.#frame = requestAnimationFrame(this.#step);
     this.#timer = setInterval(
       () => document.hidden && this.#tick(performance.now()),
@@ -154,6 +169,7 @@ export class Player {
     clearInterval(this.#timer);
     for (const reel of this.#reels) reel.stop();
     this.#reels.clear();
+    this.#mixer?.close();
   }
 
   add(reel: TrackPlayer): () => void {
@@ -174,6 +190,7 @@ export class Player {
   #play() {
     this.playing = this.able;
     this.held = false;
+    this.#mixer?.resume();
     if (this.playing) for (const reel of this.#reels) reel.press();
   }
 
@@ -276,6 +293,7 @@ export class Player {
     const running = this.playing && this.#running;
     for (const reel of reels)
       reel.sync(this.at, running, this.speed, passed, reel === this.#leader);
+    if (this.playing) this.#mixer?.apply(this.#voices(), this.at, this.volume);
     if (reels.some(({ held }) => held)) this.held = true;
     if (this.held) this.playing = false;
     this.#running = this.playing && !this.#mustWait();

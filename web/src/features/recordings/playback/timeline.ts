@@ -80,6 +80,19 @@ export function mainPerson(
   return seen[0] ?? (pictured ? trackKey(pictured) : null);
 }
 
+/** The screen whose sharing began last, of those that are shared at `ms`. */
+export function screenAt(recording: Recording, ms: number): TrackListed | null {
+  const isShared = (track: TrackListed) => track.source === 'screen_share' && segmentAt(track, ms);
+  return recording.tracks.findLast(isShared) ?? null;
+}
+
+/** A person's or place's camera that has a picture at `ms`. */
+export function cameraAt(recording: Recording, key: string, ms: number): TrackListed | null {
+  const isSeen = (track: TrackListed) =>
+    track.source === 'camera' && trackKey(track) === key && segmentAt(track, ms);
+  return recording.tracks.find(isSeen) ?? null;
+}
+
 export const trackKey = (track: TrackListed): string => keyOf(track, track.name);
 export const rowKey = (row: Row): string => keyOf(row, row.name);
 
