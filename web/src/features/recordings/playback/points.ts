@@ -1,4 +1,4 @@
-/** What an officer should listen to: incidents, lost and late speech, votes that did not carry, opinions kept against the majority. */
+/** What an officer should listen to: incidents, lost and late speech, and votes that did not carry. */
 import type { Recording, TimelineMark } from '$lib/api/types';
 import { SAME_DROP_MS, subtract, type Span } from '../late-speech/spans';
 
@@ -26,7 +26,6 @@ export function pointsOf(recording: Recording): TimelineMark[] {
         mark.kind === 'late' ||
         mark.kind === 'lost' ||
         (mark.kind === 'presence' && interruptsTurn(mark) && !hasSpeechMark(mark)) ||
-        mark.kind === 'reserved' ||
         (mark.kind === 'vote' && ['refused', 'failed', 'void'].includes(mark.outcome ?? '')),
     )
     .toSorted((a, b) => a.at_ms - b.at_ms);
