@@ -8,7 +8,7 @@ from starlette.responses import HTMLResponse, Response
 
 from server.accounts.access import audit_log
 from server.accounts.access.queries import name_of
-from server.archive import deposit_index, disposal, dossier_numbers, queries
+from server.archive import deposit_index, disposal, queries
 from server.archive.dossier import load_dossier_source, write_dossier
 from server.archive.fixity_job import CHECK_PERIOD_RULE, CHECK_REQUESTED_KEY
 from server.archive.metadata import Retention
@@ -172,7 +172,7 @@ async def download_transfer_list(call: Call) -> Response:
         prefix = call.services.config.dossier_prefix
         return deposit_index.list_dossiers(conn, sessions, prefix, today)
 
-    await call.services.database.write(dossier_numbers.number_new_dossiers)
+    await call.services.database.write(queries.number_new_dossiers)
     dossiers = await call.services.database.read(read)
     data = await in_thread_pool(deposit_index.build_workbook, dossiers)
     return _download(data, "muc-luc-ho-so-nop-luu.xlsx", SHEET_FORMATS["xlsx"][0])

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 
-from server.archive import dossier_numbers, queries
+from server.archive import queries
 from server.archive.deposit_forms import dossier_code, dossier_retention, dossier_title
 from server.archive.metadata import KINDS, retention_schedule
 from server.archive.queries import ArchivedSession
@@ -46,7 +46,7 @@ def list_dossiers(
     """Returns the sessions' dossiers by cell. One that has no number yet gets an empty code."""
     book = RuleBook(conn)
     transfers = queries.transferred(conn)
-    numbers = dossier_numbers.by_session(conn)
+    numbers = queries.dossier_numbers(conn)
     dossiers = []
     for session in sorted(sessions, key=lambda session: title_order(session.cell_name)):
         number = numbers.get(session.session_id)

@@ -1,7 +1,8 @@
-"""Queries for the archive: own and received sessions, fixity checks and filings."""
+"""Queries for the archive: own and received sessions, fixity checks, filings and numbers."""
 
+from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass
 from datetime import datetime
 
 from sqlalchemy import (
@@ -16,8 +17,16 @@ from sqlalchemy import (
     true,
 )
 
-from server.archive.tables import ArchiveCheckRow, FilingRow, archive_check, dossier_number, filing
+from server.archive.tables import (
+    ArchiveCheckRow,
+    DossierNumberRow,
+    FilingRow,
+    archive_check,
+    dossier_number,
+    filing,
+)
 from server.base.access_scope import AccessScope
+from server.base.times import vietnam_day
 from server.store.accounts.scopes import scope_filter
 from server.store.rows import fetch_all, fetch_first, fetch_one, insert_if_absent
 from server.store.tables.documents import report
@@ -44,6 +53,9 @@ _with_checks = _ARCHIVED_SESSIONS.outerjoin(
     archive_check, _c.session_id == _ARCHIVED_SESSIONS.c.session_id
 )
 _ALL = select(_ARCHIVED_SESSIONS, _c.checked_at, _c.faults).select_from(_with_checks)
+_LAST_NUMBERS = select(dossier_number.c.year, func.max(dossier_number.c.number)).group_by(
+    dossier_number.c.year
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,7 +90,7 @@ def received_sessions(conn: Connection, scope: AccessScope) -> Sequence[Archived
     )
 
 
-def sessions_without_dossier_number(conn: Connection) -> Sequence[ArchivedSession]:
+def _sessions_without_dossier_number(conn: Connection) -> Sequence[ArchivedSession]:
     sessions = _ARCHIVED_SESSIONS.c
     has_number = exists().where(dossier_number.c.session_id == sessions.session_id)
     query = _ALL.where(~has_number).order_by(sessions.since, sessions.session_id)
@@ -180,3 +192,31 @@ def transferred(conn: Connection) -> dict[str, FilingRow]:
     """Returns, by session, the latest record of a transfer to the historical archive."""
     query = select(filing).where(filing.c.place == "archive").order_by(filing.c.at)
     return {row.session_id: row for row in fetch_all(conn, FilingRow, query)}
+
+
+def number_new_dossiers(conn: Connection) -> None:
+    """Gives each ended session that has no number the next one of the year in which it was held."""
+    # Rows are skipped if another process took their numbers meanwhile, so this looks again.
+    while sessions := _sessions_without_dossier_number(conn):
+        last_numbers = Counter(dict(conn.execute(_LAST_NUMBERS).all()))
+        rows = []
+        for ended in sessions:
+            year = vietnam_day(ended.meets_at).year
+            last_numbers[year] += 1
+            rows.append(asdict(DossierNumberRow(ended.session_id, year, last_numbers[year])))
+        insert_if_absent(conn, dossier_number, *rows)
+
+
+def restore_dossier_number(conn: Connection, number: DossierNumberRow) -> None:
+    """Takes back a number that a restore lost, unless it or its session is already listed."""
+    insert_if_absent(conn, dossier_number, asdict(number))
+
+
+def dossier_number_of(conn: Connection, session_id: str) -> DossierNumberRow | None:
+    query = select(dossier_number).filter_by(session_id=session_id)
+    return fetch_first(conn, DossierNumberRow, query)
+
+
+def dossier_numbers(conn: Connection) -> dict[str, DossierNumberRow]:
+    rows = fetch_all(conn, DossierNumberRow, select(dossier_number))
+    return {row.session_id: row for row in rows}

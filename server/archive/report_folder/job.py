@@ -15,7 +15,7 @@ from typing import Annotated, Any, Concatenate
 import structlog
 from pydantic import BaseModel, Field, ValidationError
 
-from server.archive import dossier_numbers
+from server.archive import queries as archive_queries
 from server.archive.deposit_forms import dossier_code, dossier_retention
 from server.archive.report_folder import queries
 from server.archive.report_folder.disk import ReportFolder, open_report_folder
@@ -106,7 +106,7 @@ class ReportFolderWriter:
         versions = await read(queries.unwritten_reports)
         if not (versions or decisions):
             return []
-        await self._services.database.write(dossier_numbers.number_new_dossiers)
+        await self._services.database.write(archive_queries.number_new_dossiers)
         damaged_sessions = []
         for version in versions:
             if not await self._write(version, version.sha256, report_entry):
@@ -141,7 +141,9 @@ class ReportFolderWriter:
         self, version: ReportVersion, source: str, build_entry: Callable[[FiledReport], Entry]
     ) -> bool:
         """Publishes and records one entry. Returns False if the report cannot be read."""
-        number = await self._services.database.read(dossier_numbers.get, version.session_id)
+        number = await self._services.database.read(
+            archive_queries.dossier_number_of, version.session_id
+        )
         if number is None:
             return False
         try:
@@ -183,7 +185,7 @@ class ReportFolderWriter:
 
         def write(conn: Connection) -> None:
             number = DossierNumberRow(marker.session_id, marker.year, marker.number)
-            dossier_numbers.restore(conn, number)
+            archive_queries.restore_dossier_number(conn, number)
             if queries.add_entry(conn, marker.source, name, now):
                 write_audit(conn, now, None, LOG_ACTION, name)
 

@@ -12,4 +12,5 @@ def put(conn: Connection, session_id: str, mac: str) -> None:
 
 
 def get(conn: Connection, session_id: str) -> str | None:
-    return conn.scalar(select(index_seal.c.mac).filter_by(session_id=session_id))
+    mac: str | None = conn.scalar(select(index_seal.c.mac).filter_by(session_id=session_id))
+    return mac

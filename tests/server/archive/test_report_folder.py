@@ -9,7 +9,7 @@ import signal
 import sys
 import zipfile
 from dataclasses import replace
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import pytest
@@ -28,8 +28,9 @@ from server.store.tables.accounts import audit
 from tests.server.archive.report_folder import OtherSystem, receive_report, writer_for
 from tests.server.federation.corrections import NOTE, corrected
 from tests.support.delivery import closed
-from tests.support.installations import Installation, Pair, ok, review, send_once
+from tests.support.installations import Installation, Pair, ok, report_delivered, review, send_once
 from tests.support.meeting import AGENDA
+from tests.support.restoring import backed_up, restored
 from tests.support.waiting import until
 from voting.signing import PublicKey
 
@@ -143,9 +144,33 @@ async def test_corrected_report_is_a_second_entry_of_the_same_dossier(
     assert (numbers[0], len(numbers)) == ("Số 01-BB/CB", 3)
 
 
-async def test_restored_database_repeats_no_entry_and_keeps_the_codes(
+async def test_report_and_decision_that_a_cell_returns_after_a_restore_are_not_repeated(
     pair: Pair, other: OtherSystem
 ):
+    cell, committee = pair
+    backup = await backed_up(committee, timedelta(0))
+    await cell.hold(closed(cell))
+    await report_delivered(cell)
+    async with await committee.officer() as officer:
+        ok(await review(officer, True))
+    await send_once(cell.services, "review")
+    await writer_for(pair, other.folder).run()
+    assert len(other.take()) == 2
+
+    async def is_accepted_again() -> bool:
+        report = await committee.services.database.read(peers.received, "s1")
+        return report is not None and report.state == "accepted"
+
+    await restored(committee, backup)
+    assert not await is_accepted_again()
+    async with cell.worker():
+        await until(is_accepted_again)
+    await writer_for(pair, other.folder).run()
+    assert other.take() == []
+    assert await logged_entries(committee) == sorted(os.listdir(other.taken))
+
+
+async def test_dossier_keeps_its_code_after_a_restore(pair: Pair, other: OtherSystem):
     database = pair[1].services.database
     await receive_report(pair, "s2")
     await writer_for(pair, other.folder).run()

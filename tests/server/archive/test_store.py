@@ -78,6 +78,7 @@ def test_every_signed_or_encrypted_table_has_integrity_check_or_is_exempt():
     otherwise |= {"box_ballot"}  # compared with the log's hash by each count and each verdict
     otherwise |= {"peer_destruction"}  # only the peer that wrote it can decrypt it
     otherwise |= {"audit"}  # the job `security_log_check` verifies its chain
+    otherwise |= {"former_decision"}  # verified before it is written to the report folder
     passing = {"box_secret", "caption", "list_import", "parcel_piece"}
     replaceable = {"factor", "member_device", "passkey", "signing_key"}  # owners make new ones
     protected = {name for name, table in whole_schema().tables.items() if any(map(sealed, table.c))}

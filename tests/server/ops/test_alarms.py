@@ -85,7 +85,7 @@ def test_every_alarm_can_be_triggered_and_has_message_and_documentation() -> Non
             failing_channels={"email": "Sai mật khẩu.", "sms": "Hết tiền.", "push": "Lỗi."}
         ),
         HealthStatus(upload_waits=NOW - hour, damaged=1, history_differs=True),
-        HealthStatus(security_log_changed=True),
+        HealthStatus(security_log_changed=True, report_folder_problem="Hết chỗ."),
         HealthStatus(gate_reasons=dict.fromkeys(gate.REASONS, "")),
         HealthStatus(ruling_missing=True),
         HealthStatus(unclear_cells=3, silent_peers=("Xã Thử",)),
