@@ -41,7 +41,7 @@ def _roll_calls(record: SessionRecord, clock: RecordingClock) -> Iterator[Record
                 voters.append(
                     RecordedVoter(person=person, name=member.line.name, absent=False, at_ms=at_ms)
                 )
-            elif person in base:
+            elif person in base and not member.line.exempt:  # the exempt count only when present
                 voters.append(RecordedVoter(person=person, name=member.line.name, absent=True))
         yield RecordedCount(
             kind="roll",

@@ -46,6 +46,12 @@ def test_roll_call_counts_each_voter_at_their_check_in() -> None:
     assert [voter.name for voter in roll.voters if voter.absent] == ["Đảng viên 02", "Đảng viên 05"]
 
 
+def test_exempt_member_who_comes_later_was_not_absent_from_the_roll_call() -> None:
+    m = meeting(official=3, probationary=0, exempt=1).gather("p02", "p03").open().roll_call()
+    [roll] = recording(m.connect("p04").check_in("p04")).counts
+    assert (roll.base, [voter.person for voter in roll.voters]) == (3, ["p01", "p02", "p03"])
+
+
 def test_changed_ballot_appears_only_as_it_counted() -> None:
     m = hall("resolution", 5, absent=("p05",)).press()
     m.cast("p02", "disapprove").wait(20).cast("p02", "approve")
