@@ -1,11 +1,11 @@
-"""Browser tests of the player: a vote of thirty, loudness and skipping of silence."""
+"""Browser tests of the player: a vote of thirty, loudness, skipping of silence and captions."""
 
 import base64
 from pathlib import Path
 from typing import Any
 
 import pytest
-from playwright.async_api import expect
+from playwright.async_api import Page, expect
 
 from recording import synthetic
 from recording.journal import SegmentHead, Unit
@@ -115,6 +115,19 @@ async def test_vote_of_thirty_plays_every_face_with_ballots_as_cast(tmp_path: Pa
     assert watched["seconds"] < 15
 
 
+async def shows_caption(page: Page, origin_ms: int) -> None:
+    """Expects the line that is being said between seconds 90 and 99, and no other."""
+    speaker = {"person": "p01", "name": "Lò Văn Chung"}
+    lines = [
+        speaker | {"text": text, "from_ms": origin_ms + start, "to_ms": origin_ms + start + 9000}
+        for text, start in (("Mở đầu", 0), ("Tôi nhất trí", 90_000), ("Hết", 99_000))
+    ]
+    words = {"version": 1, "stage": "done", "lines": lines}
+    await page.route("**/words", lambda route: route.fulfill(json=words))
+    await page.get_by_role("switch", name="Phụ đề").click()
+    await expect(page.locator(".player .captions")).to_have_text("Chung: Tôi nhất trí")
+
+
 @pytest.mark.real_time
 async def test_voices_20_db_apart_are_played_alike_and_silence_is_skipped(tmp_path: Path) -> None:
     recording, files = uneven_voices()
@@ -131,6 +144,7 @@ async def test_voices_20_db_apart_are_played_alike_and_silence_is_skipped(tmp_pa
             await page.get_by_role("switch", name="Bỏ im lặng").click()
             slider = page.get_by_label("Vị trí trong bản ghi")
             await expect(slider).to_have_value("89000", timeout=8000)
+            await shows_caption(page, round(recording.started_at.timestamp() * 1000))
     loud, quiet, noise = (loudness(tmp_path / "heard.webm", span) for span in (LOUD, QUIET, NOISE))
     print(f"LUFS: loud {loud}, quiet {quiet}, noise {noise}")
     assert abs(loud - quiet) <= 3
