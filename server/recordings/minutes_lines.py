@@ -112,17 +112,29 @@ class _Linker:
     def _reported_span(self, entry: _Entry, speech: Sequence[Span]) -> Span | None:
         """Returns the speaker's last turn before the line was written, or else their speech."""
         written_ms = epoch_ms(entry.at)
-        turns = [turn for turn in self._state.turns if turn.item == entry.item]
-        own_turns = [self._span(t.began_at, t.ended_at) for t in turns if t.person == entry.person]
+        own_turns = [
+            self._span(turn.began_at, turn.ended_at)
+            for turn in self._state.turns
+            if turn.item == entry.item and turn.person == entry.person
+        ]
         if entry.kind != "conclusion" and (turn := _last_begun(own_turns, written_ms)):
             speech_in_turn = filter(_is_long, clip_spans(speech, *turn))
             begin, _ = next(speech_in_turn, turn)
             return begin, turn[1]
-        turn_ends = (epoch_ms(t.ended_at) for t in turns if t.ended_at and t.ended_at < entry.at)
-        since_last_turn = clip_spans(speech, max(turn_ends, default=0), written_ms)
-        if candidates := list(filter(_is_long, since_last_turn)):
+        recent_speech = clip_spans(speech, self._previous_business_end(entry), written_ms)
+        if candidates := list(filter(_is_long, recent_speech)):
             return max(candidates, key=lambda span: span[1] - span[0])
         return _last_begun(list(filter(_is_long, speech)) or speech, written_ms)
+
+    def _previous_business_end(self, entry: _Entry) -> int:
+        """Returns when the last turn or item before a line ended; for a conclusion, also a vote."""
+        state = self._state
+        ends = [turn.ended_at for turn in state.turns]
+        other_items = (item for key, item in state.items.items() if key != entry.item)
+        ends += [span.end for item in other_items for span in item.spans]
+        if entry.kind == "conclusion":
+            ends += [motion.announced_at for motion in state.motions.values()]
+        return max((epoch_ms(end) for end in ends if end and end < entry.at), default=0)
 
     def _item_periods(self, item: str | None) -> list[Span]:
         """Returns when an item was current; the whole recording for a line outside the items."""

@@ -76,3 +76,17 @@ def test_conclusion_plays_the_chairs_speech_after_the_last_turn():
     (line,) = lines_of(meeting, began_ms, ("p01", 0, 100), ("p01", 190, 220), ("p01", 235, 238))
     assert (line.kind, line.name) == ("conclusion", "Đảng viên 01")
     assert (line.at_ms, line.end_ms) == (190_000, 220_000)
+
+
+def test_conclusions_play_what_the_chair_said_after_the_vote_and_after_the_last_item():
+    meeting, began_ms = in_first_item()
+    meeting.give("p01", "finish-item", item="i1").item("i2")
+    meeting.voted(**dict.fromkeys(meeting.state.members, "approve"))
+    announced_ms = epoch_ms(meeting.state.time) - began_ms
+    meeting.wait(30).give("p01", "finish-item", item="i2", conclusion="Chi bộ nhất trí.")
+    for item in list(meeting.state.items)[2:]:
+        meeting.item(item).wait(30).give("p01", "postpone-item", item=item, reason="Hết giờ")
+    finished_ms = epoch_ms(meeting.state.time) - began_ms
+    meeting.wait(30).give("p01", "conclude", text="Tập trung thực hiện nghị quyết.")
+    of_item, of_session = lines_of(meeting, began_ms, ("p01", 0, 600))
+    assert (of_item.at_ms, of_session.at_ms) == (announced_ms, finished_ms)
