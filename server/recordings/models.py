@@ -10,6 +10,8 @@ from server.session.law.checkpoint import RecordingGap
 from server.session.view.agenda_models import ShownPlace
 from voting.ballot import Choice
 
+AFTER_COUNT_MS = 3000  # how long the faces stay in view after a roll call or vote
+
 
 class RecorderJob(Model):
     """A session that the recorder is to record, and how to join its room."""

@@ -11,6 +11,7 @@ from enum import IntEnum, auto
 from typing import NamedTuple
 
 from server.recordings.committee.evidence_types import SAMPLE_SIZE, Record
+from server.recordings.models import AFTER_COUNT_MS
 from server.verify.chain import VerifiedEntry
 from server.verify.log.guests import seats_guest_in_room
 from server.verify.log.session import ENDS
@@ -113,7 +114,9 @@ def select_segments(
 
 def _overlaps(segment: Record, periods: Sequence[Span]) -> bool:
     start = segment["start_utc_ms"]
-    return any(begin - segment["duration_ms"] <= start <= end for begin, end in periods)
+    return any(
+        begin - segment["duration_ms"] <= start <= end + AFTER_COUNT_MS for begin, end in periods
+    )
 
 
 def in_view(segment: Record, spans: Sequence[SpeakerInterval]) -> bool:

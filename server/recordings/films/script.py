@@ -15,6 +15,7 @@ from server.base.texts import say
 from server.base.times import VIETNAM
 from server.base.user_text import shorten
 from server.recordings.models import (
+    AFTER_COUNT_MS,
     RecordedCount,
     RecordedVoter,
     Recording,
@@ -31,7 +32,6 @@ SEGMENT_GAP_MS = 500  # the last frame is held this long between two segments
 RESULT_MS = 8000  # how long a vote's result is shown
 TITLE_MS = 5000  # how long the title card is shown
 MAX_FILMED_FACES = 40  # more would not fit into one ffmpeg command
-AFTER_COUNT_MS = 3000  # how long the faces stay after a roll call or vote
 
 
 @dataclass(frozen=True, slots=True)
