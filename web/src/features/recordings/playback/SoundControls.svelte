@@ -29,6 +29,8 @@
   });
 </script>
 
+<svelte:window onkeydown={({ key }) => key === 'Escape' && (showsVolume = false)} />
+
 {#snippet toggle(label: string, preference: Remembered<boolean>)}
   <button
     role="switch"

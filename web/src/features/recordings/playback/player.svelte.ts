@@ -298,6 +298,8 @@ export class Player {
     if (this.held) this.playing = false;
     this.#running = this.playing && !this.#mustWait();
     this.failed = reels.find(({ state }) => state === 'failed')?.failing ?? '';
-    this.loading = !this.failed && reels.some(({ waited }) => waited > PATIENCE_MS);
+    // Among many faces one is nearly always loading, which holds nothing up.
+    const showsWaits = !(this.count && this.#running);
+    this.loading = !this.failed && showsWaits && reels.some(({ waited }) => waited > PATIENCE_MS);
   }
 }
