@@ -26,7 +26,7 @@ export const answers = {
   'points.result': 'Concerns the result',
   'points.play': 'Listen at',
   'points.remark': 'Add finding',
-  calls: 'Worth a telephone call: {names}.',
+  calls: 'Worth a telephone call: {names}. A call implies no fault.',
   'calls.open': 'Call',
   figures: 'The session’s figures',
   'figures.all': 'All figures',

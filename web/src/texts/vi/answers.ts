@@ -26,7 +26,7 @@ export const answers = {
   'points.result': 'Liên quan kết quả',
   'points.play': 'Nghe lúc',
   'points.remark': 'Nhận xét',
-  calls: 'Nên gọi hỏi trực tiếp: {names}.',
+  calls: 'Nên gọi hỏi trực tiếp: {names}. Được gọi không có nghĩa là có sai phạm.',
   'calls.open': 'Gọi hỏi',
   figures: 'Số liệu của buổi họp',
   'figures.all': 'Mọi số liệu',
