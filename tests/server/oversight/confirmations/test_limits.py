@@ -75,8 +75,8 @@ async def test_confirmation_requests_have_daily_limit_per_cell_and_address(
     async with await committee.officer() as officer:
         assert "Chưa gửi lời mời cho 2 đồng chí" in (await third_answer(officer))["sentence"]
         ok(await officer.post(f"{WITNESSES}/reminder"))
-        (only_the_sample,) = ok(await officer.get(WITNESSES))["obstacles"]
-        assert "được chọn ngẫu nhiên" in only_the_sample
+        (only_the_call,) = ok(await officer.get(WITNESSES))["obstacles"]
+        assert "1 đồng chí đã bị mời ra" in only_the_call
     await mailed(committee, office)
     assert len(office.taken) == 10
 
