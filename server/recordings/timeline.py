@@ -7,7 +7,10 @@ from typing import NamedTuple
 from recording.playback import PlaybackTrack, Timeline
 from server.base.texts import say
 from server.meeting.live.context import person_of
+from server.recordings.clock import RecordingClock
+from server.recordings.counts import recorded_counts
 from server.recordings.drops import late_marks, late_speech_deadline, lost_marks
+from server.recordings.loudness import voice_gains
 from server.recordings.minutes_lines import minutes_lines
 from server.recordings.models import (
     PaperShowing,
@@ -16,9 +19,6 @@ from server.recordings.models import (
     TimelineMark,
     TrackListed,
 )
-from server.recordings.playback.clock import RecordingClock
-from server.recordings.playback.counts import recorded_counts
-from server.recordings.playback.loudness import voice_gains
 from server.session.law.checkpoint import RecordingGap
 from server.session.log.outage_reasons import reason_text
 from server.session.log.state import Interval, Item, Member, Motion, MotionStage, State

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from server.base.times import to_text
-from server.recordings.playback.clock import RecordingClock
+from server.recordings.clock import RecordingClock
 from server.recordings.timeline import showings
 from server.session.law import showing
 from server.session.log.events import DocumentLine, PaperShown

@@ -3,7 +3,7 @@
 from dataclasses import replace
 from datetime import timedelta
 
-from server.recordings.playback.clock import RecordingClock
+from server.recordings.clock import RecordingClock
 from server.recordings.timeline import marks
 from server.session.log.events import DocumentLine
 from tests.support.meeting import meeting

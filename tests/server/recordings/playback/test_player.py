@@ -5,8 +5,8 @@ import pytest
 from PIL import Image
 
 from server.base.errors import NotFound
+from server.recordings.clock import RecordingClock
 from server.recordings.playback.cell import build_recording, open_recording_file
-from server.recordings.playback.clock import RecordingClock
 from server.recordings.timeline import marks
 from tests.server.recordings.playback.player import served, shown
 from tests.support.desk import Desk

@@ -7,8 +7,8 @@ from collections.abc import Iterator
 from datetime import datetime
 from typing import Literal
 
+from server.recordings.clock import RecordingClock
 from server.recordings.models import RecordedCount, RecordedVoter
-from server.recordings.playback.clock import RecordingClock
 from server.session.log import events
 from server.session.log.attendance import base_now
 from server.session.log.personal_matters import is_personal_item

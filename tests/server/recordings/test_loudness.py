@@ -1,7 +1,7 @@
 """The gains that follow from a manifest's speech rows."""
 
 from recording.playback import PlaybackSegment, PlaybackSpeech, PlaybackTrack, Timeline
-from server.recordings.playback.loudness import voice_gains
+from server.recordings.loudness import voice_gains
 
 
 def gains(device: str, *rows: tuple[int, int, int]) -> list[tuple[int, int, float]]:
