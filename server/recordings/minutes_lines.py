@@ -56,7 +56,7 @@ def _entries(state: State) -> Iterator[_Entry]:
                 pass
     for note in state.notes:
         note_step = note_steps[note.id]
-        item_id = note.item or note_step.item
+        item_id = note.item if note.item in state.items else note_step.item
         if note.kind == "conclusion":
             yield _Entry("conclusion", note.person or note_step.chair, note.text, item_id, note.at)
         elif note.kind != "task":
