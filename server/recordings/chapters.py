@@ -28,7 +28,7 @@ from voting.tally import Tally
 
 # Points that have a time, but nothing to hear at it.
 _INAUDIBLE = (
-    *("figures.", "record.absence", "record.other_absences"),
+    *("record.absence", "record.other_absences"),
     *("record.unexcused", "record.always_unexcused"),
 )
 
@@ -42,7 +42,7 @@ class Chapter(Model):
     figures: InterfaceText = ""
     note: InterfaceText = ""  # who was elected
     motion: str = ""
-    # An incident that is no key point: a harmless correction, or a reserved opinion.
+    # An incident that is no key point: an absence, a harmless correction or a reserved opinion.
     routine: bool | None = Field(default=None, exclude_if=not_)
 
 
@@ -116,8 +116,14 @@ def result_summary(result: Tally | PaperResult) -> tuple[Literal["", "passed", "
 
 def _incidents(points: Sequence[Ground]) -> Iterator[Chapter]:
     for point in points:
-        if point.at and not point.key.startswith(_INAUDIBLE):
-            yield Chapter(kind="incident", at=point.at, until=point.at, title=point.sentence)
+        if point.at and not point.key.startswith("figures."):  # a figure is no event
+            yield Chapter(
+                kind="incident",
+                at=point.at,
+                until=point.at,
+                title=point.sentence,
+                routine=point.key.startswith(_INAUDIBLE),
+            )
 
 
 def _routine(state: State) -> Iterator[Chapter]:

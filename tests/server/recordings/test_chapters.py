@@ -47,7 +47,8 @@ def test_late_arrival_is_no_key_moment_but_a_lost_site_is() -> None:
     late = ground("record.absence", meeting.now, who="An", what="muộn", reason="", missed="")
     lost = ground("record.site_lost", meeting.now, site="Bản", length="5 phút", votes="", names="")
     found = chapters_of(meeting.state.session, log, [late, lost])
-    assert [chapter.title for chapter in found if chapter.kind == "incident"] == [lost.sentence]
+    incidents = {chapter.title: chapter.routine for chapter in found if chapter.kind == "incident"}
+    assert incidents == {late.sentence: True, lost.sentence: False}
 
 
 def test_recess_is_a_chapter_that_interrupts_its_item() -> None:

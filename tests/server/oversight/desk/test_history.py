@@ -121,8 +121,7 @@ async def test_three_absences_in_a_row_are_told_only_to_a_reader_of_the_whole_ce
     async with await pair[1].officer() as officer:
         for assigned, grant in (("me", "none"), ("another", "session"), ("another", "cell")):
             await standing(pair[1], assigned, grant)
-            assert repeated not in str(ok(await officer.get(f"{dossier}/chapters")))
-            for method in ("GET", "POST"):
-                shown = str(ok(await officer.request(method, f"{dossier}/verdict")))
+            for method, path in (("GET", "verdict"), ("POST", "verdict"), ("GET", "chapters")):
+                shown = str(ok(await officer.request(method, f"{dossier}/{path}")))
                 assert absent in shown
-                assert (repeated in shown) == (grant != "session"), (grant, method)
+                assert (repeated in shown) == (grant != "session"), (grant, method, path)
