@@ -50,10 +50,11 @@
 </script>
 
 {#snippet slot()}
-  {#if first}
+  <!-- Unlike `first`, `shown` keeps its value until the block is removed. -->
+  {#each chosen.slice(0, 1) as shown, place (place)}
     <div class="notice-slot">
-      <NoticeLine notice={first} folded={!unfolded}>
-        {#if first.text?.trim() || first.actions?.[1] || waiting.length}
+      <NoticeLine notice={shown} folded={!unfolded}>
+        {#if shown.text?.trim() || shown.actions?.[1] || waiting.length}
           <button aria-expanded={unfolded} onclick={() => (unfolded = !unfolded)}>
             <span class="sr">{t('details')}</span>
             {#if waiting.length}+{waiting.length}{/if}
@@ -65,7 +66,7 @@
         <div class="waiting" hidden={!unfolded}><NoticeLine {notice} /></div>
       {/each}
     </div>
-  {/if}
+  {/each}
 {/snippet}
 {#snippet aboveSheet()}
   {#if inSheet}{@render slot()}{/if}
