@@ -8,19 +8,20 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime
+from itertools import pairwise
 
 from recording.playback import Timeline
 from server.base.times import epoch_ms
 from server.meeting.live.context import person_of
+from server.recordings.clock import RecordingClock
 from server.recordings.drops import is_late_track
-from server.recordings.models import LineKind, MinutesLine
+from server.recordings.models import MAX_SPEECH_GAP_MS, LineKind, MinutesLine
 from server.session.law.context import ROOM
 from server.session.log import events
 from server.session.log.history import Step
-from server.session.log.state import Place, State
+from server.session.log.state import Attendance, Place, State
 from server.verify.log.session_times import Span, clip_spans, merge_spans
 
-MAX_PAUSE_MS = 3000  # within one stretch of speech
 MIN_SPEECH_MS = 1500  # a shorter sound is not taken for the start of a speech
 
 
@@ -74,6 +75,7 @@ class _Linker:
     def __init__(self, state: State, timeline: Timeline) -> None:
         self._state = state
         self._timeline = timeline
+        self._clock = RecordingClock(timeline.start_ms, timeline.end_ms)
         self._speech = _speech_by_person(timeline)
 
     def line(self, entry: _Entry) -> MinutesLine:
@@ -97,17 +99,26 @@ class _Linker:
         )
 
     def _has_other_cause(self, person: str | None, periods: Sequence[Span]) -> bool:
-        """Whether the opinion may have come as a message, or the recorder may have missed it."""
+        """Whether the opinion may have come as a message, or its speech may have been lost."""
         timeline = self._timeline
         if not timeline.speech:  # it may have been unable to detect any
             return True
         own_tracks = {t.track for t in timeline.tracks if person_of(t.participant) == person}
         gaps = (gap for gap in timeline.gaps if not gap.track or gap.track in own_tracks)
         message_times = (epoch_ms(sent.at) for sent in self._state.chat if sent.person == person)
-        spans = [*((gap.from_ms, gap.to_ms) for gap in gaps), *((at, at) for at in message_times)]
+        spans: list[Span] = [(gap.from_ms, gap.to_ms) for gap in gaps]
+        spans += [(at, at) for at in message_times]
+        spans += self._disconnections(person)
         return any(
             begin <= last and first <= end for begin, end in spans for first, last in periods
         )
+
+    def _disconnections(self, person: str | None) -> Iterator[Span]:
+        """Yields when a member's connection was lost, or their telephone call was on hold."""
+        member = self._state.member(person or "")
+        for status, following in pairwise([*member.statuses, None] if member else []):
+            if status and (status.attendance is Attendance.DROPPED or status.on_hold):
+                yield self._span(status.at, following.at if following else None)
 
     def _reported_span(self, entry: _Entry, speech: Sequence[Span]) -> Span | None:
         """Returns the speaker's last turn before the line was written, or else their speech."""
@@ -161,8 +172,7 @@ class _Linker:
         return epoch_ms(start), epoch_ms(end or self._state.time)
 
     def _position(self, time_ms: float) -> int:
-        timeline = self._timeline
-        return round(min(max(time_ms, timeline.start_ms), timeline.end_ms) - timeline.start_ms)
+        return self._clock.clamp(round(time_ms - self._timeline.start_ms))
 
 
 def _speech_by_person(timeline: Timeline) -> dict[str | None, list[Span]]:
@@ -174,7 +184,7 @@ def _speech_by_person(timeline: Timeline) -> dict[str | None, list[Span]]:
         for piece in track.segments:
             piece_span = (piece.start_ms, piece.start_ms + piece.duration_ms)
             spans[person_of(track.participant)].append(piece_span)
-    return {person: merge_spans(own, MAX_PAUSE_MS) for person, own in spans.items()}
+    return {person: merge_spans(own, MAX_SPEECH_GAP_MS) for person, own in spans.items()}
 
 
 def _last_begun(spans: Sequence[Span], time_ms: int) -> Span | None:

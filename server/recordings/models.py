@@ -11,6 +11,7 @@ from server.session.view.agenda_models import ShownPlace
 from voting.ballot import Choice
 
 AFTER_COUNT_MS = 3000  # how long the faces stay in view after a roll call or vote
+MAX_SPEECH_GAP_MS = 3000  # the longest pause within one stretch of speech
 
 
 class RecorderJob(Model):

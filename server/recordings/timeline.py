@@ -13,6 +13,7 @@ from server.recordings.drops import late_marks, late_speech_deadline, lost_marks
 from server.recordings.loudness import voice_gains
 from server.recordings.minutes_lines import minutes_lines
 from server.recordings.models import (
+    MAX_SPEECH_GAP_MS,
     PaperShowing,
     Recording,
     SegmentListed,
@@ -26,7 +27,6 @@ from server.session.record.people import with_distinct_names
 from server.session.view.agenda_models import ShownPlace
 
 THUMBNAIL = "thumbnail.jpg"
-MAX_SPEECH_GAP_MS = 3000
 
 
 def recording_of(state: State, timeline: Timeline, base: str) -> Recording:

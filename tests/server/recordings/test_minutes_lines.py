@@ -1,5 +1,7 @@
 """Lines of the minutes that have no turn, or no speech."""
 
+import pytest
+
 from recording.playback import PlaybackGap, PlaybackSegment, PlaybackSpeech, PlaybackTrack, Timeline
 from server.base.times import epoch_ms
 from server.recordings.minutes_lines import minutes_lines
@@ -59,6 +61,24 @@ def test_opinion_is_not_noted_if_its_author_sent_a_message_in_the_item():
     meeting.give("p01", "allow-chat", allowed=True).give("p04", "say", text="Làm trước mùa mưa.")
     (line,) = lines_of(note(meeting, "p04"), began_ms, ("p05", 10, 50))
     assert not line.is_unheard
+
+
+@pytest.mark.parametrize("is_back", [False, True])
+def test_opinion_is_not_noted_if_its_author_lost_the_connection_in_the_item(is_back):
+    meeting, began_ms = in_first_item()
+    meeting.drop("p04").wait(60)
+    if is_back:
+        meeting.connect("p04").wait(60)
+    (line,) = lines_of(note(meeting, "p04"), began_ms, ("p05", 10, 50))
+    assert not line.is_unheard
+
+
+def test_opinion_is_noted_if_its_author_was_back_before_the_item():
+    meeting = Meeting(convened(6, 0)).gather().open().roll_call()
+    meeting.drop("p04").wait(60).connect("p04").wait(60).to_items().item("i1")
+    began_ms = epoch_ms(meeting.state.time)
+    (line,) = lines_of(note(meeting.wait(120), "p04"), began_ms, ("p05", 10, 50))
+    assert line.is_unheard
 
 
 def test_speech_sent_after_a_drop_counts():
