@@ -108,8 +108,9 @@ def select_segments(
             return _Rank.SPEAKER
         return _Rank.VOTER if _overlaps(row, counts) else _Rank.LISTENER
 
-    wanted_segments = [row for row in segments if everything or rank(row) < _Rank.LISTENER]
-    return sorted(wanted_segments, key=lambda row: (rank(row), row["start_utc_ms"]))
+    ranked_segments = [(rank(row), row) for row in segments]
+    ranked_segments.sort(key=lambda ranked: (ranked[0], ranked[1]["start_utc_ms"]))
+    return [row for row_rank, row in ranked_segments if everything or row_rank < _Rank.LISTENER]
 
 
 def _overlaps(segment: Record, periods: Sequence[Span]) -> bool:
