@@ -75,7 +75,7 @@ test('a file that failed is named, is silent, and is fetched anew when asked', (
 });
 
 test('a player that follows another goes on where that one stands', () => {
-  const recording = { duration_ms: 20_000, tracks: [track], marks: [], gaps: [] };
+  const recording = { duration_ms: 20_000, tracks: [track], marks: [], gaps: [], counts: [] };
   const before = new Player(recording as unknown as Recording);
   before.heard = [{ start: 0, end: 5000 }];
   before.listen(5000);
@@ -91,10 +91,10 @@ test('a player that follows another goes on where that one stands', () => {
 });
 
 /** A player whose frames are drawn by the test. */
-async function screened() {
+async function screened(counts: object[] = []) {
   let frame = (_: number) => {};
   vi.stubGlobal('requestAnimationFrame', (next: typeof frame) => void (frame = next));
-  const recording = { duration_ms: 20_000, tracks: [track], marks: [], gaps: [] };
+  const recording = { duration_ms: 20_000, tracks: [track], marks: [], gaps: [], counts };
   const player = new Player(recording as unknown as Recording);
   const elements: [Element, Element] = [new Element(), new Element()];
   player.add(reelOn(elements));
@@ -113,6 +113,22 @@ async function screened() {
   play(100);
   return { player, elements, play };
 }
+
+test('a face that was enlarged in one vote does not hide the faces of the next', async () => {
+  const votes = [2000, 12_000].map((at_ms) => ({ at_ms, end_ms: at_ms + 2000 }));
+  const { player, play } = await screened(votes);
+  player.seek(2000);
+  player.enlarge('p01');
+  play(100);
+  expect(player.chosen).toBe('p01');
+  player.seek(12_000);
+  play(100);
+  expect(player.chosen).toBeNull();
+  player.watch('p01');
+  player.seek(2000);
+  play(100);
+  expect(player.chosen, 'a person chosen from the menu stays').toBe('p01');
+});
 
 test('only what has sounded counts as heard', async () => {
   const { player, elements, play } = await screened();

@@ -30,13 +30,16 @@
   const description = $derived(ballot ? `${name}: ${t(`face.${ballot}`)}` : name);
 </script>
 
-<button class="face" title={description} onclick={() => player.watch(key)}>
+<button class="face" title={description} onclick={() => player.enlarge(key)}>
   {#if track}
     <VideoTrack {player} {track} {name} />
   {:else}
     <span class="initials" aria-hidden="true">{initials(name)}</span>
   {/if}
   <span class="sr">{description}</span>
+  {#if ballot === 'disapprove' || ballot === 'abstain'}
+    <span class="choice" aria-hidden="true">{t(`face.${ballot}`)}</span>
+  {/if}
   <span class={['foot', { cast: ballot }]} aria-hidden="true">
     <span class="name">{label}</span>
     {#if Icon}
@@ -76,7 +79,15 @@
     padding: 0 4px;
     background: var(--veil);
   }
-  .cast {
+  .choice {
+    position: absolute;
+    inset: 0 0 auto;
+  }
+  .choice::first-letter {
+    text-transform: uppercase;
+  }
+  .cast,
+  .choice {
     background: var(--on-stage);
     color: var(--stage);
   }

@@ -27,7 +27,13 @@
   import ViewModes from './ViewModes.svelte';
   import PersonPicker from './PersonPicker.svelte';
 
-  let { player, base }: { player: Player; base: SessionUrl | DossierUrl } = $props();
+  interface Props {
+    player: Player;
+    base: SessionUrl | DossierUrl;
+    /** There is no room for every voter's face. */
+    compact: boolean;
+  }
+  let { player, base, compact }: Props = $props();
   const t = texts(desk);
   const recording = $derived(player.recording);
   /** Whole seconds, so that lists are not drawn anew with every frame. */
@@ -39,6 +45,7 @@
   );
   const seen = $derived(seenAt(recording, second));
   const showing = $derived(showingAt(recording, player.at));
+  const count = $derived(compact ? null : player.count);
   const main = $derived(player.main);
   const mainTrack = $derived(main ? player.pictureOf(main) : null);
   /** Beside a shared screen, the speaker comes first. */
@@ -76,11 +83,11 @@
     {#if fills}<button onclick={fill}><Maximize size={20} />{t('player.fill')}</button>{/if}
   </div>
   <div class="pictures">
-    <div class={['main', { counting: player.count }]}>
+    <div class={['main', { counting: count }]}>
       {#if player.everybody}
         <Everybody {player} {seen} />
-      {:else if player.count}
-        <CountView {player} count={player.count} />
+      {:else if count}
+        <CountView {player} {count} />
       {:else if player.screen}
         <VideoTrack {player} track={player.screen} name={player.screen.name} large />
         <p class="sharer">{say('screen', { name: player.screen.name })}</p>
@@ -93,7 +100,7 @@
       <ViewerName />
       <Notice {player} />
     </div>
-    {#if player.count}
+    {#if count}
       <!-- The faces need the whole width. -->
     {:else if player.vote}
       <div class="vote"><Matter {...player.vote} /></div>

@@ -87,7 +87,7 @@
 <div class={['viewer', { open: player, split: !panelOnly, compact }]}>
   <div class="player" hidden={panelOnly} data-in-use={player?.playing}>
     {#if player}
-      {#key player}<Players {player} {base} />{/key}
+      {#key player}<Players {player} {base} {compact} />{/key}
     {:else if compact}
       <div class="closed on-stage">
         <LockKeyhole size={24} />

@@ -2,7 +2,7 @@
  * The player's state: one clock for all tracks of a recording. The clock follows one voice, which
  * therefore plays undisturbed, and the other tracks follow the clock.
  */
-import type { Recording, TrackListed } from '$lib/api/types';
+import type { RecordedCount, Recording, TrackListed } from '$lib/api/types';
 import { merge, type Span } from '../late-speech/spans';
 import { countAt } from './counts';
 import { Mixer } from './mixer';
@@ -68,6 +68,8 @@ export class Player {
   #reels = new Set<TrackPlayer>();
   #mixer: Mixer | undefined;
   #last: string | null = null;
+  /** The roll call or vote in which `chosen` was enlarged. */
+  #enlargedIn: RecordedCount | null = null;
   #frame = 0;
   #before = 0;
   #timer: ReturnType<typeof setInterval> | undefined;
@@ -144,6 +146,13 @@ export class Player {
   watch(key: string | null) {
     this.chosen = key;
     this.everybody = false;
+    this.#enlargedIn = null;
+  }
+
+  /** Shows one face of the current roll call or vote large, until that ends. */
+  enlarge(key: string) {
+    this.watch(key);
+    this.#enlargedIn = countAt(this.recording, this.at);
   }
 
   /** The picture of a person or place now: a shared screen before a camera. */
@@ -289,6 +298,10 @@ export class Player {
     if (this.playing && this.#running) this.#advance(passed);
     else this.#leader = undefined;
     this.#last = this.speaker ?? this.#last;
+    if (this.#enlargedIn && this.#enlargedIn !== countAt(this.recording, this.at)) {
+      this.chosen = null;
+      this.#enlargedIn = null;
+    }
     const reels = [...this.#reels];
     const running = this.playing && this.#running;
     for (const reel of reels)
