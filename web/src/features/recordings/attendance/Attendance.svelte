@@ -1,5 +1,6 @@
 <!-- Who was present when. Its two sections fill the areas of a compact Viewer. -->
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { get } from '$lib/api/client';
   import { resource } from '$lib/state/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
@@ -19,15 +20,23 @@
     loaded.value?.votes.find(({ outcome }) => outcome === 'passed' || outcome === 'rejected'),
   );
   /** The slider's value. It does not follow the player, or a screen reader would talk over it. */
-  let chosen = $derived(decided?.start_ms ?? loaded.value?.roll_ms ?? 0);
+  let chosen = $derived.by(() => {
+    if (!loaded.value) return 0;
+    return untrack(playerPosition) ?? decided?.start_ms ?? loaded.value.roll_ms ?? 0;
+  });
   let at = $derived(chosen);
   let bars = $state<Bars>();
 
   $effect(() => {
-    if (!viewing.player?.playing || !loaded.value) return;
-    const second = Math.ceil((viewing.start + viewing.player.at - opened) / 1000) * 1000;
-    at = Math.max(0, Math.min(second, loaded.value.length_ms));
+    if (playing) at = playerPosition() ?? 0;
   });
+
+  /** Where on the chart the player stands, once the recording is open. */
+  function playerPosition(): number | null {
+    if (!viewing.player || !loaded.value) return null;
+    const second = Math.ceil((viewing.start + viewing.player.at - opened) / 1000) * 1000;
+    return Math.max(0, Math.min(second, loaded.value.length_ms));
+  }
 
   function play() {
     const vote = loaded.value?.votes.some(({ start_ms }) => start_ms === at);
