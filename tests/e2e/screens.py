@@ -12,6 +12,7 @@ from playwright.async_api import (
     Browser,
     BrowserContext,
     CDPSession,
+    ConsoleMessage,
     Locator,
     Page,
     Response,
@@ -98,11 +99,13 @@ STILL = "() => document.getAnimations().every(each => each.playState !== 'runnin
 
 
 @asynccontextmanager
-async def chromium(*more: str) -> AsyncIterator[Browser]:
+async def chromium(*more: str, is_audible: bool = False) -> AsyncIterator[Browser]:
     """Launches Chromium with `more` command-line arguments, which override the defaults."""
     async with async_playwright() as playwright:
         browser = await playwright.chromium.launch(
-            executable_path=CHROMIUM, args=[*ARGUMENTS, *more]
+            executable_path=CHROMIUM,
+            args=[*ARGUMENTS, *more],
+            ignore_default_args=["--mute-audio"] if is_audible else [],
         )
         try:
             yield browser
@@ -168,6 +171,12 @@ class Screen:
         self.complaints: list[str] = []  # of `look`
         self.line: CDPSession | None = None  # a worse one than the machine's
         page.on("pageerror", lambda error: self.troubles.append(str(error)))
+        page.on("console", self._note_failed_page)
+
+    def _note_failed_page(self, message: ConsoleMessage) -> None:
+        """The boundary in `App.svelte` catches a page's errors, and only logs them."""
+        if message.text.startswith("The page failed:"):
+            self.troubles.append(message.text)
 
     @classmethod
     async def open(

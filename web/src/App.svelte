@@ -74,7 +74,7 @@
 {:else if shown}
   {#snippet content(shown: Shown)}
     {#key shown.path}
-      <svelte:boundary onerror={(error) => console.error(error)}>
+      <svelte:boundary onerror={(error) => console.error('The page failed:', error)}>
         <shown.page {...shown.params} />
         {#snippet failed(_error, reset)}
           <Banner title={t('broken')} urgent>{t('brokenWhy')}</Banner>

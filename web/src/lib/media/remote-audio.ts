@@ -1,12 +1,17 @@
 /** Plays remote audio tracks, each in an element of its own. */
 import type { RemoteTrack } from 'livekit-client';
 import { isWebKit } from '$lib/browser/webkit';
+import type { Leveller } from './leveller';
 
 export class RemoteAudio {
   #playing = new Map<RemoteTrack, HTMLMediaElement>();
+  #leveller: Promise<Leveller | null> | undefined;
 
-  /** `changed` is called when an element pauses or plays. */
-  constructor(private readonly changed: () => void) {}
+  /** `changed` is called when an element pauses or plays. `isSending`: the microphone is on. */
+  constructor(
+    private readonly changed: () => void,
+    private readonly isSending: () => boolean,
+  ) {}
 
   /** The system has paused an element, as iOS does for a call. */
   get paused(): boolean {
@@ -27,6 +32,18 @@ export class RemoteAudio {
     element.onpause = element.onplay = this.changed;
     document.body.append(element);
     this.#playing.set(track, element);
+    // On WebKit, Web Audio can silence or distort a call.
+    if (!isWebKit()) this.#leveller ??= this.#startLeveller();
+  }
+
+  /** Its code comes after the first sound. Without it, the voices play as they arrive. */
+  async #startLeveller(): Promise<Leveller | null> {
+    try {
+      const { Leveller } = await import('./leveller');
+      return new Leveller(this.#playing, this.isSending);
+    } catch {
+      return null;
+    }
   }
 
   remove(track: RemoteTrack) {
@@ -39,5 +56,7 @@ export class RemoteAudio {
 
   clear() {
     for (const track of [...this.#playing.keys()]) this.remove(track);
+    void this.#leveller?.then((leveller) => leveller?.close());
+    this.#leveller = undefined;
   }
 }

@@ -57,7 +57,10 @@ export class MediaRoom {
   #line = new LinePolicy();
   #encoder: MicrophoneEncoder | undefined;
   #timer = 0;
-  #sounds = new RemoteAudio(() => this.#checkPlayback());
+  #sounds = new RemoteAudio(
+    () => this.#checkPlayback(),
+    () => this.publisher.microphone,
+  );
 
   /** `token` gives a fresh one, for joining and for coming back. */
   constructor(token: () => Promise<MediaToken>, session = '') {
