@@ -1,7 +1,21 @@
 <!-- Asks before something written is lost by a link, the back button, or closing what holds it. -->
+<script lang="ts" module>
+  import { router } from '$lib/browser/router.svelte';
+
+  /** One for each mounted component. It returns whether it has put the question. */
+  const guards: ((leave: () => void) => boolean)[] = [];
+
+  // Put around the router from here, so that a first visit does not carry it.
+  const go = router.go.bind(router);
+  router.go = (to, how) => {
+    const leave = () => go(to, how);
+    // A page with several forms asks once.
+    if (!guards.some((ask) => ask(leave))) leave();
+  };
+</script>
+
 <script lang="ts">
   import { texts } from '$lib/i18n';
-  import { router } from '$lib/browser/router.svelte';
   import { later } from '$texts/vi/ui-later';
   import Button from './Button.svelte';
   import Dialog from './Dialog.svelte';
@@ -24,11 +38,9 @@
     if (!ask(on)) on();
   }
 
-  // Put around the router from here, so that a first visit does not carry it.
   $effect(() => {
-    const go = router.go;
-    router.go = (to, how) => before(() => go.call(router, to, how));
-    return () => (router.go = go);
+    guards.push(ask);
+    return () => guards.splice(guards.indexOf(ask), 1);
   });
 
   let release = () => {};
