@@ -52,6 +52,15 @@ test('a cell counts as reported, also while its next session is late to begin', 
 });
 
 test.each([
+  ['convened', 'due'],
+  ['closed', 'unreported'],
+  ['adjourned', 'unreported'],
+] as const)('a session that is %s, and has no report, is shown as %s', (stage, status) => {
+  const { cells } = monthRows(boardOf([tile({ state: 'due', stage })]), [], MONTH);
+  expect(cells.map((row) => row.status)).toEqual([status]);
+});
+
+test.each([
   ['due', 'Tháng 12', 'Hẹn 19:00 ngày 20/12, chưa khai mạc'],
   ['due', 'Tháng 12 (Tổ 3)', 'Hẹn 19:00 ngày 20/12, chưa khai mạc (Tổ 3)'],
   ['late', 'Tháng 12 (Tổ 3 (bản Mới))', 'Chưa có báo cáo buổi 20/12 (Tổ 3 (bản Mới))'],

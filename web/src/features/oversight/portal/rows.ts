@@ -60,8 +60,12 @@ function rowOf(source: Source, name: string, status: Status): Row {
 /** Others follow the cell, and this officer is told only its state. */
 export const isRestricted = (tile?: CellTile): boolean => !!tile && !tile.followed && !tile.title;
 
+const ENDED_STAGES: CellTile['stage'][] = ['closed', 'adjourned', 'abandoned'];
+
 function tileRow(tile: CellTile): Row {
   let status: Status = tile.overdue ? 'overdue' : tile.state;
+  const mayHaveEnded = ENDED_STAGES.includes(tile.stage) || isRestricted(tile);
+  if (status === 'due' && mayHaveEnded) status = 'unreported';
   if (status === 'reported' && !isRestricted(tile))
     status = tile.to_review ? 'received' : 'accepted';
   return { ...rowOf(tile, tile.name, status), tile };
