@@ -33,6 +33,7 @@ export const issued = (): IssuedDocuments => ({
           url: '/api/sessions/da-be-mac/reports/minutes',
           waits_for: 'Lò Văn Chung',
           signatures: 1,
+          signed_by: ['Vi Thị Duyên'],
           mine: true,
           mine_later: false,
           findings: [

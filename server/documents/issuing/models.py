@@ -59,6 +59,7 @@ class IssuedVersion(Model):
     url: str  # of its files, without .pdf, .docx or .html
     waits_for: str  # who signs next; empty when all have
     signatures: int = 0  # how many have signed
+    signed_by: list[str] = Field(default_factory=list)  # their names, as the cell states them
     mine: bool  # it is the reader's turn
     mine_later: bool = False  # the reader signs after `waits_for`
     findings: list[IssuedFinding]

@@ -150,6 +150,7 @@ export const desk = {
   'dossier.return': 'Return for additions',
   'dossier.accept': 'Accept dossier',
   'dossier.accept.still': 'Accept anyway',
+  'dossier.finding.unsent': 'A finding on the overview has not been sent.',
   'dossier.accepted': 'The dossier has been accepted.',
   'dossier.returned': 'The dossier has been returned for additions.',
   'dossier.reviewed': '{name}, {time} on {day}.',

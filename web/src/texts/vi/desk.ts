@@ -155,6 +155,7 @@ export const desk = {
   'dossier.return': 'Trả lại để bổ sung',
   'dossier.accept': 'Chấp nhận hồ sơ',
   'dossier.accept.still': 'Vẫn chấp nhận',
+  'dossier.finding.unsent': 'Còn nhận xét chưa gửi ở Tổng quan.',
   'dossier.accepted': 'Hồ sơ đã được chấp nhận.',
   'dossier.returned': 'Hồ sơ đã được trả lại để bổ sung.',
   'dossier.reviewed': 'Đồng chí {name}, {time} ngày {day}.',

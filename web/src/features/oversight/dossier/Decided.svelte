@@ -33,7 +33,7 @@
   title={dossier.state === 'accepted' ? t('dossier.accepted') : t('dossier.returned')}
   detail={[reviewer, dossier.review_note].filter(Boolean).join(' ')}
 >
-  <p class="meta">{outlook}</p>
+  <p class={['meta', { next }]}>{outlook}</p>
   {#snippet step()}
     <Button onclick={onconclude}>{texts(dispatches)('conclude')}</Button>
     {#if next}
@@ -41,3 +41,11 @@
     {/if}
   {/snippet}
 </NextStepBar>
+
+<style>
+  @media (max-width: 599px) {
+    .next {
+      display: none;
+    }
+  }
+</style>

@@ -85,7 +85,10 @@
     <p class="state">
       {#if signed && !unsigned}
         <ToneIcon tone={hasPassed ? 'good' : 'doubt'} size={18} />
-        {t(hasPassed ? 'dossier.signed' : 'dossier.signed.unproven')}
+        <span>
+          {t(hasPassed ? 'dossier.signed' : 'dossier.signed.unproven')}
+          {#if hasPassed}<span class="meta signers">{signed.signed_by.join(', ')}</span>{/if}
+        </span>
       {:else if issued}
         <ToneIcon tone="open" size={18} />{issuing('officer.missing')}
       {/if}
@@ -152,6 +155,9 @@
     align-items: center;
     gap: 6px;
     font-size: 1rem;
+  }
+  .signers {
+    display: block;
   }
   .files {
     display: flex;

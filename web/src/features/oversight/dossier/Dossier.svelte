@@ -62,8 +62,11 @@
   const { tab, section } = $derived(
     placeOf(router.search, momentOf(router.search) ? 'ban-ghi' : 'tong-quan'),
   );
+  /** Opens or closes a section without scrolling. What is being written stays. */
+  const fold = (place: Tab | Section) => router.refine(`?phan=${place}`);
   function show(place: Tab | Section) {
-    router.go(`${router.path}?phan=${place}`, { replace: true });
+    fold(place);
+    scrollTo(0, 0);
   }
 
   const verified = resource(() => get(`${base}/verdict`));
@@ -160,8 +163,6 @@
     show('xac-nhan');
     void scrollToSection();
   }
-  /** Opens or closes a section without scrolling. */
-  const fold = (place: Tab | Section) => router.refine(`?phan=${place}`);
 
   /** Everything above the section that a link names has its height. */
   const isLaidOut = $derived(!!dossier && checked && !!witnesses.value);
@@ -332,7 +333,7 @@
   {/if}
 {/if}
 <Write bind:this={writeDialog} />
-<Unsaved when={() => Object.values(findings.drafts).some(Boolean)} />
+<Unsaved when={() => findings.hasDraft} />
 <Review
   {base}
   sha256={dossier?.sha256 ?? ''}
@@ -340,6 +341,7 @@
   {answers}
   {disputes}
   {lacking}
+  {findings}
   unheard={situation.unheard}
   onrefused={witnesses.reload}
   {player}

@@ -79,16 +79,12 @@
       flex-wrap: wrap;
       width: 100%;
     }
-    header :global([role='tab']:lang(en)) {
-      flex-basis: auto;
-      padding-inline: 4px;
-    }
     header :global([role='tab']) {
-      flex: 1 1 4.75rem;
+      flex: 1 1 auto;
       justify-content: center;
       gap: 2px;
       min-width: 44px;
-      padding: 2px 0;
+      padding: 2px;
       font-size: 1rem;
       line-height: 1.2;
     }

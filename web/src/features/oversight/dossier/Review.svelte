@@ -20,6 +20,7 @@
   import type { Player } from '$features/recordings/playback/player.svelte';
   import { openDeadline } from '$features/recordings/playback/points';
   import { concernsOf } from '$features/verify/verdict';
+  import type { Findings } from './findings.svelte';
 
   interface Props {
     base: DossierUrl;
@@ -30,6 +31,7 @@
     disputes: number;
     /** The signed documents that have not come, as a sentence. */
     lacking: string;
+    findings: Findings;
     /** How many key moments the officer has not heard. */
     unheard: number;
     player: Player | null;
@@ -44,6 +46,7 @@
     answers,
     disputes,
     lacking,
+    findings,
     unheard,
     onrefused,
     player,
@@ -105,6 +108,8 @@
       </ul>
     {/if}
     {#if accept && unheard}<Banner title={chapters('unheard', { n: unheard })} />{/if}
+    {#if accept && findings.unansweredWarning}<Banner title={findings.unansweredWarning} />{/if}
+    {#if findings.hasDraft}<Banner title={t('dossier.finding.unsent')} />{/if}
     {#if accept && disputes}
       <Checkboxes
         label={say('disputes.open', { n: disputes })}

@@ -54,6 +54,15 @@ export class Findings {
   error = $derived.by(() => this.#sent.error);
   /** A finding has been sent to the cell. */
   hasAsked = $derived(this.threads.some(({ dispatch }) => dispatch.kind === 'finding'));
+  hasDraft = $derived(Object.values(this.drafts).some(Boolean));
+  /** A sentence on the findings that the cell has not answered. Empty if there are none. */
+  unansweredWarning = $derived.by(() => {
+    const unanswered = this.threads.filter(
+      ({ dispatch, answers, concluded }) =>
+        dispatch.kind === 'finding' && !answers.length && !concluded,
+    );
+    return unanswered.length ? t('conclude.open', { n: unanswered.length }) : '';
+  });
   placed = $derived.by(() => {
     const points = inEnglish ? (this.#vietnamesePoints.value ?? []) : this.source.points();
     return placeThreads(this.threads, quotationsOf(points));
@@ -100,12 +109,7 @@ export class Findings {
   conclude() {
     const messages = this.threads.flatMap(({ dispatch, answers }) => [dispatch, ...answers]);
     const seen = messages.map(({ id }) => id);
-    const unanswered = this.threads.filter(
-      ({ dispatch, answers, concluded }) =>
-        dispatch.kind === 'finding' && !answers.length && !concluded,
-    );
-    const warning = unanswered.length ? t('conclude.open', { n: unanswered.length }) : '';
-    this.#ask(t('conclude'), { kind: 'conclusion', seen }, warning);
+    this.#ask(t('conclude'), { kind: 'conclusion', seen }, this.unansweredWarning);
   }
 
   #ask(title: string, body: Omit<RemarkBody, 'text'>, about = '') {
