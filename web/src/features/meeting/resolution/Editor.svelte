@@ -327,6 +327,12 @@
       clip-path: inset(50%);
     }
   }
+  /* With large letters on a phone, the tools would cover most of the screen. */
+  @container (max-width: 16rem) {
+    .of-part {
+      position: static;
+    }
+  }
   .removed span {
     padding: 0 8px;
     font-size: 1rem;
