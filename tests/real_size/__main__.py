@@ -6,7 +6,7 @@ import signal
 from pathlib import Path
 
 from tests.real_size.generator import generate
-from tests.real_size.script import Size
+from tests.real_size.script import Fault, Size
 from tests.real_size.servers import serving, signed_in
 
 
@@ -26,6 +26,10 @@ def main() -> None:
     parser.add_argument("action", choices=("generate", "serve"))
     parser.add_argument("folder", type=Path)
     parser.add_argument("--minutes", type=float, default=Size().minutes, help="12 or more")
+    parser.add_argument("--cameras", type=int, default=Size().cameras)
+    parser.add_argument("--site", action="store_true", help="four members sit at a site")
+    parser.add_argument("--fault", type=Fault, choices=list(Fault))
+    parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--port", type=int, default=0, help="the cell's; the committee's is next")
     options = parser.parse_args()
     folder = options.folder.resolve()
@@ -36,7 +40,9 @@ def main() -> None:
     elif folder.exists():
         parser.error(f"{folder} exists: name a new folder")
     else:
-        print(asyncio.run(generate(folder, Size(options.minutes))))
+        has_site = options.site or options.fault is Fault.SITE_CUT_OFF
+        size = Size(options.minutes, cameras=options.cameras, site_members=4 * has_site)
+        print(asyncio.run(generate(folder, size, options.seed, options.fault)))
 
 
 if __name__ == "__main__":

@@ -32,7 +32,7 @@ from server.store.tables.people import cell as cell_table
 from server.store.tables.people import member
 from tests.honest.world import Session, World
 from tests.real_size.recorder import Recorder
-from tests.real_size.script import NAMES, Script, Size, agenda
+from tests.real_size.script import NAMES, Fault, Script, Size, agenda
 from tests.support.installations import SESSION, Installation, introduce
 from tests.support.live_session import enter
 from tests.support.meeting import convened
@@ -68,7 +68,9 @@ def installations(folder: Path) -> tuple[Installation, Installation]:
     )
 
 
-async def generate(folder: Path, size: Size, seed: int = 1) -> dict[str, Any]:
+async def generate(
+    folder: Path, size: Size, seed: int = 1, fault: Fault | None = None
+) -> dict[str, Any]:
     """Writes `cell` and `committee` in `folder`; returns the totals of the recording."""
     cell, committee = installations(folder)
     for site in (cell, committee):
@@ -81,7 +83,7 @@ async def generate(folder: Path, size: Size, seed: int = 1) -> dict[str, Any]:
         recorder = world.recorder = Recorder(cell.config, world.m, recipient, world.chance)
         # Six waits for the disk for each segment would take most of the time.
         with patch("os.fsync", lambda _file: None), patch("os.fdatasync", lambda _file: None):
-            await Script(world, size).hold()
+            await Script(world, size, fault).hold()
         totals = recorder.finish()
         checkpoints = list(recorder.checkpoints)
         await world.passes(15)  # the committee learns of the end
@@ -96,7 +98,7 @@ async def _convene(cell: Installation, committee: Installation, size: Size) -> S
     first = convened(
         official=size.members,
         probationary=0,
-        mode="online",
+        mode="hybrid" if size.site_members else "online",
         items=agenda(size),
         seal=cell.services.keys.seal,
         starts_at=now - timedelta(minutes=size.minutes) - MARGIN,

@@ -17,6 +17,7 @@ from server.base.times import epoch_ms
 from server.config import Config
 from server.meeting.live.context import recorder_facts
 from server.session.law.checkpoint import Checkpoint
+from server.session.law.context import ROOM
 from server.session.law.recording import checkpoint_events, statement_events
 from server.session.log import events
 from tests.real_size import media
@@ -24,6 +25,7 @@ from tests.support.meeting import Meeting
 
 SEGMENT_MS = SEGMENT_NS // MS
 SHORTEST_MS = 800
+DEVICE = "0a1b2c3d"
 KINDS = {"camera": "video", "microphone": "audio"}
 
 
@@ -44,7 +46,7 @@ class Track:
 
     @property
     def participant(self) -> str:
-        return f"{self.person}.0a1b2c3d"
+        return f"{self.person}.{DEVICE}"
 
 
 class Recorder:
@@ -120,7 +122,8 @@ class Recorder:
     def _write(self, track: Track, duration_ms: int, why: str) -> None:
         begin, end = track.since_ms, track.since_ms + duration_ms
         if track.source == "camera":
-            name, size = self.m.state.name(track.person), (WIDTH, HEIGHT)
+            name = "Điểm trường" if track.person == ROOM else self.m.state.name(track.person)
+            size = WIDTH, HEIGHT
             units = media.picture(name, duration_ms, self.chance)
         else:
             units, size = media.sound(duration_ms, self.chance), (0, 0)

@@ -2,11 +2,14 @@
 
 from dataclasses import dataclass
 from datetime import timedelta
+from enum import StrEnum
 from itertools import cycle
 
 from server.demo.people import PEOPLE
+from server.session.law.context import ROOM
 from server.session.log.events import AgendaLine
 from tests.honest.world import TICK, World
+from tests.real_size.recorder import DEVICE
 
 CHAIR, SECRETARY = "p01", "p03"
 NAMES = dict(enumerate((person.name for person in PEOPLE if person.kind != "outside"), 1))
@@ -20,12 +23,21 @@ MATTERS = (
 )
 
 
+class Fault(StrEnum):
+    """What an audit must find. It happens in one item, which the seed chooses."""
+
+    SILENT_VOTE = "silent-vote"
+    UNSPOKEN_OPINION = "unspoken-opinion"
+    SITE_CUT_OFF = "site-cut-off"
+
+
 @dataclass(frozen=True, slots=True)
 class Size:
     minutes: float = 120  # at least; the formalities alone take about ten with 30 members
     members: int = 30
     cameras: int = 25
     votes: int = len(MATTERS)
+    site_members: int = 0  # they share one device at a site
 
 
 def agenda(size: Size) -> tuple[AgendaLine, ...]:
@@ -44,9 +56,13 @@ class Script:
     member of the roster is removed before the last vote.
     """
 
-    def __init__(self, world: World, size: Size) -> None:
+    def __init__(self, world: World, size: Size, fault: Fault | None = None) -> None:
         self.world, self.m, self.recorder, self.size = world, world.m, world.recorder, size
-        self.members = list(self.m.state.members)
+        roster = list(self.m.state.members)
+        self.at_site = roster[3 : 3 + size.site_members]
+        self.members = [person for person in roster if person not in self.at_site]
+        self.fault = fault
+        self.faulty_item = fault and world.chance.choice(self.m.state.convened.items[1:]).id
         self.speakers = cycle(self.members[1:-1])
 
     async def hold(self) -> None:
@@ -57,17 +73,27 @@ class Script:
             seconds = (end - m.now).total_seconds() / (len(items) - done)
             m.item(item.id)
             await self._discuss(seconds - (self.size.members + 25 if item.motion else 0))
+            if self._has(Fault.UNSPOKEN_OPINION):
+                self._note(self.members[-1])
             if item is items[-1]:
                 self._remove(self.members[-1])
             if item.motion:
-                await self._vote(item.id, cancelled=done == 1)
+                await self._vote_with_fault(item.id, cancelled=done == 1)
             m.give(CHAIR, "finish-item", item=item.id, conclusion="Chi bộ nhất trí.")
         m.give(CHAIR, "conclude", text="Tập trung thực hiện nghị quyết.")
         m.give(CHAIR, "read-minutes")
         await self.world.passes(15 + max(0, (end - m.now).total_seconds()))
         m.give(CHAIR, "agree-minutes", minutes_hash=m.state.minutes_hash).give(CHAIR, "close")
 
+    def _has(self, fault: Fault) -> bool:
+        return self.fault is fault and self.m.state.current == self.faulty_item
+
     async def _open(self) -> None:
+        if self.at_site:
+            self.m.give(
+                CHAIR, "name-site", name="Điểm trường", people=self.at_site, devices=[DEVICE]
+            )
+            self._connect_site()
         for person in self.members:
             self._join(person)
         self.recorder.switch_on(CHAIR, "microphone")
@@ -76,7 +102,13 @@ class Script:
             await self.world.passes(TICK)
             for person in self.members[first : first + 10]:
                 self.m.check_in(person)
+        if self.at_site:
+            self.m.give(SECRETARY, "mark-all-in-room", people=self.at_site)
         self.m.give(CHAIR, "finish-roll-call").to_items()
+
+    def _connect_site(self) -> None:
+        self.recorder.switch_on(ROOM, "microphone")
+        self.recorder.switch_on(ROOM, "camera")
 
     def _join(self, person: str) -> None:
         self.m.connect(person)
@@ -109,7 +141,27 @@ class Script:
         recorder.switch_off(person, "microphone")
         recorder.switch_on(CHAIR, "microphone")
         m.give(CHAIR, "end-floor")
-        m.give(SECRETARY, "note", item=m.state.current, person=person, text="Nhất trí với dự thảo.")
+        self._note(person)
+
+    def _note(self, person: str) -> None:
+        item = self.m.state.current
+        self.m.give(SECRETARY, "note", item=item, person=person, text="Nhất trí với dự thảo.")
+
+    async def _vote_with_fault(self, item: str, cancelled: bool) -> None:
+        if self._has(Fault.SILENT_VOTE):
+            self.recorder.switch_off(CHAIR, "microphone")
+            await self.world.passes(90)
+            await self._vote(item, cancelled)
+            await self.world.passes(90)
+            self.recorder.switch_on(CHAIR, "microphone")
+        elif self._has(Fault.SITE_CUT_OFF):
+            self.recorder.disconnect(ROOM)
+            await self.world.passes(90)
+            await self._vote(item, cancelled)
+            self._connect_site()
+            await self.world.passes(TICK)
+        else:
+            await self._vote(item, cancelled)
 
     async def _vote(self, item: str, cancelled: bool) -> None:
         m = self.m
@@ -126,6 +178,10 @@ class Script:
             await self.world.passes(TICK)
             for person in voters[first : first + 15]:
                 m.cast(person, "disapprove" if person in against else "approve", motion)
-        m.give(CHAIR, "close-vote", motion=motion)
+        is_site_cut_off = self._has(Fault.SITE_CUT_OFF)
+        if self.at_site and not is_site_cut_off:
+            hands = [{"person": person, "choice": "approve"} for person in self.at_site]
+            m.give(SECRETARY, "enter-hands", motion=motion, hands=hands)
+        m.give(CHAIR, "close-vote", motion=motion, despite_disconnected=is_site_cut_off)
         await self.world.passes(TICK)
         m.give(CHAIR, "announce", motion=motion)
