@@ -8,7 +8,7 @@ import asyncio
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 
-from signaling.shared.tasks import spawn
+from signaling.shared.tasks import shielded, spawn
 
 
 class BoundedThreadPool:
@@ -32,7 +32,7 @@ async def to_thread_uninterrupted[**P, T](
     """
     running = spawn(asyncio.to_thread(work, *args, **kwargs), handled=(Exception,))
     try:
-        return await asyncio.shield(running)
+        return await shielded(running)
     except asyncio.CancelledError:
         await asyncio.gather(running, return_exceptions=True)
         raise

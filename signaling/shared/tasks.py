@@ -36,6 +36,15 @@ def spawn[T](
     return task
 
 
+async def shielded[T](future: asyncio.Future[T]) -> T:
+    """Returns the future's result. Cancelling the caller does not cancel the future.
+
+    `asyncio.shield` would then log the future's failure, although its owner handles that.
+    """
+    await asyncio.wait([future])
+    return future.result()
+
+
 async def first_result[T](*parts: Coroutine[Any, Any, T]) -> T:
     """Runs the parts until one ends, and cancels the others. Of several that end together, the
     first in order counts. Raises an ExceptionGroup with every part's failure."""

@@ -30,7 +30,7 @@ from server.base.command_errors import DISK_FULL_ERRNOS
 from server.base.confined import confinement, paths
 from server.base.confined.frames import pack
 from server.base.errors import Unavailable
-from signaling.shared.tasks import spawn
+from signaling.shared.tasks import shielded, spawn
 
 MB = 1024 * 1024
 MAX_FILES = 20_000  # in the folder
@@ -170,7 +170,7 @@ async def run(job: Job) -> Finished:
     future = asyncio.wrap_future(thread.submit(run_blocking, job, cancellation))
     thread.shutdown(wait=False)
     try:
-        return await asyncio.shield(future)
+        return await shielded(future)
     except asyncio.CancelledError:
         cancellation.set()
         await asyncio.gather(future, return_exceptions=True)

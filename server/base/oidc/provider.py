@@ -29,7 +29,7 @@ from server.base.oidc.flow import (
     ProviderError,
 )
 from server.base.settings.single_sign_on import Endpoints, SingleSignOnSettings
-from signaling.shared.tasks import spawn
+from signaling.shared.tasks import shielded, spawn
 from signaling.shared.tls import client_context
 
 SECONDS = 4.0  # timeout per request; a sign-in makes at most four, and a page waits 20 s
@@ -152,7 +152,7 @@ class Provider:
         """Fetches a JSON document; concurrent callers share one request."""
         if url not in self._fetching:
             self._fetching[url] = spawn(self._fetch(url), handled=(ProviderError,))
-        return await asyncio.shield(self._fetching[url])
+        return await shielded(self._fetching[url])
 
     async def _fetch(self, url: str) -> dict[str, Any]:
         try:

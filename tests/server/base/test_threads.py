@@ -23,3 +23,20 @@ async def test_a_cancelled_caller_waits_until_the_thread_has_finished() -> None:
     with pytest.raises(asyncio.CancelledError):
         await caller
     assert finished.is_set()
+
+
+async def test_work_that_fails_after_its_caller_was_cancelled_logs_no_error(caplog) -> None:
+    started, may_fail = threading.Event(), threading.Event()
+
+    def work() -> None:
+        started.set()
+        may_fail.wait()
+        raise OSError("its folder is gone")
+
+    caller = asyncio.create_task(to_thread_uninterrupted(work))
+    await asyncio.to_thread(started.wait)
+    caller.cancel()
+    asyncio.get_running_loop().call_later(0.05, may_fail.set)
+    with pytest.raises(asyncio.CancelledError):
+        await caller
+    assert caplog.messages == []
