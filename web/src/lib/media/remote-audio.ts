@@ -27,7 +27,8 @@ export class RemoteAudio {
   }
 
   add(track: RemoteTrack) {
-    const element = track.attach();
+    // LiveKit reuses elements, which helps WebKit to play. The leveller may have silenced them.
+    const element = isWebKit() ? track.attach() : track.attach(new Audio());
     element.hidden = true;
     element.onpause = element.onplay = this.changed;
     document.body.append(element);
