@@ -130,6 +130,22 @@ test('a face that was enlarged in one vote does not hide the faces of the next',
   expect(player.chosen, 'a person chosen from the menu stays').toBe('p01');
 });
 
+test("a headset's button pauses the player until it is pressed again", async () => {
+  const handlers: Record<string, () => void> = {};
+  const setActionHandler = (action: string, handler: () => void) => (handlers[action] = handler);
+  Object.assign(navigator, { mediaSession: { setActionHandler } });
+  onTestFinished(() => void Reflect.deleteProperty(navigator, 'mediaSession'));
+  const { player, elements, play } = await screened();
+  player.listen(0);
+  play(500);
+  handlers.pause!();
+  play(500);
+  expect(elements.map(({ paused }) => paused)).toEqual([true, true]);
+  handlers.play!();
+  play(500);
+  expect(elements[0].paused).toBe(false);
+});
+
 test('only what has sounded counts as heard', async () => {
   const { player, elements, play } = await screened();
   player.listen(2000);

@@ -38,6 +38,12 @@ const YIELDS = 0.1;
 /** `heard` grows in steps of this length, not with every frame. */
 const HEARD_STEP_MS = 400;
 
+function setMediaKeys(handlers: Record<'play' | 'pause', (() => void) | null>) {
+  if (!('mediaSession' in navigator)) return;
+  navigator.mediaSession.setActionHandler('play', handlers.play);
+  navigator.mediaSession.setActionHandler('pause', handlers.pause);
+}
+
 export class Player {
   /** Milliseconds after the start of the recording. */
   at = $state(0);
@@ -166,6 +172,8 @@ export class Player {
 
   start() {
     this.#mixer = new Mixer(this.recording.gains);
+    // Otherwise a headset's button pauses only the elements, which the next frame starts again.
+    setMediaKeys({ pause: () => (this.playing = false), play: () => this.#play() });
     this.#frame = requestAnimationFrame(this.#step);
     this.#timer = setInterval(
       () => document.hidden && this.#tick(performance.now()),
@@ -179,6 +187,7 @@ export class Player {
     for (const reel of this.#reels) reel.stop();
     this.#reels.clear();
     this.#mixer?.close();
+    setMediaKeys({ pause: null, play: null });
   }
 
   add(reel: TrackPlayer): () => void {
