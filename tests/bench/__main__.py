@@ -60,7 +60,9 @@ PARTS: dict[str, Callable[[argparse.Namespace], dict[str, Any]]] = {
     province.NAME: lambda _options: province.measure(),
     committee.NAME: lambda _options: committee.measure(),
     audit.NAME: lambda options: audit.measure(options.runs),
-    verdicts.NAME: lambda options: verdicts.measure(options.reports),
+    verdicts.NAME: lambda options: verdicts.measure_beside(
+        compared(_baseline(options, verdicts.BASELINE)), options.reports
+    ),
     fanout.NAME: lambda options: fanout.measure(),
     join.NAME: lambda options: join.measure(options.joins),
     lines.NAME: lambda options: lines.measure(

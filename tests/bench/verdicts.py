@@ -3,7 +3,7 @@
 import asyncio
 import tempfile
 import time
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from contextlib import AsyncExitStack
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -20,10 +20,12 @@ from server.store.tables.oversight import verdict_summary
 from tests.bench.committee import SESSIONS, make_senders, pair_senders, running_app, running_process
 from tests.bench.processes import processor_seconds
 from tests.bench.province_senders import Line
+from tests.bench.versions import CURRENT, Version
 from tests.support.installations import Installation
 from tests.support.postgres import private_cluster
 
 NAME = "verdicts"
+BASELINE = "2dd1e24"
 REPEATED = 250  # verdicts that are invalidated and checked again
 
 
@@ -85,6 +87,16 @@ async def _backlog(folder: Path, url: str, reports: int) -> dict[str, Any]:
 def measure(reports: int = SESSIONS) -> dict[str, Any]:
     with tempfile.TemporaryDirectory() as folder, private_cluster(NAME) as urls:
         return uvloop.run(_backlog(Path(folder), urls[NAME], reports))
+
+
+def measure_beside(versions: Sequence[Version], reports: int) -> dict[str, Any]:
+    """Runs each version's own copy of this benchmark. Earlier ones are stored under their commit."""
+    earlier_results = {
+        version.name: version.call(version.root / "tests/bench/verdicts.py", "measure", reports)
+        for version in versions
+        if version is not CURRENT
+    }
+    return measure(reports) | earlier_results
 
 
 def as_table(data: Mapping[str, Any]) -> str:
