@@ -165,6 +165,8 @@ def draw_ballots(shot: Shot, at: int, scale: int, target: Path) -> None:
     for face, tile in zip(shot.faces, tiles(len(shot.faces), scale), strict=True):
         sign = _sign_of(face.voter, shot.count) if face.voter and face.voter in counted else None
         _draw_label(canvas, face, tile, sign)
+        if sign and face.voter and face.voter.choice in (Choice.DISAPPROVE, Choice.ABSTAIN):
+            _draw_choice(canvas, face.voter.choice, tile)
     canvas.image.save(target, compress_level=1)
 
 
@@ -212,6 +214,14 @@ def _draw_label(canvas: _Canvas, face: Face, tile: Tile, sign: Sign | None) -> N
     canvas.write(name, (left + 3, bottom - 4), width - 20, canvas.font(14), colour=colour)
     if sign:
         canvas.sign(sign, left + width - 14, bottom - 13, colour)
+
+
+def _draw_choice(canvas: _Canvas, choice: Choice, tile: Tile) -> None:
+    """Writes a choice at the top of its tile, because the signs are too small to tell apart."""
+    left, top, width, _ = (n / canvas.scale for n in tile)
+    canvas.fill(left, top, width, LABEL_HEIGHT, "white")
+    words = say(f"film.count.tile_{choice.value}")
+    canvas.write(words, (left + width / 2, top + 12), width, canvas.font(13), "ms", "black")
 
 
 def _given_name(name: str) -> str:

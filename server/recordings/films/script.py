@@ -116,6 +116,7 @@ class EditList:
         self._speeches = [
             m for m in self._marks("speech") if self._end(m) - m.at_ms >= MIN_SPEECH_MS
         ]
+        self._vote_marks = {vote.at_ms: vote for vote in self._marks("vote")}
         self._votes = list(self._vote_cues())
 
     def part(self, number: int) -> Part:
@@ -183,12 +184,16 @@ class EditList:
     def _vote_cues(self) -> Iterator[tuple[int, int, str]]:
         votes = self._marks("vote")
         limits = [*(vote.at_ms for vote in votes[1:]), self.length]
+        count_ends = {count.at_ms: count.end_ms for count in self.recording.counts}
         for vote, limit in zip(votes, limits, strict=False):
-            closed_at = min(self._end(vote), limit)
-            if vote.at_ms < closed_at:
-                yield vote.at_ms, closed_at, say("film.vote", text=vote.label)
-            if vote.detail and closed_at < limit:
-                yield closed_at, min(closed_at + RESULT_MS, limit), vote.detail
+            decided_at = min(count_ends.get(vote.at_ms, self._end(vote)), limit)
+            question = say("film.vote", text=vote.label)
+            if vote.outcome == "void":  # its repetition may follow at once
+                question = f"{question} · {vote.detail}"
+            if vote.at_ms < decided_at:
+                yield vote.at_ms, decided_at, question
+            if vote.detail and decided_at < limit:
+                yield decided_at, min(decided_at + RESULT_MS, limit), vote.detail
 
     def _changes(self, start: int) -> Iterator[int]:
         """Yields every time at which the film may have to cut to another shot."""
@@ -198,7 +203,7 @@ class EditList:
             yield from (begins, ends)
         yield TITLE_MS
         for count in self.recording.counts:
-            yield from (count.at_ms, count.end_ms + AFTER_COUNT_MS)
+            yield from (count.at_ms, count.end_ms, count.end_ms + AFTER_COUNT_MS)
         for gap in self.recording.gaps:
             yield from (gap.from_ms, gap.to_ms)
         for track in (*self.screens, *self._cameras):
@@ -215,10 +220,19 @@ class EditList:
         if not counts or is_gap:
             return shot
         count = counts[-1]
-        results = [text for begins, ends, text in self._votes if count.at_ms < begins <= at < ends]
-        name = say(f"film.count.{count.kind}", text=count.text)
-        matter = results[0] if results else self.recording.cell_name
+        name = self._count_heading(count, at)
+        matter = count.text or self.recording.cell_name
         return replace(shot, picture=None, name=name, matter=matter, instead="", count=count)
+
+    def _count_heading(self, count: RecordedCount, at: int) -> str:
+        """Returns the kind of count, with its result once announced, or that it was voided."""
+        kind = say(f"film.count.{count.kind}")
+        vote = self._vote_marks.get(count.at_ms)
+        if vote is None or count.kind == "roll":
+            return kind
+        if vote.outcome == "void":
+            return vote.detail
+        return f"{kind} · {vote.detail}" if vote.detail and at >= count.end_ms else kind
 
     def _speaker_shot(self, at: int, end: int) -> Shot:
         speaker = self._speaker(at)

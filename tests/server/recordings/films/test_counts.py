@@ -41,12 +41,22 @@ def test_film_opens_with_its_title_and_shows_those_present_in_each_count() -> No
     details = ("03/12/2026, 19:20–19:20 · Dự họp 4/6", "Chủ trì: Đảng viên 01")
     title = TitleCard("Đảng ủy xã Thử", "Chi bộ bản Thử", "Sinh hoạt thường kỳ tháng 12", details)
     assert (shots[0].end, shots[0].title) == (5000, title)
-    vote = "Biểu quyết: Thông qua Nghị quyết tháng 12"
+    motion = "Thông qua Nghị quyết tháng 12"
     assert [(s.start, s.end, s.name, s.matter, len(s.faces)) for s in shots if s.count] == [
         (10_000, 18_000, "Điểm danh", "Chi bộ bản Thử", 4),
-        (20_000, 24_000, vote, "Chi bộ bản Thử", 4),
-        (24_000, 28_000, vote, "2/5, cần 3: không thông qua", 4),
+        (20_000, 25_000, "Biểu quyết", motion, 4),
+        (25_000, 28_000, "Biểu quyết · 2/5, cần 3: không thông qua", motion, 4),
     ]
+
+
+def test_film_says_that_a_vote_was_voided_although_its_repetition_follows_at_once() -> None:
+    m = meeting().gather().open().wait(6).roll_call().to_items().to_vote().open_vote().wait(3)
+    m.give("p01", "void-vote", motion="m1", reason="Chưa nghe rõ")
+    m.give("p01", "repeat-vote", motion="m1").wait(3).cast("p02", "approve", "m2")
+    edits = edit_list(m)
+    headings = [shot.name for shot in edits.part(0).shots if shot.count]
+    assert headings == ["Điểm danh", "Biểu quyết bị hủy: Chưa nghe rõ", "Biểu quyết"]
+    assert "tháng 12 · Biểu quyết bị hủy: Chưa nghe rõ" in edits.subtitles()
 
 
 @pytest.mark.needs("ffmpeg")
