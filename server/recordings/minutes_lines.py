@@ -4,6 +4,7 @@ The links come from the log's turns and from the times at which the recorder hea
 so they need no speech model. Spans are in epoch milliseconds.
 """
 
+import math
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -135,17 +136,24 @@ class _Linker:
         recent_speech = clip_spans(speech, self._previous_business_end(entry), written_ms)
         if candidates := list(filter(_is_long, recent_speech)):
             return max(candidates, key=lambda span: span[1] - span[0])
+        if entry.kind == "conclusion":  # an earlier speech would put it before the vote
+            speech = clip_spans(speech, self._previous_step_end(entry), math.inf)
         return _last_begun(list(filter(_is_long, speech)) or speech, written_ms)
 
     def _previous_business_end(self, entry: _Entry) -> int:
-        """Returns when the last turn or item before a line ended; for a conclusion, also a vote."""
+        """Returns when the last turn or step before a line ended."""
+        ends = (turn.ended_at for turn in self._state.turns)
+        turn_end = max((epoch_ms(end) for end in ends if end and end < entry.at), default=0)
+        return max(turn_end, self._previous_step_end(entry))
+
+    def _previous_step_end(self, entry: _Entry) -> int:
+        """Returns when the last other item before a line ended; for a conclusion, also a vote."""
         state = self._state
-        ends = [turn.ended_at for turn in state.turns]
         other_items = (item for key, item in state.items.items() if key != entry.item)
-        ends += [span.end for item in other_items for span in item.spans]
+        ends = [span.end for item in other_items for span in item.spans]
         if entry.kind == "conclusion":
             ends += [motion.announced_at for motion in state.motions.values()]
-        return max((epoch_ms(end) for end in ends if end and end < entry.at), default=0)
+        return max((epoch_ms(end) for end in ends if end and end <= entry.at), default=0)
 
     def _item_periods(self, item: str | None) -> list[Span]:
         """Returns when an item was current; the whole recording for a line outside the items."""

@@ -1,12 +1,14 @@
 """In the stories, each opinion in the minutes plays the turn in which it was spoken."""
 
+from itertools import pairwise
+
 import pytest
 
 from recording.playback import PlaybackSpeech, Timeline
 from server.recordings.minutes_lines import minutes_lines
 from tests.stories.driver import play
 from tests.stories.generator import QUICK_SAMPLE, story_of
-from tests.stories.story import Story
+from tests.stories.story import NEVER, Story
 
 
 def epoch_ms(story: Story, second: int) -> int:
@@ -15,6 +17,21 @@ def epoch_ms(story: Story, second: int) -> int:
 
 def sits_in_hall(story: Story, person: str) -> bool:
     return story.members[person].in_hall if person in story.members else story.one_room
+
+
+def was_away_in_item(story: Story, person: str, second: int) -> bool:
+    """Whether the person or the server was away in the item that is current at this second."""
+    current_item = [item for at, item in story.items if at <= second][-1]
+    item_periods = [
+        (first, last)
+        for (first, item), (last, _) in pairwise([*story.items, (NEVER, "")])
+        if item == current_item
+    ]
+    periods = [(away.start, away.end) for away in story.absences if away.person == person]
+    periods += [(outage.start, outage.stop) for outage in story.outages]
+    return any(
+        start <= last and first <= end for start, end in periods for first, last in item_periods
+    )
 
 
 def spoken_notes(story: Story) -> dict[str, tuple[str, int, int]]:
@@ -52,7 +69,8 @@ def check(seed: int) -> int:
         assert line.end_ms >= 1000 * last
         without_voice = minutes_lines(state, timeline_of(story, silent=person))
         (planted,) = (line for line in without_voice if line.text == text)
-        if not any(act.name == "say" and act.actor == person for act in story.acts):
+        has_written = any(act.name == "say" and act.actor == person for act in story.acts)
+        if not has_written and not was_away_in_item(story, person, first):
             assert planted.is_unheard == (not sits_in_hall(story, person))
     return len(notes)
 

@@ -110,3 +110,12 @@ def test_conclusions_play_what_the_chair_said_after_the_vote_and_after_the_last_
     meeting.wait(30).give("p01", "conclude", text="Tập trung thực hiện nghị quyết.")
     of_item, of_session = lines_of(meeting, began_ms, ("p01", 0, 600))
     assert (of_item.at_ms, of_session.at_ms) == (announced_ms, finished_ms)
+
+
+def test_conclusion_without_speech_after_the_vote_does_not_stand_before_the_vote():
+    meeting, began_ms = in_first_item()
+    meeting.give("p01", "finish-item", item="i1").item("i2").wait(60)
+    meeting.voted(**dict.fromkeys(meeting.state.members, "approve"))
+    meeting.give("p01", "finish-item", item="i2", conclusion="Chi bộ nhất trí.")
+    (line,) = lines_of(meeting, began_ms, ("p01", 125, 170))
+    assert (line.at_ms, line.end_ms) == (epoch_ms(meeting.state.time) - began_ms, None)
