@@ -5,7 +5,9 @@ network: only the standard library, `cryptography`, PyNaCl and `voting`.
 """
 
 import argparse
+import json
 import sys
+import zipfile
 from collections.abc import Collection, Iterator, Sequence
 from pathlib import Path
 from typing import NamedTuple
@@ -18,7 +20,8 @@ from server.verify.files.enclosed import SignatureVerifier
 from server.verify.files.export import Judge, answers_of, check_export
 from server.verify.findings import MARK, Findings, finding
 from server.verify.guard import attempting, checking
-from server.verify.source import DAMAGE, LOG, Unreadable, ZipSource, open_source
+from server.verify.malformed import DATA_ERRORS
+from server.verify.source import DAMAGE, LOG, MAX_READ_BYTES, Unreadable, ZipSource, open_source
 from server.verify.verdict.answering import QUESTIONS, own_failures, vote_sentences
 from voting.translatable import join, translate
 
@@ -26,6 +29,7 @@ UNSIGNED = phrase("command.consistent")
 UNOPENED = phrase("command.unopened")
 _ZIP_START_BYTES = 200  # searched for the name of a bag's declaration in a file that does not open
 STATUS = {"complete": 0, "gaps": 0, "altered": 1, "destroyed": 2, "unknown": 2}
+_OTHER_SUFFIXES = (".json", ".pdf", ".docx", ".html", ".mp4", ".m4a", ".webm")
 
 
 class _Report(NamedTuple):
@@ -99,6 +103,8 @@ def main(
 def _verify_path(path: Path, means: Means) -> _Report:
     """Verifies a path as a dossier if it is one, and otherwise as an export."""
     verdict = verify_dossier(path, means)
+    if verdict is None and _is_of_another_kind(path):
+        return _Report(2, [phrase("command.other_kind")])
     findings = verdict.findings if verdict else verify(path, means.judge)
     if means.known and not verdict:
         findings.add("command.known_ignored")
@@ -110,6 +116,21 @@ def _verify_path(path: Path, means: Means) -> _Report:
         lines += _answer_lines(answers, {row.sentence for row in findings.found})
     conclusion = _conclude_dossier(verdict) if verdict else _conclude(findings)
     return _Report(conclusion.status, [*lines, *conclusion.lines])
+
+
+def _is_of_another_kind(path: Path) -> bool:
+    """Whether the path is plainly no evidence, and so must not be called altered evidence."""
+    if path.is_dir():  # an entry of a committee's report folder
+        return (path / "index.json").exists() and not (path / LOG).exists()
+    if path.suffix.lower() not in _OTHER_SUFFIXES:
+        return False
+    try:
+        with path.open("rb") as file:
+            return "seq" not in json.loads(file.readline(MAX_READ_BYTES))
+    except OSError:
+        return False
+    except DATA_ERRORS:
+        return not zipfile.is_zipfile(path)
 
 
 def _answer_lines(answers: Answers, printed: Collection[str]) -> Iterator[str]:

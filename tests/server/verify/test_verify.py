@@ -291,6 +291,21 @@ def test_garbage_log_fails_verification_without_exception(tmp_path: Path, conten
     assert main([str(tmp_path / "log.jsonl")]) == 1
 
 
+@pytest.mark.parametrize(
+    ("name", "content"),
+    [
+        ("decision.json", b'{"record": {"purpose": "report-decision"}}\n'),
+        ("index.json", b'{\n  "format": "chibo-report-folder/1"\n}\n'),
+        ("film.mp4", b"\0\0\0 ftypisom\xff"),
+    ],
+)
+def test_file_of_another_kind_is_not_called_altered(tmp_path: Path, name, content, capsys) -> None:
+    (tmp_path / name).write_bytes(content)
+    path = tmp_path if name == "index.json" else tmp_path / name
+    assert main([str(path), "--language", "en"]) == 2
+    assert "does not check files of this kind" in capsys.readouterr().out
+
+
 def test_verifier_imports_nothing_from_rest_of_server_or_its_frameworks() -> None:
     import ast
 
