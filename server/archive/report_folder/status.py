@@ -2,12 +2,15 @@
 
 from collections.abc import Mapping
 
+import structlog
+
 from server.base.texts import say
 from server.store import key_values
 from server.store.core import CoreServices
 from server.store.database import Connection
 
 PROBLEM_KEY = "report_folder_problem"
+log = structlog.get_logger()
 
 
 async def record_problem(services: CoreServices, problem: Mapping[str, str] | None) -> None:
@@ -16,8 +19,10 @@ async def record_problem(services: CoreServices, problem: Mapping[str, str] | No
     if problem == await database.read(_stored_problem):
         return
     if problem is None:
+        log.info("report_folder_recovered")
         await database.write(key_values.forget, PROBLEM_KEY)
     else:
+        log.warning("report_folder_failing", reason=problem.get("cause", problem["code"]))
         await database.write(key_values.put, PROBLEM_KEY, problem, services.clock())
 
 
