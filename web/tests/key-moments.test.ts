@@ -76,6 +76,17 @@ test('an interrupted item is sampled once, and neither a recess nor a skipped it
   expect(played(rows)).toEqual(['840-860']);
 });
 
+test.each([
+  [4, '0-20'],
+  [7, '0-11'],
+  [12, '0-10'],
+])('of %i items, the first plays seconds %s', (count, seconds) => {
+  const rows = Array.from({ length: count }, (_, n): Row => {
+    return ['item', 600 * n, 600 * (n + 1), `${n + 1}. Mục`];
+  });
+  expect(played(rows, [[0, 100]])[0]).toBe(seconds);
+});
+
 test('two hours with six items, three votes and two incidents take five minutes', () => {
   const rows: Row[] = [['roll', 0, 300]];
   for (const item of [1, 2, 3, 4, 5, 6]) {

@@ -13,7 +13,10 @@ const AFTER_OPENING_MS = 10_000;
 const BEFORE_RESULT_MS = 5000;
 /** Of a long incident, this much of its start and of its end is played. */
 const INCIDENT_END_MS = 30_000;
-const SAMPLE_MS = 20_000;
+/** The items' samples share this time, so that a long agenda does not make a long audit. */
+const ALL_SAMPLES_MS = 80_000;
+const LONGEST_SAMPLE_MS = 20_000;
+const SHORTEST_SAMPLE_MS = 10_000;
 /** A shorter piece of a sample cannot be understood. */
 const SHORTEST_PIECE_MS = 4000;
 
@@ -34,17 +37,17 @@ function endsOf({ kind, from, at, to }: Chapter): Span[] {
 }
 
 /** The longest speech in the discussion. Without any, its middle, so that silence is heard too. */
-function sampleOf(discussion: Span[], speech: Span[]): Span[] {
+function sampleOf(discussion: Span[], speech: Span[], sampleMs: number): Span[] {
   const pieces: Span[] = [];
   for (const { start, end } of longestFirst(intersect(speech, discussion))) {
-    const length = Math.min(end - start, SAMPLE_MS - total(pieces));
+    const length = Math.min(end - start, sampleMs - total(pieces));
     if (length >= SHORTEST_PIECE_MS) pieces.push({ start, end: start + length });
   }
   if (pieces.length) return merge(pieces);
   return longestFirst(discussion)
     .slice(0, 1)
     .map(({ start, end }) => {
-      const margin = Math.max(0, end - start - SAMPLE_MS) / 2;
+      const margin = Math.max(0, end - start - sampleMs) / 2;
       return { start: start + margin, end: end - margin };
     });
 }
@@ -71,14 +74,18 @@ export function keyMomentsOf(chapters: readonly Chapter[], recording?: Recording
   function isSampled(item: Chapter): boolean {
     const parts = chapters.filter(({ kind, title }) => kind === 'item' && title === item.title);
     const [longest] = parts.toSorted((a, b) => lengthOf(b) - lengthOf(a));
-    return item === longest && !!itemLabel(item.title) && lengthOf(item) >= SAMPLE_MS;
+    return item === longest && !!itemLabel(item.title) && lengthOf(item) >= LONGEST_SAMPLE_MS;
   }
 
+  const sampledItems = chapters.filter((chapter) => chapter.kind === 'item' && isSampled(chapter));
+  const shareMs = Math.floor(ALL_SAMPLES_MS / sampledItems.length / 1000) * 1000;
+  const sampleMs = Math.min(Math.max(shareMs, SHORTEST_SAMPLE_MS), LONGEST_SAMPLE_MS);
+
   return chapters
-    .filter((chapter) => chapter.kind !== 'item' || isSampled(chapter))
+    .filter((chapter) => chapter.kind !== 'item' || sampledItems.includes(chapter))
     .map((chapter) => {
       const isItem = chapter.kind === 'item';
-      const spans = isItem ? sampleOf(discussionOf(chapter), speech) : endsOf(chapter);
+      const spans = isItem ? sampleOf(discussionOf(chapter), speech, sampleMs) : endsOf(chapter);
       return { chapter, excerpts: spans.map(excerptOf) };
     });
 }
