@@ -74,6 +74,18 @@ test('a file that failed is named, is silent, and is fetched anew when asked', (
   expect([reel.sync(1048, true, 1), front.src]).toEqual(['playing', '/a.webm']);
 });
 
+test.each([
+  [false, 3],
+  [true, 2],
+])('a picture is a second late; one of many: %s; it stands at second %i', (isOneOfMany, second) => {
+  const front = new Element();
+  const pair = [front, new Element()] as unknown as [HTMLMediaElement, HTMLMediaElement];
+  const picture = new TrackPlayer({ ...track, kind: 'video' }, pair, isOneOfMany);
+  picture.sync(2000, false, 1);
+  picture.sync(3000, true, 1);
+  expect(front.currentTime).toBe(second);
+});
+
 test('a player that follows another goes on where that one stands', () => {
   const recording = { duration_ms: 20_000, tracks: [track], marks: [], gaps: [], counts: [] };
   const before = new Player(recording as unknown as Recording);
@@ -114,10 +126,10 @@ async function screened(counts: object[] = []) {
   return { player, elements, play };
 }
 
-test('a face that was enlarged in one vote does not hide the faces of the next', async () => {
+test.each([0, 2000])('a face enlarged at %i ms does not hide the next vote', async (ms) => {
   const votes = [2000, 12_000].map((at_ms) => ({ at_ms, end_ms: at_ms + 2000 }));
   const { player, play } = await screened(votes);
-  player.seek(2000);
+  player.seek(ms);
   player.enlarge('p01');
   play(100);
   expect(player.chosen).toBe('p01');

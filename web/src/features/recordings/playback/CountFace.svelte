@@ -32,7 +32,7 @@
 
 <button class="face" title={description} onclick={() => player.enlarge(key)}>
   {#if track}
-    <VideoTrack {player} {track} {name} />
+    <VideoTrack {player} {track} {name} isOneOfMany />
   {:else}
     <span class="initials" aria-hidden="true">{initials(name)}</span>
   {/if}

@@ -18,7 +18,7 @@
   const short = $derived(key.startsWith('place:') ? name : givenName(name));
 </script>
 
-<button class={{ speaks: player.speaker === key }} onclick={() => player.watch(key)}>
+<button class={{ speaks: player.speaker === key }} onclick={() => player.enlarge(key)}>
   <VideoTrack {player} {track} {name} />
   <span class="foot">
     <span class="sr">{t('player.watch')} {name}</span><span aria-hidden="true">{short}</span>

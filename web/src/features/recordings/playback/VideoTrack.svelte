@@ -11,8 +11,10 @@
     track: TrackListed | null;
     name: string;
     large?: boolean;
+    /** It is a tile among every voter's. */
+    isOneOfMany?: boolean;
   }
-  let { player, track, name, large = false }: Props = $props();
+  let { player, track, name, large = false, isOneOfMany = false }: Props = $props();
   let shown = $state<HTMLMediaElement | null>(null);
 
   // Untracked: what is in front changes while playing, and must not begin the reel anew.
@@ -22,7 +24,7 @@
     if (!track) return;
     const [a, b] = box.querySelectorAll('video');
     if (!a || !b) return;
-    const one = new TrackPlayer(track, [a, b]);
+    const one = new TrackPlayer(track, [a, b], isOneOfMany);
     const remove = player.add(one);
     let frame = 0;
     // The element behind keeps its last picture, and in a gap neither may be seen.

@@ -74,8 +74,8 @@ export class Player {
   #reels = new Set<TrackPlayer>();
   #mixer: Mixer | undefined;
   #last: string | null = null;
-  /** The roll call or vote in which `chosen` was enlarged. */
-  #enlargedIn: RecordedCount | null = null;
+  /** Set if `chosen` was enlarged by a press on their face, with the count of that moment. */
+  #enlarged: { count: RecordedCount | null } | null = null;
   #frame = 0;
   #before = 0;
   #timer: ReturnType<typeof setInterval> | undefined;
@@ -152,13 +152,13 @@ export class Player {
   watch(key: string | null) {
     this.chosen = key;
     this.everybody = false;
-    this.#enlargedIn = null;
+    this.#enlarged = null;
   }
 
-  /** Shows one face of the current roll call or vote large, until that ends. */
+  /** Shows one face large, until a roll call or vote begins or ends. */
   enlarge(key: string) {
     this.watch(key);
-    this.#enlargedIn = countAt(this.recording, this.at);
+    this.#enlarged = { count: countAt(this.recording, this.at) };
   }
 
   /** The picture of a person or place now: a shared screen before a camera. */
@@ -307,9 +307,9 @@ export class Player {
     if (this.playing && this.#running) this.#advance(passed);
     else this.#leader = undefined;
     this.#last = this.speaker ?? this.#last;
-    if (this.#enlargedIn && this.#enlargedIn !== countAt(this.recording, this.at)) {
+    if (this.#enlarged && this.#enlarged.count !== countAt(this.recording, this.at)) {
       this.chosen = null;
-      this.#enlargedIn = null;
+      this.#enlarged = null;
     }
     const reels = [...this.#reels];
     const running = this.playing && this.#running;

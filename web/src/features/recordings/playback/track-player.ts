@@ -46,6 +46,11 @@ const MAX_SEEK_LEAD = 1.5;
 /** Of one frame in how late a voice is. Firefox tells its time in steps of 40 ms; following each
  * would change the speed many times a second, which can be heard. */
 const WEIGHT = 0.05;
+/**
+ * One of many small pictures may be this many seconds late. A seek decodes all frames since the
+ * keyframe, and that work would make the other pictures late too.
+ */
+const SMALL_PICTURE_LAG = 2;
 
 export class TrackPlayer {
   state: TrackState = 'gap';
@@ -72,6 +77,7 @@ export class TrackPlayer {
   constructor(
     readonly track: TrackListed,
     readonly pair: Pair,
+    private readonly isOneOfMany = false,
   ) {
     pair.forEach((element, i) => {
       element.preload = 'auto';
@@ -163,7 +169,8 @@ export class TrackPlayer {
       kind === 'video' && playing ? Math.min(this.#seekingMs / 1000, MAX_SEEK_LEAD) * speed : 0;
     const early = kind === 'video' && playing && element.paused && late < 0;
     const waits = early && -late <= MAX_SEEK_LEAD * speed;
-    const jump = !waits && jumps(playing ? late / speed : late);
+    const mayLag = this.isOneOfMany && playing && late > 0 && late < SMALL_PICTURE_LAG * speed;
+    const jump = !waits && !mayLag && jumps(playing ? late / speed : late);
     if (element.seeking) this.#seekingMs += passed;
     else if (jump) {
       if (lead) element.pause();
@@ -172,7 +179,9 @@ export class TrackPlayer {
     }
     const weight = kind === 'audio' ? WEIGHT : 1;
     this.#lately = jump || leads ? 0 : this.#lately + (late - this.#lately) * weight;
-    const rate = correction(this.#lately / speed, speed, element.playbackRate, kind);
+    // Hurrying costs decoding time too, so such a picture catches up as slowly as sound.
+    const pace = this.isOneOfMany ? 'audio' : kind;
+    const rate = correction(this.#lately / speed, speed, element.playbackRate, pace);
     if (element.playbackRate !== rate) element.playbackRate = rate;
     if (playing && element.paused && !element.ended && !waits && !element.seeking)
       this.#play(element);
