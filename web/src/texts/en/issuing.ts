@@ -91,6 +91,7 @@ export const issuing = {
   'voted.hash': 'Hash of draft version {n}: {hash}',
   'officer.help': 'This server itself checks the signatures and compares the content with the log.',
   'officer.missing': 'No signed version received yet',
+  'officer.missing.resolution': 'No signed version received yet. The minutes have the votes.',
   'officer.version': 'Version {n}, received at {time}, {day}',
   'officer.checking': 'The check is not finished.',
   'officer.again': 'Recheck signatures',

@@ -103,6 +103,7 @@ export const issuing = {
 
   'officer.help': 'Máy chủ này tự kiểm tra chữ ký và đối chiếu nội dung với nhật ký.',
   'officer.missing': 'Chưa nhận được bản đã ký',
+  'officer.missing.resolution': 'Chưa nhận được bản đã ký. Kết quả biểu quyết có trong biên bản.',
   'officer.version': 'Bản số {n}, nhận lúc {time}, {day}',
   'officer.checking': 'Chưa kiểm tra xong.',
   'officer.again': 'Kiểm tra lại chữ ký',

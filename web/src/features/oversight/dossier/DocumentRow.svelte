@@ -90,7 +90,10 @@
           {#if hasPassed}<span class="meta signers">{signed.signed_by.join(', ')}</span>{/if}
         </span>
       {:else if issued}
-        <ToneIcon tone="open" size={18} />{issuing('officer.missing')}
+        <ToneIcon tone="open" size={18} />
+        {issuing(
+          kind === 'resolution' && !sealed ? 'officer.missing.resolution' : 'officer.missing',
+        )}
       {/if}
     </p>
     <div class="files">
