@@ -87,7 +87,7 @@
         <ToneIcon tone={hasPassed ? 'good' : 'doubt'} size={18} />
         <span>
           {t(hasPassed ? 'dossier.signed' : 'dossier.signed.unproven')}
-          {#if hasPassed}<span class="meta signers">{signed.signed_by.join(', ')}</span>{/if}
+          {#if hasPassed}<span class="meta signers">{signed.signed_by?.join(', ')}</span>{/if}
         </span>
       {:else if issued}
         <ToneIcon tone="open" size={18} />
