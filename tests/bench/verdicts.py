@@ -90,7 +90,7 @@ def measure(reports: int = SESSIONS) -> dict[str, Any]:
 
 
 def measure_beside(versions: Sequence[Version], reports: int) -> dict[str, Any]:
-    """Runs each version's own copy of this benchmark. Earlier ones are stored under their commit."""
+    """Runs each version's own copy of this benchmark. An earlier one is stored by its commit."""
     earlier_results = {
         version.name: version.call(version.root / "tests/bench/verdicts.py", "measure", reports)
         for version in versions
