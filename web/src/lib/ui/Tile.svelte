@@ -89,9 +89,11 @@
       <!-- svelte-ignore a11y_media_has_caption -->
       <video
         {@attach (element: HTMLVideoElement) => {
+          // The teardown must not read `shown`: its parent's data may be gone by then.
+          const track = shown;
           drawn = false;
-          shown.attach(element);
-          return () => void shown.detach(element);
+          track.attach(element);
+          return () => void track.detach(element);
         }}
         class={{ whole, stands, mirrored: (own || mirrored) && !whole }}
         autoplay

@@ -39,7 +39,10 @@
   $effect(() => {
     if (media.cutOff) navigator.vibrate?.(400);
   });
-  $effect(() => () => listen(false));
+  $effect(() => {
+    const { store } = media;
+    return () => store.set('replaying', false);
+  });
 </script>
 
 {#if media.cutOff}
