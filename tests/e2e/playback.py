@@ -43,6 +43,8 @@ WATCH = """async ([seconds]) => {
       wall: performance.now(),
       at: Number(document.querySelector('.player input[type=range]').value),
       name: words('.main .plate.top'),
+      sharer: words('.main .sharer'),
+      beside: words('.others button .sr'),
       notice: words('.main .notice'),
       front: !shown || top === shown || !!shown.closest('.face'),
       picture: shown ? {path: path(shown), time: shown.currentTime * 1000, look} : null,
@@ -192,9 +194,14 @@ def who_has_the_floor_is_seen_and_heard(seen: Watched, turn: dict[str, Any], nam
     lasts = (end - start) / SPEED  # ms, as played
     assert lasts > 2 * SECOND, "the turn is too short to be watched"
     assert len(within) > lasts / 100 / 2, "the turn was hardly shown"
-    assert {sample["name"] for sample in within} == {name}
-    shown = {seen.files[sample["picture"]["path"]].person for sample in within if sample["picture"]}
-    assert shown == {turn["person"]}
+    for sample in within:
+        if sample["sharer"]:  # the screen is large, and the speaker comes first beside it
+            assert sample["beside"] == f"Xem {name}"
+        else:
+            assert sample["name"] == name
+            picture = sample["picture"]
+            assert not picture or seen.files[picture["path"]].person == turn["person"]
+    assert any(sample["picture"] for sample in within)
     spoken = [file for file in seen.files.values() if file.person == turn["person"]]
     voices = [file for file in spoken if file.kind == "audio"]
     heard = seen.share(
