@@ -24,7 +24,7 @@ def faults(admin: Administrator, setting: str) -> str:
 def test_setup_reports_unwritable_backup_folder(admin: Administrator, root_folder: Path) -> None:
     folder = root_folder / "sao luu"
     setting = f"CHIBO_BACKUP_DIR={folder}"
-    assert f"install -d -m 700 -o nobody -g GROUP '{folder}'" in faults(admin, setting)
+    assert f"install -d -m 700 -o nobody '{folder}'" in faults(admin, setting)
     folder.mkdir(mode=0o700)
     assert f"chown nobody: '{folder}'" in faults(admin, setting)
     assert f"không vào được thư mục {folder}" in faults(admin, f"{setting}/below")
