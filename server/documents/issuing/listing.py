@@ -91,7 +91,7 @@ def _version_as_signed(version: DocumentVersion, base: str, reader: str) -> Issu
         url=f"{base}/issued/{record.name}/{record.version}",
         waits_for=signer.name if signer else "",
         signatures=record.signed,
-        signed_by=[one.name for one in record.signers[: record.signed]],
+        signed_by=[one.name for one in record.named_signers[: record.signed]],
         mine=signer is not None and signer.person == reader,
         mine_later=any(later.person == reader for later in record.unsigned[1:]),
         findings=list(map(_finding, row.findings)) if row else [],

@@ -107,17 +107,21 @@ class Record(Model):
         unsigned = pdf[: self.unsigned_size]
         return (sha256_of(pdf), sha256_of(unsigned)) == (self.sha256, self.unsigned_sha256)
 
+    @property
+    def named_signers(self) -> tuple[Signer, ...]:
+        """The signers under the names that their certificates must bear."""
+        return tuple(
+            replace(signer, name=self.corrected_names.get(signer.person, signer.name))
+            for signer in self.signers
+        )
+
     def signature_expectations(
         self, now: datetime, trust_dir: Path | None, revocation_cache: Path | None = None
     ) -> SignatureExpectations:
         own = tuple(map(from_base64url, self.authorities))
-        signers = tuple(
-            replace(signer, name=self.corrected_names.get(signer.person, signer.name))
-            for signer in self.signers
-        )
         return SignatureExpectations(
             unsigned_size=self.unsigned_size,
-            signers=signers,
+            signers=self.named_signers,
             now=now,
             trust_dir=trust_dir,
             authorities=own,

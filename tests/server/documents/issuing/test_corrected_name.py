@@ -30,6 +30,7 @@ async def test_certificate_matching_corrected_roster_name_signs_with_mismatch_no
     [version] = by_name(await scribe("POST", f"{ISSUED}/minutes/1/signed", **upload))["minutes"][
         "versions"
     ]
+    assert version["signed_by"] == [CORRECTED]
     note = f"Văn bản ghi người ký là {SCRIBE}; chứng thư mang họ tên {CORRECTED}."
     assert any(note in finding["sentence"] for finding in version["findings"])
 
