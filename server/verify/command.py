@@ -120,8 +120,8 @@ def _verify_path(path: Path, means: Means) -> _Report:
 
 def _is_of_another_kind(path: Path) -> bool:
     """Whether the path is plainly no evidence, and so must not be called altered evidence."""
-    if path.is_dir():  # an entry of a committee's report folder
-        return (path / "index.json").exists() and not (path / LOG).exists()
+    if path.is_dir():
+        return _is_report_folder_entry(path)
     if path.suffix.lower() not in _OTHER_SUFFIXES:
         return False
     try:
@@ -131,6 +131,16 @@ def _is_of_another_kind(path: Path) -> bool:
         return False
     except DATA_ERRORS:
         return not zipfile.is_zipfile(path)
+
+
+def _is_report_folder_entry(folder: Path) -> bool:
+    try:
+        with (folder / "index.json").open("rb") as file:
+            index = json.loads(file.read(MAX_READ_BYTES))
+        is_entry = str(index["format"]).startswith("chibo-report-folder/")
+    except (OSError, *DATA_ERRORS):
+        return False
+    return is_entry and not (folder / LOG).exists()
 
 
 def _answer_lines(answers: Answers, printed: Collection[str]) -> Iterator[str]:

@@ -306,6 +306,13 @@ def test_file_of_another_kind_is_not_called_altered(tmp_path: Path, name, conten
     assert "does not check files of this kind" in capsys.readouterr().out
 
 
+@pytest.mark.parametrize("index", [b"{}", b"[]", b"\xff", b'{"format": "other/1"}'])
+def test_foreign_index_does_not_excuse_a_missing_log(evidence: Path, index: bytes) -> None:
+    (evidence / "log.jsonl").unlink()
+    (evidence / "index.json").write_bytes(index)
+    assert main([str(evidence)]) == 1
+
+
 def test_verifier_imports_nothing_from_rest_of_server_or_its_frameworks() -> None:
     import ast
 
