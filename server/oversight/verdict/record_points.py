@@ -14,7 +14,13 @@ from server.session.record.outages import outages_after_end, outages_before_open
 from server.session.record.people import Absence, Person, Wait
 from server.session.record.periods import Period, duration, within
 from server.session.record.record import SessionRecord
-from server.session.record.sites import cause_key, is_cut_by_outage, lost_links, other_hall_outages
+from server.session.record.sites import (
+    LostLink,
+    cause_key,
+    is_cut_by_outage,
+    lost_links,
+    other_hall_outages,
+)
 from server.session.record.sittings import WholeSession
 from server.session.record.unseen_hall import is_hall_unseen
 from server.verify.answers import Fact, Ground, ground
@@ -238,10 +244,13 @@ def _recess_only_grounds(record: SessionRecord) -> Iterator[Ground]:
 
 def _group_absences(record: SessionRecord) -> list[_AbsenceGroup]:
     groups: dict[tuple[object, ...], _AbsenceGroup] = {}
+    links = lost_links(record) if record.state.sites else []
     for person in record.partly_present:
         for absence in record.absences_to_note(person):
             if absence.cause in ("removed", "barred"):
                 continue  # the findings on votes report removals
+            if any(_is_stated_with_site(person, absence, link) for link in links):
+                continue
             period = _due_period(record, absence)
             if _is_outside_work(record, period) and not absence.missed:
                 continue
@@ -251,6 +260,12 @@ def _group_absences(record: SessionRecord) -> list[_AbsenceGroup]:
             group = groups.setdefault(key, _AbsenceGroup(absence, []))
             group.names.append(person.name)
     return list(groups.values())
+
+
+def _is_stated_with_site(person: Person, absence: Absence, link: LostLink) -> bool:
+    """Whether the point on a site's lost link says all that there is to say of an absence."""
+    is_unexplained_loss = absence.cause == "disconnected" and not absence.reason
+    return is_unexplained_loss and person.id in link.people and absence.period == link.period
 
 
 def _minute(at: datetime) -> int:

@@ -79,8 +79,9 @@ def test_minutes_and_verdict_name_exactly_the_members_of_the_site_that_was_cut_o
     outage = line_with("Điểm cầu “Điểm trường bản” không có kết nối", minutes)
     assert "4 đồng chí ở đó không được tính có mặt" in outage
     assert f"{AT_SCHOOL} mất kết nối" in minutes
-    [point] = [point for point in points(m) if "Điểm cầu" in point]
+    [point] = [point for point in points(m) if "Đảng viên 06" in point]
     assert point.startswith("Điểm cầu “Điểm trường bản” không có kết nối 3 phút")
+    assert "trùng lúc biểu quyết" in point
     assert numbers_named(point) == ["06", "07", "08", "09"]
 
 
