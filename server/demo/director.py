@@ -32,7 +32,7 @@ from server.store.accounts import people
 from server.store.core import CoreServices
 from server.store.database import Connection, Database
 from server.store.meeting import convening, events
-from signaling.shared.tasks import spawn
+from signaling.shared.tasks import shielded, spawn
 
 SAMPLE_KEY = "demo/sample"  # the id of the session that was held without a visitor
 STUCK_MINUTES = 20  # ten times what the sample session takes: by then it is stuck, not slow
@@ -167,7 +167,7 @@ class Director:
         if own := await self.cell.database.read(_last_visited):
             session = SessionWatch(self.cell.database, own, TOUR_CAST)
             await session.is_open()
-            await asyncio.shield(self.start(_unless_stuck(self._deliver(session, lambda _: None))))
+            await shielded(self.start(_unless_stuck(self._deliver(session, lambda _: None))))
         else:
             async with self._running(self._offer_watching(tour)):
                 session = await self.sample_session()
@@ -231,7 +231,7 @@ class Director:
         async with self._one_short_session:
             await self._end_unfinished()
             session_id = await short_session.convene(self.cell)
-            await asyncio.shield(drawing)
+            await shielded(drawing)
             attendances = (member.attend(session_id) for member in members)
             async with self._running(dialogue.run(), *attendances):
                 yield SessionWatch(self.cell.database, session_id, cast)
@@ -264,7 +264,7 @@ class Director:
         """
         if self._sample is None or (self._sample.done() and self._sample.exception()):
             self._sample = self.start(self._complete_sample())
-        return await asyncio.shield(self._sample)
+        return await shielded(self._sample)
 
     async def _complete_sample(self) -> SessionWatch:
         """Runs the demo's sample session up to the committee's verdict, skipping done steps."""
