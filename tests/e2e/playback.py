@@ -34,6 +34,8 @@ WATCH = """async ([seconds]) => {
     const top = document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2);
     const shown = [...document.querySelectorAll('.main video')].find(
       v => path(v) && v.checkVisibility({visibilityProperty: true}));
+    const first = [...document.querySelectorAll('.others button:first-child video')].find(
+      v => path(v) && v.checkVisibility({visibilityProperty: true}));
     let look = '';
     if (shown) {
       small.drawImage(shown, 0, 0, 48, 27);
@@ -45,6 +47,7 @@ WATCH = """async ([seconds]) => {
       name: words('.main .plate.top'),
       sharer: words('.main .sharer'),
       beside: words('.others button .sr'),
+      besidePath: first ? path(first) : '',
       notice: words('.main .notice'),
       front: !shown || top === shown || !!shown.closest('.face'),
       picture: shown ? {path: path(shown), time: shown.currentTime * 1000, look} : null,
@@ -197,6 +200,8 @@ def who_has_the_floor_is_seen_and_heard(seen: Watched, turn: dict[str, Any], nam
     for sample in within:
         if sample["sharer"]:  # the screen is large, and the speaker comes first beside it
             assert sample["beside"] == f"Xem {name}"
+            path = sample["besidePath"]
+            assert not path or seen.files[path].person == turn["person"]
         else:
             assert sample["name"] == name
             picture = sample["picture"]

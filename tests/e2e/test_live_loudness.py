@@ -1,26 +1,21 @@
 """What a listener's loudspeaker plays of a loud voice, a quiet one and a noisy microphone."""
 
 import asyncio
-import json
 import subprocess
-from array import array
-from collections.abc import AsyncIterator
-from contextlib import AsyncExitStack, asynccontextmanager
+from contextlib import AsyncExitStack
+from functools import partial
 from pathlib import Path
-from typing import Any
 
 import numpy as np
 import pytest
 
-from recording import synthetic
 from server.demo.members import fresh_token
 from signaling.client import assets
 from signaling.client.member import SyntheticMember
+from tests.e2e.bare_pages import chromium_page, enter_room, firefox_page
 from tests.e2e.chairing import MEMBERS
 from tests.e2e.meeting import CHAIR
-from tests.e2e.screens import chromium
-from tests.interop.firefox import firefox
-from tests.server.recordings.films.voices import RATE, VOICE, loudness
+from tests.server.recordings.films.voices import RATE, VOICE, encoded, loudness
 from tests.server.recordings.films.watching import decoded
 from tests.support.drive import join_headless
 from tests.support.loudspeaker import silent_loudspeaker
@@ -31,25 +26,7 @@ pytestmark = [pytest.mark.browser, pytest.mark.timeout(300), pytest.mark.slow(sl
 
 SETTLING_SECONDS = 4
 STEREO_LU = 3  # the same sound measures this much louder in two channels
-SIGN_IN = """async ([phone, session]) => {
-  const headers = { 'content-type': 'application/json' };
-  await fetch('/api/demo/sign-in', { method: 'POST', headers, body: JSON.stringify({ phone }) });
-  const how = { camera: false, microphone: false, pictures: false };
-  sessionStorage.setItem(`join:${session}`, JSON.stringify(how));
-}"""
 PLAYING = "[...document.querySelectorAll('audio')].filter(audio => !audio.paused).length"
-
-
-@asynccontextmanager
-async def chromium_page() -> AsyncIterator[Any]:
-    async with chromium(is_audible=True) as browser:
-        yield await browser.new_page()
-
-
-@asynccontextmanager
-async def firefox_page() -> AsyncIterator[Any]:
-    async with firefox() as browser:
-        yield await browser.new_page()
 
 
 def sounds() -> dict[str, np.ndarray]:
@@ -64,11 +41,6 @@ def sounds() -> dict[str, np.ndarray]:
     }
 
 
-def write_asset(path: Path, sound: np.ndarray) -> None:
-    samples = array("h", (sound * 32768).astype("<i2").tobytes())
-    assets.write(path, synthetic._encode_audio(samples, len(sound) / RATE, 32_000))
-
-
 def played_loudness(file: Path, seconds: float) -> float:
     recorder = ["ffmpeg", "-nostdin", "-f", "pulse", "-i", "null.monitor", "-t", str(seconds)]
     subprocess.run([*recorder, str(file)], check=True, capture_output=True, timeout=60)
@@ -76,7 +48,9 @@ def played_loudness(file: Path, seconds: float) -> float:
 
 
 @pytest.mark.real_time
-@pytest.mark.parametrize("opened", [chromium_page, firefox_page])
+@pytest.mark.parametrize(
+    "opened", [partial(chromium_page, is_audible=True), firefox_page], ids=["chromium", "firefox"]
+)
 async def test_voices_20_db_apart_are_heard_alike_and_noise_is_not_raised(tmp_path: Path, opened):
     *speakers, listener = MEMBERS[:4]
     async with AsyncExitStack() as leaving:
@@ -85,7 +59,7 @@ async def test_voices_20_db_apart_are_heard_alike_and_noise_is_not_raised(tmp_pa
         chair = await join_headless(stack, CHAIR, leaving)
         microphones = {}
         for name, (kind, sound) in zip(speakers, sounds().items(), strict=True):
-            write_asset(tmp_path / kind, sound)
+            assets.write(tmp_path / kind, encoded(sound))
             member = await join_headless(stack, name, leaving)
             url = (await member.account.post(f"{member.path}/media-token"))["url"]
             microphone = SyntheticMember(url, fresh_token(member), audio=tmp_path / kind)
@@ -93,10 +67,7 @@ async def test_voices_20_db_apart_are_heard_alike_and_noise_is_not_raised(tmp_pa
             await microphone.start()
             microphones[kind] = microphone, len(sound) / RATE
         page = await leaving.enter_async_context(opened())
-        await page.goto(stack.url)
-        arguments = json.dumps([stack.people()[listener].phone, chair.session_id])
-        await page.evaluate(f"({SIGN_IN})({arguments})")
-        await page.goto(f"{stack.url}/phien/{chair.session_id}/phong")
+        await enter_room(page, stack, listener, chair.session_id, microphone=False, pictures=False)
         heard = {}
         for kind, (microphone, seconds) in microphones.items():
             microphone.mute(False)
@@ -106,6 +77,6 @@ async def test_voices_20_db_apart_are_heard_alike_and_noise_is_not_raised(tmp_pa
             heard[kind] = await asyncio.to_thread(played_loudness, file, seconds)
             microphone.mute()
     print(f"LUFS: {heard}")
-    assert -28 < heard["loud"] - STEREO_LU < -18
+    assert -26 < heard["loud"] - STEREO_LU < -18
     assert abs(heard["loud"] - heard["quiet"]) <= 3
     assert heard["noise"] < heard["quiet"] - 15

@@ -2,9 +2,9 @@
 
 import asyncio
 import io
-import json
-from collections.abc import AsyncIterator, Iterator
-from contextlib import AsyncExitStack, asynccontextmanager
+from collections.abc import Iterator
+from contextlib import AsyncExitStack
+from functools import partial
 from itertools import groupby
 from pathlib import Path
 from typing import Any
@@ -15,11 +15,10 @@ import pytest
 from server.demo.headless import HeadlessMember
 from signaling.sfu import addresses
 from tests.bench.engines import ENGINES
+from tests.e2e.bare_pages import chromium_page, enter_room, firefox_page
 from tests.e2e.either_engine import on_engine
 from tests.e2e.meeting import CALM, CHAIR, SEN
-from tests.e2e.screens import chromium
 from tests.e2e.thin_line import THROUGH_RELAY
-from tests.interop.firefox import firefox
 from tests.support.drive import join_headless, press_next
 from tests.support.loudspeaker import silent_loudspeaker
 from tests.support.relay import Relay, relay
@@ -51,33 +50,13 @@ PACKETS_SENT = """(async () => {
   return entries.find(entry => entry.type === 'outbound-rtp')?.packetsSent ?? 0;
 })()"""
 WIDE, NARROW = range(45, 70), range(7, 25)  # packets a second
-SIGN_IN = """async ([phone, session]) => {
-  const headers = { 'content-type': 'application/json' };
-  await fetch('/api/demo/sign-in', { method: 'POST', headers, body: JSON.stringify({ phone }) });
-  const how = { camera: false, microphone: true, pictures: true };
-  sessionStorage.setItem(`join:${session}`, JSON.stringify(how));
-}"""
+calm_chromium_page = partial(chromium_page, CALM)
 
 
 @pytest.fixture
 def stack(tmp_path: Path) -> Iterator[Stack]:
     with silent_loudspeaker(tmp_path), started(tmp_path, CHIBO_MEDIA_WORKERS="1") as made:
         yield made
-
-
-@asynccontextmanager
-async def chromium_page(script: str) -> AsyncIterator[Any]:
-    async with chromium(CALM) as browser:
-        page = await browser.new_page()
-        await page.add_init_script(script)
-        yield page
-
-
-@asynccontextmanager
-async def firefox_page(script: str) -> AsyncIterator[Any]:
-    async with firefox() as browser:
-        await browser.send("script.addPreloadScript", functionDeclaration=f"() => {{ {script} }}")
-        yield await browser.new_page()
 
 
 async def sends(page: Any, line: Relay, packet_rates: range, seconds: float) -> None:
@@ -112,7 +91,7 @@ async def recorded_voice(chair: HeadlessMember, person: str) -> tuple[list[int],
     return lengths, (whole_ms - sum(lengths)) / 1000
 
 
-@pytest.mark.parametrize("opened", [chromium_page, firefox_page])
+@pytest.mark.parametrize("opened", [calm_chromium_page, firefox_page])
 async def test_microphone_follows_the_line_and_the_recording_goes_on(stack: Stack, opened) -> None:
     (host,) = addresses.plan("127.0.0.1", ()).udp_only  # Firefox sends no media to loopback
     await speak_on_changing_line(stack, opened, host, int(stack.env["CHIBO_MEDIA_UDP_PORT"]))
@@ -121,7 +100,7 @@ async def test_microphone_follows_the_line_and_the_recording_goes_on(stack: Stac
 async def test_livekit_forwards_a_microphone_that_follows_the_line(tmp_path: Path) -> None:
     _, livekit = ENGINES
     with on_engine(livekit, tmp_path) as made:
-        await speak_on_changing_line(made.stack, chromium_page, "127.0.0.1", made.media_port)
+        await speak_on_changing_line(made.stack, calm_chromium_page, "127.0.0.1", made.media_port)
 
 
 async def speak_on_changing_line(stack: Stack, opened, host: str, engine_port: int) -> None:
@@ -129,12 +108,9 @@ async def speak_on_changing_line(stack: Stack, opened, host: str, engine_port: i
         chair = await join_headless(stack, CHAIR, leaving)
         line = await leaving.enter_async_context(relay(engine_port, host=host))
         page = await leaving.enter_async_context(
-            opened(f"({THROUGH_RELAY})({line.port}, '{host}'); ({VOICE})();")
+            opened(script=f"({THROUGH_RELAY})({line.port}, '{host}'); ({VOICE})();")
         )
-        await page.goto(stack.url)
-        arguments = json.dumps([stack.people()[SEN].phone, chair.session_id])
-        await page.evaluate(f"({SIGN_IN})({arguments})")
-        await page.goto(f"{stack.url}/phien/{chair.session_id}/phong")
+        await enter_room(page, stack, SEN, chair.session_id, microphone=True, pictures=True)
         await sends(page, line, WIDE, 60)
         await press_next(chair)
         await asyncio.sleep(5)

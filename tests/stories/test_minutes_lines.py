@@ -8,7 +8,7 @@ from recording.playback import PlaybackSpeech, Timeline
 from server.recordings.minutes_lines import minutes_lines
 from tests.stories.driver import play
 from tests.stories.generator import QUICK_SAMPLE, story_of
-from tests.stories.story import NEVER, Story
+from tests.stories.story import NEVER, Absence, Story
 
 
 def epoch_ms(story: Story, second: int) -> int:
@@ -19,19 +19,23 @@ def sits_in_hall(story: Story, person: str) -> bool:
     return story.members[person].in_hall if person in story.members else story.one_room
 
 
-def was_away_in_item(story: Story, person: str, second: int) -> bool:
-    """Whether the person or the server was away in the item that is current at this second."""
+def causes_of_absence(story: Story, person: str, second: int) -> set[str]:
+    """Returns why the person or the server was away in the item that is current at this second."""
     current_item = [item for at, item in story.items if at <= second][-1]
+    finishes = [act.at for act in story.acts if act.name == "finish-item"]
     item_periods = [
-        (first, last)
-        for (first, item), (last, _) in pairwise([*story.items, (NEVER, "")])
+        (first, min(at for at in (following, *finishes) if at > first))
+        for (first, item), (following, _) in pairwise([*story.items, (NEVER, "")])
         if item == current_item
     ]
-    periods = [(away.start, away.end) for away in story.absences if away.person == person]
-    periods += [(outage.start, outage.stop) for outage in story.outages]
-    return any(
-        start <= last and first <= end for start, end in periods for first, last in item_periods
-    )
+    absences = [away for away in story.absences if away.person == person]
+    absences += [Absence(person, "outage", outage.start, outage.stop) for outage in story.outages]
+    return {
+        away.cause
+        for away in absences
+        for first, last in item_periods
+        if away.start <= last and first <= away.end
+    }
 
 
 def spoken_notes(story: Story) -> dict[str, tuple[str, int, int]]:
@@ -70,7 +74,10 @@ def check(seed: int) -> int:
         without_voice = minutes_lines(state, timeline_of(story, silent=person))
         (planted,) = (line for line in without_voice if line.text == text)
         has_written = any(act.name == "say" and act.actor == person for act in story.acts)
-        if not has_written and not was_away_in_item(story, person, first):
+        causes = causes_of_absence(story, person, first)
+        if causes & {"disconnected", "on_hold"}:
+            assert not planted.is_unheard
+        elif not has_written and not causes:
             assert planted.is_unheard == (not sits_in_hall(story, person))
     return len(notes)
 

@@ -35,6 +35,11 @@ def loudness(file: Path, period: tuple[float, float]) -> float:
     return float(re.findall(r"I: +(-?[\d.]+) LUFS", report)[-1])
 
 
+def encoded(sound: np.ndarray) -> Asset:
+    samples = array("h", (sound * 32768).astype("<i2").tobytes())
+    return synthetic._encode_audio(samples, len(sound) / RATE, 32_000)
+
+
 def _microphones() -> dict[str, np.ndarray]:
     """Each microphone has a faint hiss throughout. The third is loud enough for a speech row."""
     chance = np.random.default_rng(1)
@@ -70,8 +75,7 @@ def uneven_voices() -> tuple[Recording, dict[str, bytes]]:
     tracks = []
     speech = []
     for person, sound in _microphones().items():
-        samples = array("h", (sound * 32768).astype("<i2").tobytes())
-        asset = synthetic._encode_audio(samples, SECONDS, 32_000)
+        asset = encoded(sound)
         units = [Unit(frame.time, 0, True, frame.data) for frame in asset.frames]
         head = SegmentHead(person, 0, "audio", person, "microphone", 0, 0)
         files[f"/taped/{segment_name(person, 0)}"] = mux(head, units, synthetic.OPUS_SAMPLES)
