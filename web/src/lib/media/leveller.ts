@@ -3,13 +3,12 @@
  * voice plays through Web Audio. Its element then plays on in silence, which Chromium requires.
  */
 import type { RemoteTrack } from 'livekit-client';
+import { factorOf, setGain } from './gain';
 import { VoiceLevel } from './voice-level';
 
 const READING_MS = 100;
 /** About the length of one reading. */
 const READING_SAMPLES = 4096;
-/** The time constant of a change in gain, in seconds. A sudden change would click. */
-const SMOOTHING = 0.05;
 /** A smaller gain is not worth the change to Web Audio, which can be heard. */
 const SMALLEST_GAIN_DB = 3;
 /** The limiter raises all that passes it by this much. */
@@ -96,8 +95,7 @@ export class Leveller {
         voice.amplifier = new GainNode(this.#context);
         voice.source.connect(voice.amplifier).connect(this.#limiter);
       }
-      const factor = factorOf(gain - LIMITER_GAIN_DB);
-      voice.amplifier.gain.setTargetAtTime(factor, this.#context.currentTime, SMOOTHING);
+      setGain(voice.amplifier, factorOf(gain - LIMITER_GAIN_DB));
       element.volume = 0;
       return;
     }
@@ -121,5 +119,3 @@ export class Leveller {
     return this.#context.state === 'running' && isSameLoudspeaker && !element.paused;
   }
 }
-
-const factorOf = (decibels: number) => 10 ** (decibels / 20);

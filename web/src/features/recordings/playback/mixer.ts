@@ -1,16 +1,15 @@
 /** Applies the listener's volume, and the gains that bring every voice to one loudness. */
 import type { VoiceGain } from '$lib/api/types';
+import { isWebKit } from '$lib/browser/webkit';
+import { factorOf, setGain } from '$lib/media/gain';
 
 interface Voice {
   track: { id: string };
   pair: readonly HTMLMediaElement[];
 }
 
-/** The time constant of a change in gain, in seconds. A sudden change would click. */
-const SMOOTHING = 0.02;
-
 /** Safari's Web Audio can silence an element that plays a media source. */
-const canAmplify = () => 'AudioContext' in globalThis && !navigator.vendor.startsWith('Apple');
+const canAmplify = () => 'AudioContext' in globalThis && !isWebKit();
 
 export class Mixer {
   #gains = new Map<string, VoiceGain[]>();
@@ -33,11 +32,11 @@ export class Mixer {
     for (const voice of voices) {
       const gains = this.#gains.get(voice.track.id);
       const decibels = gains?.find(({ at_ms, end_ms }) => at_ms <= ms && ms < end_ms)?.decibels;
-      const factor = volume ** 2 * 10 ** ((decibels ?? 0) / 20);
+      const factor = volume ** 2 * factorOf(decibels ?? 0);
       const amplifier = this.#amplifiers.get(voice) ?? this.#connect(voice);
       if (this.#factors.get(voice) === factor) continue;
       this.#factors.set(voice, factor);
-      amplifier?.gain.setTargetAtTime(factor, amplifier.context.currentTime, SMOOTHING);
+      if (amplifier) setGain(amplifier, factor);
       for (const element of voice.pair) element.volume = amplifier ? 1 : Math.min(factor, 1);
     }
   }
