@@ -387,11 +387,11 @@ describe('a recording', () => {
   });
 
   it('closes small distances unheard and jumps over large ones', () => {
-    expect(correction(-0.01, 1, 1, 'audio')).toBe(1);
-    expect(correction(0.1, 1, 1, 'audio')).toBeCloseTo(1.05);
-    expect(correction(0.02, 1, 1.05, 'audio'), 'until nothing of it is left').toBe(1.05);
-    expect(correction(0.005, 1, 1.05, 'audio')).toBe(1);
-    expect(correction(-0.1, 2, 2, 'video')).toBeLessThan(2);
+    expect(correction(-0.01, 1, 1, false)).toBe(1);
+    expect(correction(0.1, 1, 1, false)).toBeCloseTo(1.05);
+    expect(correction(0.02, 1, 1.05, false), 'until nothing of it is left').toBe(1.05);
+    expect(correction(0.005, 1, 1.05, false)).toBe(1);
+    expect(correction(-0.1, 2, 2, true)).toBeLessThan(2);
     expect([0.1, -2].map(jumps)).toEqual([false, true]);
   });
 

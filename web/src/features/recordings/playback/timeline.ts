@@ -199,8 +199,8 @@ export const jumps = (late: number) => Math.abs(late) > APART;
 
 /** The rate at which an element, which now runs at `rate`, follows the common clock. Of sound a
  * little speed goes unheard; pictures may hurry. */
-export function correction(late: number, speed: number, rate: number, kind: string): number {
+export function correction(late: number, speed: number, rate: number, mayHurry: boolean): number {
   if (Math.abs(late) < (rate === speed ? UNEVEN : EVEN)) return speed;
-  const more = kind === 'video' ? 0.3 : 0.05;
+  const more = mayHurry ? 0.3 : 0.05;
   return speed * (late > 0 ? 1 + more : 1 - more);
 }

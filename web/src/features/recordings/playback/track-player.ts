@@ -179,9 +179,9 @@ export class TrackPlayer {
     }
     const weight = kind === 'audio' ? WEIGHT : 1;
     this.#lately = jump || leads ? 0 : this.#lately + (late - this.#lately) * weight;
-    // Hurrying costs decoding time too, so such a picture catches up as slowly as sound.
-    const pace = this.isOneOfMany ? 'audio' : kind;
-    const rate = correction(this.#lately / speed, speed, element.playbackRate, pace);
+    // Hurrying costs decoding time too, so one picture of many catches up as slowly as sound.
+    const mayHurry = kind === 'video' && !this.isOneOfMany;
+    const rate = correction(this.#lately / speed, speed, element.playbackRate, mayHurry);
     if (element.playbackRate !== rate) element.playbackRate = rate;
     if (playing && element.paused && !element.ended && !waits && !element.seeking)
       this.#play(element);
