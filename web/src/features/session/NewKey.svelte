@@ -12,6 +12,7 @@
   import PostNotice from './PostNotice.svelte';
   import { confirmKeyChange, type PendingKeyChange } from './protocol/key-acceptance';
   import type { LiveSession } from './protocol/live.svelte';
+  import { isOver } from './sessions';
 
   let { live, change }: { live: LiveSession; change: PendingKeyChange } = $props();
 
@@ -21,11 +22,7 @@
   const moved = $derived(t('moved', { name: change.committee ?? '' }));
 
   const view = $derived(live.view);
-  const later = $derived(
-    !!view &&
-      !['closed', 'adjourned', 'abandoned'].includes(view.stage) &&
-      view.me !== (view.secretary ?? view.chair),
-  );
+  const later = $derived(!!view && !isOver(view) && view.me !== (view.secretary ?? view.chair));
 
   const take = () =>
     confirming.run(async () => live.trustAnew(await confirmKeyChange(change, live.session)));

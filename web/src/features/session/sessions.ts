@@ -4,7 +4,8 @@ import type { SessionListed, Stage } from '$lib/api/types';
 const OVER: readonly Stage[] = ['closed', 'abandoned', 'adjourned'];
 const BEFORE: readonly Stage[] = ['draft', 'convened'];
 
-export const isOver = (one: Pick<SessionListed, 'stage'>): boolean => OVER.includes(one.stage);
+export const isOver = ({ stage }: { stage: Stage | null }): boolean =>
+  stage !== null && OVER.includes(stage);
 
 export const isRunning = (one: Pick<SessionListed, 'stage'>): boolean =>
   !isOver(one) && !BEFORE.includes(one.stage);

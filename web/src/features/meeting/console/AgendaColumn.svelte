@@ -13,6 +13,7 @@
   import { expectedEnd, inOrder } from '$features/session/console/clock';
   import type { ConsoleController } from '$features/session/console/controller.svelte';
   import { thresholds } from '$features/accounts/rules/thresholds.svelte';
+  import { isOver } from '$features/session/sessions';
   import { labelsOf } from './labels';
 
   let { controller }: { controller: ConsoleController } = $props();
@@ -20,7 +21,7 @@
   const items = $derived(inOrder(controller.view.items));
   const telephones = $derived(controller.view.telephones);
   const end = $derived(expectedEnd(controller.view, controller.now));
-  const over = $derived(['closed', 'adjourned', 'abandoned'].includes(controller.view.stage));
+  const over = $derived(isOver(controller.view));
 
   const back = $derived(controller.view.next.others.find((act) => act.code === 'previous_item'));
 

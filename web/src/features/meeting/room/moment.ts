@@ -1,5 +1,6 @@
 /** What a member can do at this moment of the session: one main act, or what is waited for. */
 import type { Motion, SessionView } from '$lib/api/types';
+import { isOver } from '$features/session/sessions';
 
 export type Moment =
   | { kind: 'check-in' }
@@ -15,15 +16,13 @@ export type Moment =
 type Wait =
   'waitOpen' | 'waitOthers' | 'waitItem' | 'waitVote' | 'waitConclude' | 'fromServer' | 'checkedIn';
 
-const OVER = ['closed', 'abandoned', 'adjourned'];
-
 export function moment(view: SessionView): Moment {
   const { stage, me } = view;
   // A secret vote, on paper or on devices, has its own banner.
   const motion = view.motion?.paper ? null : view.motion;
   const may = (command: string) => view.may.includes(command);
   const mine = view.people.find((person) => person.id === me);
-  if (OVER.includes(stage)) return { kind: 'over' };
+  if (isOver({ stage })) return { kind: 'over' };
   // A member who was checked in by telephone is asked to check in on this device too.
   const again = view.telephones && view.next.act?.code === 'check_in';
   if (may('check-in') && mine && (!mine.checked_in || again)) return { kind: 'check-in' };

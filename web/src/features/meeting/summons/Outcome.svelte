@@ -3,6 +3,7 @@
   import type { SessionView } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { requestPersistence } from '$features/session/protocol/persistence';
+  import { isOver } from '$features/session/sessions';
   import { t } from '$texts/vi/result';
   import { roomSheets } from '$texts/vi/room-sheets';
   import { outcomeOf } from '../stage/outcome';
@@ -12,7 +13,7 @@
   let { view }: { view: SessionView } = $props();
   const s = texts(roomSheets);
   const announced = $derived(view.motions.filter((one) => one.state === 'announced'));
-  const ended = $derived(['closed', 'adjourned', 'abandoned'].includes(view.stage));
+  const ended = $derived(isOver(view));
   $effect(() => {
     if (ended) void requestPersistence();
   });

@@ -1,6 +1,7 @@
 /** Joins the live board and the reported sessions into table rows, and ranks them by urgency. */
 import type { CellBoard, CellTile, SessionSummary } from '$lib/api/types';
 import { day } from '$lib/i18n/format';
+import { isOver } from '$features/session/sessions';
 import { warns } from '$features/verify/verdict';
 import { cellPath } from '../desk/measures';
 import { cellPage } from './board';
@@ -60,11 +61,9 @@ function rowOf(source: Source, name: string, status: Status): Row {
 /** Others follow the cell, and this officer is told only its state. */
 export const isRestricted = (tile?: CellTile): boolean => !!tile && !tile.followed && !tile.title;
 
-const ENDED_STAGES: CellTile['stage'][] = ['closed', 'adjourned', 'abandoned'];
-
 function tileRow(tile: CellTile): Row {
   let status: Status = tile.overdue ? 'overdue' : tile.state;
-  const mayHaveEnded = ENDED_STAGES.includes(tile.stage) || isRestricted(tile);
+  const mayHaveEnded = isOver(tile) || isRestricted(tile);
   if (status === 'due' && mayHaveEnded) status = 'unreported';
   if (status === 'reported' && !isRestricted(tile))
     status = tile.to_review ? 'received' : 'accepted';

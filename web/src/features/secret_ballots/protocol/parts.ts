@@ -2,6 +2,7 @@
 import { get } from '$lib/api/client';
 import type { Motion, SessionView } from '$lib/api/types';
 import * as storage from '$features/session/protocol/storage';
+import { isOver } from '$features/session/sessions';
 import type { Seat } from '../belenios/pedersen';
 
 /** What each round made, so that a reload or a second tab sends the same bytes. */
@@ -63,8 +64,6 @@ export const erasePart = (place: Place) => storage.remove('keys', keyOf(place));
 export const eraseAllParts = () =>
   storage.run(['keys'], 'readwrite', (at) => at('keys').delete(everyKey()));
 
-const ENDED: SessionView['stage'][] = ['closed', 'adjourned', 'abandoned'];
-
 function awaitsOpening({ box, state, paper, item_id }: Motion, { items }: SessionView): boolean {
   if (state !== 'proposed') return state === box?.stage;
   const left = items.some((one) => one.item.id === item_id && one.state === 'done');
@@ -74,7 +73,7 @@ function awaitsOpening({ box, state, paper, item_id }: Motion, { items }: Sessio
 /** The motions whose box still needs this member's part. */
 export function needingMe(view: SessionView): Motion[] {
   const { me, stage, motions } = view;
-  if (!me || ENDED.includes(stage)) return [];
+  if (!me || isOver({ stage })) return [];
   return motions.filter(
     (motion) =>
       motion.box?.board.includes(me) &&
