@@ -21,7 +21,7 @@ from server.verify.source import ZipSource
 from voting.signing import PublicKey
 
 RELEASES = sorted(file.parent for file in Path(__file__).parent.glob("*/report.zip"))
-CHECKED_AT = datetime(2027, 1, 3, tzinfo=UTC)  # after the newest signature
+CHECKED_AT = datetime(2027, 1, 9, tzinfo=UTC)  # after the newest signature
 
 
 def _levels(findings: dict[str, list[str]]) -> dict[str, list[str]]:

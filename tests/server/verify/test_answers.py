@@ -431,8 +431,10 @@ def test_reports_from_earlier_releases_verify_as_intact_with_known_doubts_only(r
     doubts = [
         ground.code for ground in verdict.lawful.grounds if ground.tone not in ("good", "info")
     ]
-    known = {"0.2.0": ["eligibility_contradicted", "short"], "0.5.0": []}  # 0.5.0 is not monthly
-    assert doubts == known.get(release.name, ["short"])
+    # Later samples are no monthly sessions, so they have no least length.
+    known = {name: ["short"] for name in ("0.1.0", "0.3.0", "0.4.0")}
+    known["0.2.0"] = ["eligibility_contradicted", "short"]
+    assert doubts == known.get(release.name, [])
     with zipfile.ZipFile(release / "report.zip") as file:
         assert len(verdict.votes) == file.read("log.jsonl").count(b'-announced"') > 0
 
