@@ -115,6 +115,14 @@ async def test_vote_of_thirty_plays_every_face_with_ballots_as_cast(tmp_path: Pa
     assert watched["seconds"] < 15
 
 
+async def arrow_lowers_volume(page: Page) -> None:
+    await page.get_by_role("button", name="Âm lượng").click()
+    volume = page.get_by_role("slider", name="Âm lượng")
+    await volume.press("ArrowLeft")
+    await expect(volume).to_have_value("0.95")
+    await volume.press("Escape")
+
+
 async def shows_caption(page: Page, origin_ms: int) -> None:
     """Expects the line that is being said between seconds 90 and 99, and no other."""
     speaker = {"person": "p01", "name": "Lò Văn Chung"}
@@ -144,6 +152,7 @@ async def test_voices_20_db_apart_are_played_alike_and_silence_is_skipped(tmp_pa
             await page.get_by_role("switch", name="Bỏ im lặng").click()
             slider = page.get_by_label("Vị trí trong bản ghi")
             await expect(slider).to_have_value("89000", timeout=8000)
+            await arrow_lowers_volume(page)
             await shows_caption(page, round(recording.started_at.timestamp() * 1000))
     loud, quiet, noise = (loudness(tmp_path / "heard.webm", span) for span in (LOUD, QUIET, NOISE))
     print(f"LUFS: loud {loud}, quiet {quiet}, noise {noise}")

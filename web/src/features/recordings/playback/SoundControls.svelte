@@ -27,6 +27,11 @@
     const silence = silences.find(({ start, end }) => start <= player.at && player.at < end);
     if (silence) player.seek(silence.end);
   });
+
+  /** The player's shortcuts would seek instead of moving this slider. */
+  function keepArrows(event: KeyboardEvent) {
+    if (event.key.startsWith('Arrow')) event.stopPropagation();
+  }
 </script>
 
 <svelte:window onkeydown={({ key }) => key === 'Escape' && (showsVolume = false)} />
@@ -64,6 +69,7 @@
         max="1"
         step="0.05"
         value={player.volume}
+        onkeydown={keepArrows}
         oninput={(event) => (player.volume = event.currentTarget.valueAsNumber)}
       />
     </label>
