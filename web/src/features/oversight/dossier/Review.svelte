@@ -58,16 +58,17 @@
   let sections = $state<Section[]>([]);
   /** Holds the number of disputes that the officer has ticked. */
   let despite = $state<string[]>([]);
-  let missing = $state('');
+  let wasSubmittedEmpty = $state(false);
   const accept = $derived(reviewing === 'accept');
   const verb = $derived(accept ? t('dossier.accept') : t('dossier.return'));
   const concerns = $derived(accept ? concernsOf(answers) : []);
   const lateUntil = $derived(accept && player && openDeadline(player.recording, Date.now()));
+  const written = $derived(joinSections(note, accept ? [] : sections));
+  const lacksReason = $derived(!accept && written.length < 3);
 
   async function review() {
-    const written = joinSections(note, accept ? [] : sections);
-    missing = !accept && written.length < 3 ? t('dossier.note.missing') : '';
-    if (missing) return;
+    wasSubmittedEmpty = lacksReason;
+    if (lacksReason) return;
     const open_disputes = despite.includes(`${disputes}`) ? disputes : 0;
     try {
       onreviewed(await post(`${base}/review`, { sha256, accept, note: written, open_disputes }));
@@ -123,7 +124,7 @@
       bind:value={note}
       rows={4}
       maxlength={2000}
-      error={missing}
+      error={wasSubmittedEmpty && lacksReason ? t('dossier.note.missing') : ''}
     />
     {#if player}
       {const time = $derived(clock(player.when(player.at)))}
