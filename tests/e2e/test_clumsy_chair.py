@@ -213,7 +213,8 @@ async def test_corrected_session_has_true_minutes_and_a_neutral_verdict(
     ]
     assert "1a. Nội dung bổ sung: “Sửa cầu treo”" in minutes
     for words in (
-        *corrections[1:],
+        "được vào lại từ",  # in the member's row, with the removal
+        *corrections[2:],
         "Đi viện",
         "Tưởng là người ngoài",
         "Chưa thảo luận xong",
