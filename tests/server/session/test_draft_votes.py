@@ -302,6 +302,7 @@ def any_command(m: Meeting, chance: random.Random) -> tuple[str, dict[str, Any]]
 
 
 @pytest.mark.parametrize("seed", range(6))
+@pytest.mark.slow
 def test_adopted_text_matches_displayed_draft_after_random_debate(seed: int) -> None:
     m, chance = at_draft(), random.Random(seed)
     for _ in range(60):

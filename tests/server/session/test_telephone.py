@@ -274,6 +274,7 @@ def disturb(m: Meeting, chance: random.Random) -> None:
 
 
 @pytest.mark.parametrize("seed", range(3))
+@pytest.mark.slow
 def test_law_and_verifier_agree_on_presence_after_random_steps(seed: int) -> None:
     m, chance, expected = with_callers(items=ELECTION_LAST), random.Random(seed), {}
     for _ in range(150):

@@ -15,6 +15,8 @@ from tests.server.session.law.scripted import Scripted, summons, timed_out
 from tests.support.sealed import sealed_texts
 from tests.support.working import BROUGHT
 
+pytestmark = pytest.mark.slow
+
 APPENDIX = "SAU KHI ĐỌC BIÊN BẢN"
 # Steps after the approval, and the words that they add. Those before a `|` precede the reading.
 READ_AGAIN = {

@@ -29,6 +29,8 @@ from tests.support.sites import (
     with_sites_named,
 )
 
+pytestmark = pytest.mark.slow
+
 CALLER = "p07"
 
 

@@ -22,6 +22,8 @@ from tests.support.meeting import START, Meeting
 from tests.support.scored import approved, closed
 from tests.support.sealed import sealed_texts
 
+pytestmark = pytest.mark.slow
+
 MINUTE = 60
 THREE = people(4, 6)
 UNCOUNTED = "30 phút không ghi nhận đủ số lượng có mặt"

@@ -17,6 +17,8 @@ from tests.support.hall import classified, hall, people
 from tests.support.meeting import AGENDA, Meeting, convened, refusal_code
 from tests.support.sealed import sealed_texts
 
+pytestmark = pytest.mark.slow
+
 LAST = "đồng chí Đảng viên 07"
 HALL = TrackFact(ROOM, "microphone", False, True)
 SOUND = TrackFact("p01", "microphone", False, True)

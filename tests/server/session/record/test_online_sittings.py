@@ -23,6 +23,8 @@ from tests.support.meeting import START, Meeting, convened
 from tests.support.scored import closed, concluded
 from tests.support.sealed import sealed_texts
 
+pytestmark = pytest.mark.slow
+
 MINUTE = 60
 LAST = "Đảng viên 07"
 

@@ -11,6 +11,8 @@ from tests.server.session.law.scripted import Scripted, summons
 from tests.support.sealed import sealed_texts
 from tests.support.sites import MAIN, SCHOOL, STATION, at_three_sites, cut_school, raise_hands
 
+pytestmark = pytest.mark.slow
+
 KEPT_OUT = "Đã kết nối hoặc xin vào họp nhưng chưa điểm danh: đồng chí Đảng viên 05."
 # Each begins at 21:06. The last reading is at 21:09.
 OPEN_STATES = {

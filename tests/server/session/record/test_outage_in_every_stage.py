@@ -18,6 +18,8 @@ from tests.support.meeting import AGENDA, DUE_NOTICE, Meeting, convened
 from tests.support.sealed import sealed_texts
 from tests.support.sites import raise_hands, with_devices
 
+pytestmark = pytest.mark.slow
+
 STAGES = ("waiting", "roll_call", "item", "vote", "recess", "approved")
 ONLINE = people(1, 6)
 CALLER = "p07"

@@ -19,6 +19,8 @@ from tests.support.guests import asks, leaves, let_in
 from tests.support.meeting import Meeting
 from tests.support.sites import DEVICES, at_three_sites, cut_school, with_devices
 
+pytestmark = pytest.mark.slow
+
 BY_OUTAGE = "do máy chủ ngừng hoạt động"
 
 

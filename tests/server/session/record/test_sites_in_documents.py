@@ -30,6 +30,8 @@ from tests.support.sites import (
     with_sites_named,
 )
 
+pytestmark = pytest.mark.slow
+
 AT_SCHOOL = "Đảng viên 06, Đảng viên 07, Đảng viên 08, Đảng viên 09"
 
 

@@ -35,6 +35,8 @@ from tests.support.meeting import Meeting, meeting
 from tests.support.scored import approved, closed, concluded
 from tests.support.sealed import sealed_texts
 
+pytestmark = pytest.mark.slow
+
 
 def begun() -> Meeting:
     """Returns the session at 19:35."""
