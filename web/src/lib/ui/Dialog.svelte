@@ -58,6 +58,7 @@
   function show(dialog: HTMLDialogElement) {
     const before = document.activeElement;
     dialog.showModal();
+    dialog.querySelector<HTMLElement>('.initial-focus')?.focus();
     return () => {
       dialog.close();
       if (before instanceof HTMLElement && before.isConnected) before.focus();
@@ -94,7 +95,7 @@
     <p>{t('unsavedClosing')}</p>
     {#snippet foot()}
       <Button onclick={discard}>{t('unsavedDrop')}</Button>
-      <Button kind="primary" type="submit">{t('unsavedStay')}</Button>
+      <Button kind="primary" type="submit" class="initial-focus">{t('unsavedStay')}</Button>
     {/snippet}
   </Dialog>
 {/if}

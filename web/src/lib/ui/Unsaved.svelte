@@ -65,7 +65,7 @@
     <p>{t('unsavedWhy')}</p>
     {#snippet foot()}
       <Button onclick={drop}>{t('unsavedDrop')}</Button>
-      <Button kind="primary" type="submit">{t('unsavedStay')}</Button>
+      <Button kind="primary" type="submit" class="initial-focus">{t('unsavedStay')}</Button>
     {/snippet}
   </Dialog>
 {/if}
