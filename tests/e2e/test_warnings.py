@@ -148,6 +148,31 @@ async def test_accepting_unheard_draws_a_remark(page: Page):
     await look(page, "unheard", page.get_by_role("dialog").get_by_text("điểm chính chưa nghe"))
 
 
+async def test_accepting_before_the_verdict_draws_a_warning(page: Page):
+    await page.route("**/api/**/verdict", lambda _: None)  # never answered
+    await page.goto("/ho-so/da-chieu")
+    await page.get_by_role("button", name="Chấp nhận hồ sơ").click()
+    dialog = page.get_by_role("dialog")
+    await expect(dialog.get_by_text("Chưa có kết quả kiểm tra.")).to_be_visible()
+    await expect(dialog.locator(".primary")).to_have_text("Vẫn chấp nhận")
+
+
+async def test_accepting_during_a_check_shows_its_progress(page: Page):
+    async def while_checking(route: Route) -> None:
+        verdict = await (await route.fetch()).json()
+        intact = verdict["answers"]["intact"]
+        intact |= {"tone": "open", "sentence": "Chưa kiểm được 90/99 tệp."}
+        files_left = {"code": "files_left", "tone": "open", "sentence": intact["sentence"]}
+        intact["grounds"] = [intact["grounds"][0] | files_left]
+        await route.fulfill(json=verdict | {"progress": {"files": 90, "files_checked": 80}})
+
+    await page.route("**/api/**/verdict", while_checking)
+    await page.goto("/ho-so/da-chieu")
+    await page.get_by_role("button", name="Chấp nhận hồ sơ").click()
+    await expect(page.get_by_role("dialog")).to_contain_text("Đang kiểm: 80/90 tệp")
+    await expect(page.get_by_role("dialog")).not_to_contain_text("90/99")
+
+
 async def test_chart_labels_each_kind_of_wait(page: Page):
     async def with_waits(route: Route) -> None:
         chart = await (await route.fetch()).json()

@@ -339,6 +339,7 @@
   sha256={dossier?.sha256 ?? ''}
   bind:reviewing
   {answers}
+  progress={verified.value?.progress ?? null}
   {disputes}
   {lacking}
   {findings}

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { post } from '$lib/api/client';
   import type { DossierUrl } from '$lib/api/routes';
-  import type { Answers, Dossier } from '$lib/api/types';
+  import type { Answer, Answers, Dossier } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { clock } from '$lib/i18n/format';
   import { keepUnsent } from '$lib/state/unsent.svelte';
@@ -27,6 +27,8 @@
     sha256: string;
     reviewing: 'accept' | 'return' | null;
     answers: Answers | null;
+    /** How far the check of the recording's files has come, while it runs. */
+    progress: { files: number; files_checked: number } | null;
     /** How many are open. */
     disputes: number;
     /** The signed documents that have not come, as a sentence. */
@@ -44,6 +46,7 @@
     sha256,
     reviewing = $bindable(),
     answers,
+    progress,
     disputes,
     lacking,
     findings,
@@ -62,9 +65,17 @@
   const accept = $derived(reviewing === 'accept');
   const verb = $derived(accept ? t('dossier.accept') : t('dossier.return'));
   const concerns = $derived(accept ? concernsOf(answers) : []);
+  const isUnchecked = $derived(accept && !answers);
   const lateUntil = $derived(accept && player && openDeadline(player.recording, Date.now()));
   const written = $derived(joinSections(note, accept ? [] : sections));
   const lacksReason = $derived(!accept && written.length < 3);
+
+  /** The verdict's count of files is older than the running check. */
+  function sentenceOf({ sentence, grounds }: Answer): string {
+    const filesLeft = grounds.find(({ code }) => code === 'files_left');
+    if (!progress || sentence !== filesLeft?.sentence) return sentence;
+    return say('check.progress', { done: progress.files_checked, all: progress.files });
+  }
 
   async function review() {
     wasSubmittedEmpty = lacksReason;
@@ -93,7 +104,7 @@
 {#if reviewing}
   <FormDialog
     title={verb}
-    act={concerns.length ? t('dossier.accept.still') : verb}
+    act={concerns.length || isUnchecked ? t('dossier.accept.still') : verb}
     cancel={t('dossier.cancel')}
     onact={review}
     onclose={() => (reviewing = null)}
@@ -103,11 +114,12 @@
         {#each concerns as question (question)}
           <li>
             <b>{say(`short.${question}`)}: {answers[question].headline}</b>
-            {answers[question].sentence}
+            {sentenceOf(answers[question])}
           </li>
         {/each}
       </ul>
     {/if}
+    {#if isUnchecked}<Banner title={say('step.wait.line')} />{/if}
     {#if accept && unheard}<Banner title={chapters('unheard', { n: unheard })} />{/if}
     {#if accept && findings.unansweredWarning}<Banner title={findings.unansweredWarning} />{/if}
     {#if findings.hasDraft}<Banner title={t('dossier.finding.unsent')} />{/if}
