@@ -27,7 +27,7 @@ from voting.eligibility import Circumstance
 from voting.matter import Purpose
 from voting.threshold import Threshold
 
-LATEST_LAW = 5  # a log of a later law may hold other values
+LATEST_LAW = 6  # a log of a later law may hold other values
 
 _CONTENTS: Shape = [one_of("state_secret", "discipline", "personnel", "election")]
 _SHEET: Shape = {

@@ -11,7 +11,7 @@ from server.session.log.resolution import OMITTED_IF_NONE
 from voting.kinds import ONE_ROOM, REHEARSAL, LoggedKind
 
 # A session is held, written up and judged by the versions that were current at its convening.
-LAW = 5  # increase when the law becomes stricter: see `Convened.under_law`
+LAW = 6  # increase when the law becomes stricter: see `Convened.under_law`
 WORDING = 5  # increase when a sentence of the log or documents changes: see base.texts
 IMPLIED_WORDING = 1  # of a log that names none
 
