@@ -5,7 +5,6 @@ import pwd
 from argparse import Namespace
 from contextlib import closing
 from datetime import UTC, datetime
-from pathlib import Path
 
 from server.base.terminal import show_error
 from server.base.texts import say
@@ -13,7 +12,7 @@ from server.base.user_text import one_line
 from server.config import Config
 from server.ops import settings_file
 from server.ops.queries.command_entries import write_command
-from server.store.database import Database
+from server.store.database import Database, is_missing_file
 
 
 def log_command(options: Namespace, status: int) -> None:
@@ -23,7 +22,7 @@ def log_command(options: Namespace, status: int) -> None:
         if options.command == "setup":  # which has only now written the file
             settings_file.apply(env, getattr(options, "settings", None), by_default=True)
         url = Config.load(env, at_work=False).database_url
-        if url.startswith("sqlite:") and not Path(url.partition(":///")[2]).is_file():
+        if is_missing_file(url):
             return
         subject = describe_command(_words(options), status)
         with closing(Database(url)) as database:

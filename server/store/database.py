@@ -24,6 +24,7 @@ from server.base.errors import BadInput, Unavailable
 from server.base.texts import say
 from server.store import changes
 from server.store.batching import Batcher
+from signaling.shared.files import exists
 
 AWAY = "database_away"  # the code of a refusal
 FULL = "disk_full"  # the code of a refusal
@@ -39,6 +40,12 @@ class WrongDatabase(Exception):
 def moved_marker(file: Path) -> Path:
     """Returns the file whose presence says that an SQLite database was moved to PostgreSQL."""
     return Path(f"{file.resolve()}-moved")
+
+
+def is_missing_file(url: str | URL) -> bool:
+    """Returns whether the address names an SQLite file that is absent. A query would create it."""
+    address = make_url(url)
+    return address.get_backend_name() == "sqlite" and not exists(str(address.database))
 
 
 def without_password(url: URL) -> str:
@@ -145,7 +152,7 @@ class Database:
         return result
 
     def require_not_moved(self) -> None:
-        if self._moved and self._moved.exists():
+        if self._moved and exists(self._moved):
             raise WrongDatabase(say("move.retired", file=self.url.database, marker=self._moved))
 
     async def clear_journal(self) -> bool:

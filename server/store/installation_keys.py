@@ -14,10 +14,12 @@ from server.store.database import (
     Connection,
     Database,
     WrongDatabase,
+    is_missing_file,
     moved_marker,
     without_password,
 )
 from server.store.schema import current
+from signaling.shared.files import exists
 
 USED = "used.id"  # in the key folder: the installation's id, once a database holds it
 
@@ -29,8 +31,8 @@ def open_keys(config: Config, database: Database) -> Keyring:
     """
     with suppress(Unavailable):  # the caller's first query reports it
         require_live_database(config, database)
-    if not any((config.keys_dir / name).exists() for name in FILES) and _database_may_exist(
-        database
+    if not any(exists(config.keys_dir / name) for name in FILES) and not is_missing_file(
+        database.url
     ):
         database.write_blocking(require_keys, config)
     return Keyring.open(config.keys_dir)
@@ -58,7 +60,7 @@ def registered_id(conn: Connection) -> str | None:
 def require_live_database(config: Config, database: Database) -> None:
     """Raises WrongDatabase if the database was moved, or is empty although the keys are used."""
     database.require_not_moved()
-    may_be_used = (config.keys_dir / USED).exists() or _other_sqlite_file(config)
+    may_be_used = exists(config.keys_dir / USED) or _other_sqlite_file(config)
     if may_be_used and _read_registered_id(database) is None:
         require_unused_keys(config)
 
@@ -74,7 +76,7 @@ def require_installation(config: Config) -> None:
 
 
 def has_schema(database: Database) -> bool:
-    if not _database_may_exist(database):
+    if is_missing_file(database.url):
         return False
     with database.translate_errors(writing=False), database.engine.connect() as conn:
         return current(conn) is not None
@@ -89,7 +91,7 @@ def require_unused_keys(config: Config) -> None:
     if file := _other_sqlite_file(config):  # the only sign that earlier releases left
         with closing(Database(sqlite_url(file))) as other:
             if _read_registered_id(other) == ours:
-                if not moved_marker(file).exists():
+                if not exists(moved_marker(file)):
                     raise WrongDatabase(say("move.not_moved", place=place, file=file))
                 used = True
     if used:
@@ -112,7 +114,7 @@ def default_sqlite_file(config: Config) -> Path:
 def _other_sqlite_file(config: Config) -> Path | None:
     """Returns the data folder's database, if it exists and the settings name another."""
     file = default_sqlite_file(config)
-    return file if make_url(config.database_url).database != str(file) and file.exists() else None
+    return file if make_url(config.database_url).database != str(file) and exists(file) else None
 
 
 def _read_id(file: Path) -> str:
@@ -123,12 +125,7 @@ def _read_id(file: Path) -> str:
 
 
 def _read_registered_id(database: Database) -> str | None:
-    if not _database_may_exist(database):
+    if is_missing_file(database.url):
         return None
     with database.translate_errors(writing=False), database.engine.connect() as conn:
         return registered_id(conn)
-
-
-def _database_may_exist(database: Database) -> bool:
-    """Returns whether the database may exist. Querying a missing SQLite file would create it."""
-    return not database.sqlite or Path(str(database.url.database)).exists()

@@ -12,11 +12,10 @@ from server.config import ConfigError
 from server.ops.assessment import network, retention
 from server.ops.launch import media_config, plan_from_environment
 from server.ops.setup.confinement import describe_confinement
-from server.ops.setup.stored_state import is_missing_file
 from server.ops.setup.timeouts import run_with_timeout
 from server.store.accounts.rulings import RuleBook
 from server.store.bodies.tree import tree_on
-from server.store.database import Database
+from server.store.database import Database, is_missing_file
 from server.store.federation.peers import peers
 from server.store.schema import require_current
 from server.store.tables.federation import PeerRow

@@ -1,12 +1,10 @@
 """Reads status from the database that `/readyz` omits, or cannot give while down."""
 
-import os
 from collections.abc import Iterator, Sequence
 from contextlib import closing, suppress
 from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
-from urllib.parse import unquote
 
 from server.base.error_causes import error_text
 from server.base.texts import say
@@ -19,10 +17,11 @@ from server.ops.setup.finding import FAULT, CheckResult, fault, good, note
 from server.ops.setup.timeouts import run_with_timeout
 from server.store import key_values, schema
 from server.store.archive import gate
-from server.store.database import Database, WrongDatabase
+from server.store.database import Database, WrongDatabase, is_missing_file
 from server.store.federation import peers
 from server.store.installation_keys import require_live_database
 from server.store.tables.federation import PeerRow
+from signaling.shared.files import exists
 
 ANSWERS = 10.0  # timeout in seconds
 
@@ -98,7 +97,7 @@ def read_unrestored_warning(config: Config) -> str:
 def _wrong_database(config: Config) -> str:
     """Returns why the server would refuse a moved or empty database. Ignores other faults."""
     with suppress(Exception):
-        if config.keys_dir.exists() and config.data_dir.exists():
+        if exists(config.keys_dir) and exists(config.data_dir):
             with closing(Database(config.database_url)) as database:
                 try:
                     run_with_timeout(ANSWERS, partial(require_live_database, config, database))
@@ -125,8 +124,3 @@ def _asks_no_password(database: Database) -> bool:
         if driver.pgconn.hostaddr and not driver.pgconn.used_password:
             return True
         return trusts_any_host(conn)
-
-
-def is_missing_file(url: str) -> bool:
-    prefix = "sqlite:///"
-    return url.startswith(prefix) and not os.path.exists(unquote(url.removeprefix(prefix)))

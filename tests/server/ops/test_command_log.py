@@ -30,7 +30,7 @@ def logged(data: Path) -> list[str]:
 
 @pytest.fixture
 async def data(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    async with Site(tmp_path / "data").running() as site:
+    async with Site(tmp_path / "dữ liệu").running() as site:
         monkeypatch.setenv("CHIBO_DATA", str(site.config.data_dir))
     monkeypatch.setenv("SUDO_USER", "van")
     return site.config.data_dir
