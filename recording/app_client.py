@@ -27,6 +27,7 @@ from recording.errors import BadConfig
 from recording.job import JobSpec
 from recording.status import RecorderStatus
 from signaling.client.localhost import tls_context
+from signaling.shared.files import exists
 
 log = logging.getLogger(__name__)
 
@@ -55,7 +56,7 @@ class Signer:
 
         Raises BadConfig unless it is a P-256 key.
         """
-        if not path.exists():
+        if not exists(path):
             _create(path)
         try:
             key = serialization.load_pem_private_key(path.read_bytes(), None)

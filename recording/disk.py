@@ -26,6 +26,7 @@ from recording.manifest import Chain, Record
 from recording.timing import with_pauses
 from recording.track import Append, Begin, Close, Effect, Gap
 from recording.webm import decodes, last_unit_ticks, wrap
+from signaling.shared.files import children, exists
 
 log = logging.getLogger(__name__)
 
@@ -138,7 +139,7 @@ class SessionDisk:
             (self.directory / name).mkdir(parents=True, exist_ok=True)
         path = self.directory / manifest.NAME
         self._lock_manifest(path)
-        if not path.exists() or b"\n" not in path.read_bytes():
+        if not exists(path) or b"\n" not in path.read_bytes():
             path.write_bytes(b"")
             self._chain = Chain()
             self._totals = _Totals()
@@ -156,9 +157,9 @@ class SessionDisk:
         self._totals = _Totals()
         for record in records:
             self._totals.add(record)
-        for partial in (self.directory / "segments").glob("*.partial"):
+        for partial in children(self.directory / "segments", "*.partial"):
             partial.unlink()
-        for left in sorted((self.directory / "open").glob("*.journal")):
+        for left in children(self.directory / "open", "*.journal"):
             self._repair(left)
         last = self._totals.last_ms or records[-1]["time_ms"]
         self.record("resume")

@@ -20,6 +20,8 @@ from functools import lru_cache
 from pathlib import Path
 from typing import BinaryIO, NamedTuple
 
+from signaling.shared.files import children
+
 FOLDER = "packs"
 _SIGNATURE = b"PK\x03\x04"
 _HEADER = struct.Struct("<18xIIHH")  # before each member: its two sizes, name and extra lengths
@@ -63,7 +65,7 @@ def pack(folder: Path, digests: Mapping[str, str]) -> None:
     """
     packs = folder / FOLDER
     packs.mkdir(exist_ok=True)  # not its parents: a destroyed recording must not come back
-    for interrupted in packs.glob(".*.partial"):
+    for interrupted in children(packs, ".*.partial"):
         interrupted.unlink(missing_ok=True)
     packed = _intact(members(folder), digests)
     packed |= _write(folder, {name: digests[name] for name in digests if name not in packed})

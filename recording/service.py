@@ -23,6 +23,7 @@ from recording.disk import SessionDisk, write_problem
 from recording.errors import Busy, RecordingError
 from recording.job import JobSpec, RecordingJob
 from recording.status import State, not_recording
+from signaling.shared.files import exists
 from signaling.shared.overload import OverloadTracker
 from signaling.shared.tasks import spawn
 
@@ -220,9 +221,9 @@ class Recorder:
     def _recover_abandoned(self, running: set[str]) -> None:
         """Finishes recordings that a crashed recorder left open and that no job continues."""
         for path in self._config.directory.iterdir():
-            if path.name in running or not (path / manifest.NAME).exists():
+            if path.name in running or not exists(path / manifest.NAME):
                 continue
-            if not (path / ACK_FILE).exists():
+            if not exists(path / ACK_FILE):
                 try:
                     self._unreported[path.name] = _end(path)
                 except Busy:

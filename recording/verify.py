@@ -8,6 +8,7 @@ from pathlib import Path
 
 from recording import manifest, packs
 from recording.errors import BadManifest
+from signaling.shared.files import exists
 
 
 def first_fault(
@@ -41,7 +42,7 @@ def first_fault(
 def verify(directory: Path, head: str = "") -> str | None:
     """Checks a recording's directory; returns its first fault, or None if it is intact."""
     path = directory / manifest.NAME
-    if not path.exists():
+    if not exists(path):
         return f"{manifest.NAME} is missing"
     data = path.read_bytes()
     if not data.endswith(b"\n"):

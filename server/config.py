@@ -29,6 +29,7 @@ from server.base.settings.single_sign_on import SingleSignOnSettings
 from server.base.settings.transcription import TranscriptionSettings, VoiceSettings
 from server.base.texts import say
 from signaling.client.localhost import reachable
+from signaling.shared.files import is_dir
 from signaling.shared.settings import PORTS, SettingsReader
 from voting.translatable import join
 
@@ -414,7 +415,7 @@ def names_own_engine(env: Mapping[str, str]) -> bool:
 def web_folder(read: SettingsReader) -> Path:
     in_wheel = Path(__file__).parent / "pages"
     in_checkout = Path(__file__).parent.parent / "web" / "dist"
-    return read.path("CHIBO_WEB_DIST", in_wheel if in_wheel.is_dir() else in_checkout)
+    return read.path("CHIBO_WEB_DIST", in_wheel if is_dir(in_wheel) else in_checkout)
 
 
 def sqlite_url(file: Path) -> str:

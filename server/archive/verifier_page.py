@@ -9,6 +9,7 @@ from pathlib import Path
 
 from server.base.errors import NotFound
 from server.base.texts import english_file, text_files
+from signaling.shared.files import exists
 
 ROOT = Path(__file__).parents[2]
 # The folders of all that `chibo verify` imports or reads; the libraries come with the web build.
@@ -39,7 +40,7 @@ def verifier_page(dist: Path) -> bytes:
             *(f"server/{name}" for name in FOLDERS.split()),
         )
         files = [file for folder in folders for file in (ROOT / folder).iterdir()]
-        files += filter(Path.exists, map(english_file, text_files()))
+        files += filter(exists, map(english_file, text_files()))
         for file in sorted({*(file for file in files if file.suffix in ENDINGS), *text_files()}):
             entry = zipfile.ZipInfo(file.relative_to(ROOT).as_posix())
             archive.writestr(entry, file.read_bytes(), zipfile.ZIP_DEFLATED)

@@ -17,6 +17,7 @@ from cryptography.exceptions import InvalidTag
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
 from server.base.texts import say
+from signaling.shared.files import exists
 from voting.errors import KeyUnusable
 from voting.signing import PrivateKey, PublicKey, to_base64url
 from voting.succession import Rotation
@@ -60,7 +61,7 @@ class Keyring:
         Raises KeysUnusable when only some exist: a new key would silently lose access to what
         the old one protected.
         """
-        existing = [name for name in FILES if (folder / name).exists()]
+        existing = [name for name in FILES if exists(folder / name)]
         if not existing:
             create_key_files(folder, new_id())
         elif len(existing) < len(FILES):
@@ -120,7 +121,7 @@ def rotate(folder: Path, time: str) -> Rotation:
     installation = (folder / "installation.id").read_text("ascii").strip()
     rotations = _rotations(folder)
     former = PrivateKey.from_pem((folder / SIGNING_KEY_FILE).read_bytes())
-    if not (folder / NEXT_SIGNING_KEY_FILE).exists():
+    if not exists(folder / NEXT_SIGNING_KEY_FILE):
         write_secret(folder / NEXT_SIGNING_KEY_FILE, PrivateKey.generate().to_pem())
     new = PrivateKey.from_pem((folder / NEXT_SIGNING_KEY_FILE).read_bytes())
     if not rotations or rotations[-1].spki != to_base64url(new.public.spki):
@@ -183,7 +184,7 @@ def write_secret(path: Path, data: bytes) -> None:
 
 def ensure_secret(path: Path) -> str:
     """Reads a secret from a file, generating 256 random bits if the file is missing."""
-    if not path.exists():
+    if not exists(path):
         path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
         write_secret(path, secrets.token_urlsafe(32).encode())
     return path.read_text("ascii").strip()

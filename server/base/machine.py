@@ -11,6 +11,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from signaling.client.localhost import is_local
+from signaling.shared.files import children, exists
 from voting.translatable import with_english
 
 SERVICE = "chibo"  # the name of the packaged systemd service and of its user
@@ -35,7 +36,7 @@ def service_user(data: Path) -> str:
 
 def has_service() -> bool:
     """Returns whether the server's systemd unit is installed on this host."""
-    return any((folder / f"{SERVICE}.service").exists() for folder in UNITS)
+    return any(exists(folder / f"{SERVICE}.service") for folder in UNITS)
 
 
 def start_command() -> str:
@@ -49,7 +50,7 @@ def is_serving(recordings: Path, user: str) -> bool:
     alters. The service's capability hides its environment, so its owner `user` is matched instead.
     """
     variable = b"CHIBO_RECORDING_DIR=" + os.fsencode(recordings)
-    for process in Path("/proc").glob("[0-9]*"):
+    for process in children(Path("/proc"), "[0-9]*"):
         with suppress(OSError, KeyError):  # the process ended, or is another user's
             if b"\0-P\0-m\0server.cli\0" not in (process / "cmdline").read_bytes():
                 continue
@@ -109,7 +110,7 @@ def media_buffer() -> int:
 
 def free_bytes(folder: Path) -> int:
     """Returns the free disk space at a folder, which need not exist yet."""
-    existing = next(path for path in (folder, *folder.parents) if path.exists())
+    existing = next(path for path in (folder, *folder.parents) if exists(path))
     return shutil.disk_usage(existing).free
 
 

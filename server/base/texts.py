@@ -15,6 +15,7 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
+from signaling.shared.files import exists
 from voting.stored_english import Template, recognise
 from voting.translatable import Translatable, choose_plurals, english_params
 
@@ -137,7 +138,7 @@ def catalogue() -> dict[str, str]:
 
 @cache
 def english_catalogue() -> dict[str, str]:
-    return _load(file for file in map(english_file, text_files()) if file.exists())
+    return _load(file for file in map(english_file, text_files()) if exists(file))
 
 
 def _load(files: Iterable[Path]) -> dict[str, str]:

@@ -17,6 +17,7 @@ from server.base.terminal import output_language, show, show_error
 from server.base.texts import say
 from server.config import Config, ConfigError
 from server.ops.process_settings import recorder_settings
+from signaling.shared.files import is_dir, is_file
 
 
 def settings(*, at_work: bool = True) -> Config:
@@ -146,7 +147,7 @@ def serve(options: argparse.Namespace) -> int:
     from server.ops.settings_file import override_warnings
     from server.preload import preloaded
 
-    if (file := options.settings_read) and file.is_file():
+    if (file := options.settings_read) and is_file(file):
         for sentence in override_warnings(file, os.environ):
             show_error(sentence)
     configure("supervisor")
@@ -329,7 +330,7 @@ def verify(options: argparse.Namespace) -> int:
     from server.session.law.replay import replay_findings
     from server.verify.command import main as verify_main
 
-    if options.trust and not options.trust.is_dir():
+    if options.trust and not is_dir(options.trust):
         raise ConfigError([say("command.no_trust_folder", folder=options.trust)])
     signatures = partial(verify_dossier_document, now=datetime.now(UTC), trust_dir=options.trust)
     language = options.language or output_language()

@@ -13,6 +13,7 @@ from shutil import get_terminal_size
 from typing import Any
 
 from server.base.texts import english_file
+from signaling.shared.files import is_dir
 from voting.translatable import Language, choose_plurals
 
 GROUPS = {
@@ -70,5 +71,5 @@ def _manual_folder(language: Language) -> Path:
     """Returns the folder of the operating manual, in a checkout or an installed wheel."""
     checkout = Path(__file__).resolve().parents[2]
     manual = "docs/operating/vi" if language == "vi" else "docs/operating"
-    root = checkout if (checkout / manual).is_dir() else Path(sys.prefix, "share/doc/chibo")
+    root = checkout if is_dir(checkout / manual) else Path(sys.prefix, "share/doc/chibo")
     return root / manual

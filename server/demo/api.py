@@ -17,6 +17,7 @@ from server.demo.verification import verdict_on
 from server.http.call import Call
 from server.http.services import Services
 from server.store.accounts import people
+from signaling.shared.files import exists
 
 
 def _require_demo(services: Services) -> None:
@@ -91,7 +92,7 @@ async def verify_copy(call: Call) -> models.DemoVerdict:
 
 def _copy(services: Services, kind: str) -> bytes:
     _require_demo(services)
-    if not (file := tours.dossier_file(services.config)).exists():
+    if not exists(file := tours.dossier_file(services.config)):
         raise NotFound
     dossier = file.read_bytes()
     if kind == "original":

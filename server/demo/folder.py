@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import TextIO
 
 from server.ops.launch import CannotStart
+from signaling.shared.files import exists, is_dir
 
 MARK = "demo"  # marks a folder whose data is fictional and may be wiped
 UNSEEDED = "unseeded"  # exists from the beginning of the first start until its data is complete
@@ -32,7 +33,7 @@ def claimed(root: Path, *, fresh: bool, stored_here: bool) -> Iterator[None]:
     Without `stored_here`, databases or files lie elsewhere and need the keys in this folder.
     """
     root.mkdir(parents=True, exist_ok=True)
-    is_foreign = not (root / MARK).exists() and any(path.name != ONCE for path in root.iterdir())
+    is_foreign = not exists(root / MARK) and any(path.name != ONCE for path in root.iterdir())
     if fresh and is_foreign:
         raise CannotStart(f"{root} is not a demo's folder, so it was not wiped.")
     with (root / MARK).open("a") as lock:
@@ -40,9 +41,9 @@ def claimed(root: Path, *, fresh: bool, stored_here: bool) -> Iterator[None]:
             fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except BlockingIOError:
             raise CannotStart(f"A demo is already running in {root}; stop it first.") from None
-        if fresh or (root / UNSEEDED).exists():
+        if fresh or exists(root / UNSEEDED):
             _wipe(root)
-        if stored_here and not any((root / name).exists() for name in INSTALLATIONS):
+        if stored_here and not any(exists(root / name) for name in INSTALLATIONS):
             (root / UNSEEDED).touch()
         yield
 
@@ -54,7 +55,7 @@ def mark_seeded(root: Path) -> None:
 def _wipe(root: Path) -> None:
     for name in (*INSTALLATIONS, "lan", RESULTS, NAME, f"{NAME}.1", UNSEEDED):
         path = root / name
-        shutil.rmtree(path) if path.is_dir() else path.unlink(missing_ok=True)
+        shutil.rmtree(path) if is_dir(path) else path.unlink(missing_ok=True)
 
 
 @contextmanager

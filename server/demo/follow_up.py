@@ -13,6 +13,7 @@ from server.demo.headless import Account
 from server.demo.people import CHAIR, OFFICER, FictionalPerson
 from server.demo.seed import CELL
 from server.oversight.enrolment.devices import signed_statement
+from signaling.shared.files import exists
 from voting.signing import PrivateKey, statement_hash, to_base64url
 
 
@@ -80,7 +81,7 @@ class WitnessDevice:
         self.api = officer
         self.member_id = member_id
         self.file = committee.data_dir / "synthetic" / f"{member_id}.pem"
-        self.is_enrolled = self.file.exists()
+        self.is_enrolled = exists(self.file)
         self.key = (
             PrivateKey.from_pem(self.file.read_bytes())
             if self.is_enrolled

@@ -17,6 +17,7 @@ from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 
 from server.base.keys import write_secret
 from signaling.client.localhost import local_address
+from signaling.shared.files import exists
 
 AUTHORITY_LASTS = timedelta(days=365)
 CERTIFICATE_LASTS = timedelta(days=90)
@@ -62,7 +63,7 @@ def prepare_lan(root: Path) -> LanAddress:
 def prepare_certificate(folder: Path, host: str) -> None:
     """Writes server.pem and server.key, and authority.pem unless it exists."""
     folder.mkdir(parents=True, exist_ok=True, mode=0o700)
-    if not (folder / "authority.pem").exists():
+    if not exists(folder / "authority.pem"):
         _make_authority(folder)
     (folder / "server.key").unlink(missing_ok=True)
     _make_certificate(folder, host)  # anew at every start: the address may have changed

@@ -18,6 +18,7 @@ from server.config import Config
 from server.demo.people import BY_SLUG, PEOPLE, FictionalPerson
 from signaling.client import assets
 from signaling.client.assets import Asset, Frame
+from signaling.shared.files import exists
 
 FOLDER = "portraits-1"  # a new number has the pictures of an existing demo drawn again
 FRAME_SECONDS = 0.1
@@ -39,7 +40,7 @@ def portrait_file(config: Config, person: FictionalPerson) -> Path:
 
 async def draw_missing(config: Config, people: Iterable[FictionalPerson]) -> None:
     files = [portrait_file(config, person) for person in people]
-    if missing_files := [str(file) for file in files if not file.exists()]:
+    if missing_files := [str(file) for file in files if not exists(file)]:
         command = (sys.executable, "-P", "-m", "server.demo.portraits", *missing_files)
         await asyncio.to_thread(subprocess.check_call, command)
 

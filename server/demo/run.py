@@ -32,6 +32,7 @@ from server.ops.launch import (
 )
 from server.ops.memory import releasing_unused_memory
 from signaling.config import default_workers
+from signaling.shared.files import is_dir
 from voting.translatable import join
 
 USUAL_MEMBERS = 13  # with the chair, two thirds of the cell
@@ -264,7 +265,7 @@ def make_plans(root: Path, env: Mapping[str, str], network: LanAddress | None) -
     # Where `chibo model fetch` puts it: outside the two installations, so that --fresh keeps it.
     model_folder = fetched_model_folder(Path(env.get("CHIBO_DATA") or "data"))
     has_remote_recogniser = "CHIBO_SCRIBE_URL" in passed
-    if model_folder.is_dir() and not has_remote_recogniser:
+    if is_dir(model_folder) and not has_remote_recogniser:
         passed.setdefault("CHIBO_SCRIBE_DIR", str(model_folder.absolute()))
     gateway = {name: value for name, value in env.items() if name.startswith("CHIBO_SIP")}
     plans = []

@@ -14,6 +14,7 @@ from server.demo.people import MINUTE_TAKER, FictionalPerson
 from server.demo.script import COMMENTER, LINES, OPINIONS, READ_OUT_LINES
 from signaling.client import assets
 from signaling.client.assets import Frame
+from signaling.shared.files import children
 
 VOICES = Path(__file__).parent / "voices"
 PACKET_SECONDS = 0.02
@@ -67,7 +68,7 @@ def spoken_texts() -> list[tuple[FictionalPerson, str]]:
 def _synthesise_all() -> None:
     from recording import synthetic  # loads FFmpeg
 
-    for old_file in VOICES.glob("*.audio"):
+    for old_file in children(VOICES, "*.audio"):
         old_file.unlink()
     for speaker, text in spoken_texts():
         sound = synthetic.utterance(text, ESPEAK_OPTIONS[speaker.slug].split())

@@ -23,6 +23,7 @@ from server.gateway import app_socket
 from server.gateway.media import messages
 from server.gateway.media.messages import KeyframeWanted, Negotiated, Setup
 from server.gateway.media.negotiation import Negotiation
+from signaling.shared.files import is_dir
 from signaling.shared.tasks import first_result, spawn
 
 LIMITS = runner.Limits(seconds=24 * 3600, memory=3072 * runner.MB)
@@ -59,7 +60,7 @@ class Call:
         *,
         secure: bool,
     ) -> None:
-        if not system_id and not prompts.is_dir():
+        if not system_id and not is_dir(prompts):
             raise OSError(errno.ENOENT, "no telephone prompts")
         self._config = config
         self._prompts = prompts

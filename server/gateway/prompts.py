@@ -13,6 +13,7 @@ from server.base.settings.transcription import voice_in
 from server.base.texts import catalogue, say
 from server.config import Config
 from server.documents.papers.voice import VoiceFailed, piper_program, synthesise, synthesise_plainly
+from signaling.shared.files import is_file
 
 TABLE = "telephone_prompt."
 FOLDER = "telephone-prompts"  # in the data folder
@@ -71,7 +72,7 @@ async def _prepare(config: Config, folder: Path) -> None:
     recordings = _recordings(config)
     files = [(file, file.stat().st_size, file.stat().st_mtime) for file in recordings.values()]
     stamp = hashlib.sha256(repr((piper, texts, config.gateway.prompts, files)).encode()).digest()
-    if (folder / STAMP).is_file() and (folder / STAMP).read_bytes() == stamp:
+    if is_file(folder / STAMP) and (folder / STAMP).read_bytes() == stamp:
         return
     shutil.rmtree(folder, ignore_errors=True)  # older prompts may name other keys
     if fault := voice_fault(config):

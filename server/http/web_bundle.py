@@ -19,6 +19,7 @@ from server.base.errors import NotFound
 from server.base.texts import say
 from server.http.compression import accepts_encoding
 from server.http.problems import problem_response
+from signaling.shared.files import files_below
 
 SMALL = 900  # bytes; below this gzip does not pay
 ALREADY_COMPRESSED = (".woff2", ".png", ".jpg", ".webp", ".gz")
@@ -80,9 +81,9 @@ class Bundle:
             return cls._preloaded[dist]
         assets: dict[str, Asset] = {}
         total = hashlib.sha256()
-        bundle_paths = sorted(dist.rglob("*")) if dist.is_dir() else []
+        bundle_paths = files_below(dist)
         for path in bundle_paths:
-            if path.is_file() and path.suffix not in (".gz", ".map"):
+            if path.suffix not in (".gz", ".map"):
                 name = path.relative_to(dist).as_posix()
                 body = path.read_bytes()
                 digest = hashlib.sha256(body).hexdigest()

@@ -23,6 +23,7 @@ from server.store.accounts.security_log import write_audit
 from server.store.database import Connection, Database
 from server.store.meeting import sessions
 from server.store.schema import require_current
+from signaling.shared.files import exists
 from voting.signing import from_base64url
 from voting.translatable import join
 
@@ -98,7 +99,7 @@ def _erase_secrets(conn: Connection, config: Config, now: datetime) -> tuple[str
 
 def _key_owner(config: Config) -> str | None:
     """Returns the installation id of the keys on disk, or None if they are missing or unusable."""
-    if not any((config.keys_dir / name).exists() for name in FILES):
+    if not any(exists(config.keys_dir / name) for name in FILES):
         return None
     try:
         return Keyring.open(config.keys_dir).installation_id

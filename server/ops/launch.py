@@ -50,6 +50,7 @@ from server.store.schema import current
 from signaling.client.localhost import is_local, local_address, reachable
 from signaling.config import MIN_SECRET, MediaConfig
 from signaling.errors import LocalError
+from signaling.shared.files import exists
 from signaling.shared.tasks import spawn
 from voting.signing import PrivateKey, to_base64url
 from voting.translatable import join
@@ -100,10 +101,10 @@ def with_secrets(env: Mapping[str, str]) -> dict[str, str]:
 
 
 def _ensure_recorder_key(private_file: Path, public_file: Path) -> None:
-    if not private_file.exists():
+    if not exists(private_file):
         write_secret(private_file, PrivateKey.generate().to_pem())
     spki = to_base64url(PrivateKey.from_pem(private_file.read_bytes()).public.spki)
-    if not public_file.exists() or public_file.read_text("ascii").strip() != spki:
+    if not exists(public_file) or public_file.read_text("ascii").strip() != spki:
         public_file.write_text(spki, "ascii")
 
 

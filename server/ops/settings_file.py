@@ -13,6 +13,7 @@ from pathlib import Path
 
 from server.base.texts import say
 from server.ops.setting_names import closest_setting, is_known_setting
+from signaling.shared.files import exists
 
 DEFAULT = Path("/etc/chibo/chibo.env")
 # Longer byte order marks first, because UTF-32's begins with UTF-16's.
@@ -82,9 +83,10 @@ def _should_read(file: Path, env: Mapping[str, str]) -> bool:
 
     It is skipped if missing, or if it is unreadable and systemd has already passed its values.
     """
-    if not os.path.exists(file):
+    try:
+        return exists(file) and (os.access(file, os.R_OK) or not env.get("CHIBO_DATA"))
+    except PermissionError:  # its folder belongs to another user's installation
         return False
-    return os.access(file, os.R_OK) or not env.get("CHIBO_DATA")
 
 
 def read(file: Path) -> dict[str, str]:

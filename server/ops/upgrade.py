@@ -20,6 +20,7 @@ from server.store.database import Database
 from server.store.installation_keys import has_schema
 from server.store.meeting import sessions
 from server.store.schema import current, head, migration_lock, upgrade
+from signaling.shared.files import exists
 
 
 class UpgradeRefused(Exception):
@@ -68,7 +69,7 @@ def roll_back_upgrade(config: Config, *, at_once: bool = False) -> str:
     """
     sqlite = config.database_url.startswith("sqlite:")
     saved_copy = _pre_upgrade_dir(config) / (SQLITE if sqlite else POSTGRES)
-    if not saved_copy.exists():
+    if not exists(saved_copy):
         raise UpgradeRefused(say("upgrade.no_way_back", folder=_pre_upgrade_dir(config)))
     before = schema_version_of(saved_copy)
     with closing(Database(config.database_url)) as database:

@@ -28,6 +28,7 @@ from obstore.store import S3Store
 from recording import packs
 from server.base.errors import Unavailable
 from server.store.core import Blobs, BlobStream
+from signaling.shared.files import exists, files_below
 from signaling.shared.tasks import spawn
 
 if TYPE_CHECKING:
@@ -61,7 +62,7 @@ def local_folder(url: str) -> Path | None:
 
 def remove_tree(folder: Path) -> None:
     """Deletes a folder, also while another thread deletes files in it. Raises OSError."""
-    while folder.exists():
+    while exists(folder):
         with suppress(FileNotFoundError):
             shutil.rmtree(folder)
 
@@ -131,10 +132,14 @@ class LocalBlobs:
 
 def _walk(root: Path) -> list[Path]:
     paths = set[Path]()
-    for parent, _, files in os.walk(root):
-        if (folder := Path(parent)).name != packs.FOLDER:
-            paths.update(filter(Path.is_file, (folder / name for name in files)))
-            paths.update(folder / name for name in packs.members(folder) if "/" not in name)
+    packed_folders = set[Path]()
+    for path in files_below(root):
+        if path.parent.name == packs.FOLDER:
+            packed_folders.add(path.parent.parent)
+        else:
+            paths.add(path)
+    for folder in packed_folders:
+        paths.update(folder / name for name in packs.members(folder) if "/" not in name)
     return sorted(paths)
 
 
@@ -188,7 +193,7 @@ def _link_if_absent(part: Path, path: Path) -> None:
     except OSError:  # this file system has no links
         with (path.parent / ".lock").open("w") as lock:
             fcntl.flock(lock, fcntl.LOCK_EX)
-            if not path.exists():
+            if not exists(path):
                 part.replace(path)
 
 

@@ -14,6 +14,8 @@ from pathlib import Path
 from types import ModuleType
 from typing import Any
 
+from signaling.shared.files import children, exists
+
 MODULE = "_media"
 SOURCES = Path(__file__).parent
 HEADERS = ("media.h", "recorder.h")
@@ -29,7 +31,7 @@ def declarations() -> str:
 
 def library() -> Path:
     """Returns the compiled library's path, named by its sources' hash (stable ABI, PEP 384)."""
-    texts = sorted([*SOURCES.glob("*.c"), *SOURCES.glob("*.h")])
+    texts = sorted([*children(SOURCES, "*.c"), *children(SOURCES, "*.h")])
     digest = hashlib.sha256(b"".join(path.read_bytes() for path in texts)).hexdigest()[:16]
     return SOURCES / f"{MODULE}-{digest}.abi3.so"
 
@@ -38,7 +40,7 @@ def library() -> Path:
 def load(path: Path | None = None) -> ModuleType | None:
     """Loads the compiled cffi module; returns None if it is missing or incompatible."""
     path = path or library()
-    if not path.exists():
+    if not exists(path):
         return None
     loader = importlib.machinery.ExtensionFileLoader(MODULE, str(path))
     spec = importlib.util.spec_from_loader(MODULE, loader)

@@ -15,6 +15,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from signaling.native import HEADERS, MODULE, SOURCES, declarations, library
+from signaling.shared.files import children, exists
 
 PREAMBLE = "#include <stdint.h>\n" + "".join(f'#include "{name}"\n' for name in HEADERS)
 SANITIZERS = ("-g", "-O1", "-fno-omit-frame-pointer", "-fsanitize=address,undefined")
@@ -27,7 +28,7 @@ def missing() -> str:
         return "Linux (recvmmsg, sendmmsg)"
     if shutil.which(_compiler()[0]) is None:
         return "a C23 compiler, such as GCC 16"
-    if not Path(sysconfig.get_path("include"), "Python.h").exists():
+    if not exists(Path(sysconfig.get_path("include"), "Python.h")):
         return "Python's headers"
     return ""
 
@@ -56,7 +57,7 @@ def build(target: Path, flags: tuple[str, ...] = ()) -> None:
                 f"-I{sysconfig.get_path('include')}",
                 f"-I{SOURCES}",
                 str(wrapper),
-                *(str(path) for path in sorted(SOURCES.glob("*.c"))),
+                *(str(path) for path in children(SOURCES, "*.c")),
                 "-lm",
                 "-o",
                 str(output),
@@ -76,7 +77,7 @@ def main(arguments: Sequence[str] = ()) -> int:
         print("LD_PRELOAD=$(cc -print-file-name=libasan.so) ASAN_OPTIONS=detect_leaks=0 pytest …")
         print(f"Afterwards delete {target}")
         return 0
-    if target.exists():
+    if exists(target):
         return 0
     lacking = missing()
     if lacking:
@@ -88,7 +89,7 @@ def main(arguments: Sequence[str] = ()) -> int:
         reason = next((line for line in error.stderr.splitlines() if "error" in line), "")
         print(f"Compiling failed, so the media engine uses Python: {reason}", file=sys.stderr)
         return 0
-    for old in target.parent.glob("*.so"):
+    for old in children(target.parent, "*.so"):
         if old != target:
             old.unlink()
     return 0

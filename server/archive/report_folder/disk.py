@@ -22,6 +22,8 @@ from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
 
+from signaling.shared.files import exists
+
 WORK_FOLDER = ".chibo"
 PARTIAL = "partial-"  # prefix of an entry that is being written
 DISCARDED = "discarded-"  # prefix of a folder that is being deleted
@@ -64,7 +66,7 @@ class ReportFolder:
 
     def publish(self, name: str, files: Mapping[str, bytes], marker: bytes) -> None:
         """Makes the files appear together under `name`, unless that has happened before."""
-        if not os.access(name, os.F_OK, dir_fd=self._work):
+        if not exists(name, dir_fd=self._work):
             self._claim(name, files, marker)
         self.release(name)
 

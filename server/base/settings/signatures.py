@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Self
 
 from server.base.texts import say
+from signaling.shared.files import is_dir, is_file
 from signaling.shared.settings import SettingsReader
 
 
@@ -22,9 +23,9 @@ class SigningSettings:
         url = read.secret("CHIBO_TSA_URL")
         folder = read.text("CHIBO_TRUST_DIR")
         module = read.text("CHIBO_PKCS11_MODULE")
-        if folder and not Path(folder).is_dir():
+        if folder and not is_dir(folder):
             read.problems.append(say("signatures.config.folder", path=folder))
-        if module and not Path(module).is_file():
+        if module and not is_file(module):
             read.problems.append(say("signatures.config.module", path=module))
         if url and not re.fullmatch(r"https?://[^\s/]\S*", url):
             read.problems.append(say("signatures.config.stamp"))

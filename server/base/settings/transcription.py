@@ -5,6 +5,7 @@ import ipaddress
 import json
 import os
 from collections.abc import Collection
+from contextlib import suppress
 from dataclasses import dataclass, field
 from importlib.util import find_spec
 from pathlib import Path
@@ -12,6 +13,7 @@ from typing import Self
 from urllib.parse import urlsplit
 
 from server.base.texts import say
+from signaling.shared.files import children, is_dir, is_file
 from signaling.shared.settings import SettingsReader
 
 MODELS_FOLDER = "speech-models"  # in the data folder
@@ -78,8 +80,9 @@ class TranscriptionSettings:
         elif is_enabled and folder:
             read.problems += _model_folder_problems(folder)
         fetched_folder = fetched_model_folder(read.path("CHIBO_DATA", Path("data")))
-        if folder is None and os.path.isdir(fetched_folder) and has_sherpa():
-            folder = fetched_folder
+        with suppress(PermissionError):  # `chibo check` says who may not use the data folder
+            if folder is None and is_dir(fetched_folder) and has_sherpa():
+                folder = fetched_folder
         has_local_model = is_enabled and bool(folder or embedded_library())
         model = _read_server(read, "CHIBO_LLM_URL", "CHIBO_LLM_MODEL", "CHIBO_LLM_TOKEN")
         return cls(
@@ -167,7 +170,7 @@ def choose_transducer_files(names: Collection[str]) -> dict[str, str]:
 
 def find_transducer_files(folder: Path) -> dict[str, str]:
     """Returns the paths of a model's files. Raises ModelUnavailable if one is missing."""
-    file_names = choose_transducer_files([file.name for file in folder.glob("*")])
+    file_names = choose_transducer_files([file.name for file in children(folder)])
     return {part: str(folder / name) for part, name in file_names.items()}
 
 
@@ -202,5 +205,5 @@ def fetched_voice_folder(data_dir: Path) -> Path:
 
 def voice_in(folder: Path) -> Path | None:
     """Finds a Piper voice model in a folder: NAME.onnx beside NAME.onnx.json."""
-    paths = sorted(folder.glob("*.onnx"))
-    return next((path for path in paths if path.with_suffix(".onnx.json").is_file()), None)
+    paths = children(folder, "*.onnx")
+    return next((path for path in paths if is_file(path.with_suffix(".onnx.json"))), None)

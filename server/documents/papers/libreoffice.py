@@ -6,6 +6,7 @@ from pathlib import Path
 
 from server.base.confined.runner import Job, Limits, run
 from server.documents.papers.office_formats import Kind
+from signaling.shared.files import exists, is_file
 
 _MODULES: dict[Kind, str] = {"text": "writer", "sheets": "calc", "slides": "impress"}
 # Distributions link these into its folder.
@@ -34,7 +35,7 @@ def find_program(kind: Kind = "text") -> Path | None:
         return None
     folder = Path(script).resolve().parent
     complete = all(
-        (folder / file).is_file()
+        is_file(folder / file)
         for file in ("soffice.bin", f"../share/registry/{_MODULES[kind]}.xcd")
     )
     return folder / "soffice.bin" if complete else None
@@ -43,7 +44,7 @@ def find_program(kind: Kind = "text") -> Path | None:
 def has_math() -> bool:
     """Whether LibreOffice Math is installed. Without it, equations vanish from the pages."""
     program = find_program()
-    return program is not None and (program.parents[1] / "share/registry/math.xcd").is_file()
+    return program is not None and is_file(program.parents[1] / "share/registry/math.xcd")
 
 
 async def convert_file(
@@ -52,7 +53,7 @@ async def convert_file(
     """Converts `source` to `target` (suffix[:filter]). Returns the new file, or None."""
     folder = source.parent
     settings = folder / "profile/user/registrymodifications.xcu"
-    if not settings.exists():
+    if not exists(settings):
         settings.parent.mkdir(parents=True)
         settings.write_text(_registry(), "utf-8")
     command = [
@@ -69,7 +70,7 @@ async def convert_file(
         if status != _RESTART:
             break
     output = source.with_suffix("." + target.partition(":")[0])
-    return output if status == 0 and output.is_file() else None
+    return output if status == 0 and is_file(output) else None
 
 
 def pdf_target(kind: Kind, pages: int) -> str:

@@ -35,6 +35,7 @@ from server.documents.signatures.messages import (
     VisibleText,
 )
 from server.documents.signatures.trust_files import PARSE_ERRORS, trust_files
+from signaling.shared.files import is_file
 
 LIMITS = Limits(seconds=60, waiting=120, memory=2048 * MB)
 TOKEN_LIMITS = replace(LIMITS, memory=16_384 * MB)  # makers' libraries reserve much address space
@@ -161,7 +162,7 @@ def _run(
     arguments = pdf, replace(expected, trust_dir=trust_dir, revocation_cache=cache), *extra
     job = replace(
         _job("subprocess_main", task, arguments),
-        readable=[file for file in trust_files(trust_dir) if os.path.isfile(file)],
+        readable=[file for file in trust_files(trust_dir) if is_file(file)],
         listable=[trust_dir] if trust_dir else [],
         watch=answering(broker.reply),
     )

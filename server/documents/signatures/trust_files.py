@@ -13,6 +13,8 @@ from pathlib import Path
 from asn1crypto import cms, core, crl, x509
 from cryptography.exceptions import InvalidSignature, UnsupportedAlgorithm
 
+from signaling.shared.files import children
+
 FILE_SUFFIXES = (".pem", ".crt", ".cer", ".der", ".p7b", ".p7c", ".crl")
 ALLOW_SHA1 = "allow-sha1-"  # begins the name of a file whose certificates may be signed with SHA-1
 PARSE_ERRORS = (ValueError, TypeError, LookupError, AttributeError)  # of asn1crypto
@@ -30,7 +32,7 @@ class TrustFolder:
 
 
 def trust_files(folder: Path | None) -> list[Path]:
-    files = sorted(folder.glob("[!.]*")) if folder else []
+    files = children(folder, "[!.]*") if folder else []
     return [file for file in files if file.suffix.lower() in FILE_SUFFIXES]
 
 

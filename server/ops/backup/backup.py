@@ -67,6 +67,7 @@ from server.store.database import Database
 from server.store.federation import restores
 from server.store.installation_keys import registered_id
 from server.store.schema import head
+from signaling.shared.files import children, exists, is_dir, is_file, is_symlink
 from voting.translatable import join
 
 MIN_LENGTH = 12  # characters
@@ -85,7 +86,7 @@ def make_backup(
     With a pool (a folder beside the archive), only the database and keys go into the archive.
     The archive gets its name only after `check` has passed, so a crash leaves no unchecked backup.
     """
-    if target.exists():
+    if exists(target):
         raise BackupFailed(say("backup_command.exists", file=target))
     part = target.with_name(f".{target.name}.part")
     digests: dict[str, str] = {}
@@ -188,7 +189,7 @@ def _next_steps(
         lines.append(say("restore.to_bucket", url=(config.data_dir / "blobs").resolve().as_uri()))
     if not (passphrase_file and KEYS in archive.listed):
         lines.append(say("backup_command.copy_keys", folder=config.keys_dir))
-    if trust.exists() and trust != config.signing.trust_dir:
+    if exists(trust) and trust != config.signing.trust_dir:
         lines.append(say("backup.trust", here=trust, used=config.signing.trust_dir))
     if wrong_kind := explain_wrong_kind(config, archive.kind):
         lines.append(wrong_kind)
@@ -334,8 +335,8 @@ def files(config: Config) -> Iterator[tuple[str, Path]]:
         for path in _files(folder, config.keys_dir):
             if not (nested and backups and path.is_relative_to(backups)):
                 yield f"{kind}/{path.relative_to(folder).as_posix()}", path
-    for path in sorted(config.signing.trust_dir.glob("[!.]*")):  # including symlinks
-        if path.suffix.lower() in FILE_SUFFIXES and path.is_file():
+    for path in children(config.signing.trust_dir, "[!.]*"):  # including symlinks
+        if path.suffix.lower() in FILE_SUFFIXES and is_file(path):
             yield f"{TRUST}/{path.name}", path
 
 
@@ -348,24 +349,24 @@ def _files(folder: Path, keys: Path | None = None, above: tuple[Path, ...] = ())
         return
     try:
         # Segments after the lists that name them, because both may be growing.
-        children = sorted(folder.iterdir(), key=lambda path: (path.name == "segments", path.name))
+        entries = sorted(folder.iterdir(), key=lambda path: (path.name == "segments", path.name))
     except FileNotFoundError:
         return  # nothing was written there yet, or it has just been destroyed
-    for path in children:
+    for path in entries:
         if _leads_to(path, keys):
             continue
-        if path.is_file():
+        if is_file(path):
             yield path
-        elif path.is_dir() and path.name not in (OF_THE_DISK, packs.FOLDER):
+        elif is_dir(path) and path.name not in (OF_THE_DISK, packs.FOLDER):
             yield from _files(path, keys, (*above, real))
     # Listed last: a segment that has gone since the listing above is in a pack by now.
-    if (packed := folder / packs.FOLDER).is_dir() and not _leads_to(packed, keys):
+    if is_dir(packed := folder / packs.FOLDER) and not _leads_to(packed, keys):
         yield from (p for p in _files(packed, keys, (*above, real)) if p.suffix != ".partial")
 
 
 def _leads_to(path: Path, keys: Path | None) -> bool:
     """Checks if the path is a link into or above the key folder. Raises OSError if it dangles."""
-    if not path.is_symlink():
+    if not is_symlink(path):
         return False
     path.stat()
     target = path.resolve()

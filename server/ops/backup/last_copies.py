@@ -23,6 +23,7 @@ from server.store.archive import retention, stored_files
 from server.store.blobs import local_folder
 from server.store.database import Database
 from server.store.federation import peers
+from signaling.shared.files import exists
 
 _RECORDING = re.compile(r"(?:recordings|blobs/recording)/([^/]+)/(.+)")
 
@@ -77,7 +78,7 @@ class LostFiles:
 
     def _size(self, digest: str) -> int:
         path = self._pool.path(digest)
-        return path.stat().st_size if path.exists() else 0
+        return path.stat().st_size if exists(path) else 0
 
     def _load_segments(self, session_id: str) -> tuple[Path, dict[str, str] | None]:
         """Returns a recording's folder and the hashes that it should hold; None if unknown."""
@@ -104,7 +105,7 @@ def public_keys(config: Config) -> set[str]:
 
 
 def _keyring(config: Config) -> Keyring | None:
-    if (config.keys_dir / SIGNING_KEY_FILE).exists():  # otherwise opening would create keys
+    if exists(config.keys_dir / SIGNING_KEY_FILE):  # otherwise opening would create keys
         with suppress(KeysUnusable):
             return Keyring.open(config.keys_dir)
     return None

@@ -9,6 +9,7 @@ from pathlib import Path
 from server.base.texts import say
 from server.base.times import hour_vi
 from server.ops.backup.reader import BackupFailed, installation_in_name, open_archive
+from signaling.shared.files import children
 from voting.translatable import join
 
 MAX_NAMED = 5
@@ -59,7 +60,7 @@ def _read_folder(folder: Path, skipped: Path | None = None) -> tuple[list[Neighb
     """Returns the folder's backups, newest first, and the names of those that cannot be read."""
     backups = []
     unreadable = []
-    for path in sorted(folder.glob("*.tar"), reverse=True):
+    for path in sorted(children(folder, "*.tar"), reverse=True):
         if path == skipped:
             continue
         try:

@@ -12,6 +12,8 @@ from datetime import date
 from pathlib import Path
 from typing import IO
 
+from signaling.shared.files import files_below
+
 CHUNK = 1 << 20  # bytes
 REREAD_BYTES = 2 * 1024**3  # of old files in one night, while that takes at most MAX_NIGHTS
 MAX_NIGHTS = 32
@@ -84,8 +86,8 @@ class BackupPool:
 
     def prune(self, used: Collection[str]) -> None:
         """Deletes pool files that no backup uses, including those of interrupted backups."""
-        for path in self.folder.rglob("*"):
-            if path.is_file() and path.name not in used:
+        for path in files_below(self.folder):
+            if path.name not in used:
                 path.unlink()
 
 

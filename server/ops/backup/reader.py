@@ -19,6 +19,7 @@ from server.base.texts import say
 from server.gateway.sip.proxy_config import PROXY_FOLDER
 from server.ops.backup.pool import CHUNK, BackupPool
 from server.store.schema import head
+from signaling.shared.files import exists, is_dir, is_symlink
 from voting.translatable import join
 
 FORMAT = 1
@@ -79,7 +80,7 @@ class BackupArchive:
 
     def require_pool(self) -> None:
         """Raises BackupFailed if the archive was copied without its folder of files."""
-        if self._pool is not None and not self._pool.folder.is_dir():
+        if self._pool is not None and not is_dir(self._pool.folder):
             raise BackupFailed(say("restore.no_pool", folder=self._pool.folder))
 
     def readable_part(self, name: str) -> Iterator[bytes]:
@@ -184,9 +185,9 @@ def _write_chunks(path: Path, chunks: Iterable[bytes]) -> str:
 
 def is_empty(folder: Path) -> bool:
     """Checks that a folder tree has no files, ignoring those of `chibo setup` and `lost+found`."""
-    return not folder.exists() or all(
+    return not exists(folder) or all(
         path.name in (OF_THE_DISK, MODELS_FOLDER, VOICES_FOLDER, PROXY_FOLDER)
-        or (path.is_dir() and is_empty(path))
+        or (is_dir(path) and is_empty(path))
         for path in folder.iterdir()
     )
 
@@ -212,7 +213,7 @@ class RestoreWriter:
             return
         for file in (*self._files, *self._data.iterdir()):  # including SQLite's side files
             with suppress(OSError):
-                if not file.is_symlink():
+                if not is_symlink(file):
                     file.unlink()
         for folder in reversed(self._folders):
             with suppress(OSError):
@@ -221,15 +222,15 @@ class RestoreWriter:
     def write_file(self, path: Path, chunks: Iterable[bytes]) -> str:
         """Writes a new file, remembers it for rollback and returns its SHA-256."""
         self._make(path.parent)
-        if not path.exists():  # an existing file is refused, and must not be rolled back
+        if not exists(path):  # an existing file is refused, and must not be rolled back
             self._files.append(path)
         return _write_chunks(path, chunks)
 
     def written_bytes(self) -> int:
-        return sum(file.stat().st_size for file in self._files if file.exists())
+        return sum(file.stat().st_size for file in self._files if exists(file))
 
     def _make(self, folder: Path) -> None:
-        if not folder.exists():
+        if not exists(folder):
             self._make(folder.parent)
             folder.mkdir(mode=0o700)
             self._folders.append(folder)

@@ -38,6 +38,7 @@ from server.store.archive import gate, stored_files
 from server.store.database import Connection, Database
 from server.store.federation import restores
 from server.store.schema import current, head
+from signaling.shared.files import children
 from voting.translatable import join
 
 MINUTE_STAMP = "%Y%m%d-%H%M"
@@ -161,7 +162,7 @@ class _Series:
     def _write(self, name: str, now: datetime, pool: BackupPool) -> tuple[Path, str]:
         config = self.config
         passphrase = self.config.upkeep.backup_passphrase_file
-        for partial in self.folder.glob(f".{self.name}-*.part"):
+        for partial in children(self.folder, f".{self.name}-*.part"):
             partial.unlink()
         self._require_room(pool)
         minute = now.replace(second=0, microsecond=0)
@@ -182,7 +183,9 @@ class _Series:
                 archive, passphrase, config.data_dir, skipped_digests, test_restore=is_nightly
             )
 
-        folder_was_empty = not any(self.folder.glob("*.tar")) and not any(pool.folder.iterdir())
+        folder_was_empty = not any(children(self.folder, "*.tar")) and not any(
+            pool.folder.iterdir()
+        )
         if passphrase and previous_backups:
             self._keep_if_keys_are_lost(previous_backups[max(previous_backups)])
         try:
@@ -232,7 +235,7 @@ class _Series:
 
     def _archives(self, name: str) -> dict[datetime, Path]:
         archives = {}
-        for path in self.folder.glob(f"{name}-*-*.tar"):
+        for path in children(self.folder, f"{name}-*-*.tar"):
             stamp = path.stem.removeprefix(f"{name}-")
             form = SECOND_STAMP if len(stamp) > len("20261203-0230") else MINUTE_STAMP
             with suppress(ValueError):
@@ -369,7 +372,9 @@ class _Series:
 
     def _sharing_pool(self) -> list[Path]:
         """Returns the folder's archives, except those named after another installation's pool."""
-        pools = {path.name.removesuffix("files") for path in self.folder.glob("chibo-??????-files")}
+        pools = {
+            path.name.removesuffix("files") for path in children(self.folder, "chibo-??????-files")
+        }
         other_prefixes = tuple(pools - {f"{self.name}-"})
         paths = self.folder.iterdir()  # `glob` would take an unreadable folder for an empty one
         return [

@@ -40,6 +40,7 @@ from server.store.federation import outbox, routing
 from server.store.schema import SchemaBehind, require_current
 from signaling.client.localhost import tls_context
 from signaling.shared import overload
+from signaling.shared.files import children
 
 TIMEOUT = 2.0  # seconds; a probe must never wait longer than its caller
 RECORDER_STATUS_LASTS = timedelta(seconds=25)  # validity of a status that another process stored
@@ -349,7 +350,7 @@ async def _bad_trust_files(folder: Path, probes: ProbeState) -> tuple[str, ...]:
 
 
 def _change_times(folder: Path) -> dict[str, int]:
-    times = dict.fromkeys((file.name for file in folder.glob("[!.]*")), 0)
+    times = dict.fromkeys((file.name for file in children(folder, "[!.]*")), 0)
     for name in times:
         with suppress(OSError):  # a broken link
             times[name] = (folder / name).stat().st_ctime_ns

@@ -39,6 +39,7 @@ from server.store.transfer import (
     parse_target,
     target_transaction,
 )
+from signaling.shared.files import exists, is_file
 
 SETTING = "CHIBO_DATABASE_URL"
 FILE_SETTING = "CHIBO_DATABASE_URL_FILE"
@@ -66,7 +67,7 @@ def move_database(
         raise TransferFailed(say("move.running", seconds=heartbeats.LASTS.seconds))
     with _acting_as(user), closing(Database(source_url)) as database:
         file = Path(str(database.url.database))
-        if not file.exists():
+        if not exists(file):
             raise TransferFailed(say("move.no_source", file=file))
         with locked_source(database) as source:
             _require_movable(source, config, file)
@@ -119,7 +120,7 @@ def _require_movable(source: Connection, config: Config, file: Path) -> None:
 def _move(source: Connection, file: Path, address: str, report: Report) -> str:
     marker = moved_marker(file)
     place = without_password(parse_target(address))
-    earlier = marker.read_text("utf-8").splitlines() if marker.exists() else []
+    earlier = marker.read_text("utf-8").splitlines() if exists(marker) else []
     with target_transaction(address) as target:
         arrived = place in earlier and registered_id(target) == registered_id(source)
         if arrived:  # it was compared before the commit, and may have been in use since
@@ -155,7 +156,7 @@ def _write_marker(marker: Path, *lines: str) -> None:
 
 
 def _switch_settings(env: Mapping[str, str], file: Path | None, address: str, user: str) -> str:
-    if not (file and file.is_file() and os.access(file.parent, os.W_OK)):
+    if not (file and is_file(file) and os.access(file.parent, os.W_OK)):
         return say("move.switch_by_hand")
     written = settings_file.read(file)
     if any(env.get(name) != written.get(name) for name in (SETTING, FILE_SETTING)):

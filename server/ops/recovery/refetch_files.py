@@ -33,6 +33,7 @@ from server.store.blob_inventory import repair
 from server.store.blobs import BlobMissing, LocalBlobs
 from server.store.database import Connection
 from server.store.federation import restores, subjects
+from signaling.shared.files import exists
 
 
 class _FetchRequest(NamedTuple):
@@ -141,7 +142,7 @@ async def _fetch_recording(link: Link, session_id: str) -> None:
     recording = await link.get(f"{recordings.PATH}/{session_id}", HeldRecording)
     folder = LocalBlobs(services.config.recording_dir)
     manifest = f"{session_id}/{MANIFEST}"
-    if recording.manifest and not await in_thread_pool((folder.folder / manifest).exists):
+    if recording.manifest and not await in_thread_pool(exists, folder.folder / manifest):
         recorder = await in_thread_pool(enrolled_key, services.config.recorder_spki_file)
         await in_thread_pool(recordings.verify_held, recording, session_id, recorder)
         await folder.put(manifest, recording.manifest.encode())

@@ -42,6 +42,7 @@ from server.ops.setup.stored_state import (
     read_unrestored_warning,
 )
 from signaling.config import default_workers
+from signaling.shared.files import exists, is_file
 from voting.translatable import join
 
 READINESS_TIMEOUT = 10  # seconds
@@ -52,7 +53,7 @@ def set_up(options: argparse.Namespace) -> int:
     """Runs `chibo setup`: asks, writes the settings file, and returns 1 if a check fails."""
     path = getattr(options, "settings", None) or os.environ.get("CHIBO_SETTINGS")
     file = Path(path or DEFAULT).resolve()
-    text = decode_text(file.read_bytes(), file) if file.exists() else f"# {say('setup.head')}\n"
+    text = decode_text(file.read_bytes(), file) if exists(file) else f"# {say('setup.head')}\n"
     old_settings = {entry.name: entry.value for entry in parse_entries(text, file)}
     extra_settings = _command_line_settings(options.more)
     flags = {spec.flag: getattr(options, spec.flag.replace("-", "_")) for spec in QUESTIONS}
@@ -182,7 +183,7 @@ def _share(path: Path, user: str, mode: int) -> None:
 def make_folder(folder: Path, user: str, *, readable: bool = False) -> None:
     """Creates a folder owned by the server's user or, with `readable`, only readable by them."""
     for path in reversed((folder, *folder.parents)):
-        if path.exists():
+        if exists(path):
             continue
         path.mkdir(mode=0o700)
         if readable:
@@ -244,7 +245,7 @@ def check(environ: Mapping[str, str], file: Path | None) -> int:
     """Checks the machine, and the installation if it runs. Returns 1 if something needs fixing."""
     config = Config.load(environ, at_work=False)
     all_passed = True
-    if file and file.is_file():
+    if file and is_file(file):
         all_passed = print_findings(checks.check_settings_file(file, environ))
         print_findings(checks.check_overrides(file, environ))
     all_passed = print_findings(run_offline_checks(config)) and all_passed

@@ -24,6 +24,7 @@ from server.ops.setup.finding import CheckResult, fault, good, note
 from server.ops.setup.stored_state import StoredStatus
 from server.ops.setup.timeouts import run_async_with_timeout
 from server.store.tables.federation import PeerRow
+from signaling.shared.files import exists
 
 AT_ONCE = 20
 ANSWERS = 15.0  # timeout per peer, in seconds
@@ -37,7 +38,7 @@ def check_peers(config: Config, stored: StoredStatus) -> list[CheckResult]:
     keys = None
     # A restored copy must not speak as the original, and a check must create no keys.
     with suppress(KeysUnusable, OSError):
-        if not stored.copy_of and (config.keys_dir / "installation.id").exists():
+        if not stored.copy_of and exists(config.keys_dir / "installation.id"):
             keys = Keyring.open(config.keys_dir)
     return run_async_with_timeout(ANSWERS * (len(paired) + 1), _check_all(paired, keys))
 

@@ -28,6 +28,7 @@ from server.base.texts import say
 from server.config import Config
 from server.ops.speech_model.hub import FetchFailed, Hub, HubFile
 from server.recordings.recogniser.transducer import trial_error
+from signaling.shared.files import is_dir
 
 DEFAULT_MODEL = "g-group-ai-lab/gipformer1.5-68M-rnnt"
 EXTRA_FILES = ("bpe.model", "bpe.vocab", "README.md", "LICENSE")
@@ -37,7 +38,7 @@ _NAME = re.compile(r"\w[\w.-]*/\w[\w.-]*", re.ASCII)
 def fetch_command(name: str | None, environ: Mapping[str, str]) -> None:
     """Downloads the speech model and reports the next steps. Raises FetchFailed or ConfigError."""
     old_config = Config.load(environ, at_work=False)
-    if name and (not _NAME.fullmatch(name) or Path(name).is_dir()):
+    if name and (not _NAME.fullmatch(name) or is_dir(name)):
         raise FetchFailed(say("model.bad_name", name=name, example=DEFAULT_MODEL))
     if not has_sherpa():
         raise FetchFailed(say("words.setting.sherpa"))
@@ -124,7 +125,7 @@ def _activate(link: Path, folder: Path, record: ModelRecord) -> None:
     new_link.symlink_to(folder.name)
     new_link.replace(link)
     for path in link.parent.iterdir():
-        if path.is_dir() and path not in (link, folder):
+        if is_dir(path) and path not in (link, folder):
             shutil.rmtree(path, ignore_errors=True)
 
 

@@ -14,6 +14,7 @@ from pyrage import IdentityError, x25519
 from server.base.keys import Keyring, KeysUnusable, read_master, write_secret
 from server.config import Config
 from server.store.core import CoreServices
+from signaling.shared.files import exists
 from voting.signing import PrivateKey
 
 FILE = "archive.age"
@@ -46,7 +47,7 @@ def recipient_of_identity(identity: str) -> str:
 
 def rotate_archive_key(folder: Path, *also: str) -> None:
     """Generates a new key. Former keys are kept, because backups are encrypted to them."""
-    former = parse_identities((folder / FILE).read_bytes()) if (folder / FILE).exists() else []
+    former = parse_identities((folder / FILE).read_bytes()) if exists(folder / FILE) else []
     lines = [str(x25519.Identity.generate()), *former, *also]
     written = folder / f"{FILE}.new"
     written.unlink(missing_ok=True)

@@ -26,6 +26,7 @@ from server.store.archive import retention
 from server.store.blobs import BlobMissing, LocalBlobs, translate_os_errors
 from server.store.core import Blobs, CoreServices
 from server.store.federation import routing
+from signaling.shared.files import is_file
 from voting.translatable import join
 
 OWN_KEY_FILE = "key.age"
@@ -126,7 +127,7 @@ async def segment_key(services: CoreServices, session_id: str) -> SessionKey | N
 
 async def has_key(services: CoreServices, session_id: str) -> bool:
     """Returns whether we have the session's key, or a configured key for all sessions."""
-    has_shared_key = services.config.recording_identity_file.is_file()
+    has_shared_key = is_file(services.config.recording_identity_file)
     return has_shared_key or await segment_key(services, session_id) is not None
 
 

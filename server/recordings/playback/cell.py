@@ -19,6 +19,7 @@ from server.recordings.models import Recording
 from server.recordings.playback.reader import RecordingReader, is_encrypted, open_recording
 from server.recordings.storage.segments import read_raw
 from server.recordings.timeline import THUMBNAIL, recording_of
+from signaling.shared.files import is_file
 
 # Neither a proxy nor the disk of a borrowed computer may cache a session's media.
 _HEADERS = {"Cache-Control": "private, no-store", "X-Content-Type-Options": "nosniff"}
@@ -85,7 +86,7 @@ async def _require_key(services: Services, reader: RecordingReader) -> None:
     except (Conflict, NotFound) as refusal:
         if refusal.code != "recording_wrong_key":
             return
-        if services.config.recording_identity_file.is_file():
+        if is_file(services.config.recording_identity_file):
             raise
         raise NotFound("recording_sealed") from None
 

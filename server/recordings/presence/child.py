@@ -14,6 +14,7 @@ from recording.errors import BadSegment
 from recording.video import grey_pictures
 from server.recordings.presence import measures
 from server.recordings.presence.measures import Content, Trace
+from signaling.shared.files import children
 
 
 def main() -> None:
@@ -25,7 +26,7 @@ def measure_folder(folder: Path) -> dict[str, Any]:
     repeats = list[tuple[int, int, float]]()
     for kind, like in (("audio", measures.SOUND), ("video", measures.PICTURE)):
         traces = dict[int, Trace]()
-        for path in sorted(folder.glob(f"*.{kind}")):
+        for path in children(folder, f"*.{kind}"):
             contents[int(path.stem)], trace = _measure(kind, path.read_bytes())
             if trace is not None:
                 traces[int(path.stem)] = trace

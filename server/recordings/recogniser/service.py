@@ -23,6 +23,7 @@ from server.config import Config, ConfigError
 from server.recordings.recogniser.app_client import AppRequestFailed, TranscriberClient
 from server.recordings.recogniser.model_cache import ModelLoader
 from server.recordings.transcription.protocol import ScribeJob
+from signaling.shared.files import exists
 
 if TYPE_CHECKING:
     from server.recordings.recogniser.captioning import LiveCaptioner
@@ -43,7 +44,7 @@ def run(config: Config) -> NoReturn:
     """Runs the transcription service forever. Raises ConfigError if it is off or has no keys."""
     if not config.words.recognises:
         raise ConfigError([say("words.off")])
-    if not any((config.keys_dir / name).exists() for name in FILES):
+    if not any(exists(config.keys_dir / name) for name in FILES):
         raise ConfigError([say("words.no_keys", folder=config.keys_dir)])
     application = TranscriberClient(config.app_url, Keyring.open(config.keys_dir).worker_token)
     loader = ModelLoader(config.words)

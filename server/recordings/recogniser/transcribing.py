@@ -32,6 +32,7 @@ from server.recordings.transcription.protocol import (
 from server.verify.recording import supplement
 from server.verify.recording.manifest import read_supplement
 from server.verify.recording.supplement import TRACK_PREFIX, is_late
+from signaling.shared.files import exists
 
 BATCH_SIZE = 6  # segments
 JOINS_MS = 500  # segments closer than this are treated as continuous audio
@@ -254,7 +255,7 @@ class RecordingTranscriber:
 
     def _read_new_pieces(self, job: ScribeJob) -> None:
         path = self._manifest.with_name(supplement.NAME)
-        pieces = read_supplement(path.read_bytes()).pieces if path.exists() else ()
+        pieces = read_supplement(path.read_bytes()).pieces if exists(path) else ()
         for piece in pieces[self._late_read :]:
             if piece["statement"]["to_ms"] > job.known_until and not job.finished:
                 return

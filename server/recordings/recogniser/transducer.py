@@ -28,6 +28,7 @@ from server.recordings.recogniser.interface import (
     normalise_gain,
     rms_level,
 )
+from signaling.shared.files import is_file
 
 MAX_ERROR_CHARS = 120
 SHORTEST = RATE // 2  # samples; an encoder fails on less audio than its convolutions span
@@ -193,9 +194,9 @@ class SherpaRecogniser:
 
 def read_vocabulary(folder: Path) -> str:
     """Returns a speech model's tokens and scores in bpe.vocab format; empty if unknown."""
-    if (folder / "bpe.vocab").is_file():
+    if is_file(folder / "bpe.vocab"):
         return (folder / "bpe.vocab").read_text("utf-8")
-    if not (folder / "bpe.model").is_file():
+    if not is_file(folder / "bpe.model"):
         return ""
     from sentencepiece import SentencePieceProcessor
 

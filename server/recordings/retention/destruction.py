@@ -40,6 +40,7 @@ from server.store.federation import handovers, peers
 from server.verify.recording.destruction import PURPOSE, Certificate, certificate_fault
 from server.verify.recording.manifest import Manifest, read_manifest
 from server.verify.source import lines_of
+from signaling.shared.files import children
 from voting.signing import to_base64url
 
 FIRST_RETRY_DELAY = 10.0  # seconds before the first try
@@ -261,7 +262,7 @@ async def _wipe(services: CoreServices, session_id: str) -> None:
 def _empty(folder: Path) -> None:
     for name in ("segments", "open"):
         remove_tree(folder / name)
-    for half_written in folder.glob(f".{session_keys.OWN_KEY_FILE}.*"):
+    for half_written in children(folder, f".{session_keys.OWN_KEY_FILE}.*"):
         half_written.unlink()
 
 

@@ -19,6 +19,7 @@ from server.store.core import CoreServices
 from server.verify.recording import supplement
 from server.verify.recording.manifest import Supplement, read_supplement
 from server.verify.recording.supplement import late_segments
+from signaling.shared.files import is_file
 
 _SESSION = re.compile(r"[a-z0-9]{1,40}")
 _parse_supplement = lru_cache(maxsize=64)(read_supplement)
@@ -80,7 +81,7 @@ def load_supplement(directory: Path) -> Supplement:
 def resolve_recording_file(directory: Path, name: str) -> Path:
     """Returns the path of the manifest or of a segment that it lists. Raises NotFound."""
     if name == MANIFEST:
-        if not (directory / MANIFEST).is_file():
+        if not is_file(directory / MANIFEST):
             raise NotFound("no_recording")
         return directory / MANIFEST
     record = load_manifest_index(directory).files.get(name)

@@ -22,6 +22,7 @@ from server.store.archive import retention
 from server.store.blobs import BlobMissing, local_folder, translate_os_errors
 from server.store.core import CoreServices
 from server.store.meeting import sessions
+from signaling.shared.files import children, is_dir
 
 PACK_BYTES = 256 * 1024**2
 MIN_FILES = 50  # fewer are not worth a pack
@@ -93,8 +94,8 @@ class SegmentPacker:
         config = self.services.config
         if not is_cell(self.services):
             root = local_folder(config.blob_url)
-            pattern = committee_copies.folder("*")
-            return await asyncio.to_thread(sorted, root.glob(pattern)) if root else []
+            copies = committee_copies.folder("")
+            return await asyncio.to_thread(children, root / copies) if root else []
         if config.recording_url:
             return []
         finished_sessions = await self.services.database.read(retention.finished)
@@ -104,7 +105,7 @@ class SegmentPacker:
         """Returns each folder that is ready to be packed, with its modification time."""
         now = self.services.clock().timestamp()
         due_folders = []
-        for folder in filter(Path.is_dir, folders):
+        for folder in filter(is_dir, folders):
             with suppress(FileNotFoundError):
                 modified_at = folder.stat().st_mtime
                 age = timedelta(seconds=now - modified_at)

@@ -32,6 +32,7 @@ from server.store.blobs import BlobMissing, LocalBlobs
 from server.store.core import Blobs, CoreServices
 from server.store.database import Connection
 from server.verify.recording import supplement
+from signaling.shared.files import exists, is_file
 
 CONCURRENT_UPLOADS = 4
 # Seconds of uploading for one recording, and for all finished recordings together. The limit
@@ -161,7 +162,7 @@ def _local_segments(folder: Path, since: int | None, moved_names: set[str]) -> l
         if since is not None and (record["seq"] < since or supplement.is_late(record)):
             continue
         path = resolve_recording_file(folder, name)
-        if path.name in packed_names or path.is_file():
+        if path.name in packed_names or is_file(path):
             local_segments.append(_LocalSegment(path, record))
     return local_segments
 
@@ -219,7 +220,7 @@ def _delete_local(store: Blobs, name: str, path: Path) -> bool:
             (path, store_path),
             (path.with_name(packs.FOLDER), store_path.with_name(packs.FOLDER)),
         ):
-            if local_file.exists() and store_file.exists() and local_file.samefile(store_file):
+            if exists(local_file) and exists(store_file) and local_file.samefile(store_file):
                 return False
     path.unlink(missing_ok=True)
     return True

@@ -43,6 +43,7 @@ from server.verify.recording import supplement
 from server.verify.recording.manifest import person_of
 from server.verify.recording.speaking_times import recorded_times, segment_times, speaking_times
 from server.verify.recording.supplement import MAX_OVERLAP_MS, Piece, PieceRule, supplied_times
+from signaling.shared.files import children
 from voting.errors import MalformedStatement
 from voting.signing import from_base64url
 
@@ -314,7 +315,7 @@ def microphone_records(directory: Path) -> list[Record] | None:
     open_segments = list[Record]()
     # The journals are read before the manifest. A segment that is finished in between is not
     # missed, because the recorder lists it in the manifest before it deletes the journal.
-    for path in (directory / "open").glob("*.journal"):
+    for path in children(directory / "open", "*.journal"):
         with suppress(FileNotFoundError):
             open_segments += _open_segment(path)
     try:
