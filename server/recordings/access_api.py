@@ -6,7 +6,7 @@ from starlette.responses import Response
 
 from server.accounts.access import queries as access_log
 from server.accounts.access.audit_log import build_access_log
-from server.accounts.access.audit_models import AccessLine, AccessRecord, ReadingRecord
+from server.accounts.access.audit_models import ReadingRecord
 from server.base.errors import NotFound
 from server.federation.committee.access_heads import load_access_log
 from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
@@ -33,20 +33,6 @@ async def peer_recording_file(call: Call) -> Response:
 async def peer_evidence(call: Call) -> Response:
     """Serves a recording's evidence file, so that the committee can verify it independently."""
     return await open_evidence(call.services, call.path["session_id"], call.path["file"])
-
-
-RELEASED_ACTS = ("opened", "played", "accepted", "returned")
-
-
-async def peer_access(call: Call) -> AccessRecord:
-    """Returns the access log in the older format of `/access`, with fewer kinds of access."""
-    record = await peer_access_log(call)
-    lines = [
-        AccessLine(at=line.at, name=line.name, act=line.act)
-        for line in record.lines
-        if line.act in RELEASED_ACTS
-    ]
-    return AccessRecord(lines=lines, intact=record.intact)
 
 
 async def peer_access_log(call: Call) -> ReadingRecord:
@@ -80,16 +66,12 @@ async def show_access(call: Call) -> SessionAccess:
 
 
 async def _committees_readings(call: Call, committee: PeerRow) -> ReadingRecord | None:
-    """Fetches the committee's access log; None if it does not answer.
-
-    An older committee serves only a shorter log, under `/access`, which is tried second.
-    """
+    """Fetches the committee's access log; None if it does not answer."""
     to = PeerAddress(committee.id, committee.url)
+    path = f"/api/peer/reports/{call.path['session_id']}/readings"
     async with PeerClient(call.services.keys, call.services.clock) as client:
-        for name in ("readings", "access"):
-            with contextlib.suppress(PeerUnavailable, PeerRefused):
-                path = f"/api/peer/reports/{call.path['session_id']}/{name}"
-                return await client.get(to, path, ReadingRecord)
+        with contextlib.suppress(PeerUnavailable, PeerRefused):
+            return await client.get(to, path, ReadingRecord)
     return None
 
 

@@ -12,7 +12,6 @@ ROUTES = [
     Route("GET", "/api/sessions/{session_id}/recording/{file}", Who.SESSION_LEADER, api.read_file, StepUp.PLAYBACK, rate=PLAYBACK_RATE),
     Route("GET", "/api/sessions/{session_id}/access", Who.PARTICIPANT, access_api.show_access, rate=HEAVY_RATE),
     Route("GET", "/api/sessions/{session_id}/verdict", Who.SESSION_LEADER, api.show_verdict, rate=HEAVY_RATE),
-    Route("GET", "/api/peer/reports/{session_id}/access", Who.PEER, access_api.peer_access, rate=PEER_RATE),
     Route("GET", "/api/peer/reports/{session_id}/readings", Who.PEER, access_api.peer_access_log, rate=PEER_RATE),
     Route("GET", "/api/peer/sessions/{session_id}/recording", Who.OWN_COMMITTEE, access_api.peer_recording, rate=PEER_RATE),
     Route("GET", "/api/peer/sessions/{session_id}/recording/{file}", Who.OWN_COMMITTEE, access_api.peer_recording_file, rate=PEER_RATE),

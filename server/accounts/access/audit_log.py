@@ -16,7 +16,7 @@ from typing import Literal
 from weakref import WeakValueDictionary
 
 from server.accounts.access import queries
-from server.accounts.access.audit_models import Reading, ReadingRecord
+from server.accounts.access.audit_models import ReaderRecord, Reading, ReadingRecord
 from server.accounts.access.tables import AccessLineRow
 from server.base.errors import Unavailable
 from server.base.times import from_text, to_text
@@ -67,13 +67,15 @@ async def log_cross_session_access(
 ) -> None:
     """Logs a search, a spreadsheet export that spans sessions, or the reading of an opinion.
 
-    The entry goes into the reader's own access log and into that of each session in `shown`. Raises
-    Unavailable if it cannot be written.
+    The entry goes into the reader's own access log and, without `about`, into that of each session
+    in `shown`. Raises Unavailable if it cannot be written.
     """
 
     def write(conn: Connection) -> bool:
-        for chain in (f"{READER_CHAIN_PREFIX}{call.principal.account_id}", *sorted(shown)):
-            _append(conn, call, chain, act, {"about": about})
+        own_chain = f"{READER_CHAIN_PREFIX}{call.principal.account_id}"
+        _append(conn, call, own_chain, act, {"about": about})
+        for session_id in sorted(shown):
+            _append(conn, call, session_id, act, {})
         return True
 
     await _write_with_retry(call, write)
@@ -135,7 +137,13 @@ def _hash(line: AccessLineRow) -> str:
 
 
 def build_access_log(rows: Sequence[AccessLineRow]) -> ReadingRecord:
-    """Returns the access log for display, with whether its hash chain is intact."""
+    """Returns a session's access log for display."""
+    record = build_reader_log(rows)
+    return ReadingRecord(lines=record.lines, intact=record.intact)
+
+
+def build_reader_log(rows: Sequence[AccessLineRow]) -> ReaderRecord:
+    """Returns a chain's entries with their search words, and whether the chain is intact."""
     prev = FIRST_PREV
     intact = True
     lines = []
@@ -146,4 +154,4 @@ def build_access_log(rows: Sequence[AccessLineRow]) -> ReadingRecord:
         at: datetime = from_text(record["time"])
         optional_fields = {name: record[name] for name in ("about", "purpose") if name in record}
         lines.append(Reading(at=at, name=record["name"], act=record["act"], **optional_fields))
-    return ReadingRecord(lines=lines, intact=intact)
+    return ReaderRecord(lines=lines, intact=intact)

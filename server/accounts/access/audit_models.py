@@ -3,37 +3,40 @@
 from datetime import datetime
 from typing import Literal
 
-from pydantic import Field
+from pydantic import Field, field_validator
 
 from server.base.model import Model
 
 
-class AccessLine(Model):
+class Reading(Model):
     at: datetime
     name: str
-    act: str  # opened, played, accepted, returned
-
-
-class AccessRecord(Model):
-    """Who opened, played or judged, the first of all first; `intact`: each entry still follows the
-    one before it. The format of `/access`, whose older readers refuse any other field."""
-
-    lines: list[AccessLine]
-    intact: bool
-
-
-class Reading(AccessLine):
-    """`act` may also be looked (at the dossier), read (a document), exported."""
-
-    about: str = ""  # which document
+    act: str  # such as looked (at the dossier), read (a document), searched, played, accepted
+    about: str = ""  # which document, or the words of a search
     purpose: str | None = None  # of an opening: empty if none was stated, None if not asked
 
 
+class ReaderRecord(Model):
+    """Searches with their words, and spreadsheet exports. Only for whoever audits them."""
+
+    lines: list[Reading]
+    intact: bool  # each entry still follows the one before it
+
+
 class ReadingRecord(Model):
-    """The access log of a dossier and its recording, with every kind of access."""
+    """The access log of a dossier and its recording. It says who searched, but never for what."""
 
     lines: list[Reading]
     intact: bool
+
+    @field_validator("lines")
+    @classmethod
+    def _without_search_words(cls, lines: list[Reading]) -> list[Reading]:
+        """Stored entries keep their words under their hashes, and a peer may send them."""
+        return [
+            line.model_copy(update={"about": ""}) if line.act == "searched" else line
+            for line in lines
+        ]
 
 
 class UnusualReading(Model):

@@ -15,8 +15,8 @@ from server.accounts.access.anomalies import (
     UnusualAccess,
     find_unusual_access,
 )
-from server.accounts.access.audit_log import READER_CHAIN_PREFIX, build_access_log
-from server.accounts.access.audit_models import ReadingRecord, UnusualReading, UnusualReadings
+from server.accounts.access.audit_log import READER_CHAIN_PREFIX, build_reader_log
+from server.accounts.access.audit_models import ReaderRecord, UnusualReading, UnusualReadings
 from server.federation.outbox import address
 from server.federation.protocol.client import PeerClient, PeerRefused, PeerUnavailable
 from server.http.call import Call
@@ -60,19 +60,19 @@ async def peer_unusual_access(call: Call) -> UnusualReadings:
     return _unusual_access_view([alert for alert in alerts if alert.sessions & ids], limits)
 
 
-async def list_searches(call: Call) -> ReadingRecord:
+async def list_searches(call: Call) -> ReaderRecord:
     """Lists the last 30 days' searches and spreadsheet exports, including empty ones."""
 
-    def read(conn: Connection) -> ReadingRecord:
+    def read(conn: Connection) -> ReaderRecord:
         since = call.now - REVIEW_PERIOD
         chains = {row.session_id for row in access_log.entries_since(conn, since)}
         records = [
-            build_access_log(access_log.list_entries(conn, chain))
+            build_reader_log(access_log.list_entries(conn, chain))
             for chain in chains
             if chain.startswith(READER_CHAIN_PREFIX)
         ]
         lines = [line for record in records for line in record.lines if line.at >= since]
-        return ReadingRecord(
+        return ReaderRecord(
             lines=sorted(lines, key=lambda line: line.at),
             intact=all(record.intact for record in records),
         )

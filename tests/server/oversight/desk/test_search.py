@@ -1,15 +1,20 @@
 """Full-text search: matching, access control and the access log."""
 
+import json
 import unicodedata
 from datetime import UTC, datetime
+from hashlib import sha256
 from typing import Any
 
 import httpx
 
+from server.accounts.access.audit_models import ReadingRecord
+from server.accounts.access.tables import access_line
 from server.base.access_scope import AccessScope
 from server.base.search_terms import Passage, excerpt, matches, parse_query
 from server.documents.search import queries as search_queries
 from server.documents.search.log_passages import passages_of
+from server.federation.protocol.client import parse_response
 from server.oversight.desk import queries as desk_queries
 from server.oversight.desk.indexing import Indexer
 from server.oversight.desk.queries import UnsummarisedSession
@@ -133,7 +138,7 @@ async def test_officer_search_respects_access_and_is_logged(pair: Pair, reported
         assert (hit["name"], hit["link"]) == ("Đảng viên 02", f"/ho-so/s1?luc={moment}")
         assert await hits(me, "nuoc", kind="resolution") == await hits(admin) == []
         line = ok(await me.get(DOSSIER))["access"]["lines"][0]
-        assert (line["act"], line["about"]) == ("searched", "duong ong")
+        assert (line["act"], line["about"]) == ("searched", "")
         record = ok(await admin.get("/api/admin/searches"))
         assert [row["about"] for row in record["lines"]] == ["duong ong", "nuoc", "duong ong"]
         assert record["intact"]
@@ -174,3 +179,37 @@ async def test_upgrade_indexes_documents_of_earlier_sessions(pair: Pair, reporte
         for reader in (leader, officer):
             assert [hit["name"] for hit in await hits(reader, "BC/CB")] == ["Báo cáo"]
         assert await hits(summoned, "BC/CB") == []
+
+
+def store_search_with_words(conn: Connection) -> None:
+    """Writes the session's first access as release 0.6.0 did."""
+    body = (
+        '{"about":"Sen vắng","account":"a","act":"searched","name":"Mến",'
+        '"time":"2026-12-01T12:00:00.000Z"}'
+    )
+    covered = {"body": body, "prev": "0" * 64, "seq": 1, "session_id": "s1"}
+    encoded = json.dumps(covered, ensure_ascii=False, separators=(",", ":")).encode()
+    conn.execute(access_line.insert().values(**covered, hash=sha256(encoded).hexdigest()))
+
+
+async def test_session_logs_say_who_searched_but_not_for_what(pair: Pair, reported: Meeting):
+    for side in pair:
+        await side.services.database.write(store_search_with_words)
+    async with (
+        await of_cell(pair[0], "deputy") as leader,
+        await of_cell(pair[0], "member", "p04") as summoned,
+        await pair[1].officer() as officer,
+    ):
+        assert await hits(leader)
+        assert await hits(officer)
+        shown = ok(await summoned.get("/api/sessions/s1/access"))
+        records = shown["cell"], shown["committee"], ok(await officer.get(DOSSIER))["access"]
+    for record in records:
+        assert [line["about"] for line in record["lines"] if line["act"] == "searched"] == ["", ""]
+        assert record["intact"]
+
+
+def test_search_words_from_a_committee_are_dropped() -> None:
+    line = {"at": "2026-12-01T12:00:00Z", "name": "Mến", "act": "searched", "about": "Sen vắng"}
+    answer = httpx.Response(200, json={"lines": [line], "intact": True})
+    assert "Sen" not in parse_response(answer, ReadingRecord).model_dump_json()

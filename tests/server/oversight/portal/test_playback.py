@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 import httpx
 from sqlalchemy import func
 
-from server.accounts.access.audit_models import AccessRecord
+from server.accounts.access.audit_models import ReadingRecord
 from server.accounts.access.tables import access_line
 from server.federation.protocol.client import PeerAddress, PeerClient, parse_response
 from server.oversight.verdict.stored import VerdictChecker
@@ -98,10 +98,10 @@ async def test_access_log_is_readable_by_cell_and_detects_tampering(pair: Pair, 
         assert (dossier["access"]["intact"], dossier["reviewed_by"]) == (True, "officer")
     async with await cell_side.officer("administrator") as somebody:
         assert (await somebody.get(f"/api/sessions/{SESSION}/access")).status_code in (403, 404)
-    path = f"/api/peer/reports/{SESSION}/access"
+    path = f"/api/peer/reports/{SESSION}/readings"
     client = PeerClient(cell_side.services.keys, cell_side.services.clock)
     to = PeerAddress(committee.services.keys.installation_id, committee.url)
-    assert len((await client.get(to, path, AccessRecord)).lines) == 3
+    assert len((await client.get(to, path, ReadingRecord)).lines) == 4
     await client.close()
 
     def rewrite(conn: Connection) -> None:
@@ -154,4 +154,4 @@ def test_peer_recording_response_has_exactly_the_fields_older_releases_know():
 
 def test_unknown_fields_in_peer_response_are_ignored():
     answer = httpx.Response(200, content=b'{"lines": [], "intact": true, "newer": 1}')
-    assert parse_response(answer, AccessRecord).intact
+    assert parse_response(answer, ReadingRecord).intact

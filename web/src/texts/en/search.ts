@@ -4,7 +4,7 @@ export const search = {
   hint: 'Type with or without accents. For an exact phrase, put it in double quotes.',
   where: 'Search in',
   go: 'Search',
-  recorded: 'The server records who searched, when and for which words.',
+  recorded: 'The server records who searched and when. Only administrators see the words.',
   none: '“{text}” was not found in the documents of the ended sessions that you may view.',
   'none.papers':
     '“{text}” was not found in the notices, attachments and ended sessions that you may view.',

@@ -5,7 +5,7 @@ export const search = {
   hint: 'Gõ có dấu hay không dấu đều được. Muốn tìm đúng cụm từ thì đặt trong ngoặc kép.',
   where: 'Tìm trong',
   go: 'Tìm',
-  recorded: 'Máy chủ ghi lại ai đã tìm, lúc nào và tìm từ gì.',
+  recorded: 'Máy chủ ghi lại ai đã tìm và lúc nào. Chỉ người quản trị thấy các từ đã tìm.',
   none: 'Không thấy “{text}” trong văn bản của các buổi họp đã kết thúc mà đồng chí được xem.',
   'none.papers':
     'Không thấy “{text}” trong thông báo, tài liệu và các buổi họp đã kết thúc mà đồng chí được xem.',
