@@ -90,6 +90,7 @@ class Arrivals:
         if abs(extended - self._highest) > MAX_GAP:
             self._times.clear()
             self._next = None
+            self._highest = extended
         self._highest = max(self._highest, extended)
         if self._next is None:
             self._next = extended

@@ -42,6 +42,18 @@ def test_every_arrival_and_every_loss_is_reported(start: int, seed: int) -> None
             assert at is None
 
 
+@pytest.mark.parametrize("jump", [-10_000, 10_000])
+def test_every_packet_after_a_jump_of_the_sequence_is_reported(jump: int) -> None:
+    arrivals = Arrivals()
+    arrivals.add(20_000, 1.0)
+    arrivals.feedback()
+    sent = range(20_000 + jump, 20_050 + jump)
+    for seq in sent:
+        arrivals.add(seq, 2.0)
+    (body,) = arrivals.feedback()
+    assert list(read(body)) == list(sent)
+
+
 def test_feedback_for_burst_is_split_into_small_packets() -> None:
     arrivals = Arrivals()
     for seq in range(1000):
