@@ -26,7 +26,7 @@ from recording.manifest import Chain, Record
 from recording.timing import with_pauses
 from recording.track import Append, Begin, Close, Effect, Gap
 from recording.webm import decodes, last_unit_ticks, wrap
-from signaling.shared.files import children, exists
+from signaling.shared.files import children
 
 log = logging.getLogger(__name__)
 
@@ -139,7 +139,7 @@ class SessionDisk:
             (self.directory / name).mkdir(parents=True, exist_ok=True)
         path = self.directory / manifest.NAME
         self._lock_manifest(path)
-        if not exists(path) or b"\n" not in path.read_bytes():
+        if b"\n" not in path.read_bytes():
             path.write_bytes(b"")
             self._chain = Chain()
             self._totals = _Totals()

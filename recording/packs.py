@@ -12,7 +12,6 @@ import io
 import os
 import secrets
 import struct
-import time
 import zipfile
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
@@ -45,17 +44,20 @@ def read_file(path: Path) -> bytes:
     """
     try:
         return path.read_bytes()
-    except FileNotFoundError:
-        if member := members(path.parent).get(path.name):
-            return member.read()
-        raise
+    except FileNotFoundError as missing:
+        failure: OSError = missing
+    for entry in reversed(_entries(path.parent)):
+        try:
+            if member := _listed(entry).get(path.name):
+                return member.read()
+        except OSError as error:  # an earlier pack may have the file too
+            failure = error
+    raise failure
 
 
 def members(folder: Path) -> Mapping[str, Member]:
-    """Returns where each packed file of the folder is, by its name."""
-    stats = ((entry.path, entry.stat()) for entry in _entries(folder))
-    versions = tuple((path, stat.st_size, stat.st_ctime_ns) for path, stat in stats)
-    return _index(versions, time.monotonic() // 60) if versions else {}
+    """Returns where each packed file of the folder is, by its name. Raises OSError."""
+    return {name: member for entry in _entries(folder) for name, member in _listed(entry).items()}
 
 
 def pack(folder: Path, digests: Mapping[str, str]) -> None:
@@ -134,14 +136,14 @@ def _entries(folder: Path) -> list[os.DirEntry[str]]:
     return sorted(packs, key=os.fspath)
 
 
-@lru_cache(maxsize=8)
-def _index(versions: tuple[tuple[str, int, int], ...], _minute: float) -> dict[str, Member]:
-    """Lists the packs' members. A pack that cannot be read is left out until the next minute."""
-    index: dict[str, Member] = {}
-    for path, *_ in versions:
-        with suppress(OSError):
-            index |= _members_of(Path(path))
-    return index
+def _listed(entry: os.DirEntry[str]) -> Mapping[str, Member]:
+    stat = entry.stat()
+    return _listed_once(entry.path, stat.st_size, stat.st_ctime_ns)
+
+
+@lru_cache(maxsize=32)
+def _listed_once(path: str, _size: int, _changed: int) -> Mapping[str, Member]:
+    return _members_of(Path(path))
 
 
 def _members_of(path: Path) -> dict[str, Member]:

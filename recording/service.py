@@ -23,7 +23,7 @@ from recording.disk import SessionDisk, write_problem
 from recording.errors import Busy, RecordingError
 from recording.job import JobSpec, RecordingJob
 from recording.status import State, not_recording
-from signaling.shared.files import exists
+from signaling.shared.files import children, exists
 from signaling.shared.overload import OverloadTracker
 from signaling.shared.tasks import spawn
 
@@ -195,7 +195,12 @@ class Recorder:
                 await self._begin(spec)
         if not self._recovered:
             self._recovered = True
-            await asyncio.to_thread(self._recover_abandoned, wanted_specs.keys() | jobs.elsewhere)
+            running = wanted_specs.keys() | jobs.elsewhere
+            try:
+                await asyncio.to_thread(self._recover_abandoned, running)
+            except OSError as error:
+                log.error("the recordings cannot be listed: %s", error)
+                self._recovered = False
 
     async def _begin(self, spec: JobSpec) -> None:
         config = self._config
@@ -220,16 +225,19 @@ class Recorder:
 
     def _recover_abandoned(self, running: set[str]) -> None:
         """Finishes recordings that a crashed recorder left open and that no job continues."""
-        for path in self._config.directory.iterdir():
-            if path.name in running or not exists(path / manifest.NAME):
+        for path in children(self._config.directory):
+            if path.name in running:
                 continue
-            if not exists(path / ACK_FILE):
-                try:
+            try:
+                if exists(path / manifest.NAME) and not exists(path / ACK_FILE):
                     self._unreported[path.name] = _end(path)
-                except Busy:
-                    self._recovered = False  # another recorder holds the lock; check again later
-                except (OSError, RecordingError) as error:
-                    log.error("%s cannot be ended: %s", path.name, error)
+            except Busy:
+                self._recovered = False  # another recorder holds the lock; check again later
+            except OSError as error:
+                log.error("%s cannot be ended yet: %s", path.name, error)
+                self._recovered = False
+            except RecordingError as error:
+                log.error("%s cannot be ended: %s", path.name, error)
 
     def _report_if_due(self, spec: JobSpec) -> None:
         last_report = self._reported.get(spec.session_id, _Reported())
@@ -279,10 +287,15 @@ class Recorder:
 
 def _end(path: Path) -> dict[str, Any]:
     records, chain = manifest.read(path)
-    if records and records[-1]["type"] == "end":
+    if not records:
+        raise RecordingError("it was never begun")
+    if records[-1]["type"] == "end":
         end = records[-1]
         facts = {name: end[name] for name in ("segments", "duration_ms", "bytes")}
         return {"session_id": path.name, "head": chain.head, **facts}
     disk = SessionDisk(path.parent, path.name, records[0]["room"], records[0]["recipient"])
-    disk.open()
-    return disk.end(True)
+    try:
+        disk.open()
+        return disk.end(True)
+    finally:
+        disk.leave()

@@ -13,6 +13,7 @@ from pathlib import Path
 type AnyPath = str | os.PathLike[str]
 
 _ABSENT = (FileNotFoundError, NotADirectoryError)
+_OF_THE_FILE_SYSTEM = "lost+found"  # at the top of a mounted disk; only root may enter it
 
 
 def _mode(path: AnyPath, *, follow_symlinks: bool = True, dir_fd: int | None = None) -> int:
@@ -42,7 +43,7 @@ def is_symlink(path: AnyPath) -> bool:
 def children(folder: Path, pattern: str = "*") -> list[Path]:
     """Returns the entries whose names match, sorted. A folder that does not exist has none."""
     try:
-        names = os.listdir(folder)
+        names = set(os.listdir(folder)) - {_OF_THE_FILE_SYSTEM}
     except _ABSENT:
         return []
     return [folder / name for name in sorted(names) if fnmatchcase(name, pattern)]
