@@ -19,7 +19,7 @@ def enrolled_key(spki_file: Path) -> PublicKey | None:
     """
     try:
         return PublicKey.from_text(spki_file.read_text("ascii").strip())
-    except OSError, UnicodeError, VotingError:
+    except FileNotFoundError, UnicodeError, VotingError:
         return None
 
 

@@ -31,9 +31,8 @@ def open_keys(config: Config, database: Database) -> Keyring:
     """
     with suppress(Unavailable):  # the caller's first query reports it
         require_live_database(config, database)
-    if not any(exists(config.keys_dir / name) for name in FILES) and not is_missing_file(
-        database.url
-    ):
+    has_keys = any(exists(config.keys_dir / name) for name in FILES)
+    if not has_keys and not is_missing_file(database.url):
         database.write_blocking(require_keys, config)
     return Keyring.open(config.keys_dir)
 

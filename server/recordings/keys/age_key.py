@@ -47,7 +47,7 @@ def recipient_of_identity(identity: str) -> str:
 
 def rotate_archive_key(folder: Path, *also: str) -> None:
     """Generates a new key. Former keys are kept, because backups are encrypted to them."""
-    former = parse_identities((folder / FILE).read_bytes()) if exists(folder / FILE) else []
+    former = _read_identities(folder / FILE)
     lines = [str(x25519.Identity.generate()), *former, *also]
     written = folder / f"{FILE}.new"
     written.unlink(missing_ok=True)
@@ -97,7 +97,4 @@ def _first(keys: Keyring) -> str:
 
 
 def _read_identities(file: Path) -> list[str]:
-    try:
-        return parse_identities(file.read_bytes())
-    except OSError:  # playback reports that no key here decrypts it
-        return []
+    return parse_identities(file.read_bytes()) if exists(file) else []

@@ -15,6 +15,7 @@ from recording.manifest import NAME as MANIFEST
 from recording.manifest import Record
 from recording.playback import Timeline
 from server.base.errors import NotFound
+from server.store.blobs import BlobMissing, translate_os_errors
 from server.store.core import CoreServices
 from server.verify.recording import supplement
 from server.verify.recording.manifest import Supplement, read_supplement
@@ -54,11 +55,16 @@ class ManifestIndex:
 
 
 def load_manifest_index(directory: Path) -> ManifestIndex:
-    """Returns the cached index of a recording's manifest. Raises NotFound without segments."""
+    """Returns the cached index of a recording's manifest.
+
+    Raises NotFound without segments, and Unavailable if the disk fails.
+    """
     try:
-        stat = (directory / MANIFEST).stat()
-        listed = _read_once(directory, stat.st_mtime_ns, stat.st_size, supplement_bytes(directory))
-    except OSError, RecordingError:
+        with translate_os_errors():
+            stat = (directory / MANIFEST).stat()
+            late_lines = supplement_bytes(directory)
+            listed = _read_once(directory, stat.st_mtime_ns, stat.st_size, late_lines)
+    except BlobMissing, RecordingError:
         raise NotFound("no_recording") from None
     if not listed.records:
         raise NotFound("no_recording")

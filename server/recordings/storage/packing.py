@@ -12,7 +12,7 @@ from datetime import datetime, timedelta
 from pathlib import Path
 
 from recording import packs
-from server.base.errors import NotFound
+from server.base.errors import NotFound, Unavailable
 from server.base.threads import in_long_task_pool
 from server.recordings.keys.session_keys import is_cell
 from server.recordings.queries import received_files
@@ -55,7 +55,7 @@ class SegmentPacker:
                         if not await self._pack(folder):
                             return
                     self._packed_mtimes[folder] = modified_at
-                except OSError as error:
+                except (OSError, Unavailable) as error:
                     failure = error
             if failure:
                 raise failure

@@ -40,7 +40,7 @@ async def read_raw(services: CoreServices, session_id: str, name: str) -> bytes:
     """Reads the manifest, or a segment by its base name, without decrypting it.
 
     Raises NotFound if the file is nowhere, Conflict if it was destroyed, and Unavailable
-    while the store is down, which does not mean that it is lost.
+    while the disk or the store is down, which does not mean that it is lost.
     """
     if name != MANIFEST:
         await require_not_destroyed(services, session_id)
@@ -68,14 +68,18 @@ async def read_raw_by_path(services: CoreServices, session_id: str, file: str) -
 
 
 async def _read_local_or_remote(services: CoreServices, session_id: str, path: Path) -> bytes:
-    with suppress(OSError):
-        return await asyncio.to_thread(packs.read_file, path)
+    failure: Exception = NotFound("recording_damaged")
+    try:
+        with suppress(BlobMissing), translate_os_errors():
+            return await asyncio.to_thread(packs.read_file, path)
+    except Unavailable as error:  # the store may have the file too
+        failure = error
     store = recording_store(services)
     there = f"{session_id}/segments/{path.name}"
     if store is not None and NAME.fullmatch(there):
         with suppress(BlobMissing):
             return await read_segment(store, there)
-    raise NotFound("recording_damaged")
+    raise failure
 
 
 async def read_batches(
@@ -99,7 +103,7 @@ async def read_batches(
 
 def _read_local(directory: Path, records: Sequence[Record]) -> Batch:
     def read(file: str) -> bytes | None:
-        with suppress(OSError, NotFound):
+        with suppress(OSError, NotFound):  # `read_raw` then tells a disk error from a loss
             return packs.read_file(resolve_recording_file(directory, file.rpartition("/")[2]))
         return None
 
