@@ -14,6 +14,7 @@
   import { t } from '$texts/vi/app';
   import { device } from '$features/notebook/app/device.svelte';
   import { installation, startWorker } from '$features/notebook/app/install.svelte';
+  import { eraseOldChoices } from '$features/session/protocol/old-choices';
   import { openSessions } from '$features/session/protocol/open-sessions';
   import { upgrade } from './upgrade.svelte';
 
@@ -25,6 +26,7 @@
   installation.announce();
   upgrade.watch();
   eraseOldUnsent();
+  eraseOldChoices().catch(() => {});
 
   function refresh() {
     if (document.hidden || !self.known) return;

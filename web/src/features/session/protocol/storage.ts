@@ -110,6 +110,18 @@ export async function writeTogether(first: Entry, ...more: Entry[]): Promise<voi
 export const write = (store: Store, key: string, value: unknown): Promise<void> =>
   writeTogether({ store, key, value });
 
+export async function removeWhere<T>(store: Store, matches: (value: T) => boolean): Promise<void> {
+  await run([store], 'readwrite', (at) => {
+    const request = at(store).openCursor();
+    request.onsuccess = () => {
+      const cursor = request.result;
+      if (cursor && matches(cursor.value as T)) cursor.delete();
+      cursor?.continue();
+    };
+    return request;
+  });
+}
+
 export const remove = async (store: Store, key: string): Promise<void> => {
   await run([store], 'readwrite', (at) => at(store).delete(key));
 };
