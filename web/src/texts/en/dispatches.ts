@@ -60,6 +60,7 @@ export const dispatches = {
   'send.number': 'Document number',
   'send.until': 'Valid until the end of',
   'send.file': 'Attachment (Word, Excel, PowerPoint, PDF or photo)',
+  'send.file.dropped': '“{name}” is no longer attached. To send it, choose it again.',
   text: 'Text',
   remind: 'Remind',
   reminded: 'Reminder sent',

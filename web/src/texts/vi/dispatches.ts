@@ -64,6 +64,7 @@ export const dispatches = {
   'send.number': 'Số văn bản',
   'send.until': 'Có giá trị đến hết ngày',
   'send.file': 'Tệp kèm theo (Word, Excel, PowerPoint, PDF hoặc ảnh chụp)',
+  'send.file.dropped': 'Tệp “{name}” không còn được kèm. Muốn gửi tệp, mời đồng chí chọn lại.',
   text: 'Nội dung',
   remind: 'Nhắc',
   reminded: 'Đã gửi lời nhắc',

@@ -149,12 +149,19 @@
     label: t('ask.seconds.option', { n }),
   }));
 
-  if (untrack(() => !isSecret(controller.view)))
+  if (untrack(() => !isSecret(controller.view))) {
+    const name = () => `${asking.act.command}/${JSON.stringify(asking.act.body)}`;
     keepUnsent(
-      () => `${asking.act.command}/${JSON.stringify(asking.act.body)}`,
+      name,
       () => text,
       (kept) => (text = kept),
     );
+    keepUnsent(
+      () => `${name()}/decision`,
+      () => decision,
+      (kept) => (decision = kept),
+    );
+  }
 </script>
 
 <Dialog title={words.head} onclose={() => (controller.asking = null)} onsubmit={submit}>

@@ -4,6 +4,7 @@
   import type { Preview } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { Action } from '$lib/state/action.svelte';
+  import { cell } from '$lib/state/cell.svelte';
   import { resource } from '$lib/state/resource.svelte';
   import { keepUnsent } from '$lib/state/unsent.svelte';
   import Button from '$lib/ui/Button.svelte';
@@ -66,8 +67,15 @@
 
   keepUnsent(
     () => `notice/${to}`,
-    () => words,
-    (kept) => (words = kept),
+    () => ({ ...words, whom, chosen, files, cellId: cell.id }),
+    (kept) => {
+      words = { title: kept.title, text: kept.text };
+      files = kept.files ?? [];
+      // Recipients that were not chosen in this cell are asked for again.
+      const isOfThisCell = kept.cellId === cell.id;
+      whom = isOfThisCell ? kept.whom : 'some';
+      chosen = isOfThisCell ? kept.chosen : [];
+    },
   );
 </script>
 

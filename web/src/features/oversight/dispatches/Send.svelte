@@ -54,20 +54,27 @@
     };
     await post('/api/officer/dispatches', { ...said, ...own, ...whither, kind });
     said = { ...BLANK };
+    enclosure.choose(null);
+    [kind, whom, chosen] = ['notice', 'some', []];
     step = 'sent';
     onsent?.();
   }
 
   function open() {
-    enclosure.choose(null);
+    enclosure.drop();
     action.error = '';
     step = 'open';
   }
 
   keepUnsent(
     () => `dispatch/${JSON.stringify(to)}`,
-    () => said,
-    (kept) => (said = kept),
+    () => ({ ...said, form: { kind, whom, chosen, file: enclosure.name } }),
+    ({ form, ...kept }) => {
+      said = kept;
+      if (!form) return;
+      ({ kind, whom, chosen } = form);
+      enclosure.name = form.file;
+    },
   );
 </script>
 

@@ -8,10 +8,21 @@ export class Enclosure {
   preview = $state.raw<Preview | null>(null);
   /** The hash of the chosen files, once the server has them. */
   sha256 = '';
-  #files: File[] = [];
+  /** The name of the chosen file, or of the one that was dropped. */
+  name = $state('');
+  #files = $state.raw<File[]>([]);
+  /** A browser cannot fill a chooser again, so the officer must be told. */
+  readonly dropped = $derived(!!this.name && !this.#files.length);
 
   choose(files: FileList | null) {
     this.#files = Array.from(files ?? []);
+    this.name = this.#files[0]?.name ?? '';
+    this.sha256 = '';
+  }
+
+  /** Forgets the file and keeps its name. */
+  drop() {
+    this.#files = [];
     this.sha256 = '';
   }
 
