@@ -68,6 +68,7 @@ class HealthStatus:
     waiting_since: datetime | None = None  # the oldest undelivered message
     unsendable: int = 0  # outbox messages that fail because of a fault on this side
     failing_channels: Mapping[str, str] = field(default_factory=dict)  # why, by email or sms
+    sms_unchecked: bool = False  # the gateway's reply of success is not configured
     committee_away: datetime | None = None  # since when countersigning has failed
     history_differs: bool = False  # the committee holds log entries that differ from ours
     security_log_changed: bool = False
@@ -190,6 +191,8 @@ def _delivery_alarms(health: HealthStatus, now: datetime) -> list[Alarm]:
         alarms.append(Alarm("report_folder_failing", params=params))
     for channel, problem in health.failing_channels.items():
         alarms.append(Alarm(f"{channel}_failing", params={"problem": problem}))
+    if health.sms_unchecked:
+        alarms.append(Alarm("sms_unchecked"))
     if health.committee_away and now - health.committee_away > UNWITNESSED:
         alarms.append(Alarm("committee_away", params={"since": health.committee_away}))
     return alarms

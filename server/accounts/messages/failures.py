@@ -10,9 +10,16 @@ from server.store.accounts.app_devices import PUSH
 from server.store.database import Connection
 from voting.translatable import join
 
-# Failures that no change of the mail server, the gateway or their settings would cure, and
-# channels that the administrator has chosen not to use.
-_NOT_A_FAULT = ("mail_address", "mail_later", "email_unset", "sms_unset", "push_ended")
+# Failures that no change of the mail server, the gateway or their settings would cure,
+# channels that the administrator has chosen not to use, and one that has its own alarm.
+_NOT_A_FAULT = (
+    "mail_address",
+    "mail_later",
+    "email_unset",
+    "sms_unset",
+    "push_ended",
+    "sms_unchecked",
+)
 FAILURES_FOR_ALARM = 3  # in a row; fewer may be a restart, or one wrong number
 REMEMBERED = timedelta(days=1)  # after the last attempt, if nothing is sent any more
 

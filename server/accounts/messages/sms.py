@@ -94,8 +94,8 @@ def _fill_xml_template(template: str, values: Mapping[str, str]) -> str:
     )
 
 
-async def send(gateway: Gateway, number: str, text: str) -> str:
-    """Sends one SMS and returns the gateway's reply. Raises NotSent or Unconfirmed."""
+async def send(gateway: Gateway, number: str, text: str) -> None:
+    """Sends one SMS. Raises NotSent or Unconfirmed."""
     import httpx  # slow to import, and most processes send nothing
 
     url, headers, body = request(gateway, number, text)
@@ -132,13 +132,14 @@ async def send(gateway: Gateway, number: str, text: str) -> str:
     except TimeoutError, httpx.HTTPError:
         raise Unconfirmed("sms_slow", at=at) from None
     reply = answer.decode("utf-8", "replace")
-    return check_reply(gateway.accepted, response.status_code, reply, _fixed_values(gateway))
+    check_reply(gateway.accepted, response.status_code, reply, _fixed_values(gateway))
 
 
-def check_reply(accepted: str, status: int, text: str, secrets: Iterable[str] = ()) -> str:
-    """Checks that the gateway accepted the SMS, and returns its reply with `secrets` masked.
+def check_reply(accepted: str, status: int, text: str, secrets: Iterable[str] = ()) -> None:
+    """Checks that the gateway said that it accepted the SMS.
 
-    Raises NotSent for a refusal, and Unconfirmed for a reply that is not clearly either.
+    Raises NotSent for a refusal, and Unconfirmed for a reply that is not clearly either. Both quote
+    the reply with `secrets` masked.
     """
     reply = " ".join([str(status), *_SOAP_WRAPPING.sub("", _mask_secrets(text, secrets)).split()])[
         :200
@@ -146,8 +147,10 @@ def check_reply(accepted: str, status: int, text: str, secrets: Iterable[str] = 
     if _SOAP_FAULT.search(text):
         raise NotSent("sms_refused", personal=True, said=reply)
     success = 200 <= status < 300
+    if success and not accepted:  # many gateways refuse with 200
+        raise Unconfirmed("sms_unchecked", said=reply)
     if success and _success_pattern(accepted).search(text):
-        return reply
+        return
     # A gateway, or the proxy before it, can fail after the message has gone out.
     if success or (status >= 500 and status not in (501, 503)):
         raise Unconfirmed("sms_unclear", said=reply)

@@ -99,6 +99,7 @@ async def check_health(services: CoreServices, probes: ProbeState, now: datetime
         waiting_since=stored_health.waiting_since,
         unsendable=stored_health.unsendable,
         failing_channels=stored_health.failing_channels,
+        sms_unchecked=config.sms is not None and not config.sms.accepted,
         committee_away=stored_health.committee_away,
         gate_reasons=stored_health.gate_reasons,
         history_differs=stored_health.history_differs,

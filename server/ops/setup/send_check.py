@@ -22,7 +22,7 @@ from server.config import Config
 from server.ops.condition import Alarm
 from server.ops.monitoring.alert_receivers import AlertReceiver, WebhookRefused, receivers
 from server.ops.monitoring.alerting import AlertNotification
-from server.ops.setup.finding import FAULT, GOOD, NOTE, CheckResult, fault, good, note
+from server.ops.setup.finding import FAULT, GOOD, CheckResult, fault, good, note
 from server.ops.setup.timeouts import run_async_with_timeout, run_with_timeout
 
 ALARM = "alarm"
@@ -74,11 +74,9 @@ def _send_sms(config: Config, to: str) -> CheckResult:
     """Sends a test SMS. It contains a link, like a summons, as some gateways refuse links."""
     if config.sms is None:
         raise NotSent("sms_unset")
-    reply = run_async_with_timeout(
+    run_async_with_timeout(
         SENDS, sms.send(config.sms, to, say("trial.short", url=config.public_url))
     )
-    if not config.sms.accepted:
-        return CheckResult(NOTE, say("trial.sms_answered", to=to, said=reply))
     return CheckResult(GOOD, say("trial.sms_sent", to=to))
 
 

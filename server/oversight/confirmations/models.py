@@ -18,6 +18,7 @@ from server.verify.answers import DeviceHold
 MAX_WORDS = 1000  # characters
 Ident = Annotated[str, Field(max_length=40)]
 Reply = Literal["confirmed", "disputed"]
+Reach = Literal["sent", "unknown", "waiting", "failed", "device", "none"]
 
 
 class ConfirmationToken(Model):
@@ -104,7 +105,7 @@ class Witness(Model):
     device_doubted: bool  # answered on a device that does not count as the member's own yet
     sender_doubted: bool  # the answer counts as direct, but its device is now held or revoked
     not_counted: DeviceHold | Outdated | None  # why a confirmation is not direct, beyond its `way`
-    reach: Literal["sent", "waiting", "failed", "device", "none"]
+    reach: Reach
     problem: MessageError  # why the message has not gone out
     sampled: bool
     to_call: bool  # sampled, and has not yet answered independently of the cell

@@ -6,7 +6,6 @@ the dossier does, and are recorded in the installation's own audit trail.
 
 from collections.abc import Callable
 from datetime import datetime, timedelta
-from typing import Literal
 
 from server.accounts.access import queries as access_log
 from server.accounts.messages import direct
@@ -133,12 +132,12 @@ def _has_device(conn: Connection, member: AskedMember) -> bool:
     return bool(member.row.member_id and devices_of(conn, member.row.member_id))
 
 
-def _reach(
-    conn: Connection, member: AskedMember
-) -> Literal["sent", "waiting", "failed", "device", "none"]:
+def _reach(conn: Connection, member: AskedMember) -> models.Reach:
     states = {link.state for link in member.links}
-    if states & {"sent", "unknown"}:
+    if "sent" in states:
         return "sent"
+    if "unknown" in states:
+        return "unknown"
     if states:
         return "failed" if states == {"failed"} else "waiting"
     return "device" if _has_device(conn, member) else "none"

@@ -158,9 +158,11 @@ async def send_link(call: Call) -> models.CellEnrolments:
     try:
         await _send(call.services.config, contact, code.link)
     except NotSent as error:
-        if not isinstance(error, Unconfirmed):  # an unconfirmed message may have arrived
-            await database.write(invitations.revoke, code.id, call.now)
-        raise Conflict("enrolment_not_sent", why=str(error)) from None
+        refusal = Conflict("enrolment_not_sent", why=str(error))
+        if isinstance(error, Unconfirmed):  # it may have arrived, so its link stays valid
+            raise refusal.with_message("enrolment_unconfirmed") from None
+        await database.write(invitations.revoke, code.id, call.now)
+        raise refusal from None
     await database.write(invitations.revoke_earlier, contact.member_id, code.id, call.now)
     return await list_enrolments(call)
 

@@ -43,6 +43,20 @@ async def test_healthz_says_ok_and_readyz_reports_each_component(site: Site) -> 
     }
 
 
+@pytest.mark.parametrize(("accepted", "is_raised"), [("", True), ("OK", False)])
+async def test_sms_gateway_without_its_reply_of_success_raises_alarm(
+    tmp_path: Path, accepted: str, is_raised: bool
+) -> None:
+    url = "http://127.0.0.1/?to={number}&text={text}"
+    gateway = {"CHIBO_SMS_URL": url, "CHIBO_SMS_ACCEPTED": accepted}
+    async with (
+        answering() as address,
+        Site(tmp_path, LIVEKIT_INTERNAL_URL=address, **gateway).running() as site,
+    ):
+        warnings = (await site.browser().ok("GET", "/readyz"))["warnings"]
+    assert ("sms_unchecked" in warnings) is is_raised
+
+
 async def test_corrupt_trust_file_raises_alarm_until_removed(site: Site) -> None:
     async def is_raised() -> bool:
         return "trust_file_bad" in (await site.browser().ok("GET", "/readyz"))["warnings"]

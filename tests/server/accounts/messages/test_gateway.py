@@ -86,10 +86,10 @@ async def test_http_timeout_is_not_shorter_than_sms_gateway_timeout(
 
     async def answer(_transport: object, asked: httpx.Request) -> httpx.Response:
         limits.append(asked.extensions["timeout"]["read"])
-        return httpx.Response(200)
+        return httpx.Response(200, text="OK")
 
     monkeypatch.setattr(httpx.AsyncHTTPTransport, "handle_async_request", answer)
-    await send(Gateway.parse("http://127.0.0.1", "", JSON, ""), "0912000001", "Cuoc hop")
+    await send(Gateway.parse("http://127.0.0.1", "", JSON, "OK"), "0912000001", "Cuoc hop")
     (limit,) = limits
     assert limit is None or limit >= sender.SECONDS
 
@@ -127,7 +127,8 @@ def test_sms_text_is_escaped_in_soap_request() -> None:
         ("100", 200, "100 OK", None),
         ("<result>1</result>", 200, "<return>\n<result>1</result></return>", None),
         ("success", 200, "sent successfully", None),
-        ("", 202, "", None),
+        ("", 202, "", Unconfirmed),
+        ("", 200, '{"code":100}', Unconfirmed),
         ('"code":100', 200, '{"code":1005}', Unconfirmed),
         ("1", 200, "-1", Unconfirmed),
         ("0", 200, "error 10", Unconfirmed),

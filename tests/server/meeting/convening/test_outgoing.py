@@ -232,6 +232,16 @@ async def test_message_with_unknown_delivery_outcome_is_resent_only_on_request(s
     assert not any(row.unconfirmed for row in await sent.summons(session_id))
 
 
+async def test_sms_with_an_unread_reply_reaches_nobody_and_goes_once(sent: Sent) -> None:
+    sent.config = replace(sent.config, mail=None, sms=replace(sent.config.sms, accepted=""))
+    session_id = await sent.convened()
+    for hours in (0, 1, 2):
+        await sent.at(NOW + timedelta(hours=hours))
+    shown = await sent.summons(session_id)
+    assert len(sent.gateway.taken) == len(shown) == 7
+    assert all(row.reached_at is None and "Chưa rõ tin nhắn" in row.not_reached for row in shown)
+
+
 async def test_smtp_authentication_failure_raises_alarm_until_fixed(sent: Sent) -> None:
     sent.config = replace(sent.config, sms=None)
     reply = "550 Please turn on SMTP Authentication in your mail client"

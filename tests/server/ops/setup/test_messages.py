@@ -111,11 +111,13 @@ def test_check_sends_test_sms_and_fails_unless_gateway_accepts_it(
 def test_check_redacts_secrets_in_sms_gateway_reply(admin: Administrator, other: Other) -> None:
     body = 'CHIBO_SMS_BODY={"auth": {"key": "mat&khau 1"}, "to": "{number}", "message": "{text}"}'
     headers = 'CHIBO_SMS_HEADERS={"Authorization": "Bearer the-bai"}'
-    admin.sets_up(f"CHIBO_SMS_URL={other.url}?token=a%2Fbcdef", body, headers)
+    admin.sets_up(
+        f"CHIBO_SMS_URL={other.url}?token=a%2Fbcdef", body, headers, "CHIBO_SMS_ACCEPTED=OK"
+    )
     other.answer = b"101 wrong: mat&amp;khau 1, the-bai, ?token=a%2Fbcdef"
-    for other.status, mark in ((200, "!"), (401, "✗")):
+    for other.status in (200, 401):
         output = admin.types("check", "--send", "0912345678")[1]
-        assert output.startswith(mark)
+        assert output.startswith("✗")
         assert f"({other.status} 101 wrong: ***, ***, ?token=***)" in output
 
 

@@ -19,6 +19,7 @@ export const witnesses = {
   'way.call': 'when an officer asked',
   concluded: 'Disputed, concluded',
   'reach.sent': 'Invited, no answer yet',
+  'reach.unknown': 'Not known whether the invitation was sent',
   'reach.waiting': 'Invitation waiting to be sent',
   'reach.failed': 'Invitation could not be sent',
   'reach.device': 'Has an enrolled device, no answer yet',

@@ -22,6 +22,7 @@ export const witnesses = {
   'way.call': 'khi cán bộ hỏi',
   concluded: 'Đã báo sai, đã kết luận',
   'reach.sent': 'Đã mời, chưa trả lời',
+  'reach.unknown': 'Chưa rõ lời mời đã đi chưa',
   'reach.waiting': 'Đang chờ gửi lời mời',
   'reach.failed': 'Không gửi được lời mời',
   'reach.device': 'Có máy đã đăng ký, chưa trả lời',
