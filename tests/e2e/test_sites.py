@@ -56,6 +56,7 @@ async def test_console_minutes_and_verdict_name_exactly_the_site_that_is_cut_off
         session = Session(stack, browser, console, chair, secretary)
         await pair_three_sites(session)
         await call_the_roll(session, online)
+        await take_a_recess(session)
         await open_the_first_vote(session)
         await enter_hands_at_the_station(session)
         await cut_the_school(session)
@@ -127,6 +128,27 @@ async def call_the_roll(session: Session, online: list[HeadlessMember]) -> None:
         await member.check_in()
     await session.until_present(15)
     await give(chair, "finish-roll-call")
+
+
+async def take_a_recess(session: Session) -> None:
+    chair = session.chair
+    station = session.halls[STATION]
+    await give(chair, "recess", minutes=5)
+    await station.sees("Giờ nghỉ, tiếng và hình của phòng họp đã tắt.")
+    await station.page.reload()
+    await station.sees("Giờ nghỉ, tiếng và hình của phòng họp đã tắt.")
+    await chair.until(lambda view: view["recorder"]["media"] == ["hall"], PATIENCE)
+    await station.look("hall-recess")
+    assert await press_next(chair) == "resume"
+    await station.sees("Đã họp tiếp, nhưng phòng họp còn tắt tiếng.")
+    await expect(station.page.get_by_role("button", name="Tiếng", pressed=True)).to_be_hidden()
+    await expect(session.console.page.get_by_text("Còn tắt tiếng").first).to_contain_text(STATION)
+    await station.look("hall-resumed")
+    await session.console.look("sites-still-muted")
+    for hall in session.halls.values():
+        await hall.press("Bật tiếng và hình")
+    await expect(session.console.page.get_by_text("Còn tắt tiếng")).to_have_count(0)
+    await chair.until(lambda view: len(view["recorder"]["media"]) == 3, PATIENCE)
 
 
 async def open_the_first_vote(session: Session) -> None:

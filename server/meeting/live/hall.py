@@ -17,6 +17,7 @@ from server.http.call import Call
 from server.http.client_addresses import client_address
 from server.meeting.live.context import ROOM_CODE_STEP, code_scope, room_code
 from server.meeting.live.media import is_pairing_valid, member_token
+from server.meeting.live.media_orders import hall_may_publish
 from server.meeting.live.service import session_service
 from server.session.law.context import ROOM, CommandContext, RequiredRole, check_role
 from server.session.law.refusal import Unlawful
@@ -26,10 +27,9 @@ from server.session.log.state import State
 from server.session.view import models
 from server.store.database import Connection
 from server.store.meeting import sessions as store
-from server.store.tables.meeting import RoomDeviceRow
+from server.store.tables.meeting import NO_CODE, RoomDeviceRow
 
 PAIRING_CODE_TTL = timedelta(minutes=10)
-NO_CODE = ""  # the `code_hash` of a room system, which is listed with the status of its call
 
 
 def code_hash(keys: Keyring, code: str) -> str:
@@ -178,7 +178,9 @@ async def _screen(call: Call, row: RoomDeviceRow) -> models.RoomDevice:
         key=f"{device}.{_mac(services.keys, device)}",
         media=models.MediaToken(
             url=config.livekit_url,
-            token=member_token(config, session_id, f"{ROOM}.{device}"),
+            token=member_token(
+                config, session_id, f"{ROOM}.{device}", can_publish=hall_may_publish(state)
+            ),
             ice_servers=[],
         ),
         session=session_id,

@@ -20,6 +20,7 @@ from livekit import api
 from server.base.errors import NotFound
 from server.base.keys import new_id
 from server.config import Config
+from server.meeting.live import media_orders
 from server.meeting.live.context import person_of
 from server.meeting.live.telephones import device_of_call, is_telephone
 from server.meeting.live.writer import SessionLog
@@ -31,6 +32,7 @@ from server.session.log.stages import ENDED
 from server.session.log.state import State
 from server.store.database import Connection, Database
 from server.store.meeting import guest_links, sessions
+from server.store.tables.meeting import NO_CODE
 from signaling.client.localhost import tls_context
 from signaling.shared.tasks import spawn
 
@@ -46,11 +48,6 @@ RECORDER_GRACE_PERIOD = timedelta(seconds=20)  # after the end, unless it finish
 TEST_ROOM_LASTS = timedelta(minutes=2)
 _TEST_ROOM = re.compile(r"device-test-(\d+)-\w+")  # with the time at which it is deleted
 SOURCES = ["camera", "microphone", "screen_share", "screen_share_audio"]
-_SOURCES_OF: dict[str, tuple[int, ...]] = {
-    "microphone": (api.TrackSource.MICROPHONE, api.TrackSource.SCREEN_SHARE_AUDIO),
-    "camera": (api.TrackSource.CAMERA,),
-    "screen": (api.TrackSource.SCREEN_SHARE, api.TrackSource.SCREEN_SHARE_AUDIO),
-}
 log = structlog.get_logger()
 
 
@@ -71,13 +68,18 @@ def new_test_room(now: datetime) -> str:
 
 
 def member_token(
-    config: Config, session_id: str, identity: str, sources: list[str] = SOURCES
+    config: Config,
+    session_id: str,
+    identity: str,
+    sources: list[str] = SOURCES,
+    *,
+    can_publish: bool = True,
 ) -> str:
     """Returns a media token that can only publish these sources, and subscribe."""
     grants = _Grants(
         room_join=True,
         room=session_id,
-        can_publish=True,
+        can_publish=can_publish,
         can_subscribe=True,
         can_publish_data=False,
         can_update_own_metadata=False,
@@ -122,6 +124,7 @@ class AuthorisedDevices:
     members: frozenset[str]  # identities `<person>.<device>` of active sign-ins
     rooms: Mapping[str, str | None]  # paired devices of the meeting room, and who paired them
     guests: frozenset[str] = frozenset()  # who have a link; a restore ends all
+    halls: frozenset[str] = frozenset()  # identities of those `rooms` that are browsers
 
 
 def load_authorised_devices(
@@ -137,6 +140,11 @@ def load_authorised_devices(
             frozenset(f"{person}.{device_id_of(sign_in_id)}" for person, sign_in_id in active[key]),
             {row.id: row.person for row in rooms if row.session_id == key},
             frozenset(link.guest for link in links if link.session_id == key),
+            frozenset(
+                f"{ROOM}.{row.id}"
+                for row in rooms
+                if row.session_id == key and row.code_hash != NO_CODE
+            ),
         )
         for key in ids
     ]
@@ -177,6 +185,8 @@ def _takes_part(state: State, person: str) -> bool:
 _FOR_THE_ENGINE = (
     events.Muted,
     events.AllMuted,
+    events.RecessBegun,
+    events.Resumed,
     events.Removed,
     events.CallEnded,
     events.StandingNoted,
@@ -195,14 +205,14 @@ class _Listing(NamedTuple):
 
 class _MuteOrder(NamedTuple):
     session_id: str
-    event: events.Muted | events.AllMuted
+    event: media_orders.MuteEvent
 
 
 class MediaReconciler:
     """Reconciles the media engine's rooms with the sessions every few seconds.
 
-    It removes participants who are not admitted, applies mutes, and deletes the rooms of
-    ended sessions.
+    It removes participants who are not admitted, applies mutes and recesses, and deletes the
+    rooms of ended sessions.
     """
 
     def __init__(
@@ -322,13 +332,10 @@ class MediaReconciler:
         self._refused &= names
         sorted_names = sorted(names)
         for start in range(0, len(sorted_names), ROOMS_AT_ONCE):
-            jobs = (
+            await _run_all(
                 self._try_reconcile(self._api, room)
                 for room in sorted_names[start : start + ROOMS_AT_ONCE]
             )
-            for error in await asyncio.gather(*jobs, return_exceptions=True):
-                if error is not None:
-                    raise error
 
     async def _try_reconcile(self, engine: api.LiveKitAPI, room: str) -> None:
         try:
@@ -356,23 +363,43 @@ class MediaReconciler:
         authorised_devices = await self._database.read_batched(
             load_authorised_devices, (session_id, self._clock())
         )
-        if authorised_devices.guests:  # one may have been admitted while the engine was answering
+        # While the engine was answering, a guest may have been admitted or a recess have ended.
+        if authorised_devices.guests or authorised_devices.rooms or state.calls:
             state = await self._log.state(session_id)
-        for person in participant_list.participants:
-            if not may_join_media_room(state, person.identity, authorised_devices):
-                room_identity = api.RoomParticipantIdentity(
-                    room=session_id, identity=person.identity
-                )
-                # Only the gateway has a telephone's tokens, and a hold may end within this second.
-                if not is_telephone(person.identity.partition(".")[2]):
-                    # This revokes every token that was issued so far.
-                    room_identity.revoke_token_ts = int(self._clock().timestamp())
-                with _ignore_departed_participant():
-                    await engine.room.remove_participant(room_identity)
-        self._record_participants(
-            session_id, state, participant_list.participants, authorised_devices.guests
+        participants = participant_list.participants
+        self._record_participants(session_id, state, participants, authorised_devices.guests)
+        orders = [order for order in self._orders if order.session_id == session_id]
+        await _run_all(
+            self._reconcile_participant(engine, state, participant, authorised_devices, orders)
+            for participant in participants
         )
-        await self._mute(engine, session_id, participant_list.participants)
+        self._orders = [order for order in self._orders if order not in orders]
+
+    async def _reconcile_participant(
+        self,
+        engine: api.LiveKitAPI,
+        state: State,
+        participant: api.ParticipantInfo,
+        known: AuthorisedDevices,
+        orders: Iterable[_MuteOrder],
+    ) -> None:
+        with _ignore_departed_participant():
+            if not may_join_media_room(state, participant.identity, known):
+                await self._remove(engine, state.session, participant.identity)
+                return
+            if change := media_orders.permission_change(state, participant, known.halls):
+                await engine.room.update_participant(change)
+        for mute in media_orders.mutes(state, participant, [order.event for order in orders]):
+            with _ignore_departed_participant():  # or the track has ended
+                await engine.room.mute_published_track(mute)
+
+    async def _remove(self, engine: api.LiveKitAPI, session_id: str, identity: str) -> None:
+        removal = api.RoomParticipantIdentity(room=session_id, identity=identity)
+        # Only the gateway has a telephone's tokens, and a hold may end within this second.
+        if not is_telephone(identity.partition(".")[2]):
+            # This revokes every token that was issued so far.
+            removal.revoke_token_ts = int(self._clock().timestamp())
+        await engine.room.remove_participant(removal)
 
     def _record_participants(
         self,
@@ -410,34 +437,12 @@ class MediaReconciler:
         is_overdue = ended_at is not None and self._clock() - ended_at > RECORDER_GRACE_PERIOD
         return state.recording_finished or is_overdue
 
-    async def _mute(
-        self, engine: api.LiveKitAPI, session_id: str, participants: Iterable[api.ParticipantInfo]
-    ) -> None:
-        session_orders = [order for order in self._orders if order.session_id == session_id]
-        for participant in participants:
-            person = person_of(participant.identity)
-            sources = {
-                source
-                for order in session_orders
-                for source in _sources_to_mute(order.event, person)
-            }
-            for track in participant.tracks:
-                if track.source in sources and not track.muted:
-                    muting = api.MuteRoomTrackRequest(
-                        room=session_id,
-                        identity=participant.identity,
-                        track_sid=track.sid,
-                        muted=True,
-                    )
-                    with _ignore_departed_participant():
-                        await engine.room.mute_published_track(muting)
-        self._orders = [order for order in self._orders if order not in session_orders]
 
-
-def _sources_to_mute(order: events.Muted | events.AllMuted, person: str) -> tuple[int, ...]:
-    if isinstance(order, events.AllMuted):
-        return () if person in order.spared else _SOURCES_OF["microphone"]
-    return _SOURCES_OF[order.source] if person == order.person else ()
+async def _run_all(jobs: Iterable[Awaitable[None]]) -> None:
+    """Runs every job to its end, and then raises the first error."""
+    for error in await asyncio.gather(*jobs, return_exceptions=True):
+        if error is not None:
+            raise error
 
 
 def engine_client(url: str, *middlewares: aiohttp.ClientMiddlewareType) -> aiohttp.ClientSession:

@@ -129,7 +129,7 @@ def statement_events(
     answers_nonce = not state.recorder.nonce_answered and point.nonce == state.recorder.nonce
     last_checkpoint_at = state.recorder.checkpoint_at
     # From law 4 on, a checkpoint says which media are being recorded.
-    media = confirmed_media(status) if state.convened.under_law(4) else None
+    media = confirmed_media(state, status) if state.convened.under_law(4) else None
     is_checkpoint_due = (
         last_checkpoint_at is None or status.at - last_checkpoint_at >= CHECKPOINT_EVERY
     )
@@ -150,13 +150,15 @@ def _connected_room_devices(status: RecorderFacts) -> tuple[str, ...] | None:
     return tuple(sorted(sending | listening))
 
 
-def confirmed_media(status: RecorderFacts) -> tuple[Medium, ...]:
+def confirmed_media(state: State, status: RecorderFacts) -> tuple[Medium, ...]:
     tracks = status.tracks if status.state == "recording" else ()
     written_sources = {track.source for track in tracks if track.fresh and not track.muted}
+    # A recess ends a hall device's tracks. It has none until somebody there switches it on.
+    is_hall_silenced = bool(state.recesses and _connected_room_devices(status))
     media: dict[Medium, bool] = {
         "sound": "microphone" in written_sources,
         "picture": "camera" in written_sources,
-        "hall": any(track.person == ROOM for track in status.tracks),
+        "hall": is_hall_silenced or any(track.person == ROOM for track in status.tracks),
     }
     return tuple(medium for medium, is_confirmed in media.items() if is_confirmed)
 

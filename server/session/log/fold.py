@@ -180,9 +180,10 @@ def _apply_course_event(state: State, logged: LoggedEvent) -> State | None:
             return _enter_stage(state, Stage.ITEMS, agenda_approved_at=logged.time)
         case events.RecessBegun():
             recesses = (*state.recesses, Interval(logged.time, None))
-            return _enter_stage(state, Stage.RECESS, resume_to=state.stage, recesses=recesses)
+            paused_state = replace(state, recesses=recesses, recess_seq=logged.seq)
+            return _enter_stage(paused_state, Stage.RECESS, resume_to=state.stage)
         case events.Resumed():
-            resumed_state = _with_recess_over(state, logged.time)
+            resumed_state = replace(_with_recess_over(state, logged.time), recess_seq=logged.seq)
             return _enter_stage(resumed_state, state.resume_to or Stage.ITEMS, resume_to=None)
         case events.Concluded(text):
             return _enter_stage(state, Stage.CONCLUDING, conclusion=text, current=None)

@@ -548,6 +548,7 @@ class State:
     corrected_steps: tuple[CorrectedStep, ...] = ()
     agenda_approved_at: datetime | None = None
     recesses: tuple[Interval, ...] = ()
+    recess_seq: int = 0  # of the last entry that began or ended a recess
     ended_at: datetime | None = None
     resume_to: Stage | None = None
     chair_away_since: datetime | None = None

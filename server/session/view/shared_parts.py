@@ -329,7 +329,7 @@ def _recorder(state: State, context: ViewContext, now: datetime) -> models.Recor
         reason = unlogged_reason
     recording_status = recorder_status if stage == "recording" else None
     return models.RecorderState(
-        media=recording.confirmed_media(recording_status) if recording_status else (),
+        media=recording.confirmed_media(state, recording_status) if recording_status else (),
         silent_step=silent_step(state),
         lacks_picture=lacks_picture(state),
         pause_seconds=state.rules.number("recording.pause_seconds"),

@@ -12,6 +12,8 @@ from server.session.view.agenda_models import ItemKind
 from server.store.columns import Flag, Id, Key, Sql, ref, table
 from voting.kinds import SessionKind
 
+NO_CODE = ""  # the `code_hash` of a room device that is a room system, and not a browser
+
 
 @dataclass(frozen=True, slots=True)
 class SessionRow:

@@ -16,6 +16,7 @@ from server.meeting.calls.room_systems.display import Display
 from server.meeting.calls.room_systems.status import WAIT_LIMIT, System
 from server.meeting.live.media import is_pairing_valid, member_token
 from server.session.law.context import ROOM
+from server.session.log.stages import Stage
 from server.session.log.state import State
 from server.store.database import Connection
 from signaling.shared.sockets import close
@@ -117,8 +118,10 @@ class RoomSystemCall:
             await services.database.write(queries.unpair, system.row, now)
             return False
         self._seq = state.seq
-        muted = system.row.muted or _last_mute(state) > system.row.mute_seq
-        camera_off = state.muted.get((ROOM, "camera"), 0) > system.row.mute_seq
+        # After a recess, only a key that was pressed since its end switches anything on.
+        off_for_recess = state.stage is Stage.RECESS or state.recess_seq > system.row.mute_seq
+        muted = off_for_recess or system.row.muted or _last_mute(state) > system.row.mute_seq
+        camera_off = off_for_recess or state.muted.get((ROOM, "camera"), 0) > system.row.mute_seq
         if muted != system.row.muted:
             await self._change(muted=muted)
         identity = f"{ROOM}.{device.id}"

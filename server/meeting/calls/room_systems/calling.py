@@ -6,10 +6,10 @@ from server.base.model import Done, Model
 from server.http.call import Call
 from server.meeting.calls.room_systems import queries
 from server.meeting.calls.room_systems.status import CallStatus, System
-from server.meeting.live.hall import NO_CODE, require_chair_or_secretary, require_hall
+from server.meeting.live.hall import require_chair_or_secretary, require_hall
 from server.session.log.state import State
 from server.store.database import Connection
-from server.store.tables.meeting import RoomDeviceRow
+from server.store.tables.meeting import NO_CODE, RoomDeviceRow
 
 
 class CallableRoomSystem(Model):

@@ -61,11 +61,18 @@ def session_screen(view: SessionView, hall: Hall, paper: Paper, turns: int) -> S
             or _draft(view, turns)
             or _speaker(view, names)
         )
-    hint_code = "room_screen.muted" if hall.muted else "room_screen.camera_off"
-    unmute_hint = say(hint_code, key=UNMUTE_KEY) if hall.muted or hall.camera_off else ""
+    unmute_hint = "" if view.stage == "recess" else _unmute_hint(hall)
     footer = " · ".join(filter(None, (unmute_hint, _telephones(view), screen.footer, code)))
     floor = view.floor.person if view.floor else ""
     return screen.model_copy(update={"footer": footer, "names": names, "floor": floor})
+
+
+def _unmute_hint(hall: Hall) -> str:
+    if hall.muted and hall.camera_off:
+        return say("room_screen.both_off", key=UNMUTE_KEY)
+    if hall.muted:
+        return say("room_screen.muted", key=UNMUTE_KEY)
+    return say("room_screen.camera_off", key=UNMUTE_KEY) if hall.camera_off else ""
 
 
 def _recess_lines(view: SessionView) -> list[str]:

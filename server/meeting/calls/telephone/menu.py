@@ -66,11 +66,13 @@ class Menu:
             return _outside_prompts(situation) if situation else []
         if self._pending_choice:
             return ["ballot_refused", f"chose_{self._pending_choice.choice}"]
+        if situation.recess:
+            return ["recess"]
         if situation.muted and (situation.floor or not situation.vouched):
             return ["muted"]
         if situation.motion and not situation.voted:
             return ["vote_open"]
-        return ["recess"] if situation.recess else []
+        return []
 
     def press(self, key: str) -> Prompts | Cast | SetMuted | ToggleHand:
         """Returns the prompts that answer a key, or the request that the key makes."""
@@ -78,7 +80,7 @@ class Menu:
         if situation is None or situation.place != "admitted":
             return _outside_prompts(situation) if situation else []
         if key == MICROPHONE_KEY:
-            return SetMuted(not situation.muted)
+            return ["refused", "recess"] if situation.recess else SetMuted(not situation.muted)
         if key == CONFIRM_KEY and self._pending_choice and not self._read_back:
             return []  # the read-back goes on, and then asks for this key
         pending_choice = self._pending_choice
@@ -124,20 +126,19 @@ def _announcements(previous: Situation | None, current: Situation) -> Prompts:
 
 def _change_prompts(previous: Situation, current: Situation) -> Prompts:
     """Returns the prompts for what has changed for a caller who is admitted."""
-    is_audible_in_recess = current.recess and not current.muted
-    was_audible_in_recess = previous.recess and not previous.muted
+    has_resumed = previous.recess and not current.recess
     was_given_floor = current.floor and not previous.floor
+    must_hear_of_mute = was_given_floor or has_resumed or not previous.muted
     prompt_conditions = {
+        "recess_over": has_resumed,
         "vouched": current.vouched and not previous.vouched,
         "hand_raised": current.hand and not previous.hand,
         "hand_lowered": (previous.hand or previous.floor) and not (current.hand or current.floor),
         "floor": was_given_floor,
-        "muted": current.muted and (was_given_floor or not previous.muted),
+        "muted": current.muted and must_hear_of_mute and not current.recess,
         "unmuted": previous.muted and not current.muted,
         "vote_closed": previous.motion not in ("", current.motion),
         "vote_open": current.motion not in ("", previous.motion),
         "recess": current.recess and not previous.recess,
-        "recording": is_audible_in_recess and not was_audible_in_recess,
-        "recess_over": previous.recess and not current.recess,
     }
     return [prompt for prompt, is_due in prompt_conditions.items() if is_due]

@@ -33,20 +33,21 @@ def situation_of(state: State, person: str, call_id: str, unmuted_seq: int) -> S
         return Situation("held" if call.stage == "held" else "waiting", secret_vote=told)
     # Not `call.counts`: a short interruption must not be announced as the vote's end.
     votes = call.identified and vote and not secret and vote.base and person in vote.base
+    recess = state.stage is Stage.RECESS
     return Situation(
         "admitted",
         vouched=call.identified,
-        muted=not unmuted_seq or unmuted_seq < _last_mute_seq(state, person),
+        muted=recess or not unmuted_seq or unmuted_seq < _last_mute_seq(state, person),
         hand=person in state.queue,
         floor=state.floor is not None and state.floor.person == person,
         motion=vote.id if vote and votes else "",
         voted=vote is not None and vote.cast_of(person) is not None,
-        recess=state.stage is Stage.RECESS,
+        recess=recess,
     )
 
 
 def _last_mute_seq(state: State, person: str) -> int:
-    seq = state.muted.get((person, "microphone"), 0)
+    seq = max(state.recess_seq, state.muted.get((person, "microphone"), 0))
     if state.all_muted and person not in state.all_muted[1].spared:
         return max(seq, state.all_muted[0])
     return seq

@@ -4,7 +4,7 @@ import asyncio
 import hashlib
 import json
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
+from contextlib import AsyncExitStack, asynccontextmanager
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, timedelta
 from pathlib import Path
@@ -32,7 +32,15 @@ from server.ops.recovery.queries import REAPPLY
 from server.store.bodies import tree
 from server.store.columns import whole_schema
 from server.store.tables.meeting import RoomDeviceRow
-from tests.support.live_session import SESSION, Person, application, enter, inhabited, recorder
+from tests.support.live_session import (
+    SESSION,
+    Person,
+    application,
+    begin_first_item,
+    enter,
+    inhabited,
+    recorder,
+)
 from tests.support.people import add_role
 from tests.support.settings import GATEWAY_KEY, GATEWAY_ON, settings
 
@@ -272,6 +280,28 @@ async def test_hall_stays_muted_and_paired_after_second_mute_all_and_failed_redi
         admission = await order(call, "admission")
         assert await site.may_join(admission)
         assert (admission["muted"], admission["camera_off"]) == (True, True)
+
+
+async def test_recess_switches_a_system_off_until_a_key_is_pressed_after_its_end(site: Site):
+    async def is_off(call: ClientConnection) -> tuple[bool, bool]:
+        admission = await order(call, "admission")
+        return admission["muted"], admission["camera_off"]
+
+    chair = site.people["p01"]
+    async with AsyncExitStack() as leaving:
+        leaving.enter_context(recorder(site.services))
+        await begin_first_item([chair, site.people["p03"]], leaving)
+        async with site.admitted() as call:
+            await chair.give("recess")
+            assert await is_off(call) == (True, True)
+            assert "bấm phím" not in (await order(call, "screen", "giải lao"))["footer"]
+            await report(call, "key", key="*")
+        async with application(site.services.config) as other, site.call("first", other) as call:
+            assert await is_off(call) == (True, True)
+            await chair.give("resume")
+            await order(call, "screen", "Micrô và hình đang tắt: bấm phím *")
+            await report(call, "key", key="*")
+            assert await is_off(call) == (False, False)
 
 
 async def test_restore_ends_the_call_and_the_next_one_waits(site: Site):

@@ -234,12 +234,19 @@ async def test_caller_is_told_of_a_recess_a_wait_and_missing_vouches(
     phone = await cell.attending(code)
     monkeypatch.setattr("server.session.law.telephone.IDENTIFY_WITHIN", timedelta())
     monkeypatch.setattr("server.meeting.calls.telephone.prompter.REMIND_SECONDS", 0)
+    await phone.press("6")
+    await phone.hears("unmuted")
     await cell.chair.give("recess")
     await phone.hears("recess")
     await phone.press("6")
-    await phone.hears("recording")
+    await phone.hears("refused")
+    assert phone.admission["muted"]
     await cell.chair.give("resume")
-    await phone.hears("recess_over")
+    assert (await phone.hears("recess_over"))["prompts"] == ["recess_over", "muted"]
+    assert phone.admission["muted"]
+    await phone.press("6")
+    await phone.hears("unmuted")
+    assert not phone.admission["muted"]
     await phone.send("hang-up")
     await cell.until(lambda state: not state.calls)
     phone = await cell.dial("second", code)

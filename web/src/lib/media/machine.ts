@@ -38,6 +38,8 @@ interface Conditions {
   silent: boolean;
   /** The chair has just switched the microphone off. */
   silenced: boolean;
+  /** The engine takes nothing from this device, as from a hall in a recess. Both inputs are off. */
+  barred: boolean;
 }
 export type Condition = keyof Conditions;
 
@@ -61,6 +63,8 @@ export interface Command {
 
 const UNUSED: Input = { wanted: false, device: 'closed', error: '', retried: false };
 
+const UNWANTED = { wanted: false, error: '' } as const;
+
 export const INITIAL: MediaState = {
   link: 'off',
   microphone: UNUSED,
@@ -71,6 +75,7 @@ export const INITIAL: MediaState = {
   cutOff: false,
   silent: false,
   silenced: false,
+  barred: false,
 };
 
 const isUnavailable = (link: Link) => ['refused', 'elsewhere', 'unable'].includes(link);
@@ -124,7 +129,8 @@ function changeBoth(state: MediaState, fields: Partial<Input>): MediaState {
 function reduce(state: MediaState, event: MediaEvent): MediaState {
   switch (event.type) {
     case 'press':
-      return isUnavailable(state.link) ? state : press(state, event.source, event.on);
+      if (isUnavailable(state.link) || state.barred) return state;
+      return press(state, event.source, event.on);
     case 'muted-by-chair': {
       const silenced = state.silenced || (event.source === 'microphone' && state.microphone.wanted);
       return change({ ...state, silenced }, event.source, { wanted: false, error: '' });
@@ -146,8 +152,11 @@ function reduce(state: MediaState, event: MediaEvent): MediaState {
       // The member may switch off in the other window, and this one takes over when that closes.
       return isUnavailable(event.link) ? changeBoth(next, { wanted: false }) : next;
     }
-    case 'condition':
-      return state[event.name] === event.on ? state : { ...state, [event.name]: event.on };
+    case 'condition': {
+      if (state[event.name] === event.on) return state;
+      const next = { ...state, [event.name]: event.on };
+      return next.barred ? changeBoth({ ...next, silenced: false }, UNWANTED) : next;
+    }
     case 'recover':
       return changeBoth(state, { retried: false });
   }

@@ -68,6 +68,15 @@ export class Publisher {
     this.#room = room;
     for (const source of SOURCES) this.#devices[source].attach(room.localParticipant);
     room.on(RoomEvent.MediaDevicesChanged, () => void this.#devicesChanged(room));
+    const followPermission = () => {
+      if (this.#room !== room) return;
+      const barred = room.localParticipant.permissions?.canPublish === false;
+      this.store.set('barred', barred);
+      // The engine ends their tracks, so the next press must publish new ones.
+      if (barred) for (const source of SOURCES) this.#devices[source].discard();
+    };
+    room.on(RoomEvent.SignalConnected, followPermission);
+    room.on(RoomEvent.ParticipantPermissionsChanged, followPermission);
   }
 
   detach(keepTracks: boolean) {

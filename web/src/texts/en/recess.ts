@@ -12,7 +12,9 @@ export const recess = {
   overrun: '{n} min over',
   length: '{n} min recess',
   recorded:
-    'A recess turns each person’s audio and video off. A device that has them on is still recorded.',
+    'A recess turns audio and video off. Whoever turns them on again on their own device is recorded.',
+  stillMuted: 'Still muted after the recess: {names}',
+  stillMutedWhy: 'Ask somebody there to unmute, as their screen says. Nothing unmutes by itself.',
   next: 'After the recess',
   'next.agenda': 'Approving the agenda',
   'next.conclusion': 'The session’s conclusion',

@@ -8,6 +8,7 @@
   import type { MaybeNotice, Notice } from '$features/session/notices';
   import { t } from '$texts/vi/chair';
   import { t as course } from '$texts/vi/course';
+  import { t as recess } from '$texts/vi/recess';
   import { t as sites } from '$texts/vi/sites';
   import { isSecret } from '$features/session/types';
   import { isOver } from '$features/session/sessions';
@@ -15,6 +16,7 @@
   import type { ConsoleController } from '$features/session/console/controller.svelte';
   import { stageNotice } from '../room/media-notice';
   import { fromMedia } from '../room/notice';
+  import { watchMutedHalls } from '../recess/muted-halls.svelte';
   import { shortfall } from './quorum';
 
   interface Props {
@@ -105,6 +107,17 @@
     return notice('session', t('unrecorded.hall'), t('unrecorded.hall.more'));
   }
 
+  const mutedHalls = watchMutedHalls(
+    () => view,
+    () => media?.seats ?? [],
+  );
+  function aboutMutedHalls(): MaybeNotice {
+    const names = mutedHalls().join(', ');
+    return (
+      !ended && names && notice('news', recess('stillMuted', { names }), recess('stillMutedWhy'))
+    );
+  }
+
   const device = $derived(media && stageNotice(media, view.media_down));
   const secret = $derived(
     isSecret(view) && !ended && notice('weak', course('secret.title'), course('secret.help')),
@@ -119,6 +132,7 @@
     aboutSites(),
     aboutQuorum(),
     aboutHall(),
+    aboutMutedHalls(),
     device && fromMedia(device, view.media_down),
     secret,
   ]}

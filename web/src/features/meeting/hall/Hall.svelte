@@ -24,6 +24,7 @@
   import { captureControls } from '../stage/media-controls';
   import { HallDevice } from './device.svelte';
   import HallProjection from './HallProjection.svelte';
+  import HallRecess from './HallRecess.svelte';
 
   const t = texts(hall);
   const d = texts(devices);
@@ -155,6 +156,7 @@
         {/snippet}
       </Banner>
     {/if}
+    {#if media}<HallRecess {media} />{/if}
     <KeepAwake />
     <main class={{ working: !/^(convened|waiting|open|roll_call)$/.test(device.screen.stage) }}>
       {#key session}<HallProjection screen={device.screen} {face} />{/key}
@@ -178,7 +180,11 @@
       {const room = $derived(media)}
       <footer>
         {#each captureControls(room) as control (control.id)}
-          <button onclick={control.press} aria-pressed={control.pressed}>
+          <button
+            onclick={control.press}
+            aria-pressed={control.pressed}
+            disabled={room.store.state.barred}
+          >
             <control.icon size={24} />
             {control.label} <span>{control.state}</span>
           </button>
@@ -307,6 +313,9 @@
     color: var(--on-stage);
     font-size: 1.125rem;
     font-weight: 600;
+  }
+  footer button:disabled {
+    opacity: 0.5;
   }
   footer button span {
     font-weight: 400;
