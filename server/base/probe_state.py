@@ -21,6 +21,7 @@ class ProbeState:
     peers_seen: dict[str, datetime] = field(default_factory=dict)  # until the monitor stores them
     disks_refuse: dict[str, tuple[datetime, str]] = field(default_factory=dict)  # by recorder
     overloaded_at: datetime | None = None  # the latest overload that engine or recorder reported
+    media_clock_offset: float = 0.0  # seconds by which the media engine's clock is ahead
     listening_since: datetime | None = None
     clocks: tuple[datetime, float] | None = None  # wall and monotonic clock, read together
     jumped: tuple[datetime, float] | None = None

@@ -16,6 +16,7 @@ WAITS_LONG = timedelta(hours=1)  # a report that the upper committee has not rec
 UPLOAD_WAITS = timedelta(minutes=5)
 SCRIBE_SILENT = timedelta(minutes=1)  # allows for the transcription service's slow start
 CLOCK_REMEMBERED = timedelta(hours=6)
+MEDIA_CLOCK_TOLERANCE = 30  # seconds; at 60, LiveKit refuses our times and some tokens
 OVERLOAD_REMEMBERED = timedelta(hours=20)  # still shown on the afternoon after a session
 PEER_SILENT = timedelta(hours=1)  # an upgrade or a short power cut takes less
 NAMED_PEERS = 5  # in one alarm
@@ -81,6 +82,7 @@ class HealthStatus:
     moved_peers: tuple[str, ...] = ()  # whose new address awaits an administrator
     unsent: Mapping[str, datetime] = field(default_factory=dict)  # undelivered alerts, by receiver
     clock_jumped: tuple[datetime, float] | None = None  # when, and by how many seconds
+    media_clock_offset: float = 0.0  # seconds by which the media engine's clock is ahead
     overloaded_at: datetime | None = None  # when load last reduced the recorded video size
 
 
@@ -235,6 +237,8 @@ def _upkeep_alarms(health: HealthStatus, now: datetime) -> list[Alarm]:
         jumped_at, jump_seconds = health.clock_jumped
         if now - jumped_at < CLOCK_REMEMBERED:
             alarms.append(Alarm("clock_jumped", params={"seconds": round(jump_seconds)}))
+    if (offset := abs(health.media_clock_offset)) > MEDIA_CLOCK_TOLERANCE:
+        alarms.append(Alarm("media_clock", params={"seconds": round(offset)}))
     if health.overloaded_at and now - health.overloaded_at < OVERLOAD_REMEMBERED:
         alarms.append(Alarm("overloaded", params={"at": health.overloaded_at}))
     if health.damaged:

@@ -73,6 +73,7 @@ services:
           turn_servers:
             - { host: "${DOMAIN}", port: 3478, protocol: udp, secret: "${TURN_SECRET:-${SECRET}}" }
             - { host: "${DOMAIN}", port: 3478, protocol: tcp, secret: "${TURN_SECRET:-${SECRET}}" }
+        token_revocation: { enabled: true }
         room:
           enabled_codecs: [{ mime: video/vp8 }, { mime: video/rtx }, { mime: audio/opus }, { mime: audio/red }]
 

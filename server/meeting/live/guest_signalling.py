@@ -1,6 +1,6 @@
 """Relays a guest's signalling to the media engine, so that a guest never holds an engine's token.
 
-LiveKit cannot revoke a token, and renews it at each join; a restarted engine forgets revocations.
+LiveKit renews a token at each join, and a restarted engine forgets revocations.
 A guest gets a ticket instead, which is checked against the log. Media still flows directly.
 """
 

@@ -399,7 +399,14 @@ class MediaReconciler:
         if not is_telephone(identity.partition(".")[2]):
             # This revokes every token that was issued so far.
             removal.revoke_token_ts = int(self._clock().timestamp())
-        await engine.room.remove_participant(removal)
+        try:
+            await engine.room.remove_participant(removal)
+        except api.ServerError as error:
+            if error.code != api.ServerErrorCode.INVALID_ARGUMENT:
+                raise
+            # LiveKit refuses a time that is over 60 s from its own, and without one uses its own.
+            removal.ClearField("revoke_token_ts")
+            await engine.room.remove_participant(removal)
 
     def _record_participants(
         self,

@@ -1,7 +1,8 @@
 """Decides whether a new connection to the media engine is allowed.
 
-LiveKit cannot revoke a token, and renews it at each join. The proxy in front of it therefore asks
-here before it passes a request on. Established connections do not depend on the application.
+LiveKit revokes tokens only of those whom it is told to remove, and renews a token at each join. The
+proxy in front of it therefore asks here before it passes a request on. Established connections do
+not depend on the application.
 """
 
 from urllib.parse import parse_qs

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
+from email.utils import mktime_tz, parsedate_tz
 from functools import cache
 from pathlib import Path
 
@@ -118,6 +119,7 @@ async def check_health(services: CoreServices, probes: ProbeState, now: datetime
             if name in stored_health.unsent
         },
         clock_jumped=probes.jumped,
+        media_clock_offset=probes.media_clock_offset if media == "ok" else 0.0,
         overloaded_at=_latest(probes.overloaded_at, stored_health.overloaded_at),
     )
 
@@ -296,6 +298,8 @@ async def _media_status(config: Config, probes: ProbeState, now: datetime) -> st
             ) as answer,
         ):
             probes.record_overload(answer.headers.get(overload.HEADER, ""), now)
+            if date := parsedate_tz(answer.headers.get("Date", "")):
+                probes.media_clock_offset = mktime_tz(date) - time.time()
             # LiveKit has no /healthz, so any status except a server error counts as healthy.
             return "ok" if answer.status < 500 else "away"
     except aiohttp.ClientError, OSError, TimeoutError:

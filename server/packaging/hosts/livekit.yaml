@@ -12,6 +12,8 @@ rtc:
   stun_servers: ["203.0.113.21:3478"] # yours: the same address
   tcp_port: 7881
   udp_port: 7882
+token_revocation:
+  enabled: true # a removed member cannot come back with an earlier token
 room:
   # The recorder writes only VP8 and Opus. RTX and RED repair their lost packets.
   enabled_codecs: [{ mime: video/vp8 }, { mime: video/rtx }, { mime: audio/opus }, { mime: audio/red }]

@@ -6,8 +6,10 @@ import json
 import os
 import shutil
 import ssl
+import time
 from collections.abc import AsyncIterator, Iterator
 from contextlib import asynccontextmanager, contextmanager
+from email.utils import formatdate
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 from threading import Thread
@@ -15,6 +17,8 @@ from typing import Any
 
 import httpx
 import pytest
+from aiohttp import web
+from aiohttp.test_utils import TestServer
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
@@ -79,7 +83,7 @@ def test_every_alarm_can_be_triggered_and_has_message_and_documentation() -> Non
         ),
         HealthStatus(backups=BackupStatus(NOW - hour, "Không đọc được.")),
         HealthStatus(disks={"recordings": 20 * GB}, disk_needed=30 * GB),
-        HealthStatus(scribe_silent=hour, overloaded_at=NOW - hour),
+        HealthStatus(scribe_silent=hour, overloaded_at=NOW - hour, media_clock_offset=-75),
         HealthStatus(scribe_problem="status 500", unsendable=1, bad_trust_files=("ca.crl",)),
         HealthStatus(
             failing_channels={"email": "Sai mật khẩu.", "sms": "Hết tiền.", "push": "Lỗi."}
@@ -471,6 +475,20 @@ async def test_clock_jump_raises_warning(tmp_path: Path) -> None:
         site.clock.forward(minutes=20)
         await asyncio.sleep(0)
         assert "clock_jumped" in (await readiness(site))[1]["warnings"]
+
+
+@pytest.mark.parametrize(("seconds_ahead", "warns"), [(0, False), (90, True), (-90, True)])
+async def test_media_engine_with_another_time_raises_an_alarm(
+    tmp_path: Path, seconds_ahead: int, warns: bool
+):
+    async def answer(_: web.Request) -> web.Response:
+        return web.Response(headers={"Date": formatdate(time.time() + seconds_ahead, usegmt=True)})
+
+    engine = web.Application()
+    engine.router.add_get("/healthz", answer)
+    async with TestServer(engine) as server, installation(tmp_path) as site:
+        object.__setattr__(site.services.config, "livekit_internal_url", str(server.make_url("")))
+        assert ("media_clock" in (await readiness(site))[1]["warnings"]) == warns
 
 
 async def test_recorder_overload_warning_is_stored_and_lasts_overnight(tmp_path: Path):

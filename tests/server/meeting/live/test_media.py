@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+import json
 import socket
 import time
 from collections.abc import AsyncIterator, Iterator
@@ -20,6 +21,7 @@ from server.meeting.live.context import person_of
 from server.meeting.live.media import AuthorisedDevices, MediaReconciler
 from server.session.log.stages import Stage
 from tests.interop.engine_rig import KEY, SECRET, EngineProcess, running_engine
+from tests.recording.recorder_rig import livekit_server, running
 from tests.support.live_session import SESSION, Person, heard, inhabited, recorder
 from tests.support.settings import settings
 
@@ -238,7 +240,7 @@ def _proto(message: Any) -> web.Response:
     return web.Response(body=message.SerializeToString(), content_type="application/protobuf")
 
 
-def keeper_of(url: str) -> MediaReconciler:
+def keeper_of(url: str, clock_behind: timedelta = timedelta()) -> MediaReconciler:
     config = SimpleNamespace(
         livekit_internal_url=url,
         livekit_api_key=KEY,
@@ -248,7 +250,7 @@ def keeper_of(url: str) -> MediaReconciler:
         config,
         Nobody(),
         Logs(),
-        lambda: datetime.now(UTC),
+        lambda: datetime.now(UTC) - clock_behind,
         lambda _: None,
         lambda _: asyncio.sleep(0),
     )
@@ -283,6 +285,32 @@ async def test_participant_is_removed_although_another_media_room_fails_to_close
             await keeper.stop()
 
 
+@pytest.mark.interop
+@pytest.mark.parametrize("seconds_behind", [0, 90])
+async def test_livekit_removes_a_participant_whatever_the_clock(
+    tmp_path: Path, seconds_behind: int
+) -> None:
+    server = livekit_server(tmp_path)
+    file = Path(server.command[-1])
+    file.write_text(json.dumps(json.loads(file.read_text()) | {"keys": {KEY: SECRET}}))
+    grants = api.VideoGrants(room_join=True, room="b-running")
+    token = api.AccessToken(KEY, SECRET).with_identity("p09.dead").with_grants(grants).to_jwt()
+    with running(server):
+        room, out = rtc.Room(), asyncio.Event()
+        room.on("disconnected", lambda *_: out.set())
+        await room.connect(server.url, token)
+        await asyncio.sleep(1)  # revocations count in whole seconds
+        keeper = keeper_of(server.url.replace("ws", "http", 1), timedelta(seconds=seconds_behind))
+        keeper.start()
+        try:
+            await asyncio.wait_for(out.wait(), PATIENCE)
+        finally:
+            await keeper.stop()
+        if not seconds_behind:
+            with pytest.raises(rtc.ConnectError):
+                await rtc.Room().connect(server.url, token)
+
+
 class Nobody:
     async def read_batched(self, *_: Any) -> AuthorisedDevices:
         return AuthorisedDevices(frozenset(), frozenset())
@@ -292,6 +320,8 @@ class Logs:
     async def state(self, session_id: str) -> Any:
         ended = session_id == "a-ended"
         return SimpleNamespace(
+            session=session_id,
+            calls={},
             stage=Stage.CLOSED if ended else Stage.WAITING,
             convened=SimpleNamespace(one_room=False),
             recording_finished=True,

@@ -80,6 +80,5 @@ async def test_removed_member_cannot_connect_with_a_renewed_token(tmp_path, monk
             ("", ""),
         ):
             assert await join(url, query, bearer) is None
-        assert await join(engine.url, renewed), "LiveKit now revokes: the check is needless"
         assert not await accepts_refused_token(config)
         assert await accepts_refused_token(replace(config, livekit_url=engine.url))
