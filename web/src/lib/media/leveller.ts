@@ -3,6 +3,7 @@
  * voice plays through Web Audio. Its element then plays on in silence, which Chromium requires.
  */
 import type { RemoteTrack } from 'livekit-client';
+import { mayBeAndroid } from '../browser/android';
 import { factorOf, setGain } from './gain';
 import { VoiceLevel } from './voice-level';
 
@@ -109,7 +110,7 @@ export class Leveller {
 
   #canAmplify(element: HTMLMediaElement): boolean {
     // Android's echo canceller may not know of Web Audio, and would send the voice back.
-    if (navigator.userAgent.includes('Android') && this.isSending()) return false;
+    if (mayBeAndroid() && this.isSending()) return false;
     const loudspeaker = loudspeakerOf(element);
     if (loudspeaker !== this.#loudspeaker) {
       this.#loudspeaker = loudspeaker;
