@@ -10,7 +10,10 @@ export interface Encoding {
   probes: boolean;
 }
 
-/** From the widest step to the narrowest. With headers they take 85, 58, 30 and 17 kbit/s. */
+/**
+ * From the widest step to the narrowest. With headers they take 85, 58, 30 and 17 kbit/s.
+ * WebKit's longest packets have 60 ms, so there the last takes about 22.
+ */
 export const STEPS: readonly Encoding[] = [
   { packetMs: 20, bitrate: 24_000, redundant: true, probes: true },
   { packetMs: 60, bitrate: 24_000, redundant: true, probes: true },
