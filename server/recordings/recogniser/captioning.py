@@ -9,6 +9,7 @@ import numpy as np
 
 from recording.audio import RATE, Decoder
 from recording.journal import JournalTail, Unit
+from server.base.texts import say
 from server.recordings.recogniser.interface import (
     CaptionStream,
     LocalRecogniser,
@@ -51,6 +52,7 @@ class _Microphone:
         self.heard_ns = 0
         self.line: _OpenCaption | None = None
         self.skipped = False  # audio was skipped before the next caption
+        self.left_out = False  # a line has said that this speech gets no captions
         self._decoder = Decoder()
         self._ticks = 0
         self.voiceless = 0  # samples since a voice was heard
@@ -96,7 +98,7 @@ class _Microphone:
     ) -> tuple[_OpenCaption, list[str]]:
         if self.line is None:
             self.line = _OpenCaption(open_stream(), secrets.token_hex(4), SKIPPED * self.skipped)
-            self.skipped = False
+            self.skipped = self.left_out = False
             sound = np.concatenate([self._before, sound])
             self._before = np.zeros(LEAD, np.float32)
         return self.line, self.line.stream.feed_audio(normalise_gain(sound, self._speech))
@@ -130,6 +132,7 @@ class LiveCaptioner:
                 self._hear(self._microphones[head.track], fresh)
         for microphone in self._microphones.values():
             if now_ns - microphone.heard_ns > STOPPED_NS:
+                microphone.left_out = False
                 self._end(microphone)
         return self.lines != before
 
@@ -142,6 +145,10 @@ class LiveCaptioner:
         speaking = sum(other.line is not None for other in self._microphones.values())
         if microphone.line is None and (not loud or speaking >= MAX_SPEAKERS):
             microphone.remember(sound)
+            if loud:
+                self._leave_out(microphone)
+            elif microphone.voiceless > VOICELESS:
+                microphone.left_out = False
             return
         caption, syllables = microphone.hear(sound, self._open_stream)
         self._add(microphone, caption, syllables)
@@ -151,6 +158,13 @@ class LiveCaptioner:
         noise = microphone.voiceless > VOICELESS or blanks >= 3 * PAUSE
         if paused or noise or seconds > LONGEST:
             self._end(microphone)
+
+    def _leave_out(self, microphone: _Microphone) -> None:
+        """Says once for each speech that it gets no captions, because too many are speaking."""
+        microphone.skipped = True
+        if not microphone.left_out:
+            microphone.left_out = True
+            self._show(secrets.token_hex(4), microphone, say("words.left_out"))
 
     def _skip(self, microphone: _Microphone) -> None:
         """Marks skipped audio with an ellipsis, so that two fragments do not read as one."""
@@ -175,5 +189,8 @@ class LiveCaptioner:
                 line.text = ""
                 line.begun = line.stream.seconds
             line.text = " ".join([line.text, *syllables]).strip()[:MAX_UTTERANCE_CHARS]
-            caption_line = HeardLine(id=line.id, participant=microphone.participant, text=line.text)
-            self.lines = dict(list((self.lines | {line.id: caption_line}).items())[-LINES:])
+            self._show(line.id, microphone, line.text)
+
+    def _show(self, line_id: str, microphone: _Microphone, text: str) -> None:
+        line = HeardLine(id=line_id, participant=microphone.participant, text=text)
+        self.lines = dict(list((self.lines | {line_id: line}).items())[-LINES:])

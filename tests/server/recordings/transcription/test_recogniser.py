@@ -112,6 +112,20 @@ def test_interrupted_speaker_continues_on_new_caption_line(disk: SessionDisk, ea
     assert [line.participant[:3] for line in captioning.lines.values()] == ["p01", "p02", "p01"]
 
 
+def test_a_line_says_once_that_a_further_speaker_has_no_captions(
+    disk: SessionDisk, ears: ModelLoader, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("server.recordings.recogniser.captioning.MAX_SPEAKERS", 1)
+    captioning = LiveCaptioner(disk.directory, ears.local_recogniser)
+    short = np.r_[silence(2), clip()[int(1.5 * RATE) :][:RATE]]
+    turns = {"p01": clip(), "p02": short + 1}
+    for now, _ in zip_longest(*(speaking(disk, *turn, BEGIN) for turn in turns.items())):
+        captioning.process_new_audio(now * 10**6)
+    captioning.close()
+    (text,) = (line.text for line in captioning.lines.values() if line.participant[:3] == "p02")
+    assert "không có phụ đề" in text
+
+
 def test_transcriber_reports_error_only_when_it_persists(
     tmp_path: Path, ears: ModelLoader, monkeypatch: pytest.MonkeyPatch
 ) -> None:
