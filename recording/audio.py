@@ -3,11 +3,13 @@
 import io
 import wave
 from collections.abc import Iterable, Iterator
+from typing import cast
 
 import av
 from av.container import InputContainer
 
 from recording.errors import BadSegment
+from signaling.client.interface import opus
 
 RATE = 16_000
 # The one codec allowed in each upload format, so that no other decoder reads a member's file.
@@ -20,12 +22,44 @@ _BYTES_PER_SAMPLE = 2
 _BYTES_PER_MS = _BYTES_PER_SAMPLE * RATE // 1000
 
 
+def opus_decoder(header: bytes | None = None) -> av.AudioCodecContext:
+    """Returns libopus, the only decoder that may read Opus.
+
+    FFmpeg's own turns 60 ms packets with error correction, and some steady tones, into loud noise.
+    """
+    codec = cast(av.AudioCodecContext, av.CodecContext.create("libopus", "r"))
+    codec.extradata = header
+    return codec
+
+
+def _frames(container: InputContainer) -> Iterator[av.AudioFrame]:
+    """Decodes a file's first audio stream."""
+    stream = container.streams.audio[0]
+    codec = stream.codec_context
+    if codec is None:
+        raise BadSegment("no sound: unknown codec")
+    if codec.name == "opus":
+        codec = opus_decoder(codec.extradata)
+    for packet in container.demux(stream):
+        yield from codec.decode(packet)
+
+
+def has_long_frames(file: bytes) -> bool:
+    """Whether a segment has Opus frames of over 20 ms, as a thin line sends. Raises BadSegment."""
+    try:
+        with av.open(io.BytesIO(file), "r", format="webm") as container:
+            packets = (bytes(packet) for packet in container.demux(audio=0) if packet.size)
+            return any(opus.frame_samples(packet) > opus.SAMPLES_20_MS for packet in packets)
+    except (av.FFmpegError, IndexError, ValueError) as error:
+        raise BadSegment(f"no sound: {error}") from error
+
+
 def decoded(file: bytes) -> bytes:
     """Decodes a segment or another audio file to samples. Raises BadSegment."""
     resampler = av.AudioResampler("s16", "mono", RATE)
     try:
         with av.open(io.BytesIO(file), "r") as container:
-            return _samples(resampler, [*container.decode(audio=0), None])
+            return _samples(resampler, [*_frames(container), None])
     except (av.FFmpegError, IndexError, ValueError) as error:
         raise BadSegment(f"no sound: {error}") from error
 
@@ -55,7 +89,7 @@ class Decoder:
     """A streaming decoder for one track's Opus packets."""
 
     def __init__(self) -> None:
-        self._codec = av.CodecContext.create("libopus", "r")
+        self._codec = opus_decoder()
         self._resampler = av.AudioResampler("s16", "mono", RATE)
 
     def decode(self, packet: bytes) -> bytes:
@@ -102,13 +136,7 @@ def _upload_frames(container: InputContainer, form: str) -> Iterator[av.AudioFra
         raise BadSegment(f"not one stream of {DECODERS[form]}")
     if codec.layout.nb_channels != 1 or not MIN_UPLOAD_RATE <= codec.sample_rate <= MAX_UPLOAD_RATE:
         raise BadSegment("not mono at 8 to 48 kHz")
-    if form == "ogg":
-        # FFmpeg's own decoder turns some steady tones into a burst at full volume.
-        opus_header = codec.extradata
-        codec = av.CodecContext.create("libopus", "r")
-        codec.extradata = opus_header
-    for packet in container.demux():
-        yield from codec.decode(packet)
+    return _frames(container)
 
 
 def to_webm(samples: bytes, silenced: Iterable[tuple[int, int]] = ()) -> bytes:

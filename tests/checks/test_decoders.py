@@ -78,6 +78,14 @@ def test_file_decoding_libraries_are_imported_only_by_allowlisted_modules() -> N
     assert sources().keys() >= IN_THE_RUNNER
 
 
+def test_opus_is_decoded_only_by_opus_decoder() -> None:
+    """`container.decode` would choose FFmpeg's own decoder. Its three users read only WAV."""
+    wav_readers = {*names("recording", "mp3 synthetic"), "server.gateway.media.codecs"}
+    assert matching(r"\.decode\((audio=|\w+\.streams\.audio)") == wav_readers
+    assert matching(r'create\("(lib)?opus", "r"') == {"recording.audio"}
+    assert not matching(r'create\("opus"')
+
+
 def test_subprocesses_are_started_only_by_allowlisted_modules() -> None:
     assert matching(STARTS_A_PROCESS) == START_PROCESSES
 

@@ -9,6 +9,7 @@ import av
 import numpy as np
 from av.video.frame import PictureType
 
+from recording.audio import opus_decoder
 from server.gateway.media.jitter import Samples
 
 # FFmpeg's name and the sample rate. G.722 has 16 kHz, although its RTP clock has 8.
@@ -41,7 +42,10 @@ _VIDEO_OPTIONS = {
 class AudioDecoder:
     def __init__(self, name: str) -> None:
         library, self.rate = AUDIO[name]
-        self._codec = cast(av.AudioCodecContext, av.CodecContext.create(library, "r"))
+        if name == "opus":
+            self._codec = opus_decoder()
+        else:
+            self._codec = cast(av.AudioCodecContext, av.CodecContext.create(library, "r"))
         self._codec.sample_rate = self.rate
         self._codec.layout = "mono"
         self._table: Samples | None = None
