@@ -42,6 +42,11 @@ def _decode_samples(files: Sequence[bytes]) -> list[bytes | None]:
     return [samples if len(samples) % BYTES_PER_SAMPLE == 0 else None for samples in results]
 
 
+def any_has_long_frames(files: Sequence[bytes]) -> bool:
+    """Whether any readable one of these audio segments was sent over a thin line."""
+    return _run("long_frames", files, result_count=1) == [b"\1"]
+
+
 def excerpt(segments: Sequence[tuple[int, bytes]], from_ms: int, to_ms: int) -> bytes:
     """Returns a WAV excerpt of a time range, from (start time, segment) pairs."""
     starts = [start for start, _ in segments]

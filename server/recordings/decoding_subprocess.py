@@ -8,7 +8,15 @@ import json
 import sys
 
 from recording import audio
+from recording.errors import BadSegment
 from server.base.confined.frames import pack, unpack
+
+
+def _has_long_frames(file: bytes) -> bool:
+    try:
+        return audio.has_long_frames(file)
+    except BadSegment:
+        return False
 
 
 def main() -> None:
@@ -17,6 +25,8 @@ def main() -> None:
     files = unpack(sys.stdin.buffer.read())
     if task == "samples":
         results = [audio.decoded(file) for file in files]
+    elif task == "long_frames":
+        results = [bytes([any(map(_has_long_frames, files))])]
     elif task == "excerpt":
         results = [audio.excerpt(zip(args.pop("starts"), files, strict=True), **args)]
     elif task == "thumbnail":

@@ -4,7 +4,7 @@ import datetime as dt
 from dataclasses import dataclass
 from typing import Annotated, Any, Literal
 
-from server.store.columns import Id, Key, Sql, table
+from server.store.columns import Flag, Id, Key, Sql, table
 
 
 # The result of analysing a sample of the committee's copy of a recording.
@@ -65,6 +65,8 @@ class TranscriptProgress:
     version: Annotated[int, Sql(default="0")]
     places: dict[str, Any]  # by track: up to where it is recognised
     revised_at: dt.datetime | None  # when the cell finished or last corrected it
+    remake_due: Flag  # its sound was decoded by a release that misread thin lines
+    remake_places: Annotated[dict[str, Any], Sql(default="{}")]  # as `places`, while it is remade
 
 
 @dataclass(frozen=True, slots=True)

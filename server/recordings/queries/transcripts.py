@@ -35,7 +35,12 @@ def begin(conn: Connection, session_id: str, peer_id: str, cell_id: str, at: dat
 
 
 def begun(conn: Connection, session_id: str) -> bool:
-    return conn.execute(_listed.where(transcript.c.session_id == session_id)).first() is not None
+    return progress(conn, session_id) is not None
+
+
+def progress(conn: Connection, session_id: str) -> TranscriptProgress | None:
+    query = _listed.where(transcript.c.session_id == session_id)
+    return fetch_first(conn, TranscriptProgress, query)
 
 
 def get_transcript(conn: Connection, session_id: str) -> TranscriptRow | None:
@@ -46,6 +51,18 @@ def get_transcript(conn: Connection, session_id: str) -> TranscriptRow | None:
 def unfinished(conn: Connection) -> Sequence[TranscriptProgress]:
     query = _listed.where(transcript.c.stage.in_(("open", "made")))
     return fetch_all(conn, TranscriptProgress, query.order_by(transcript.c.held_at))
+
+
+def next_to_remake(conn: Connection) -> TranscriptProgress | None:
+    query = _listed.where(transcript.c.remake_due, transcript.c.stage != "open")
+    return fetch_first(conn, TranscriptProgress, query.order_by(transcript.c.held_at.desc()))
+
+
+def end_remaking(conn: Connection, session_id: str, at: datetime) -> None:
+    """If anything was heard again, the transcript counts as revised, so the committee gets it."""
+    if row := progress(conn, session_id):
+        revision = {"revised_at": at} if row.remake_places else {}
+        replace(conn, row, {"remake_due": False, **revision})
 
 
 def with_text(conn: Connection, cell_id: str = "") -> Sequence[TranscriptProgress]:

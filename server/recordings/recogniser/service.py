@@ -140,6 +140,7 @@ class TranscriptionService:
             return True
         if job.finished and not job.expects_late:
             self._application.finish(key)
+            del self._following[key]  # a remaking may follow, from the beginning
             self.poll_jobs()
         return False
 

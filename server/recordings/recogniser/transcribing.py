@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import partial
-from itertools import accumulate
+from itertools import accumulate, batched
 from pathlib import Path
 
 import numpy as np
@@ -15,7 +15,7 @@ from recording import manifest
 from recording.audio import RATE
 from recording.errors import BadSegment
 from recording.manifest import Record
-from server.recordings.decoding import samples_of_each
+from server.recordings.decoding import any_has_long_frames, samples_of_each
 from server.recordings.recogniser.app_client import TranscriberClient
 from server.recordings.recogniser.interface import Recogniser, samples_of
 from server.recordings.recogniser.model_cache import ModelLoader
@@ -35,6 +35,7 @@ from server.verify.recording.supplement import TRACK_PREFIX, is_late
 from signaling.shared.files import exists
 
 BATCH_SIZE = 6  # segments
+PROBE_SIZE = 60  # segments whose packets are examined at once
 JOINS_MS = 500  # segments closer than this are treated as continuous audio
 OPEN_END_MS = 400  # speech this close to the end of the recorded audio may continue
 SHORTEST_MS = 200
@@ -182,6 +183,22 @@ def _overlaps(span: Span, spans: Sequence[Span]) -> list[Span]:
     return [(start, end) for start, end in intersections if start < end]
 
 
+def _came_over_thin_line(
+    segments: Sequence[Record], job: ScribeJob, load: Callable[[Record], bytes]
+) -> bool:
+    """Whether any of a track's live speech came in the packets that FFmpeg's decoder misreads."""
+    spoken = (row for row in segments if not is_late(row) and _may_contain_speech(row, job.spans))
+    for group in batched(spoken, PROBE_SIZE, strict=False):
+        files = []
+        for segment in group:
+            with suppress(BadSegment):
+                files.append(load(segment))
+        with suppress(BadSegment):
+            if any_has_long_frames(files):
+                return True
+    return False
+
+
 class RecordingTranscriber:
     """Transcribes one recording as it grows. The application stores each track's position."""
 
@@ -197,6 +214,7 @@ class RecordingTranscriber:
         self._heard: dict[str, TrackPosition] = {}  # unstored progress through silence
         self._kept: dict[str, TrackPosition] = {}
         self._waiting: set[str] = set()
+        self._thin: set[str] = set()  # tracks known to need remaking
 
     def transcribe_next(self, job: ScribeJob) -> bool:
         """Transcribes a batch of the track that is furthest behind; False if none is ready.
@@ -217,6 +235,11 @@ class RecordingTranscriber:
         resume_at = max(job.places.get(track, START), self._kept.get(track, START))
         place = max(resume_at, self._heard.get(track, START))
         load = partial(self._application.fetch_segment, job.session_id)
+        if job.remake and track not in self._thin:
+            if not _came_over_thin_line(left, job, load):
+                self._left[track] = []
+                return True
+            self._thin.add(track)
         batch = transcribe_batch(left, place, job, load, self._loader.configured_recogniser)
         if batch.utterances or batch.unread:
             text = TrackText(

@@ -56,6 +56,13 @@ class Advice(Model):
         return self.model_copy(update={"suggestions": left})
 
 
+class Remaking(Model):
+    """What is needed to get the first recognition back, after parts of it were replaced."""
+
+    first_count: int = Field(ge=0)  # its utterances have the ids up to this
+    replaced: list[Utterance]
+
+
 class HandedTranscript(Model):
     """What the upper committee gets."""
 
@@ -66,10 +73,25 @@ class HandedTranscript(Model):
     roster: list[Name] = Field(default=[], max_length=2000)
     utterances: list[Utterance] = Field(default=[])
     unread: int = 0
+    # Left out if absent, since a committee before release 0.7.0 refuses it.
+    remaking: Remaking | None = Field(default=None, exclude_if=lambda value: value is None)
+
+    @property
+    def every_utterance(self) -> list[Utterance]:
+        """The utterances, and those that were replaced."""
+        return [*self.utterances, *(self.remaking.replaced if self.remaking else ())]
+
+    @property
+    def first_utterances(self) -> list[Utterance]:
+        """The utterances of the first recognition, which the session's log identifies."""
+        if self.remaking is None:
+            return self.utterances
+        lines = (line for line in self.every_utterance if line.id <= self.remaking.first_count)
+        return sorted(lines, key=lambda line: (line.from_ms, line.id))
 
     @model_validator(mode="after")
     def _each_once(self) -> Self:
-        if len({utterance.id for utterance in self.utterances}) < len(self.utterances):
+        if len({line.id for line in self.every_utterance}) < len(self.every_utterance):
             raise ValueError("two utterances have one id")
         return self
 

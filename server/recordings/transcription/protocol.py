@@ -34,6 +34,7 @@ class ScribeJob(Model):
     phrases: list[str]  # hotwords, the most important first
     places: dict[str, TrackPosition]  # by track: the position up to which its text is stored
     expects_late: bool = False  # after the recorder has finished, a device may yet send speech
+    remake: bool = False  # the transcript is finished; only tracks of a thin line are heard again
 
 
 class ScribeJobs(Model):

@@ -1,10 +1,13 @@
 """HTTP handlers for the transcription service: its jobs, their audio, and its results."""
 
 import asyncio
+from collections.abc import Mapping
 from datetime import datetime
+from typing import Any
 
 from starlette.responses import Response
 
+from recording import manifest
 from server.base.errors import Conflict
 from server.base.model import Done
 from server.base.texts import say
@@ -32,12 +35,14 @@ from server.recordings.transcription.protocol import (
     SegmentAsked,
     TrackText,
 )
+from server.recordings.transcription.remaking import remake_utterances
 from server.recordings.transcription.transcript import append_utterances, transcript_digest
 from server.session.log import events
 from server.session.log.stages import ENDED
 from server.session.log.state import State
 from server.store.rows import Values
 from server.verify.recording.supplement import TRACK_PREFIX
+from signaling.shared.files import is_file
 
 
 async def start_transcription(services: Services, session_id: str, now: datetime) -> None:
@@ -65,7 +70,9 @@ async def list_jobs(call: Call[ScribeTroubles]) -> ScribeJobs:
     jobs = []
     await transcription_health.record_heartbeat(services.database, call.body, call.now)
     rows = await services.database.read(transcripts.unfinished)
-    if not rows:
+    if all(row.stage != "open" for row in rows):
+        jobs += await _remaking_jobs(services, call.now)
+    if not rows and not jobs:
         await hold_while_idle(call)
         return ScribeJobs(jobs=[])
     captioned = await services.database.read(transcripts.captioned, call.now)
@@ -80,6 +87,27 @@ async def list_jobs(call: Call[ScribeTroubles]) -> ScribeJobs:
         else:
             await _end(services, row)
     return ScribeJobs(jobs=jobs)
+
+
+async def _remaking_jobs(services: Services, now: datetime) -> list[ScribeJob]:
+    """Returns the job of the next transcript to remake, and gives up those that cannot be."""
+    while row := await services.database.read(transcripts.next_to_remake):
+        state = await services.session.state(row.session_id)
+        if await _can_remake(services, state, now):
+            changes = {"places": row.remake_places, "finished": True, "remake": True}
+            return [_job(row, state, False, now).model_copy(update=changes)]
+        await services.database.write(transcripts.end_remaking, row.session_id, now)
+    return []
+
+
+async def _can_remake(services: Services, state: State, now: datetime) -> bool:
+    try:
+        await session_keys.session_key(services, state.session)
+    except Conflict:
+        return False
+    listing = recording_directory(services, state.session) / manifest.NAME
+    is_recorded = await asyncio.to_thread(is_file, listing)
+    return is_recorded and await consent.transcription_allowed(services, state, now)
 
 
 async def _expects_late(services: Services, state: State, now: datetime) -> bool:
@@ -132,31 +160,49 @@ async def receive_track_text(call: Call[TrackText]) -> Done:
     names = {} if known.places else await _names_so_far(services, known.cell_id)
 
     def extend(row: TranscriptRow, text: Transcript) -> tuple[Transcript, Values] | None:
-        place = tuple(row.places.get(body.track, START))
-        if place == body.until:
+        if _has_text(row.places, body):
             return None
-        if row.stage != "open" or place != body.after:
+        if row.stage != "open":
             raise Conflict("words_changed")
         text = text.model_copy(update={"names": names | text.names})
         return append_utterances(text, body, state), {
             "places": row.places | {body.track: body.until}
         }
 
-    await transcription_storage.update_transcript(services, state.session, extend)
+    def remake(row: TranscriptRow, text: Transcript) -> tuple[Transcript, Values] | None:
+        if _has_text(row.remake_places, body):
+            return None
+        places = row.remake_places | {body.track: body.until}
+        return remake_utterances(text, body, state), {"remake_places": places}
+
+    change = extend if known.stage == "open" else remake
+    await transcription_storage.update_transcript(services, state.session, change)
     return Done()
+
+
+def _has_text(places: Mapping[str, Any], text: TrackText) -> bool:
+    """Whether this text is stored already. Raises Conflict unless it is, or comes next."""
+    place = tuple(places.get(text.track, START))
+    if place not in (text.after, text.until):
+        raise Conflict("words_changed")
+    return place == text.until
 
 
 async def finish_transcription(call: Call) -> Done:
     """Marks a session's transcript as complete, once the recogniser has processed all audio."""
-    await _end(call.services, await _require_open_job(call))
+    row = await _require_open_job(call)
+    if row.stage == "open":
+        await _end(call.services, row)
+    else:
+        await call.services.database.write(transcripts.end_remaking, row.session_id, call.now)
     return Done()
 
 
 async def _require_open_job(call: Call) -> TranscriptProgress:
-    for row in await call.services.database.read(transcripts.unfinished):
-        if (row.session_id, row.stage) == (call.path["session_id"], "open"):
-            return row
-    raise Conflict("no_words")
+    row = await call.services.database.read(transcripts.progress, call.path["session_id"])
+    if row is None or not (row.stage == "open" or row.remake_due):
+        raise Conflict("no_words")
+    return row
 
 
 async def _names_so_far(services: Services, cell_id: str) -> dict[str, str]:
@@ -188,7 +234,7 @@ async def _log_transcript(
     values: dict[str, object] = {"stage": "logged"}
     if text and text.utterances:
         event = events.TranscriptMade(
-            transcript_digest(text), len(text.utterances), ", ".join(text.recognisers)
+            transcript_digest(text), len(text.first_utterances), ", ".join(text.recognisers)
         )
         await session_service(services).append_system_event(
             state.session, event.TYPE, events.to_data(event), now

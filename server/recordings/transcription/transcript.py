@@ -36,7 +36,7 @@ def append_utterances(text: Transcript, batch: TrackText, state: State) -> Trans
             item=_item_at(state, (line.from_ms + line.to_ms) // 2),
             mended=apply_name_corrections(line.text, text.names),
         )
-        for number, line in enumerate(batch.utterances, len(text.utterances) + 1)
+        for number, line in enumerate(batch.utterances, len(text.every_utterance) + 1)
     )
     changes = {
         "title": state.convened.title,
@@ -64,8 +64,10 @@ def _name_and_notice(utterance: Utterance) -> dict[str, Any]:
 
 
 def transcript_digest(text: Transcript) -> str:
-    """Hashes the recogniser's original output, which later corrections do not change."""
-    utterances = [[line.from_ms, line.to_ms, line.person, line.text] for line in text.utterances]
+    """Hashes the recogniser's first output, which corrections and remaking do not change."""
+    utterances = [
+        [line.from_ms, line.to_ms, line.person, line.text] for line in text.first_utterances
+    ]
     return hashlib.sha256(canonical_bytes({"utterances": utterances})).hexdigest()
 
 

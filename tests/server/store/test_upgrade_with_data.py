@@ -190,6 +190,29 @@ async def test_migration_dates_only_periods_with_recorded_days(bare_database: Da
     }
 
 
+async def test_migration_repeats_what_the_old_opus_decoder_may_have_spoilt(bare_database: Database):
+    def released(conn: Connection) -> None:
+        for key, peer_id in (("own", ""), ("received", "below")):
+            values = {"cell_id": "c", "held_at": NOW, "stage": "logged", "places": {}}
+            put(conn, "transcript", session_id=key, peer_id=peer_id, **values)
+        for result in ("real", "noise"):
+            results = {"microphone": {"p01": "real", "p02": result}, "camera": {"p01": "still"}}
+            put(conn, "recording_sample", peer_id="p", session_id=result, files=1, results=results)
+
+    def due(conn: Connection) -> set[str]:
+        texts = whole_schema().tables["transcript"].c
+        samples = whole_schema().tables["recording_sample"].c
+        return {
+            *conn.scalars(select(texts.session_id).where(texts.remake_due)),
+            *conn.scalars(select(samples.session_id).where(samples.retry_at < NOW)),
+        }
+
+    upgrade(bare_database, "0088")
+    await bare_database.write(released)
+    upgrade(bare_database)
+    assert await bare_database.read(due) == {"own", "noise"}
+
+
 async def test_migration_withdraws_reminders_of_what_a_group_cannot_sign(bare_database: Database):
     def released(conn: Connection) -> None:
         put(conn, "cell", id="c", created_at=NOW)

@@ -21,7 +21,7 @@ from server.meeting.live.context import person_of
 from server.meeting.live.media import AuthorisedDevices, MediaReconciler
 from server.session.log.stages import Stage
 from tests.interop.engine_rig import KEY, SECRET, EngineProcess, running_engine
-from tests.recording.recorder_rig import livekit_server, running
+from tests.recording.recorder_rig import Process, livekit_server, running
 from tests.support.live_session import SESSION, Person, heard, inhabited, recorder
 from tests.support.settings import settings
 
@@ -285,14 +285,19 @@ async def test_participant_is_removed_although_another_media_room_fails_to_close
             await keeper.stop()
 
 
+def livekit_with_our_keys(folder: Path) -> Process:
+    server = livekit_server(folder)
+    file = Path(server.command[-1])
+    file.write_text(json.dumps(json.loads(file.read_text()) | {"keys": {KEY: SECRET}}))
+    return server
+
+
 @pytest.mark.interop
 @pytest.mark.parametrize("seconds_behind", [0, 90])
 async def test_livekit_removes_a_participant_whatever_the_clock(
     tmp_path: Path, seconds_behind: int
 ) -> None:
-    server = livekit_server(tmp_path)
-    file = Path(server.command[-1])
-    file.write_text(json.dumps(json.loads(file.read_text()) | {"keys": {KEY: SECRET}}))
+    server = livekit_with_our_keys(tmp_path)
     grants = api.VideoGrants(room_join=True, room="b-running")
     token = api.AccessToken(KEY, SECRET).with_identity("p09.dead").with_grants(grants).to_jwt()
     with running(server):

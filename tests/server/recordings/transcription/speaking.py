@@ -22,7 +22,7 @@ from signaling.client.interface import RemoteTrack
 
 CLIP = Path(__file__).with_name("common_voice_vi_23397238.opus")
 SAID = "vào người"  # some of it
-PACKET = RATE // 50
+THIN = {"frame_duration": "60", "fec": "1", "packet_loss": "5"}
 
 
 @cache
@@ -40,26 +40,35 @@ def silence(seconds: float) -> Samples:
     return np.zeros(round(seconds * RATE), np.float32)
 
 
-def packets(sound: Samples, bit_rate: int = 24_000) -> Iterator[tuple[int, bytes]]:
-    """Yields (start in ms, Opus packet); in silence only one in twenty, like a browser."""
+def packets(
+    sound: Samples, bit_rate: int = 24_000, thin: bool = False
+) -> Iterator[tuple[int, bytes]]:
+    """Yields (start in ms, Opus packet); in silence only one in twenty, like a browser.
+
+    On a `thin` line, packets have 60 ms and error correction.
+    """
     codec = av.CodecContext.create("libopus", "w")
     codec.sample_rate, codec.layout, codec.format, codec.bit_rate = RATE, "mono", "s16", bit_rate
-    codec.options = {"application": "voip", "compression_level": "5"}
-    for n in range(len(sound) // PACKET):
-        if n % 20 and not sound[max(0, n - 10) * PACKET : (n + 1) * PACKET].any():
+    codec.options = {"application": "voip", "compression_level": "5"} | (THIN if thin else {})
+    ms = 60 if thin else 20
+    size = RATE * ms // 1000
+    for n in range(len(sound) // size):
+        if n % 20 and not sound[max(0, n - 10) * size : (n + 1) * size].any():
             continue
-        block = np.clip(sound[None, n * PACKET : (n + 1) * PACKET], -32767, 32767)
+        block = np.clip(sound[None, n * size : (n + 1) * size], -32767, 32767)
         frame = av.AudioFrame.from_ndarray(block.astype(np.int16), "s16", "mono")
-        frame.sample_rate, frame.pts = RATE, n * PACKET
-        yield from ((20 * n, bytes(packet)) for packet in codec.encode(frame))
+        frame.sample_rate, frame.pts = RATE, n * size
+        yield from ((ms * n, bytes(packet)) for packet in codec.encode(frame))
 
 
-def speaking(disk: SessionDisk, person: str, sound: Samples, start_ms: int) -> Iterator[int]:
+def speaking(
+    disk: SessionDisk, person: str, sound: Samples, start_ms: int, thin: bool = False
+) -> Iterator[int]:
     """Records `sound` on a new track, yielding the time after each 200 ms is written."""
     sid, identity = f"TR_{person}_{start_ms}", f"{person}.0a1b2c3d"
     track = RemoteTrack(sid, "audio", "microphone", identity, person, "audio/opus", 1, False)
     recorder, effects = TrackRecorder(track, MinOffset(), 0, start_ms * 10**6), []
-    for number, (ms, data) in enumerate(packets(sound)):
+    for number, (ms, data) in enumerate(packets(sound, thin=thin)):
         header = struct.pack("!BBHII", 0x80, 111, number, 48 * ms, 1)
         effects += recorder.packet(header + data, (start_ms + ms) * 10**6)
         if ms % 200 == 0:
@@ -69,6 +78,8 @@ def speaking(disk: SessionDisk, person: str, sound: Samples, start_ms: int) -> I
     disk.apply([*effects, *recorder.end("muted")])
 
 
-def speak(disk: SessionDisk, person: str, sound: Samples, start_ms: int) -> None:
-    for _ in speaking(disk, person, sound, start_ms):
+def speak(
+    disk: SessionDisk, person: str, sound: Samples, start_ms: int, thin: bool = False
+) -> None:
+    for _ in speaking(disk, person, sound, start_ms, thin):
         pass
