@@ -453,6 +453,8 @@ async def recess(meeting: Meeting) -> None:
     assert (await refused(meeting.watcher.command("ask-floor"))).code == "in_recess"
     await chair.press_step()
     await expect(deputy.page.get_by_text("Đang nghỉ giải lao")).to_have_count(0)
+    assert meeting.hall is not None
+    await meeting.hall.press("Bật tiếng và hình")
 
 
 async def history_changes(meeting: Meeting) -> None:

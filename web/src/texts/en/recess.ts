@@ -13,7 +13,7 @@ export const recess = {
   length: '{n} min recess',
   recorded:
     'A recess turns audio and video off. Whoever turns them on again on their own device is recorded.',
-  stillMuted: 'Still muted after the recess: {names}',
+  stillMuted: 'Still muted after the recess: {names}.',
   stillMutedWhy: 'Ask somebody there to unmute, as their screen says. Nothing unmutes by itself.',
   next: 'After the recess',
   'next.agenda': 'Approving the agenda',

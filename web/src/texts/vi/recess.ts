@@ -15,7 +15,7 @@ export const recess = {
   overrun: 'Đã quá {n} phút',
   length: 'Nghỉ {n} phút',
   recorded: 'Giờ nghỉ, tiếng và hình tự tắt. Ai bật lại trên máy của mình thì vẫn được ghi.',
-  stillMuted: 'Còn tắt tiếng sau giờ nghỉ: {names}',
+  stillMuted: 'Còn tắt tiếng sau giờ nghỉ: {names}.',
   stillMutedWhy: 'Xin nhắc người ở đó bật tiếng theo lời nhắc trên màn hình. Máy không tự bật.',
   next: 'Sau giải lao',
   'next.agenda': 'Thông qua chương trình',
