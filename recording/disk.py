@@ -19,7 +19,7 @@ from pathlib import Path
 from typing import Any, BinaryIO
 
 from recording import clusters, journal, manifest
-from recording.encryption import encryptor
+from recording.encryption import Encrypt, encryptor
 from recording.errors import BadSegment, Busy, RecordingError
 from recording.journal import RATES, Journal, SegmentHead
 from recording.manifest import Chain, Record
@@ -305,14 +305,14 @@ class SessionDisk:
         )
 
     def _set_aside(self, path: Path) -> None:
-        """Renames an unfinished segment's file with a damaged header for manual recovery, and
+        """Keeps an unfinished segment's file with a damaged header for manual recovery, and
         records a gap in the recording.
 
         The gap's start is estimated from the file's modification time.
         """
         log.error("the head of %s is damaged", path.name)
         end_ms = path.stat().st_mtime_ns // 1_000_000
-        path.rename(path.with_suffix(".bad"))
+        keep_for_recovery(path, self._encrypt)
         self.gap(Gap(end_ms - USUAL_SEGMENT_MS, end_ms, "unplayable"), path.stem.rpartition("-")[0])
 
     def _finish(
@@ -349,7 +349,7 @@ class SessionDisk:
         except BadSegment:
             # The journal is kept for manual recovery, and the manifest gets a gap.
             log.exception("%s cannot be made into a file", path.name)
-            path.rename(path.with_suffix(".bad"))
+            keep_for_recovery(path, self._encrypt)
             hole = Gap(start_ms, start_ms + frames.ticks * 1000 // RATES[head.kind], "unplayable")
             self.gap(hole, head.track, head.participant)
             return
@@ -382,6 +382,23 @@ class SessionDisk:
             **clear,
         )
         path.unlink()
+
+
+def keep_for_recovery(path: Path, encrypt: Encrypt | None) -> None:
+    """Sets aside a journal that cannot become a segment, encrypted as its segment would be."""
+    if encrypt is None:
+        path.rename(path.with_suffix(".bad"))
+        return
+    _write_synced(path.with_suffix(".bad.age"), encrypt(path.read_bytes()))
+    path.unlink()
+
+
+def encrypt_failed_journals(directory: Path) -> None:
+    """Encrypts the journals of a recording that releases up to 0.6.0 set aside in the clear."""
+    for path in children(directory / "open", "*.bad"):
+        records, _ = manifest.read(directory)
+        if records and (recipient := records[0].get("recipient")):
+            keep_for_recovery(path, encryptor(recipient))
 
 
 def _key(head: SegmentHead) -> tuple[str, int]:

@@ -19,7 +19,7 @@ from recording import manifest
 from recording.app_client import AppClient, Jobs, Signer
 from recording.backpressure import LARGEST, Backpressure
 from recording.config import RecorderConfig
-from recording.disk import SessionDisk, write_problem
+from recording.disk import SessionDisk, encrypt_failed_journals, write_problem
 from recording.errors import Busy, RecordingError
 from recording.job import JobSpec, RecordingJob
 from recording.status import State, not_recording
@@ -229,6 +229,7 @@ class Recorder:
             if path.name in running:
                 continue
             try:
+                encrypt_failed_journals(path)
                 if exists(path / manifest.NAME) and not exists(path / ACK_FILE):
                     self._unreported[path.name] = _end(path)
             except Busy:

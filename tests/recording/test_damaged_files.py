@@ -3,9 +3,11 @@
 from pathlib import Path
 
 import pytest
+from pyrage import x25519
 
 from recording import journal, manifest
-from recording.disk import SessionDisk
+from recording.disk import SessionDisk, encrypt_failed_journals
+from recording.encryption import decrypt
 from recording.errors import BadManifest
 from recording.playback import timeline
 from recording.verify import verify
@@ -14,8 +16,8 @@ HEAD = journal.head_bytes(journal.SegmentHead("TR_1", 0, "audio", "p01", "microp
 UNIT = journal.unit_bytes(journal.Unit(0, 10**18, True, b"\x78sound"))
 
 
-def resumed_with(root: Path, left_open: bytes) -> Path:
-    disk = SessionDisk(root, "s1", "room")
+def resumed_with(root: Path, left_open: bytes, recipient: str = "") -> Path:
+    disk = SessionDisk(root, "s1", "room", recipient)
     disk.open()
     (disk.directory / "open/TR_1-00000.journal").write_bytes(left_open)
     disk.open()
@@ -38,6 +40,16 @@ def test_journal_with_damaged_header_is_set_aside_on_resume(tmp_path, damage):
     directory = resumed_with(tmp_path, damaged)
     assert (directory / "open/TR_1-00000.bad").read_bytes() == damaged
     assert [(gap.track, gap.reason) for gap in timeline(directory).gaps] == [("TR_1", "unplayable")]
+
+
+def test_failed_journals_are_encrypted_to_the_session_key_also_those_of_release_6(tmp_path):
+    key, damaged = x25519.Identity.generate(), HEAD.replace(b"{", b"[") + UNIT
+    directory = resumed_with(tmp_path, damaged, str(key.to_public()))
+    assert [path.name for path in directory.glob("open/*")] == ["TR_1-00000.bad.age"]
+    (directory / "open/TR_2-00000.bad").write_bytes(damaged)
+    encrypt_failed_journals(directory)
+    journals = [decrypt(path.read_bytes(), str(key)) for path in directory.glob("open/*")]
+    assert journals == [damaged, damaged]
 
 
 @pytest.mark.parametrize("record", [UNIT, journal.clock_bytes(0, 0)], ids=["unit", "clock"])
