@@ -153,7 +153,8 @@ async def test_setup_steps_lead_from_empty_installation_to_first_session(tmp_pat
 
         await expect(steps(page)).to_contain_text("Đang chờ cán bộ cấp trên xác nhận quy định")
         await name_committee(page)
-        await expect(page.locator(".button.primary:visible")).to_have_text("Cách cài đặt")
+        await expect(page.locator(".button.primary:visible")).to_have_text("Thêm người")
+        await expect(steps(page)).to_contain_text("Chạy sudo chibo setup", timeout=PATIENCE)
         await press(page, "Mời đồng chí Lò Văn Chung")
         own = await shown_link(page)
         await well_made(page, "first-steps-leaders")

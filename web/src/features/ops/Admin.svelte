@@ -88,8 +88,9 @@
 
   const alarms = resource(() => (whole ? get('/api/admin/alarms') : null)).poll(30_000);
   /** The checklist has its own step for the first backup. */
+  const noBackup = $derived(alarms.value?.alarms.find(({ code }) => code === 'backup_none'));
   const found = $derived(
-    (alarms.value?.alarms ?? []).filter(({ code }) => part !== 'start' || code !== 'backup_none'),
+    (alarms.value?.alarms ?? []).filter((alarm) => part !== 'start' || alarm !== noBackup),
   );
 </script>
 
@@ -122,7 +123,11 @@
     {/if}
     {#if part === 'start'}
       {#if setup.value?.unfinished}
-        <SetupSteps setup={setup.value.unfinished} onchange={setup.reload} />
+        <SetupSteps
+          setup={setup.value.unfinished}
+          backupHelp={noBackup?.todo}
+          onchange={setup.reload}
+        />
       {/if}
     {:else if isKnown}
       {const Shown = $derived(PARTS[part])}

@@ -33,13 +33,7 @@ export const setup = {
     'The officer confirms the rules, authorises online sessions and enrols members’ devices. Done when the officer has signed in.',
   'officer.do': 'Add officer',
   backup: 'Back up',
-  'backup.help': 'Done when the server has made its first scheduled backup.',
-  'backup.do': 'How to set it up',
-  'backup.folder':
-    'In the server’s settings file, set CHIBO_BACKUP_DIR to a folder on another disk, and restart chibo. It makes the first backup at once, and then one every night.',
-  'backup.keys':
-    'Also set CHIBO_BACKUP_PASSPHRASE_FILE, so that backups contain the keys. Keep that passphrase and a backup away from this server.',
-  'backup.close': 'Close',
+  'backup.help': 'Done when the server has made an encrypted backup.',
   administrator: 'Add a second administrator',
   'administrator.help': 'Work then continues when you are away. Done when they have signed in.',
   'administrator.do': 'Add person',

@@ -32,13 +32,7 @@ export const setup = {
     'Cán bộ sẽ xác nhận quy định, cho phép họp trực tuyến và đăng ký máy của đảng viên. Xong khi cán bộ đã đăng nhập.',
   'officer.do': 'Thêm cán bộ',
   backup: 'Sao lưu',
-  'backup.help': 'Xong khi máy chủ đã tự sao lưu được một lần.',
-  'backup.do': 'Cách cài đặt',
-  'backup.folder':
-    'Trong tệp cài đặt của máy chủ, đặt CHIBO_BACKUP_DIR là một thư mục trên ổ khác, rồi khởi động lại chibo. Bản đầu tiên được tạo ngay, sau đó mỗi đêm một bản.',
-  'backup.keys':
-    'Đặt cả CHIBO_BACKUP_PASSPHRASE_FILE để bản sao lưu có khóa. Cất mật khẩu ấy và một bản sao lưu ở ngoài máy chủ này.',
-  'backup.close': 'Đóng',
+  'backup.help': 'Xong khi máy chủ đã có một bản sao lưu mã hóa.',
   administrator: 'Thêm người quản trị thứ hai',
   'administrator.help': 'Để việc không dừng khi đồng chí vắng. Xong khi người đó đã đăng nhập.',
   'administrator.do': 'Thêm người',

@@ -1,8 +1,6 @@
 <!-- The administrator's checklist of a new installation. Its steps are done in place. -->
 <script lang="ts">
   import { texts } from '$lib/i18n';
-  import Button from '$lib/ui/Button.svelte';
-  import Dialog from '$lib/ui/Dialog.svelte';
   import NextSteps from '$lib/ui/NextSteps.svelte';
   import type { Step } from '$lib/ui/steps';
   import { setup as words } from '$texts/vi/setup';
@@ -14,18 +12,18 @@
   import ListPart from './ListPart.svelte';
   import { holders, isDone, STEPS, type Setup, type SetupStep } from './setup';
 
-  let { setup, onchange }: { setup: Setup; onchange: () => unknown } = $props();
+  interface Props {
+    setup: Setup;
+    /** What the server's alarm says to do while there is no backup. */
+    backupHelp?: string;
+    onchange: () => unknown;
+  }
+
+  let { setup, backupHelp, onchange }: Props = $props();
   const t = texts(words);
-  let explainsBackup = $state(false);
-  let hasReadBackup = $state(false);
 
   const awaited = (role: 'officer' | 'administrator') =>
     holders(setup, role).filter((person) => person.state === 'new');
-
-  function explainBackup() {
-    explainsBackup = true;
-    hasReadBackup = true;
-  }
 
   function leadersStep(): Partial<Step> {
     if (!setup.has_members) return { blocked: t('leaders.no_list') };
@@ -66,11 +64,7 @@
       case 'leaders':
         return { ...named, ...leadersStep() };
       case 'backup':
-        return {
-          ...named,
-          act: { label: t('backup.do'), press: explainBackup },
-          waits: hasReadBackup,
-        };
+        return { ...named, help: backupHelp ?? named.help, waits: true };
       case 'officer':
         return { ...named, controls: officer, waits: awaited(step).length > 0 };
       case 'administrator':
@@ -102,18 +96,3 @@
 {/snippet}
 
 <NextSteps {steps} />
-{#if explainsBackup}
-  <Dialog title={t('backup')} onclose={() => (explainsBackup = false)}>
-    <p>{t('backup.folder')}</p>
-    <p>{t('backup.keys')}</p>
-    {#snippet foot()}
-      <Button onclick={() => (explainsBackup = false)}>{t('backup.close')}</Button>
-    {/snippet}
-  </Dialog>
-{/if}
-
-<style>
-  p {
-    overflow-wrap: anywhere;
-  }
-</style>
