@@ -132,7 +132,7 @@ long: tools setup sip
 
 # The outside programs that tests start. `make test` needs none of them.
 .PHONY: tools
-tools: system build/belenios-tool build/minio build/livekit-server build/pion-client build/bench-load
+tools: system build/belenios-tool build/minio build/postgresql-client build/livekit-server build/pion-client build/bench-load
 
 # What `pip install` takes on another machine: one file with the web pages and the C part in it.
 wheel: $(VERIFIER)
@@ -291,7 +291,7 @@ soak: long ahead fuzz honest setup build/bench-load
 
 # On a bare Debian of its own, under systemd and without a network; as root, some minutes.
 # Only building that Debian and the container image needs a network.
-packages: system .venv/installed-dev wheel build/debian build/libraries build/livekit-server
+packages: system .venv/installed-dev wheel build/debian build/libraries build/livekit-server build/postgresql-client
 	tests/install/make-image build/debian build/image
 	tests/run --tier $@
 
@@ -461,6 +461,17 @@ build/minio:
 		GOBIN=$(CURDIR)/build go install $(GO_FLAGS) github.com/minio/minio@$(MINIO_VERSION)
 	else
 		echo 'Getting MinIO needs micromamba or Go; the S3 tests will report it missing.' >&2
+	fi
+
+# The PostgreSQL client of the container image's Debian, which is newer than the Compose files' server.
+build/postgresql-client:
+	mkdir -p build
+	if [ -x /usr/lib/postgresql/17/bin/pg_restore ]; then
+		ln -s /usr/lib/postgresql/17 $@
+	elif command -v micromamba > /dev/null; then
+		micromamba create --quiet --yes --prefix $(CURDIR)/$@ --channel conda-forge postgresql=17
+	else
+		echo 'Getting PostgreSQL 17 needs micromamba; the restore tests will report it missing.' >&2
 	fi
 
 .PHONY: system

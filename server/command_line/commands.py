@@ -356,27 +356,27 @@ def backup(options: argparse.Namespace) -> int:
     """Writes a backup to a file, or runs the nightly or an interim backup now."""
     from datetime import UTC, datetime
 
-    from server.ops.backup.backup import make_backup
-    from server.ops.backup.scheduled import back_up, record_manual_backup
+    from server.ops.backup.scheduled import back_up, back_up_to_file
 
     config = installed_settings()
     now = datetime.now(UTC)
     if options.scheduled or options.interim:
         show(back_up(config, now, options.interim))
     else:
-        show(make_backup(config, options.file, options.with_keys))
-        record_manual_backup(config, now)
+        show(back_up_to_file(config, options.file, options.with_keys, now))
     return 0
 
 
 def restore(options: argparse.Namespace) -> int:
-    """Restores a backup into an empty data folder. `--with-keys` names the passphrase file."""
+    """Restores a backup into an empty data folder. Asks for the passphrase if it needs to."""
     from server.ops.backup.backup import restore_backup
+    from server.ops.backup.keys import ask_passphrase
 
     for number in (signal.SIGTERM, signal.SIGHUP):  # so that it removes what it wrote
         if signal.getsignal(number) == signal.SIG_DFL:
             signal.signal(number, signal.default_int_handler)
-    restored = restore_backup(settings(at_work=False), options.file, options.with_keys)
+    ask = ask_passphrase if sys.stdin.isatty() else None
+    restored = restore_backup(settings(at_work=False), options.file, options.with_keys, ask)
     show(restored.message)
     return 3 if restored.damaged else 0  # 1 means that nothing was restored
 

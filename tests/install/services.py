@@ -17,7 +17,7 @@ import yaml
 
 from tests.install.machine import BUILD, PATIENCE
 from tests.support.authority import Authority
-from tests.support.postgres import program
+from tests.support.postgres import COMPOSE_CLIENT, program
 from tests.support.postgres_image import ImageCluster
 from tests.support.shipped import PACKAGING, SECRETS, VALUES, interpolate
 from tests.support.waiting import until_blocking
@@ -33,7 +33,7 @@ def main(file: str, folder: Path) -> None:
     for name in list(os.environ):
         if name.startswith(("CHIBO_", "LIVEKIT_")):  # a container inherits no settings
             del os.environ[name]
-    os.environ["PATH"] = f"{Path(sys.executable).parent}:{os.environ['PATH']}"
+    os.environ["PATH"] = f"{Path(sys.executable).parent}:{COMPOSE_CLIENT}:{os.environ['PATH']}"
     os.environ["PATH"] += f":{BUILD}:{Path(program('postgres')).parent}"
     os.environ["HOME"] = str(folder)
     make_network(folder)
@@ -77,10 +77,21 @@ def main(file: str, folder: Path) -> None:
         ]
         subprocess.run([*relay, "-e", VALUES["ADDRESS"], VALUES["ADDRESS"]])
     print(f"TCP ports: {listening_tcp_ports()}")
+    restore_elsewhere(folder, env)
     database.stop()
     database.remove()
     has_query = select.select([name_server], [], [], 0)[0]
     assert not has_query, f"a service looked up an outside host: {name_server.recv(512)!r}"
+
+
+def restore_elsewhere(folder: Path, env: dict[str, str]) -> None:
+    """Restores the nightly backup into an empty folder and database, as the manual does."""
+    empty = {"CHIBO_DATA": str(folder / "restored"), "CHIBO_BLOB_URL": ""}
+    url = env["CHIBO_DATABASE_URL"]
+    subprocess.run(["psql", url, "--command=CREATE DATABASE restored"], check=True)
+    empty["CHIBO_DATABASE_URL"] = f"{url.rpartition('/')[0]}/restored"
+    backup = max(Path(env["CHIBO_BACKUP_DIR"]).glob("chibo-??????-2*.tar"))
+    subprocess.run(["chibo", "restore", backup], env=env | empty, check=True)
 
 
 def make_network(folder: Path) -> None:

@@ -12,6 +12,9 @@ from pathlib import Path
 from server.store.database import Database
 from server.store.schema import upgrade
 
+# The container image's client programs, which are newer than the Compose files' server.
+COMPOSE_CLIENT = Path(__file__).parents[2] / "build/postgresql-client/bin"
+
 
 def program(name: str) -> str:
     """Returns the path of a PostgreSQL program, which Debian keeps outside the PATH."""

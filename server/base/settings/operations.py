@@ -34,9 +34,14 @@ class OperationsSettings:
     backup_dir: Path | None = None
     backup_at: time = time(2, 30)  # in Vietnam
     backup_keep: int = 7
-    backup_passphrase_file: Path | None = None  # if set, backups include the encrypted keys
+    backup_passphrase_file: Path | None = None  # without it, backups are clear and lack the keys
     security_log_days: int = SECURITY_LOG_DAYS  # 0: unlimited
     security_log_output: bool = False
+
+    @property
+    def has_backups(self) -> bool:
+        """Whether the server is set up to make encrypted backups by itself."""
+        return self.backup_dir is not None and self.backup_passphrase_file is not None
 
     @classmethod
     def read(cls, read: SettingsReader) -> Self:

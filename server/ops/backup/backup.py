@@ -2,9 +2,11 @@
 
 A backup is one archive, consistent even while a session runs. Order matters: the
 database is copied first, in one transaction. Files are written before the rows that
-name them, so every file that the copy names can still be copied afterwards. Keys are
-left out or encrypted with a passphrase, because a copy of the database with its keys is
-the installation itself.
+name them, so every file that the copy names can still be copied afterwards.
+
+Each file is encrypted by itself, so that damage costs only that file. The list of their names
+and hashes is not, so that pruning never depends on a key. An installation that has no passphrase
+yet gets a clear backup without the keys, which does not count as good.
 """
 
 import gzip
@@ -19,14 +21,10 @@ from contextlib import closing, suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
-from unicodedata import normalize
-
-import pyrage
 
 from recording import packs
 from server.base.command_errors import explain_error
 from server.base.error_causes import error_text
-from server.base.keys import FILES
 from server.base.machine import format_file_size, start_command
 from server.base.scratch import scratch_folder
 from server.base.texts import say
@@ -37,10 +35,20 @@ from server.documents.signatures.trust_files import FILE_SUFFIXES
 from server.federation.queries import receipts
 from server.ops.backup.contents import describe_contents, read_contents
 from server.ops.backup.dumps import check_database_copy, copy_database, restore_database
+from server.ops.backup.encryption import BackupKey
+from server.ops.backup.keys import (
+    BACKUP_KEY,
+    WrongPassphrase,
+    backup_key,
+    decrypt_keys,
+    encrypt_keys,
+    read_passphrase,
+)
 from server.ops.backup.neighbours import describe_neighbours
-from server.ops.backup.pool import BackupPool, HashingReader, file_sha256
+from server.ops.backup.pool import BackupPool, write_copy
 from server.ops.backup.reader import (
-    FORMAT,
+    CLEAR_FORMAT,
+    ENCRYPTED_FORMAT,
     KEYS,
     LIST,
     LIST_COPY,
@@ -51,16 +59,14 @@ from server.ops.backup.reader import (
     PoolDamaged,
     RestoreWriter,
     is_empty,
-    member,
+    new_file,
     open_archive,
     require_digest,
-    write_file,
 )
 from server.ops.backup.restored_copy import explain_wrong_kind, mark_copy
 from server.ops.backup.schedule import record_outcome
 from server.ops.backup.unrestored_files import record_damage
 from server.ops.backup.unrestored_list import TRUST, write_list
-from server.ops.settings_file import BadSettings, decode_text
 from server.store.archive import stored_files
 from server.store.blobs import local_folder
 from server.store.database import Database
@@ -70,8 +76,7 @@ from server.store.schema import head
 from signaling.shared.files import children, exists, is_dir, is_file, is_symlink
 from voting.translatable import join
 
-MIN_LENGTH = 12  # characters
-BYTE_ORDER_MARK = "\ufeff"
+CLEAR_MEDIA = ("recordings/*/open/*.journal", "recordings/*/open/*.bad")
 
 
 def make_backup(
@@ -88,22 +93,25 @@ def make_backup(
     """
     if exists(target):
         raise BackupFailed(say("backup_command.exists", file=target))
+    key = backup_key(config) if passphrase_file else None
     part = target.with_name(f".{target.name}.part")
     digests: dict[str, str] = {}
     try:
         with scratch_folder(config.data_dir) as work:
             database = copy_database(config, work)
             with tarfile.open(part, "w") as archive:
-                _add(archive, f"database/{database.name}", database, digests)
+                name = f"database/{database.name}"
+                digests[name] = _add(archive, name, database, key, work)
                 for name, path in files(config):
-                    if pool is None:
-                        _add(archive, name, path, digests)
-                    else:
-                        with suppress(FileNotFoundError):  # the file may just have been renamed
-                            digests[name] = pool.store(name, path)
-                if passphrase_file:
-                    _add_keys(archive, config, passphrase_file, digests)
-                _add_list(archive, digests, pool, config)
+                    digest = (
+                        pool.store(name, path) if pool else _add(archive, name, path, key, work)
+                    )
+                    if digest:
+                        digests[name] = digest
+                if passphrase_file and key:
+                    digests[KEYS] = _add_keys(archive, config, key, passphrase_file)
+                pool_name = pool.folder.relative_to(target.parent).as_posix() if pool else ""
+                _add_list(archive, digests, pool_name, config)
         _sync(part)
         if check:
             check(part)
@@ -113,7 +121,7 @@ def make_backup(
     code = "with_keys" if passphrase_file else "without_keys"
     summary = say(f"backup_command.{code}", count=len(digests), file=target)
     warnings = (sentence for _, sentence in stores_left_out(config))
-    return join([summary, *warnings, "" if passphrase_file else say("vault.backup_keys")])
+    return join([summary, *warnings, "" if passphrase_file else say("backup.needs_setup")])
 
 
 def stores_left_out(config: Config) -> Iterator[tuple[str, str]]:
@@ -130,7 +138,12 @@ class Restored:
     damaged: list[str]  # the files that were damaged or missing, by their names in the backup
 
 
-def restore_backup(config: Config, source: Path, passphrase_file: Path | None) -> Restored:
+def restore_backup(
+    config: Config,
+    source: Path,
+    passphrase_file: Path | None,
+    ask_passphrase: Callable[[], str] | None = None,
+) -> Restored:
     """Restores all that is intact in a backup into an empty installation.
 
     Raises BackupFailed, and cleans up, if the database or the keys cannot be restored.
@@ -147,10 +160,11 @@ def restore_backup(config: Config, source: Path, passphrase_file: Path | None) -
             archive.require_pool()
             # The database and keys are unpacked first, so that a refusal does not come only
             # after hours of copying.
-            copy = _unpack_database_and_keys(archive, source, work, writer)
-            if passphrase_file and KEYS in digests:
-                keys = decrypt_keys((work / KEYS).read_bytes(), passphrase_file)
-                _restore_keys(config, keys, writer)
+            keys = _open_keys(config, archive, passphrase_file, ask_passphrase)
+            copy = _unpack_database(archive, source, work, writer)
+            for name, data in keys.items():
+                with writer.create(config.keys_dir / name) as file:
+                    file.write(data)
             folders = {"blobs": config.data_dir / "blobs", TRUST: trust}
             folders.update(copied_folders(config))
             damaged_files = _unpack_files(archive, folders, writer)
@@ -171,7 +185,7 @@ def restore_backup(config: Config, source: Path, passphrase_file: Path | None) -
         )
         lines = [reason, *describe_neighbours(source), say("backup_command.do_not_start")]
         raise BackupFailed(join(lines, "\n")) from error
-    lines += _next_steps(config, archive, trust, passphrase_file)
+    lines += _next_steps(config, archive, trust, bool(keys))
     installation = contents.installation_id[:SHORT_ID] if contents else ""
     # The warning that this may be the wrong backup comes last, where the operator reads it.
     if neighbours := describe_neighbours(source, installation, archive.made_at):
@@ -179,16 +193,16 @@ def restore_backup(config: Config, source: Path, passphrase_file: Path | None) -
     return Restored(join(lines, "\n"), list(damaged_files))
 
 
-def _next_steps(
-    config: Config, archive: BackupArchive, trust: Path, passphrase_file: Path | None
-) -> list[str]:
+def _next_steps(config: Config, archive: BackupArchive, trust: Path, has_keys: bool) -> list[str]:
     """Says what the operator still has to do after a restore."""
     lines = []
     has_blobs = any(name.startswith("blobs/") for name in archive.listed)
     if has_blobs and not local_folder(config.blob_url):
         lines.append(say("restore.to_bucket", url=(config.data_dir / "blobs").resolve().as_uri()))
-    if not (passphrase_file and KEYS in archive.listed):
+    if not has_keys:
         lines.append(say("backup_command.copy_keys", folder=config.keys_dir))
+    if own_passphrase_file := config.upkeep.backup_passphrase_file:
+        lines.append(say("restore.later_passphrase", file=own_passphrase_file))
     if exists(trust) and trust != config.signing.trust_dir:
         lines.append(say("backup.trust", here=trust, used=config.signing.trust_dir))
     if wrong_kind := explain_wrong_kind(config, archive.kind):
@@ -222,20 +236,50 @@ def _is_essential(name: str) -> bool:
     return name.startswith("database/") or name == KEYS
 
 
-def _unpack_database_and_keys(
+def _open_keys(
+    config: Config,
+    archive: BackupArchive,
+    passphrase_file: Path | None,
+    ask_passphrase: Callable[[], str] | None,
+) -> dict[str, bytes]:
+    """Unlocks the archive and returns its key files; none if a clear backup is opened without.
+
+    Unless a file is named, the passphrase is this server's own, or else the one that is typed.
+    """
+    if passphrase_file and KEYS in archive.listed:
+        return _unlock(archive, read_passphrase(passphrase_file))
+    if not archive.is_encrypted:
+        return {}
+    own_file = config.upkeep.backup_passphrase_file
+    if own_file and exists(own_file):
+        with suppress(WrongPassphrase):
+            return _unlock(archive, read_passphrase(own_file))
+    if ask_passphrase is None:
+        raise BackupFailed(say("restore.needs_passphrase"))
+    return _unlock(archive, ask_passphrase())
+
+
+def _unlock(archive: BackupArchive, passphrase: str) -> dict[str, bytes]:
+    """Gives the archive its key, and returns the files of the key folder. Raises BackupFailed."""
+    ciphertext = io.BytesIO()
+    require_digest(KEYS, archive.extract(KEYS, ciphertext), archive.listed[KEYS])
+    keys = decrypt_keys(ciphertext.getvalue(), passphrase)
+    if archive.is_encrypted:
+        archive.key = BackupKey(keys.pop(BACKUP_KEY).decode().strip())
+    return keys
+
+
+def _unpack_database(
     archive: BackupArchive, source: Path, work: Path, writer: RestoreWriter
 ) -> Path:
-    """Writes both into `work`, and returns the database's file. Raises BackupFailed."""
-    copy = None
-    for name in filter(_is_essential, archive.listed):
-        path = work / Path(name).name
-        actual_digest = writer.write_file(path, archive.readable_part(name))
-        require_digest(name, actual_digest, archive.listed[name])
-        if name != KEYS:
-            copy = path
-    if copy is None:
-        raise BackupFailed(say("backup.cut_short", file=source))
-    return copy
+    """Writes the database into `work`, and returns its file. Raises BackupFailed."""
+    for name, digest in archive.listed.items():
+        if name.startswith("database/"):
+            path = work / Path(name).name
+            with writer.create(path) as file:
+                require_digest(name, archive.extract_readable_part(name, file), digest)
+            return path
+    raise BackupFailed(say("backup.cut_short", file=source))
 
 
 def _unpack_files(
@@ -243,7 +287,7 @@ def _unpack_files(
 ) -> dict[str, str]:
     """Writes the intact files, and returns the hashes that the others should have, by name.
 
-    A damaged pack is written too, because its readers check each segment's own hash.
+    What can be read of a damaged pack is written too: its readers check each segment's own hash.
     """
     damaged_files = {}
     for name, digest in archive.listed.items():
@@ -254,7 +298,9 @@ def _unpack_files(
             damaged_files[name] = digest
             continue
         path = folders[kind] / relative_path
-        if writer.write_file(path, archive.readable_part(name)) != digest:
+        with writer.create(path) as file:
+            actual_digest = archive.extract_readable_part(name, file)
+        if actual_digest != digest:
             damaged_files[name] = digest
             if path.parent.name != packs.FOLDER or not path.stat().st_size:
                 path.unlink()
@@ -282,38 +328,39 @@ def _record_restore(config: Config, archive: BackupArchive) -> None:
     with closing(Database(config.database_url)) as database:
         database.write_blocking(mark_copy, made_at, archive.kind)
         # The restored database knows only of the backup before this one.
-        database.write_blocking(record_outcome, "", made_at)
+        database.write_blocking(record_outcome, "", made_at, archive.is_encrypted)
         database.write_blocking(receipts.begin_series, made_at, restore.restored_at)
         database.write_blocking(restores.record_own, restore, config.installation_kind == "cell")
         database.write_blocking(restores.record_backup_schema, archive.schema, restore.restored_at)
 
 
 def check_backup(
+    config: Config,
     source: Path,
     passphrase_file: Path | None,
-    data_dir: Path,
     skipped: Container[str],
     test_restore: bool,
 ) -> None:
-    """Verifies a backup's hashes, except the `skipped` ones. Raises BackupFailed."""
+    """Verifies a backup's hashes, except the `skipped` ones. Raises BackupFailed.
+
+    A test restore also opens it with the passphrase alone, and checks its database.
+    """
     damaged_names = []
-    with open_archive(source) as archive, scratch_folder(data_dir) as work:
+    with open_archive(source) as archive, scratch_folder(config.data_dir) as work:
+        if passphrase_file and test_restore:
+            _unlock(archive, read_passphrase(passphrase_file))
+        elif passphrase_file:
+            archive.key = backup_key(config)
         for name, digest in archive.listed.items():
-            is_essential = _is_essential(name)
-            if digest in skipped and not is_essential:
-                continue
-            path = work / Path(name).name
-            with archive.file(name) as file:
-                is_extracted = is_essential and test_restore
-                actual_digest = write_file(path, file) if is_extracted else file_sha256(file)
-            if actual_digest != digest and not is_essential:
+            if test_restore and name.startswith("database/"):
+                copy = work / Path(name).name
+                with new_file(copy) as file:
+                    require_digest(name, archive.extract(name, file), digest)
+                check_database_copy(config, copy)
+            elif _is_essential(name):
+                require_digest(name, archive.extract(name), digest)
+            elif digest not in skipped and archive.extract(name) != digest:
                 damaged_names.append(name)
-                continue
-            require_digest(name, actual_digest, digest)
-            if is_extracted and name != KEYS:
-                check_database_copy(path)
-            elif is_extracted and passphrase_file:
-                decrypt_keys(path.read_bytes(), passphrase_file)
         for name in damaged_names:
             archive.forget(name)
     if damaged_names:
@@ -328,13 +375,18 @@ def copied_folders(config: Config) -> Iterator[tuple[str, Path]]:
 
 
 def files(config: Config) -> Iterator[tuple[str, Path]]:
-    """Yields the archive name and path of every file to back up, except database and keys."""
+    """Yields the archive name and path of every file to back up, except database and keys.
+
+    The recorder's journals are left out, because they hold media that no session key encrypts.
+    """
     backups = config.upkeep.backup_dir
     for kind, folder in copied_folders(config):
         nested = backups and folder in backups.parents
         for path in _files(folder, config.keys_dir):
-            if not (nested and backups and path.is_relative_to(backups)):
-                yield f"{kind}/{path.relative_to(folder).as_posix()}", path
+            name = kind / path.relative_to(folder)
+            is_backup = nested and backups and path.is_relative_to(backups)
+            if not is_backup and not any(map(name.full_match, CLEAR_MEDIA)):
+                yield name.as_posix(), path
     for path in children(config.signing.trust_dir, "[!.]*"):  # including symlinks
         if path.suffix.lower() in FILE_SUFFIXES and is_file(path):
             yield f"{TRUST}/{path.name}", path
@@ -373,16 +425,18 @@ def _leads_to(path: Path, keys: Path | None) -> bool:
     return keys is not None and (target.is_relative_to(keys) or keys.is_relative_to(target))
 
 
-def _add(archive: tarfile.TarFile, name: str, path: Path, digests: dict[str, str]) -> None:
-    """Adds the file at its current length: a recording may be growing while we read it."""
+def _add(archive: tarfile.TarFile, name: str, path: Path, key: BackupKey | None, work: Path) -> str:
+    """Adds a file, which may be growing. Returns its digest, or '' if it has just been renamed."""
     try:
-        file = path.open("rb")
+        source = path.open("rb")
     except FileNotFoundError:
-        return  # a part that was just renamed into place
-    with file:
-        reader = HashingReader(file)
-        archive.addfile(_entry(name, os.fstat(file.fileno()).st_size), reader)
-    digests[name] = reader.hash.hexdigest()
+        return ""
+    with source, (work / "member").open("w+b") as copy:  # a tar header needs the size first
+        digest = write_copy(source, copy, key)
+        entry = _entry(name, copy.tell())
+        copy.seek(0)
+        archive.addfile(entry, copy)
+    return digest
 
 
 def _add_bytes(archive: tarfile.TarFile, name: str, data: bytes) -> None:
@@ -403,75 +457,33 @@ def _installation_id(config: Config) -> str:
 
 
 def _add_list(
-    archive: tarfile.TarFile, digests: dict[str, str], pool: BackupPool | None, config: Config
+    archive: tarfile.TarFile, digests: dict[str, str], pool_name: str, config: Config
 ) -> None:
     made_at = datetime.now(UTC).isoformat()
-    facts = {"format": FORMAT, "schema": head(), "made_at": made_at, "files": digests}
+    version = ENCRYPTED_FORMAT if KEYS in digests else CLEAR_FORMAT
+    facts = {"format": version, "schema": head(), "made_at": made_at, "files": digests}
     facts["installation"] = _installation_id(config)
     facts["kind"] = config.installation_kind
-    if pool is not None:
-        facts["pool"] = pool.folder.name
+    if pool_name:
+        facts["pool"] = pool_name
     text = json.dumps(facts, indent=1).encode()
     _add_bytes(archive, LIST_COPY, gzip.compress(text, compresslevel=1))
     _add_bytes(archive, LIST, text)
 
 
 def _add_keys(
-    archive: tarfile.TarFile, config: Config, passphrase_file: Path, digests: dict[str, str]
-) -> None:
+    archive: tarfile.TarFile, config: Config, key: BackupKey, passphrase_file: Path
+) -> str:
+    """Adds the key folder and the backup key, and returns the member's digest."""
     # Keys are restored into one folder. If two share a name, keep the one the server reads.
     deepest_first = sorted(_files(config.keys_dir), key=lambda path: -len(path.parts))
-    by_name = {path.name: path for path in deepest_first}
-    if missing_names := sorted(set(FILES) - by_name.keys()):
-        params = {"folder": config.keys_dir, "missing": ", ".join(missing_names)}
-        raise BackupFailed(say("backup.no_keys", **params))
-    buffer = io.BytesIO()
-    with tarfile.open(fileobj=buffer, mode="w") as keys:
-        for name, path in by_name.items():
-            _add_bytes(keys, name, path.read_bytes())
-    ciphertext = encrypt_keys(passphrase_file, buffer.getvalue())
+    keys = {path.name: path.read_bytes() for path in deepest_first}
+    keys[BACKUP_KEY] = f"{key.identity}\n".encode()
+    ciphertext = encrypt_keys(keys, read_passphrase(passphrase_file))
     _add_bytes(archive, KEYS, ciphertext)
-    digests[KEYS] = hashlib.sha256(ciphertext).hexdigest()
-
-
-def _restore_keys(config: Config, tar_bytes: bytes, writer: RestoreWriter) -> None:
-    with tarfile.open(fileobj=io.BytesIO(tar_bytes)) as keys:
-        for entry in keys.getmembers():
-            writer.write_file(config.keys_dir / Path(entry.name).name, member(keys, entry.name))
+    return hashlib.sha256(ciphertext).hexdigest()
 
 
 def _sync(path: Path) -> None:
     with path.open("rb") as file:
         os.fsync(file.fileno())
-
-
-def encrypt_keys(file: Path, keys: bytes) -> bytes:
-    ciphertext: bytes = pyrage.passphrase.encrypt(keys, _spellings(file)[0])
-    return ciphertext
-
-
-def decrypt_keys(sealed: bytes, file: Path) -> bytes:
-    for spelling in _spellings(file):
-        with suppress(pyrage.DecryptError):
-            keys: bytes = pyrage.passphrase.decrypt(sealed, spelling)
-            return keys
-    raise BackupFailed(say("backup_command.wrong_passphrase"))
-
-
-def _spellings(file: Path) -> list[str]:
-    """Returns the passphrase variants to try: normalised first, then those of older releases.
-
-    It is kept on paper and retyped years later in another editor, so its encoding must not matter.
-    """
-    try:
-        text = decode_text(file.read_bytes(), file)
-    except BadSettings as error:
-        raise BackupFailed(error_text(error)) from None
-    passphrase = text.strip()
-    if len(passphrase) < MIN_LENGTH:
-        raise BackupFailed(say("backup_command.short_passphrase", least=MIN_LENGTH))
-    plain_spellings = [normalize("NFC", passphrase), passphrase, normalize("NFD", passphrase)]
-    spellings_with_mark = [
-        BYTE_ORDER_MARK + spelling for spelling in (text.rstrip(), *plain_spellings)
-    ]
-    return list(dict.fromkeys(plain_spellings + spellings_with_mark))

@@ -1,9 +1,9 @@
 """Finds the files that an installation has lost and that an old backup still has intact."""
 
 import hashlib
+import io
 import re
 import zipfile
-from collections.abc import Mapping
 from contextlib import suppress
 from functools import cache
 from pathlib import Path
@@ -13,7 +13,8 @@ from recording.manifest import NAME as MANIFEST
 from server.base.errors import Conflict, NotFound
 from server.base.keys import SIGNING_KEY_FILE, Keyring, KeysUnusable
 from server.config import Config
-from server.ops.backup.pool import BackupPool
+from server.ops.backup.encryption import BackupKey, Undecryptable, decrypted_size
+from server.ops.backup.reader import Listing
 from server.recordings.keys import age_key
 from server.recordings.keys.session_keys import OWN_KEY_FILE, decrypt_with
 from server.recordings.queries import received_files
@@ -32,23 +33,24 @@ class LostFiles:
     """Compares old backups with the newest. What was destroyed, packed or moved is not lost."""
 
     def __init__(
-        self, config: Config, database: Database, pool: BackupPool, newest: Mapping[str, str]
+        self, config: Config, database: Database, key: BackupKey | None, newest: Listing
     ) -> None:
         self._config = config
         self._query = database.write_blocking
         self._newest = newest
-        self._pool = pool
+        self._key = key
         self._blobs = local_folder(config.blob_url)
         self._inventory = self._query(stored_files.hashes) if self._blobs else {}
         self._is_destroyed = cache(lambda id_: self._query(retention.destroyed, id_))
         self._segments = cache(self._load_segments)
         self._has_hash = cache(has_hash)
 
-    def among(self, listing: Mapping[str, str]) -> set[tuple[str, str]]:
+    def among(self, old: Listing) -> set[tuple[str, str]]:
         """Returns the names and hashes of a backup's files that the installation needs back."""
-        return {file for file in listing.items() - self._newest.items() if self._is_lost(*file)}
+        differing_files = old.digests.items() - self._newest.digests.items()
+        return {file for file in differing_files if self._is_lost(old, *file)}
 
-    def _is_lost(self, name: str, digest: str) -> bool:
+    def _is_lost(self, old: Listing, name: str, digest: str) -> bool:
         if not (match := _RECORDING.fullmatch(name)):
             return self._inventory.get(name.removeprefix("blobs/")) == digest
         session_id, relative_path = match.groups()
@@ -57,28 +59,36 @@ class LostFiles:
             return False
         if file.name == OWN_KEY_FILE:  # a key rotation rewrites this file, so hashes cannot tell
             live_key_file = self._config.recording_dir / session_id / file
-            return self._decrypts(self._pool.path(digest)) and not self._decrypts(live_key_file)
+            live_key = live_key_file.read_bytes() if exists(live_key_file) else b""
+            return self._decrypts(self._read(old, digest)) and not self._decrypts(live_key)
         folder, hashes = self._segments(session_id)
         if file.suffix == ".jsonl":  # these lists only grow
-            return name not in self._newest or self._size(self._newest[name]) <= self._size(digest)
+            newest_digest = self._newest.digests.get(name)
+            return not newest_digest or _size(self._newest, newest_digest) <= _size(old, digest)
         if hashes is None:  # without the manifest, any segment may be needed
             return file.parts[0] == "segments" and not file.name.startswith(".")
         if file.parent.name == packs.FOLDER:
-            names = _in_pack(self._pool.path(digest), set(hashes)) if self._size(digest) else ()
-            return not all(self._has_hash(folder / segment, hashes[segment]) for segment in names)
+            lost = {name for name in hashes if not self._has_hash(folder / name, hashes[name])}
+            return bool(lost and _size(old, digest) and _in_pack(self._read(old, digest), lost))
         return hashes.get(file.name) == digest and not self._has_hash(folder / file.name, digest)
 
-    def _decrypts(self, file: Path) -> bool:
+    def _decrypts(self, key_file: bytes) -> bool:
         if keys := _keyring(self._config):
-            with suppress(OSError, Conflict):
-                return bool(
-                    decrypt_with(file.read_bytes(), age_key.identities_of(self._config, keys))
-                )
+            with suppress(Conflict):
+                return bool(decrypt_with(key_file, age_key.identities_of(self._config, keys)))
         return False
 
-    def _size(self, digest: str) -> int:
-        path = self._pool.path(digest)
-        return path.stat().st_size if exists(path) else 0
+    def _read(self, backup: Listing, digest: str) -> bytes:
+        """Returns a pooled file's content; empty if it is missing or cannot be decrypted."""
+        if backup.pool is None or not exists(path := backup.pool.path(digest)):
+            return b""
+        if not backup.is_encrypted:
+            return path.read_bytes()
+        content = io.BytesIO()
+        if self._key:
+            with path.open("rb") as file, suppress(Undecryptable):
+                self._key.decrypt(file, content)
+        return content.getvalue()
 
     def _load_segments(self, session_id: str) -> tuple[Path, dict[str, str] | None]:
         """Returns a recording's folder and the hashes that it should hold; None if unknown."""
@@ -97,6 +107,12 @@ class LostFiles:
         return folder / "segments", {name: record["sha256"] for name, record in files.items()}
 
 
+def _size(backup: Listing, digest: str) -> int:
+    if backup.pool is None or not exists(path := backup.pool.path(digest)):
+        return 0
+    return decrypted_size(path) if backup.is_encrypted else path.stat().st_size
+
+
 def public_keys(config: Config) -> set[str]:
     """Identifies the readable keys of the key folder. A rotation only adds to them."""
     if not (keys := _keyring(config)):
@@ -111,9 +127,9 @@ def _keyring(config: Config) -> Keyring | None:
     return None
 
 
-def _in_pack(pack: Path, names: set[str]) -> set[str]:
+def _in_pack(pack: bytes, names: set[str]) -> set[str]:
     """Selects the names that a pack may hold: all, if its index is damaged."""
-    with suppress(zipfile.BadZipFile), zipfile.ZipFile(pack) as archive:
+    with suppress(zipfile.BadZipFile), zipfile.ZipFile(io.BytesIO(pack)) as archive:
         return names.intersection(archive.namelist())
     return names
 

@@ -1,18 +1,20 @@
 """Content-addressed file pool that deduplicates an installation's backups.
 
 Each content is stored once, named by its SHA-256. Recordings and signed reports never
-change, so years of them are copied once and not every night.
+change, so years of them are copied once and not every night. The files that one key
+encrypts have a subfolder of their own.
 """
 
 import hashlib
 import os
 import secrets
-from collections.abc import Collection, Mapping
+import shutil
+from collections.abc import Mapping
 from datetime import date
 from pathlib import Path
 from typing import IO
 
-from signaling.shared.files import files_below
+from server.ops.backup.encryption import BackupKey, decrypted_size
 
 CHUNK = 1 << 20  # bytes
 REREAD_BYTES = 2 * 1024**3  # of old files in one night, while that takes at most MAX_NIGHTS
@@ -22,8 +24,11 @@ MAX_NIGHTS = 32
 class BackupPool:
     """A folder of backed-up files named by SHA-256. `known` has the last backup's digests."""
 
-    def __init__(self, folder: Path, known: Mapping[str, str] | None = None) -> None:
+    def __init__(
+        self, folder: Path, known: Mapping[str, str] | None = None, key: BackupKey | None = None
+    ) -> None:
         self.folder = folder
+        self._key = key
         self._known = known or {}
         self._reused: dict[str, int] = {}  # the size of each file that `store` did not write
         self._written: set[str] = set()
@@ -36,31 +41,33 @@ class BackupPool:
         if digest := self._known.get(name, ""):
             try:
                 pooled = self.path(digest).stat()
+                size = decrypted_size(self.path(digest)) if self._key else pooled.st_size
                 now = path.stat()
             except FileNotFoundError:
                 return ""
-            if (pooled.st_size, int(pooled.st_mtime)) == (now.st_size, int(now.st_mtime)):
+            if (size, int(pooled.st_mtime)) == (now.st_size, int(now.st_mtime)):
                 return digest
         return ""
 
     def store(self, name: str, path: Path) -> str:
-        """Adds a file to the pool if new and returns its digest. Raises FileNotFoundError."""
+        """Adds a file to the pool if new. Returns its digest, or '' if the file has gone."""
         if digest := self.unchanged_digest(name, path):
             self._reused[digest] = self.path(digest).stat().st_size
             return digest
-        with path.open("rb") as source:
+        try:
+            source = path.open("rb")
+        except FileNotFoundError:  # it has just been renamed
+            return ""
+        with source:
             stat = os.fstat(source.fileno())
             self.folder.mkdir(parents=True, exist_ok=True, mode=0o700)
             part = self.folder / f"{secrets.token_hex(8)}.part"
             try:
-                reader = HashingReader(source)
                 with part.open("wb") as copy:
-                    while data := reader.read(CHUNK):
-                        copy.write(data)
+                    digest = write_copy(source, copy, self._key)
                     copy.flush()
                     os.fsync(copy.fileno())
                 os.utime(part, ns=(stat.st_atime_ns, stat.st_mtime_ns))
-                digest = reader.hash.hexdigest()
                 self.path(digest).parent.mkdir(exist_ok=True, mode=0o700)
                 part.replace(self.path(digest))
             finally:
@@ -84,11 +91,15 @@ class BackupPool:
         turn = day.toordinal() % nights
         return {digest for digest in self._reused if int(digest, 16) % nights == turn}
 
-    def prune(self, used: Collection[str]) -> None:
-        """Deletes pool files that no backup uses, including those of interrupted backups."""
-        for path in files_below(self.folder):
-            if path.name not in used:
-                path.unlink()
+
+def write_copy(source: IO[bytes], target: IO[bytes], key: BackupKey | None) -> str:
+    """Copies a file, encrypted if there is a key, and returns the SHA-256 of its content."""
+    reader = HashingReader(source)
+    if key:
+        key.encrypt(reader, target)
+    else:
+        shutil.copyfileobj(reader, target, CHUNK)
+    return reader.hash.hexdigest()
 
 
 class HashingReader:
@@ -100,6 +111,18 @@ class HashingReader:
         data = self._file.read(size)
         self.hash.update(data)
         return data
+
+
+class HashingWriter:
+    """Hashes what is written, and passes it on if there is a file."""
+
+    def __init__(self, file: IO[bytes] | None = None) -> None:
+        self._file = file
+        self.hash = hashlib.sha256()
+
+    def write(self, data: bytes) -> int:
+        self.hash.update(data)
+        return self._file.write(data) if self._file else len(data)
 
 
 def file_sha256(file: IO[bytes]) -> str:

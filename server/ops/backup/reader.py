@@ -1,14 +1,15 @@
 """Reads a backup archive and its pool, and writes the restored files."""
 
 import gzip
-import hashlib
 import json
 import os
 import re
+import shutil
 import tarfile
 import zlib
-from collections.abc import Iterable, Iterator, Mapping
-from contextlib import contextmanager, suppress
+from collections.abc import Iterator, Mapping
+from contextlib import AbstractContextManager, contextmanager, suppress
+from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import IO, Any, Self
@@ -17,12 +18,14 @@ from server.base.error_causes import error_text
 from server.base.settings.transcription import MODELS_FOLDER, VOICES_FOLDER
 from server.base.texts import say
 from server.gateway.sip.proxy_config import PROXY_FOLDER
-from server.ops.backup.pool import CHUNK, BackupPool
+from server.ops.backup.encryption import BackupKey, Undecryptable
+from server.ops.backup.pool import CHUNK, BackupPool, HashingWriter
 from server.store.schema import head
 from signaling.shared.files import exists, is_dir, is_symlink
 from voting.translatable import join
 
-FORMAT = 1
+CLEAR_FORMAT = 1
+ENCRYPTED_FORMAT = 2
 LIST = "backup.json"
 LIST_COPY = "backup.json.gz"  # has a checksum; since release 0.5.0
 KEYS = "keys.age"
@@ -48,8 +51,11 @@ class BackupArchive:
         self.tar = tar
         self._entries = _read_entries(tar)  # tarfile searches a list each time
         facts = _read_list(tar, self._entries)
-        if facts.get("format") != FORMAT or not "0" <= str(facts.get("schema")) <= head():
+        is_known_format = facts.get("format") in (CLEAR_FORMAT, ENCRYPTED_FORMAT)
+        if not is_known_format or not "0" <= str(facts.get("schema")) <= head():
             raise BackupFailed(say("backup_command.newer"))
+        self.is_encrypted = facts["format"] == ENCRYPTED_FORMAT
+        self.key: BackupKey | None = None  # needed to extract from an encrypted backup
         self.listed: dict[str, str] = facts["files"]
         self.made_at = datetime.fromisoformat(facts["made_at"])
         # The database is copied first and the files after it, which can take hours.
@@ -71,6 +77,7 @@ class BackupArchive:
         )
 
     def file(self, name: str) -> IO[bytes]:
+        """Opens a file as it is stored, which may be encrypted."""
         if self._pool is None or name.startswith("database/") or name == KEYS:
             return member(self.tar, self._entries.get(name, name))
         try:
@@ -83,20 +90,57 @@ class BackupArchive:
         if self._pool is not None and not is_dir(self._pool.folder):
             raise BackupFailed(say("restore.no_pool", folder=self._pool.folder))
 
-    def readable_part(self, name: str) -> Iterator[bytes]:
-        """Yields a file's bytes as far as they can be read. Raises PermissionError."""
+    def extract(self, name: str, target: IO[bytes] | None = None) -> str:
+        """Returns the SHA-256 of a file's content, and writes it to `target` if there is one."""
+        with self.file(name) as file:
+            return self._decode(name, file, target)
+
+    def extract_readable_part(self, name: str, target: IO[bytes]) -> str:
+        """Like `extract`, but ends at a read error, so that the hash shows it as damage."""
         try:
-            with self.file(name) as file:
-                while data := file.read(CHUNK):
-                    yield data
+            file = self.file(name)
         except PermissionError:  # no damage: the operator can change that
             raise
         except BackupFailed, OSError:
-            return
+            return ""
+        with file:
+            return self._decode(name, _UpToReadError(file), target)
+
+    def _decode(self, name: str, source: Any, target: IO[bytes] | None) -> str:
+        writer = HashingWriter(target)
+        if self.is_encrypted and name != KEYS:
+            assert self.key is not None
+            try:
+                self.key.decrypt(source, writer)
+            except Undecryptable:
+                return ""
+        else:
+            shutil.copyfileobj(source, writer, CHUNK)
+        return writer.hash.hexdigest()
 
     def forget(self, name: str) -> None:
         if self._pool is not None:
             self._pool.path(self.listed[name]).unlink(missing_ok=True)
+
+
+class _UpToReadError:
+    def __init__(self, file: IO[bytes]) -> None:
+        self._file = file
+
+    def read(self, size: int = -1) -> bytes:
+        try:
+            return self._file.read(size)
+        except PermissionError:
+            raise
+        except OSError:
+            return b""
+
+
+@dataclass(frozen=True, slots=True)
+class Listing:
+    digests: dict[str, str]  # by file name
+    pool: BackupPool | None
+    is_encrypted: bool
 
 
 def installation_in_name(name: str) -> str:
@@ -139,14 +183,16 @@ def open_archive(source: Path) -> Iterator[BackupArchive]:
         raise BackupUnreadable(say("backup.cut_short", file=source)) from error
 
 
-def read_listing(source: Path) -> dict[str, str]:
+def read_listing(source: Path) -> Listing:
     """Returns the file names and digests in a backup. Raises BackupUnreadable or OSError.
 
     It also reads backups of a later version, which exist after an upgrade was rolled back.
     """
     try:
         with tarfile.open(source) as tar:
-            return dict(_read_list(tar, {entry.name: entry for entry in tar})["files"])
+            facts = _read_list(tar, {entry.name: entry for entry in tar})
+        pool = BackupPool(source.parent / facts["pool"]) if "pool" in facts else None
+        return Listing(dict(facts["files"]), pool, facts["format"] != CLEAR_FORMAT)
     except (tarfile.TarError, BackupFailed, EOFError, ValueError, KeyError, TypeError) as error:
         raise BackupUnreadable(join([f"{source}: ", error_text(error)], "")) from error
 
@@ -166,21 +212,14 @@ def member(archive: tarfile.TarFile, name: str | tarfile.TarInfo) -> IO[bytes]:
     return file
 
 
-def write_file(path: Path, data: IO[bytes]) -> str:
-    """Writes a new file, syncs it to disk and returns its SHA-256."""
-    return _write_chunks(path, iter(lambda: data.read(CHUNK), b""))
-
-
-def _write_chunks(path: Path, chunks: Iterable[bytes]) -> str:
+@contextmanager
+def new_file(path: Path) -> Iterator[IO[bytes]]:
+    """Creates a private file, and syncs it to disk after the block."""
     path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
-    digest = hashlib.sha256()
     with os.fdopen(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb") as file:
-        for chunk in chunks:
-            digest.update(chunk)
-            file.write(chunk)
+        yield file
         file.flush()
         os.fsync(file.fileno())
-    return digest.hexdigest()
 
 
 def is_empty(folder: Path) -> bool:
@@ -219,12 +258,12 @@ class RestoreWriter:
             with suppress(OSError):
                 folder.rmdir()
 
-    def write_file(self, path: Path, chunks: Iterable[bytes]) -> str:
-        """Writes a new file, remembers it for rollback and returns its SHA-256."""
+    def create(self, path: Path) -> AbstractContextManager[IO[bytes]]:
+        """Creates a file, and remembers it for rollback."""
         self._make(path.parent)
         if not exists(path):  # an existing file is refused, and must not be rolled back
             self._files.append(path)
-        return _write_chunks(path, chunks)
+        return new_file(path)
 
     def written_bytes(self) -> int:
         return sum(file.stat().st_size for file in self._files if exists(file))

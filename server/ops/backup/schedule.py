@@ -83,8 +83,9 @@ def backups_to_keep(backup_times: Iterable[datetime], days: int) -> set[datetime
 
 
 def backup_status(conn: Connection) -> BackupStatus:
+    """A good backup is encrypted, holds the keys and has passed its test restore."""
     record, _ = key_values.get(conn, "backup") or ({}, None)
-    good_at = record.get("good_at")
+    good_at = record.get("encrypted_at")
     tried_at = record.get("tried_at")
     return BackupStatus(
         datetime.fromisoformat(good_at) if good_at else None,
@@ -93,11 +94,15 @@ def backup_status(conn: Connection) -> BackupStatus:
     )
 
 
-def record_outcome(conn: Connection, problem: str, now: datetime) -> None:
+def record_outcome(
+    conn: Connection, problem: str, now: datetime, is_encrypted: bool = True
+) -> None:
     """Stores the outcome of the backup attempt that began at `now`."""
-    good_at = backup_status(conn).good_at if problem else now
+    good_at = now if is_encrypted else None
+    if problem:
+        good_at = backup_status(conn).good_at
     fields = {
-        "good_at": good_at.isoformat() if good_at else None,
+        "encrypted_at": good_at.isoformat() if good_at else None,
         "problem": problem,
         "tried_at": now.isoformat(),
     }
@@ -126,11 +131,13 @@ def _last_attempts(conn: Connection) -> list[datetime]:
     return [at for at in (backup_status(conn).tried_at, _time_of(conn, INTERIM)) if at]
 
 
-def due_backup(conn: Connection, now: datetime, at: time) -> Literal["scheduled", "interim", ""]:
+def due_backup(
+    conn: Connection, now: datetime, at: time, has_passphrase: bool = False
+) -> Literal["scheduled", "interim", ""]:
     """Returns which backup is due: "scheduled" (nightly), "interim" or "".
 
     While a session runs, the nightly one waits until it is overdue, and the closing of another
-    session triggers no interim one.
+    session triggers no interim one. The first encrypted backup does not wait for the night.
     """
     status = backup_status(conn)
     running = sessions.running(conn)
@@ -138,7 +145,8 @@ def due_backup(conn: Connection, now: datetime, at: time) -> Literal["scheduled"
     # `due` would mistake an attempt after `overdue_cutoff` for a sign that the clock was ahead.
     tried_lately = status.tried_at is not None and overdue_cutoff < status.tried_at <= now
     is_overdue = due(overdue_cutoff, at, status) and not tried_lately
-    if due(now, at, status) and (is_overdue or not running):
+    awaits_first = has_passphrase and status.good_at is None and not status.problem
+    if (awaits_first or due(now, at, status)) and (is_overdue or not running):
         return "scheduled"
     last_attempt_at = max(
         (attempt_at for attempt_at in _last_attempts(conn) if attempt_at <= now), default=now
@@ -154,8 +162,10 @@ async def back_up_when_due(services: CoreServices) -> None:
     if services.config.upkeep.backup_dir is None:
         return
     now = services.clock()
-    at = services.config.upkeep.backup_at
-    if not (kind := await services.database.read(due_backup, now, at)):
+    upkeep = services.config.upkeep
+    if not (
+        kind := await services.database.read(due_backup, now, upkeep.backup_at, upkeep.has_backups)
+    ):
         return
     # A server that was started after a failed restore must not write the folder's newest backup.
     if not await services.database.read(is_in_use):

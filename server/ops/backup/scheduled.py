@@ -9,7 +9,7 @@ import shutil
 import tarfile
 from collections.abc import Collection, Iterator
 from contextlib import ExitStack, closing, contextmanager, suppress
-from datetime import datetime
+from datetime import datetime, timedelta
 from pathlib import Path
 
 from server.archive.queries import count_damaged
@@ -22,12 +22,15 @@ from server.base.user_text import shorten_list
 from server.config import Config
 from server.ops.alarm_texts import describe_gate
 from server.ops.backup.backup import check_backup, copied_folders, files, make_backup
+from server.ops.backup.encryption import BackupKey
+from server.ops.backup.keys import backup_key
 from server.ops.backup.last_copies import LostFiles, public_keys
 from server.ops.backup.pool import BackupPool
 from server.ops.backup.reader import (
     SHORT_ID,
     BackupFailed,
     BackupUnreadable,
+    Listing,
     PoolDamaged,
     read_listing,
 )
@@ -38,13 +41,15 @@ from server.store.archive import gate, stored_files
 from server.store.database import Connection, Database
 from server.store.federation import restores
 from server.store.schema import current, head
-from signaling.shared.files import children
+from signaling.shared.files import children, files_below
 from voting.translatable import join
 
 MINUTE_STAMP = "%Y%m%d-%H%M"
 SECOND_STAMP = "%Y%m%d-%H%M%S"  # for a further backup in the same minute
 INTERIM_KEPT = 3
 KEYS = "backup_keys"  # names the stored entry that has the public keys of the last backup
+ENCRYPTED_SINCE = "backups_encrypted"  # names the entry stored by the first encrypted backup
+CLEAR_BACKUPS_KEPT = timedelta(days=30)  # after that
 SPARE = 1024**3  # bytes that a backup leaves free on its disk
 
 
@@ -71,19 +76,29 @@ def back_up(config: Config, now: datetime, interim: bool = False) -> str:
             reason = explain_error(error) or error_text(error)
             database.write_blocking(record, reason, now)
             raise BackupFailed(reason) from error
-        database.write_blocking(record, "", now)
+        if interim:
+            database.write_blocking(record_interim, "", now)
+        else:
+            database.write_blocking(record_outcome, "", now, config.upkeep.has_backups)
         return message
 
 
-def record_manual_backup(config: Config, now: datetime) -> None:
-    """Records a manual backup, so that an operator's own schedule raises no alarm."""
+def back_up_to_file(
+    config: Config, target: Path, passphrase_file: Path | None, now: datetime
+) -> str:
+    """Writes and verifies a backup in one file, and returns a summary. Raises BackupFailed.
+
+    A good one is recorded, so that an operator's own schedule raises no alarm.
+    """
+    passphrase_file = passphrase_file or config.upkeep.backup_passphrase_file
+    message = make_backup(config, target, passphrase_file)
     with closing(Database(config.database_url)) as database:
-        database.write_blocking(_record_if_schema_is_current, now)
-
-
-def _record_if_schema_is_current(conn: Connection, now: datetime) -> None:
-    if current(conn) == head():  # before an upgrade there is nowhere to write it
-        record_outcome(conn, "", now)
+        # Before an upgrade, this release can neither check the database nor write to it.
+        is_current = database.write_blocking(current) == head()
+        check_backup(config, target, passphrase_file, (), test_restore=is_current)
+        if passphrase_file and is_current:
+            database.write_blocking(record_outcome, "", now)
+    return message
 
 
 @contextmanager
@@ -96,6 +111,21 @@ def _backup_lock(path: Path) -> Iterator[None]:
         yield
 
 
+def _encrypted_since(conn: Connection, now: datetime) -> datetime:
+    """Returns when the first encrypted nightly backup was made, which is `now` if none was."""
+    if stored_entry := key_values.get(conn, ENCRYPTED_SINCE):
+        return stored_entry[1]
+    key_values.put(conn, ENCRYPTED_SINCE, {}, now)
+    return now
+
+
+def _is_clear(backup: Path) -> bool:
+    try:
+        return not read_listing(backup).is_encrypted
+    except BackupUnreadable, OSError:  # pruning reports it, and deletes nothing
+        return False
+
+
 class _Series:
     """The backups of one installation; another may keep its own in the same folder."""
 
@@ -105,14 +135,14 @@ class _Series:
         self.folder = folder
         self.name = f"chibo-{installation[:SHORT_ID]}"
         self.interim_name = f"{self.name}-interim"
-        self._new_listing: dict[str, str] = {}  # the listing of the backup that was just made
+        self._pools = folder / f"{self.name}-files"
+        self._new_listing = Listing({}, None, False)  # of the backup that was just made
         self.takeovers = database.write_blocking(restores.own, restores.TAKEOVERS)
         self.takeovers += database.write_blocking(restores.own)  # all that 0.3.0 recorded
 
     def add(self, now: datetime) -> str:
         intact_backups, damaged_backups = self._classify_nightly_backups()
-        pool = self._pool(self._newest_listing())
-        target, message = self._write(self.name, now, pool)
+        target, message = self._write(self.name, now)
         if damaged_backups:  # reported once, last: a bad old backup must not prevent a new one
             new_names = [
                 path.replace(path.with_suffix(".damaged")).name for path in damaged_backups
@@ -123,7 +153,7 @@ class _Series:
             if intact_backups:
                 self._drop_repeat(target, intact_backups[-1])
             raise BackupFailed(say("backup.folder_away", folder=min(lost_folders.values())))
-        pruning_note = self._prune([*interim_backups, *self._expired_backups(now)], pool)
+        pruning_note = self._prune([*interim_backups, *self._expired_backups(now)], with_files=True)
         message = join([message, say("backup.checked", left=len(self.made()))])
         if kept_names := ", ".join(path.name for path in self._backups_of_original_server()):
             message = join([message, say("recovery.newer_backups_kept", files=kept_names)])
@@ -135,8 +165,7 @@ class _Series:
         Only the nightly run prunes the files that the backups share.
         """
         previous_backups = self.made(self.interim_name)
-        newest_listing = self._newest_listing()
-        target, message = self._write(self.interim_name, now, self._pool(newest_listing))
+        target, message = self._write(self.interim_name, now)
         last_nightly_backup = sorted(self.made().values())[-1:]
         lost_folders = self._lost_folders([*last_nightly_backup, *previous_backups.values()])
         # Drop backups dated in the future: a restore would mistake them for the newest.
@@ -147,20 +176,26 @@ class _Series:
             raise BackupFailed(say("backup.folder_away", folder=min(lost_folders.values())))
         return message
 
-    def _pool(self, known_digests: dict[str, str]) -> BackupPool:
-        self.folder.mkdir(parents=True, exist_ok=True, mode=0o700)
-        pool = BackupPool(self.folder / f"{self.name}-files", known_digests)
-        pool.folder.mkdir(exist_ok=True, mode=0o700)
-        return pool
+    def _key(self) -> BackupKey | None:
+        return backup_key(self.config) if self.config.upkeep.has_backups else None
 
-    def _newest_listing(self) -> dict[str, str]:
+    def _pool(self) -> BackupPool:
+        key = self._key()
+        self.folder.mkdir(parents=True, exist_ok=True, mode=0o700)
+        self._pools.mkdir(exist_ok=True, mode=0o700)
+        folder = self._pools / key.fingerprint if key else self._pools
+        folder.mkdir(exist_ok=True, mode=0o700)
+        return BackupPool(folder, self._newest_digests(), key)
+
+    def _newest_digests(self) -> dict[str, str]:
         for _, path in sorted((self.made() | self.made(self.interim_name)).items(), reverse=True):
-            with suppress(BackupUnreadable, OSError):
-                return read_listing(path)
+            with suppress(BackupUnreadable, OSError):  # at worst, more files are copied again
+                return read_listing(path).digests
         return {}
 
-    def _write(self, name: str, now: datetime, pool: BackupPool) -> tuple[Path, str]:
+    def _write(self, name: str, now: datetime) -> tuple[Path, str]:
         config = self.config
+        pool = self._pool()
         passphrase = self.config.upkeep.backup_passphrase_file
         for partial in children(self.folder, f".{self.name}-*.part"):
             partial.unlink()
@@ -179,13 +214,9 @@ class _Series:
             skipped_digests = pool.reused()
             if is_nightly:
                 skipped_digests -= pool.due_for_rereading(now.astimezone(VIETNAM).date())
-            check_backup(
-                archive, passphrase, config.data_dir, skipped_digests, test_restore=is_nightly
-            )
+            check_backup(config, archive, passphrase, skipped_digests, test_restore=is_nightly)
 
-        folder_was_empty = not any(children(self.folder, "*.tar")) and not any(
-            pool.folder.iterdir()
-        )
+        folder_was_empty = not children(self.folder, "*.tar") and not any(files_below(self._pools))
         if passphrase and previous_backups:
             self._keep_if_keys_are_lost(previous_backups[max(previous_backups)])
         try:
@@ -267,11 +298,11 @@ class _Series:
         the only copies.
         """
         blob_names = {f"blobs/{name}" for name in self.database.write_blocking(stored_files.hashes)}
-        current_listing = self._new_listing
+        current_listing = self._new_listing.digests
         lost_folders = {}
         for path in backups:  # one at a time: years of segments make long lists
             try:
-                names = read_listing(path)
+                names = read_listing(path).digests
             except BackupUnreadable, PermissionError:
                 continue
             lasting_names = {
@@ -289,7 +320,7 @@ class _Series:
     def _drop_repeat(self, new: Path, last: Path) -> None:
         """Deletes the same day's previous backup if this hourly retry contains all its files."""
         days = {time.date() for time, path in self.made().items() if path in (new, last)}
-        if len(days) == 1 and read_listing(last).keys() <= read_listing(new).keys():
+        if len(days) == 1 and read_listing(last).digests.keys() <= read_listing(new).digests.keys():
             self._prune([last])
 
     def _require_room(self, pool: BackupPool) -> None:
@@ -299,7 +330,7 @@ class _Series:
             with suppress(FileNotFoundError):  # a running recorder renames its parts
                 needed_bytes += 0 if pool.unchanged_digest(name, path) else path.stat().st_size
         if shutil.disk_usage(self.folder).free < needed_bytes:
-            self._prune((), pool)
+            self._prune((), with_files=True)
         if (free_bytes := shutil.disk_usage(self.folder).free) < needed_bytes:
             raise BackupFailed(
                 say(
@@ -311,16 +342,21 @@ class _Series:
         """Backups dated in the future are kept, and do not count towards the retention limits."""
         backups = {time: path for time, path in self.made().items() if time <= now}
         keep = backups_to_keep(backups, self.config.upkeep.backup_keep)
-        return [path for time, path in backups.items() if time not in keep]
+        expired = [path for time, path in backups.items() if time not in keep]
+        if self._new_listing.is_encrypted:
+            since = self.database.write_blocking(_encrypted_since, now)
+            if now - since >= CLEAR_BACKUPS_KEPT:
+                expired += filter(_is_clear, backups.values())
+        return expired
 
-    def _prune(self, old_backups: Collection[Path], pool: BackupPool | None = None) -> str:
-        """Deletes these backups, and the files of `pool` that no other needs, if the gate allows.
+    def _prune(self, old_backups: Collection[Path], with_files: bool = False) -> str:
+        """Deletes these backups, and optionally the files that no other needs, if the gate allows.
 
         Otherwise returns the reasons, to append to the summary. Nothing else deletes a backup.
         """
         last_copies = self._last_copies(old_backups)
         old_backups = set(old_backups) - self._needed_for_repair() - last_copies.keys()
-        used_digests = set[str]()
+        used_files = set[Path]()
         unreadable_names = []
         for path in self._sharing_pool():
             try:
@@ -328,15 +364,16 @@ class _Series:
             except BackupUnreadable, OSError:
                 unreadable_names.append(path.name)
             else:
-                if pool and path not in old_backups:
-                    used_digests.update(listing.values())
+                if with_files and listing.pool and path not in old_backups:
+                    used_files.update(map(listing.pool.path, listing.digests.values()))
         self.database.write_blocking(gate.record_unreadable_backups, unreadable_names)
         if reasons := self.database.write_blocking(gate.reasons, pruning=True):
             return say("gate.not_pruned", reasons=join(describe_gate(reasons), "\n"))
         for path in old_backups:
             path.unlink()
-        if pool:
-            pool.prune(used_digests)
+        if with_files:  # also those of interrupted backups
+            for path in set(files_below(self._pools)) - used_files:
+                path.unlink()
         notes = (
             say("backup.last_copy", file=path.name, names=shorten_list(names, 3))
             for path, names in last_copies.items()
@@ -348,7 +385,7 @@ class _Series:
         """Selects a backup for each file that the installation has lost, with the files' names."""
         if not old_backups:
             return {}
-        lost_files = LostFiles(self.config, self.database, self._pool({}), self._new_listing)
+        lost_files = LostFiles(self.config, self.database, self._key(), self._new_listing)
         names_by_backup = dict[Path, list[str]]()
         covered_files = set[tuple[str, str]]()
         for path in sorted(old_backups, reverse=True):

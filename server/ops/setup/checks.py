@@ -33,7 +33,8 @@ from server.documents.papers.office_formats import Kind
 from server.documents.signatures.trust_files import ALLOW_SHA1
 from server.gateway.prompts import prompts_folder, unrecorded_prompts, voice_fault
 from server.ops.alarm_texts import describe_alarm, describe_code
-from server.ops.backup.backup import MIN_LENGTH, stores_left_out
+from server.ops.backup.backup import stores_left_out
+from server.ops.backup.keys import MIN_LENGTH
 from server.ops.condition import CERTIFICATE_SOON, DISK_LOW, Alarm
 from server.ops.gateway import gateway_faults, kamailio_warnings, port_faults
 from server.ops.launch import FORBIDDEN, Plan, port_problems
@@ -53,6 +54,7 @@ from server.session.law.recording import MIN_DISK_FREE
 from server.store.blobs import BlobMissing, S3Blobs, local_folder, translate_s3_errors
 from signaling.client.localhost import local_address
 from signaling.config import SOCKET_BUFFER
+from signaling.shared.files import exists
 from voting.translatable import join, transform
 
 CAMERAS = 25  # the session size that the operating manual and DISK_LOW assume
@@ -231,7 +233,8 @@ def check_components(config: Config, readiness: dict[str, Any]) -> Iterator[Chec
     """Checks a running installation's alarms, components and served certificate."""
     for mark, codes in ((FAULT, readiness.get("why", [])), (NOTE, readiness.get("warnings", []))):
         for code in codes:
-            if not code.startswith(MACHINE_ALARMS):
+            is_said = code == "backup_none" and not config.upkeep.has_backups  # by `check_backups`
+            if not code.startswith(MACHINE_ALARMS) and not is_said:
                 yield CheckResult(mark, _describe_alarm_code(config, code))
     takes_telephones = config.gateway.exchanges and readiness["checks"].get("gateway") == "ok"
     if takes_telephones and not prompts_folder(config).is_dir():
@@ -244,8 +247,6 @@ def check_components(config: Config, readiness: dict[str, Any]) -> Iterator[Chec
 
 def _describe_alarm_code(config: Config, code: str) -> str:
     """Describes an alarm from its code, which is all that the public /readyz reveals."""
-    if code == "backup_none" and config.upkeep.backup_dir:
-        return say("check.backup_awaited", folder=config.upkeep.backup_dir)
     if code == "backup_bad" and (problem := read_stored_status(config).backup_problem):
         words = describe_alarm(Alarm(code, params={"problem": problem}))
         return join([words.title, words.todo], ": ")
@@ -296,8 +297,10 @@ def check_media_room(config: Config, readiness: dict[str, Any]) -> Iterator[Chec
 def check_backups(config: Config) -> Iterator[CheckResult]:
     user = machine.service_user(config.data_dir)
     upkeep = config.upkeep
+    if not upkeep.has_backups and not config.demo:
+        yield CheckResult(NOTE, describe_code("backup_none"))
     for check_path, path in (
-        (_check_backup_folder, upkeep.backup_dir),
+        (partial(_check_backup_folder, config.data_dir), upkeep.backup_dir),
         (_check_passphrase_file, upkeep.backup_passphrase_file),
     ):
         if path is None:
@@ -320,7 +323,7 @@ async def _describe_versioning(url: str) -> str:
     return say("left_out.versioned" if has_versions else "left_out.unversioned")
 
 
-def _check_backup_folder(folder: Path, user: str) -> CheckResult:
+def _check_backup_folder(data_dir: Path, folder: Path, user: str) -> CheckResult:
     existing_path = next(path for path in (folder, *folder.parents) if os.path.exists(path))
     params = {"folder": folder, "user": user, "quoted": shlex.quote(str(folder))}
     if not existing_path.is_dir():
@@ -337,6 +340,8 @@ def _check_backup_folder(folder: Path, user: str) -> CheckResult:
         )
     if machine.has_service() and any(map(folder.is_relative_to, KEPT_FROM_SERVICE)):
         return note("backup_kept_from_service", **params)  # unless somebody changed the unit
+    if exists(data_dir) and data_dir.stat().st_dev == existing_path.stat().st_dev:
+        return note("backup_same_disk", **params)
     return good("backup_folder", **params)
 
 

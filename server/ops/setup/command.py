@@ -20,6 +20,7 @@ from server.base.times import hour_vi
 from server.config import Config, is_here
 from server.documents.papers.voice import piper_program
 from server.gateway.sip.proxy_config import PROXY_FOLDER, write_proxy_config
+from server.ops.backup.keys import new_passphrase
 from server.ops.backup.restored_copy import explain_wrong_kind
 from server.ops.launch import Plan, plan_from_environment
 from server.ops.process_probes import fetch_readiness
@@ -34,10 +35,17 @@ from server.ops.settings_file import (
 from server.ops.setup import checks, outside_services, peers, send_check
 from server.ops.setup.confinement import check_confinement
 from server.ops.setup.finding import FAULT, NOTE, CheckResult, fault, good, note
-from server.ops.setup.questions import QUESTIONS, collect_answers, is_loopback_only
+from server.ops.setup.questions import (
+    QUESTIONS,
+    collect_answers,
+    is_loopback_only,
+    require_sms_success_text,
+    usual_backup_folder,
+)
 from server.ops.setup.single_sign_on import check_single_sign_on
 from server.ops.setup.stored_state import (
     check_database,
+    check_restore_programs,
     read_stored_status,
     read_unrestored_warning,
 )
@@ -46,6 +54,7 @@ from signaling.shared.files import exists, is_file
 from voting.translatable import join
 
 READINESS_TIMEOUT = 10  # seconds
+PASSPHRASE_FILE = "CHIBO_BACKUP_PASSPHRASE_FILE"
 YES = ("c", "có", "co", "y", "yes")
 
 
@@ -65,6 +74,10 @@ def set_up(options: argparse.Namespace) -> int:
     if ask:
         show(say("setup.intro", file=file))
     settings = {**collect_answers({**old_settings, **extra_settings}, flags, ask), **extra_settings}
+    require_sms_success_text(old_settings, settings)
+    needs_passphrase = not settings.get(PASSPHRASE_FILE)
+    if needs_passphrase:
+        settings[PASSPHRASE_FILE] = str(_passphrase_file_of(file))
     # `chibo serve` exports these too.
     os.environ.update(
         {name: value for name, value in settings.items() if name.startswith("SSL_CERT_")}
@@ -72,16 +85,19 @@ def set_up(options: argparse.Namespace) -> int:
     config = Config.load(settings, at_work=False)
     user = machine.service_user(config.data_dir)
     changes = _changed_settings(old_settings, settings)
+    if needs_passphrase:
+        _create_passphrase(Path(settings[PASSPHRASE_FILE]), user, ask)
     save(file, apply_changes(text, changes, file), user)
     make_folder(config.data_dir, user)
+    # Another folder may be on a disk that is not mounted yet.
+    if settings.get("CHIBO_BACKUP_DIR") == usual_backup_folder(settings):
+        make_folder(Path(settings["CHIBO_BACKUP_DIR"]), user)
     show(say("setup.written", file=file), flush=True)
     if ask and offer_speech_model(config, file, user, ask):
         config = Config.load(settings, at_work=False)
     plan = plan_from_environment(settings, at_work=False)
     findings = [*checks.check_settings_file(file, settings), *run_offline_checks(config)]
     findings += checks.check_overrides(file, original_environ)
-    if config.upkeep.backup_dir is None:
-        findings.append(note("no_backups"))
     is_running = (
         _is_running(config) or fetch_readiness(config.app_url, READINESS_TIMEOUT) is not None
     )
@@ -95,6 +111,25 @@ def set_up(options: argparse.Namespace) -> int:
     copy_hint = _restored_copy_hint(config, file, start)
     show(copy_hint or say("setup.start" if all_passed else "setup.mend", command=start))
     return 0 if all_passed else 1
+
+
+def _passphrase_file_of(settings_file: Path) -> Path:
+    """Installations whose settings share a folder each get their own."""
+    if settings_file.name == DEFAULT.name:
+        return settings_file.with_name("passphrase")
+    return settings_file.with_suffix(".passphrase")
+
+
+def _create_passphrase(file: Path, user: str, ask: Callable[[str, str], str] | None) -> None:
+    """Shows and stores a new backup passphrase. Keeps an existing one, which backups may need."""
+    if exists(file):
+        return
+    passphrase = new_passphrase()
+    # Shown first: an interruption must not leave a passphrase that nobody has seen.
+    show(say("setup.passphrase", passphrase=passphrase), flush=True)
+    if ask:
+        ask(say("setup.passphrase_noted"), "")
+    save(file, f"{passphrase}\n", user)
 
 
 def _command_line_settings(assignments: list[str]) -> dict[str, str]:
@@ -142,6 +177,7 @@ def run_offline_checks(config: Config) -> Iterator[CheckResult]:
     yield from check_confinement(config)
     yield from checks.check_gateway(config)
     yield from checks.check_backups(config)
+    yield from check_restore_programs(config)
     yield from checks.check_report_folder(config)
     yield from send_check.check_mail_server(config)
     yield from send_check.check_sms_gateway(config)
@@ -159,7 +195,7 @@ def _prompt(question: str, default: str) -> str:
 
 
 def save(file: Path, text: str, user: str) -> None:
-    """Writes the settings file atomically, readable only by root and the server's user."""
+    """Writes a file atomically, readable only by root and the server's user."""
     make_folder(file.parent, user, readable=True)
     draft = file.with_name(f".{file.name}.new")
     draft.unlink(missing_ok=True)

@@ -22,6 +22,7 @@ from server.ops.tls import certificates
 Settings = Mapping[str, str]
 Ask = Callable[[str, str], str]  # takes a question and its default; returns the input
 DATA = "/var/lib/chibo"
+BACKUPS = "/var/backups/chibo"  # the installer creates both
 NONE = ("-", "không", "khong", "no", "n")
 YES = ("có", "co", "yes", "y")
 LOCAL_PROXY = "127.0.0.1"  # a proxy on the same machine
@@ -261,6 +262,20 @@ def _usual_port(settings: Settings) -> str:
     return str(port) if _is_direct(settings) else "8000"
 
 
+def usual_backup_folder(settings: Settings) -> str:
+    data = data_folder(settings)
+    return BACKUPS if data == Path(DATA) else f"{data}-backups"
+
+
+def require_sms_success_text(old_settings: Settings, settings: Settings) -> None:
+    """Raises BadAnswer for a change that leaves an SMS gateway whose refusals cannot be told."""
+    names = ("CHIBO_SMS_URL", "CHIBO_SMS_URL_FILE", "CHIBO_SMS_ACCEPTED")
+    is_changed = any(old_settings.get(name) != settings.get(name) for name in names)
+    has_gateway = settings.get("CHIBO_SMS_URL") or settings.get("CHIBO_SMS_URL_FILE")
+    if is_changed and has_gateway and not settings.get("CHIBO_SMS_ACCEPTED", "").strip():
+        raise BadAnswer("sms_accepted")
+
+
 def host_of(settings: Settings) -> str:
     return urlsplit(settings["CHIBO_PUBLIC_URL"]).hostname or ""
 
@@ -305,7 +320,9 @@ QUESTIONS = (
             and bool(_outside_addresses(env))
         ),
     ),
-    Question("backups", "CHIBO_BACKUP_DIR", lambda text, _: os.path.abspath(text)),
+    Question(
+        "backups", "CHIBO_BACKUP_DIR", lambda text, _: os.path.abspath(text), usual_backup_folder
+    ),
     Question("name", "CHIBO_NAME", wanted=lambda env: env["CHIBO_KIND"] == "committee"),
     Question("operator", "CHIBO_OPERATOR", wanted=lambda _: True),
     Question("place", "CHIBO_PLACE"),

@@ -11,6 +11,8 @@ from server.base.texts import say
 from server.config import Config
 from server.ops.alarm_texts import describe_gate
 from server.ops.backup.contents import warn_of_other_backups
+from server.ops.backup.dumps import check_postgres_programs
+from server.ops.backup.reader import BackupFailed
 from server.ops.backup.schedule import backup_status
 from server.ops.queries.host_rules import trusts_any_host
 from server.ops.setup.finding import FAULT, CheckResult, fault, good, note
@@ -84,6 +86,23 @@ def check_database(config: Config) -> Iterator[CheckResult]:
         yield fault("database_newer", found=version, needed=schema.head())
     else:
         yield note("database_older", found=version, needed=schema.head())
+
+
+def check_restore_programs(config: Config) -> Iterator[CheckResult]:
+    """Tries PostgreSQL's client programs against the server, as a backup and a restore do."""
+    if config.database_url.startswith("sqlite:"):
+        return
+    with closing(Database(config.database_url)) as database:
+        try:
+            run_with_timeout(ANSWERS, partial(_schema_version, database))
+        except Exception:  # `check_database` reports it
+            return
+        try:
+            run_with_timeout(ANSWERS, partial(check_postgres_programs, database))
+        except (BackupFailed, TimeoutError) as error:
+            yield fault("restore_programs_fail", reason=error_text(error) or "timeout")
+        else:
+            yield good("restore_programs")
 
 
 def read_unrestored_warning(config: Config) -> str:

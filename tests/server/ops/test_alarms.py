@@ -408,7 +408,7 @@ async def test_alarm_list_tells_administrator_the_remedy(tmp_path: Path) -> None
         await site.person("0900000101", "Đinh Thị Vân", "administrator")
         browser = await site.signed_in("0900000101")
         listed = (await browser.ok("GET", "/api/admin/alarms"))["alarms"]
-        assert "CHIBO_BACKUP_DIR" in next(a["todo"] for a in listed if a["code"] == "backup_none")
+        assert "chibo setup" in next(a["todo"] for a in listed if a["code"] == "backup_none")
 
 
 async def test_only_one_process_sends_alarm_notifications(

@@ -18,11 +18,14 @@ from server.secret_ballots.queries import ballots, secrets
 from server.store import schema
 from server.store.database import Database
 from server.store.tables.accounts import account
+from tests.support.passphrases import cheap_passphrases
 from tests.support.postgres import Cluster
 from tests.support.postgres import program as postgres_program
 from tests.support.settings import SECRETS
 from tests.support.site import Site
 
+__all__ = ["cheap_passphrases"]
+pytestmark = pytest.mark.usefixtures("cheap_passphrases")
 Pair = tuple[str, str]
 PASSPHRASE = "một câu thật dài để giữ khóa"
 

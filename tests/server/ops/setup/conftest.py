@@ -46,5 +46,6 @@ def root_folder(admin: Administrator, monkeypatch: pytest.MonkeyPatch) -> Iterat
         folder.chmod(0o755)
         (folder / "data").mkdir()
         shutil.chown(folder / "data", "nobody")
+        admin.file = Path(shutil.move(admin.file, folder))
         admin.writes(f"CHIBO_DATA={folder}/data")
         yield folder

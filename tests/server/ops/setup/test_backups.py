@@ -21,6 +21,19 @@ def faults(admin: Administrator, setting: str) -> str:
     return errors
 
 
+def test_setup_shows_a_new_passphrase_once_and_never_replaces_it(admin: Administrator) -> None:
+    output = admin.sets_up()[1]
+    file = admin.file.with_name("passphrase")
+    passphrase = file.read_text().strip()
+    assert f"Mật khẩu sao lưu: {passphrase}\n" in output
+    assert "nằm cùng ổ với dữ liệu" in output
+    assert file.stat().st_mode & 0o077 == 0
+    assert passphrase not in admin.file.read_text()
+    admin.writes("CHIBO_BACKUP_PASSPHRASE_FILE=")
+    assert passphrase not in admin.sets_up()[1] + admin.types("check")[1]
+    assert file.read_text().strip() == passphrase
+
+
 def test_setup_reports_unwritable_backup_folder(admin: Administrator, root_folder: Path) -> None:
     folder = root_folder / "sao luu"
     setting = f"CHIBO_BACKUP_DIR={folder}"

@@ -162,6 +162,8 @@ def test_interactive_setup_repeats_question_until_answer_is_valid(
     }
 
     def typed(question: str) -> str:
+        if question.startswith(say("setup.passphrase_noted")):
+            return ""
         flag = next(q.flag for q in QUESTIONS if question.startswith(say(f"ask.{q.flag}")))
         return refused[flag].pop(0) if flag in refused else ""
 
@@ -179,6 +181,7 @@ def test_interactive_setup_repeats_question_until_answer_is_valid(
         "không phải của chứng thư",
         "443x không phải số cổng",
         "Trang đăng nhập cho mọi người biết điều này",
+        "Mật khẩu sao lưu: ",
     ):
         assert part in output, part
     assert not any(refused.values())
@@ -316,9 +319,9 @@ def test_overriding_environment_variable_is_reported_without_its_value(
         assert "cua-may" not in out
 
 
-def test_setup_warns_until_backup_folder_is_set(admin: Administrator) -> None:
-    assert "! Chưa đặt sao lưu" in admin.sets_up()[1]
-    assert "Chưa đặt sao lưu" not in admin.sets_up("--backups", f"{admin.data}-b")[1]
+def test_setup_warns_while_backups_are_declined(admin: Administrator) -> None:
+    assert "! Chưa có bản sao lưu" in admin.sets_up("--backups", "-")[1]
+    assert "Chưa có bản sao lưu" not in admin.sets_up("--backups", f"{admin.data}-b")[1]
     assert read(admin.file)["CHIBO_BACKUP_DIR"] == f"{admin.data}-b"
 
 

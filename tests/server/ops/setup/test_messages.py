@@ -108,6 +108,17 @@ def test_check_sends_test_sms_and_fails_unless_gateway_accepts_it(
     assert (status, '{"code": 99}' in output, "CHIBO_SMS_ACCEPTED" in output) == (1, True, True)
 
 
+def test_setup_refuses_an_sms_gateway_without_its_text_of_success(admin: Administrator) -> None:
+    before = admin.file.read_text()
+    gateway = "CHIBO_SMS_URL=https://localhost/send?to={number}&text={text}"
+    status, output = admin.sets_up(gateway)
+    assert (status, "CHIBO_SMS_ACCEPTED" in output) == (1, True)
+    assert admin.file.read_text() == before
+    admin.writes(gateway)  # as an earlier release allowed
+    assert "CHIBO_SMS_ACCEPTED" in admin.sets_up()[1]
+    assert "CHIBO_BACKUP_DIR" in admin.file.read_text()
+
+
 def test_check_redacts_secrets_in_sms_gateway_reply(admin: Administrator, other: Other) -> None:
     body = 'CHIBO_SMS_BODY={"auth": {"key": "mat&khau 1"}, "to": "{number}", "message": "{text}"}'
     headers = 'CHIBO_SMS_HEADERS={"Authorization": "Bearer the-bai"}'

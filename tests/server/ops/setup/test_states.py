@@ -33,10 +33,15 @@ def warned(admin: Administrator, code: str) -> str:
     return warning.text
 
 
-def test_check_asks_for_backup_folder_only_if_unset(admin: Administrator, tmp_path: Path) -> None:
-    assert "Đặt CHIBO_BACKUP_DIR" in warned(admin, "backup_none")
-    admin.writes(f"CHIBO_BACKUP_DIR={tmp_path}")
-    assert "tự làm bản đầu tiên" in warned(admin, "backup_none")
+def test_check_gives_the_alarms_remedy_once_and_setup_is_that_step(admin: Administrator) -> None:
+    remedy = "Chạy sudo chibo setup, chép lại mật khẩu"
+    assert admin.types("check")[1].count(remedy) == 1
+    assert not list(
+        check_components(config_of(admin), {"checks": {"app": ""}, "warnings": ["backup_none"]})
+    )
+    assert remedy not in admin.sets_up()[1]
+    assert remedy not in admin.types("check")[1]
+    assert "chỉ cần đợi" in warned(admin, "backup_none")
 
 
 def test_check_reports_failed_backup_with_reason(admin: Administrator) -> None:
