@@ -11,6 +11,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Protocol, get_args
 
+from server.accounts.identity import back_in
 from server.accounts.identity.queries import control, factors, outside_identities
 from server.base.account_control import Power
 from server.base.errors import Forbidden
@@ -122,7 +123,7 @@ NUMBER = PrivilegeGrant(
     route="PUT /api/members/{member_id}",
     to=MEMBER,
     gives="a number to sign in with",
-    ends=LINKS,
+    ends=(back_in.end_misdirected_links,),
     power="contact",
 )
 RETURN = PrivilegeGrant(

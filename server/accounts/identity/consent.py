@@ -10,7 +10,7 @@ from dataclasses import replace
 from datetime import date, datetime
 from typing import Literal
 
-from server.accounts.identity import access_grants, second_person
+from server.accounts.identity import access_grants, back_in, second_person
 from server.accounts.identity.queries import approvals, control, factors
 from server.accounts.messages.queries import invitations
 from server.base.errors import Conflict, Forbidden, NotFound, Refused
@@ -184,7 +184,7 @@ def _move_control(conn: Connection, actor: Actor, member: MemberRow) -> None:
     people.record_manager(conn, account_id, actor.now)
     second_person.withdraw(conn, account_id, "consent", actor.now)  # they asked the former cell
     if len(entries) > 1 or accounts.was_reset(conn, account_id):
-        accounts.end_links(conn, account_id, actor.now)
+        back_in.end_links(conn, account_id, actor.now)
     if not _has_password(conn, account_id):
         factors.revoke(conn, account_id, actor.now)
 

@@ -7,6 +7,7 @@ from typing import Annotated
 from starlette.responses import Response
 
 from server.accounts.identity import (
+    back_in,
     consent,
     models,
     passkeys,
@@ -213,6 +214,7 @@ def _spend(conn: Connection, call: Call, token: str, chosen: _Chosen, keeps_card
         _end_doubtful_cards(conn, link, now)
     accounts.set_password(conn, account_id, chosen.password_hash)
     sign_ins.revoke_all(conn, account_id, now)
+    back_in.after_link(conn, account_id, now)
     if link.given_by:
         consent.after_link(conn, Actor(link.given_by, now, new_id), account_id, agreed)
     call.acting_as(account_id).audit(conn, f"link.{link.purpose}")

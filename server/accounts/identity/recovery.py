@@ -181,6 +181,8 @@ def _approve(conn: Connection, call: Call, reset_id: str, token: str) -> str:
     if row.secretary_id == me or row.account_id == me:
         raise Forbidden("second_person_needed")
     control.lock(conn, row.account_id)
+    if row.closed_at:
+        raise Conflict("reset_closed", name=row.name)
     if _is_outdated(conn, row, call.actor):
         raise control.refusal(conn, "vouch", row.account_id, call.actor.today)
     if not accounts.approve_reset(conn, reset_id, me, call.now):

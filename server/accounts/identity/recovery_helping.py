@@ -7,7 +7,14 @@ the cell that manages the account. Neither sees the link that the approval creat
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 
-from server.accounts.identity import access_grants, links, recovery, second_person, throttling
+from server.accounts.identity import (
+    access_grants,
+    back_in,
+    links,
+    recovery,
+    second_person,
+    throttling,
+)
 from server.accounts.identity import recovery_models as models
 from server.accounts.identity.device_keys import revoke_device_keys
 from server.accounts.identity.queries import control, recoveries, throttle
@@ -188,7 +195,7 @@ def _start(
     now = call.now
     access_grants.prepare_grant(conn, access_grants.RECOVERY_ASKED, actor, account.id)
     for earlier in recoveries.typed(conn, now, account_id=account.id, state="verified"):
-        _end(conn, earlier, now)
+        recoveries.end(conn, earlier, now)
     verification = {
         "account_id": account.id,
         "verifier_id": actor.account_id,
@@ -210,11 +217,6 @@ def _start(
 def _home_entries(conn: Connection, account_id: str) -> list[str]:
     home = control.load(conn, account_id).home
     return [home.id] if home else []
-
-
-def _end(conn: Connection, row: RecoveryRequestRow, now: datetime) -> bool:
-    accounts.close_request_notices(conn, "recovery_waits", row.id, now)
-    return recoveries.advance(conn, row, "ended")
 
 
 async def list_recoveries(call: Call) -> models.Recoveries:
@@ -303,7 +305,7 @@ async def _chairs(services: Services, account_id: str) -> set[str]:
 
 def _refuse(conn: Connection, actor: Actor, request_id: str) -> None:
     row = _open_request(conn, actor, request_id)
-    if not _end(conn, row, actor.now):
+    if not recoveries.end(conn, row, actor.now):
         raise Conflict("approval_over")
     name = accounts.name_of(conn, row.account_id)
     words = {"by": accounts.name_of(conn, actor.account_id), "name": name}
@@ -333,6 +335,7 @@ def _approve(
         conn, access_grants.RECOVERY, actor, account_id, recipients, asker=asker
     )
     enqueue_news(conn, "recovered", _home_entries(conn, account_id), now, now)
+    back_in.close_resets(conn, account_id, now)  # approving one would end the new link
     _record_reset(conn, actor, row)
     # The verifier is the issuer, because using the link checks the issuer's rights again.
     issuer = Actor(row.verifier_id, now, new_id)

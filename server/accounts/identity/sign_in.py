@@ -3,7 +3,7 @@
 from dataclasses import asdict, dataclass
 from datetime import date, datetime, timedelta
 
-from server.accounts.identity import codes
+from server.accounts.identity import back_in, codes
 from server.accounts.identity.models import FactorChoice, FactorStep
 from server.accounts.identity.queries import factors
 from server.base.errors import BadInput
@@ -123,6 +123,8 @@ def _use(conn: Connection, keys: Keyring, row: FactorRow, code: str, now: dateti
 
 
 def complete(conn: Connection, sign_in_id: str, token_hash: str, now: datetime) -> None:
+    if account_id := sign_ins.account_awaiting_factor(conn, sign_in_id):
+        back_in.after_sign_in(conn, account_id, now)
     sign_ins.complete(conn, sign_in_id, token_hash, now)
 
 

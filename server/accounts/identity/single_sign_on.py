@@ -16,7 +16,7 @@ import structlog
 from pydantic import Field, TypeAdapter
 from starlette.responses import Response
 
-from server.accounts.identity import access_grants, models, sign_in
+from server.accounts.identity import access_grants, back_in, models, sign_in
 from server.accounts.identity.device_keys import revoke_device_keys
 from server.accounts.identity.factor_steps import account_of
 from server.accounts.identity.me import describe_device, with_cookie
@@ -96,6 +96,7 @@ async def finish_sign_in(call: Call[SsoCallbackBody]) -> Annotated[Response, Sso
         action = "sign_in.sso_with_factor" if factor_at else "sign_in.sso"
         call.acting_as(account.id).audit(conn, action)
         if factor_at is not None:
+            back_in.after_sign_in(conn, account.id, call.now)
             sign_ins.complete_by_provider(conn, new_sign_in.id, factor_at, call.now)
             return None
         return sign_in.next_step(conn, account.id, by_provider=True)

@@ -2,13 +2,14 @@
 
 from typing import Any, Literal
 
+from server.accounts.identity import back_in
 from server.accounts.identity.queries import approvals
 from server.accounts.people import members
 from server.accounts.people.models import REQUEST_FIELDS, MemberBody
 from server.accounts.people.party_dates import RECORD_FIELDS
 from server.base.errors import Conflict
 from server.base.model import Model
-from server.store.accounts import accounts, people
+from server.store.accounts import people
 from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.tables.people import LeftReason, MemberRow
@@ -53,7 +54,7 @@ def apply_listed_change(conn: Connection, actor: Actor, change: ListedChange) ->
             email = change.email or member.email
             _change(conn, actor, member, phone=phone, email=email)
             if change.email and member.control == "manages":  # a link may have gone astray
-                accounts.end_links(conn, member.account_id or "", actor.now)
+                back_in.end_misdirected_links(conn, member.account_id or "", actor.now)
         case "leave":
             _change(conn, actor, member, left_at=actor.today, left_reason=change.reason)
         case "move":

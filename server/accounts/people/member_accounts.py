@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from hashlib import sha256
 from typing import Any
 
-from server.accounts.identity import access_grants, consent, second_person
+from server.accounts.identity import access_grants, back_in, consent, second_person
 from server.accounts.identity.queries import control
 from server.accounts.messages.queries import invitations
 from server.base.errors import Conflict
@@ -142,9 +142,10 @@ def prepare_new_address(conn: Connection, actor: Actor, member: MemberRow, accou
 def prepare_access_grant(
     conn: Connection, way: access_grants.PrivilegeGrant, actor: Actor, account_id: str, **words: str
 ) -> None:
-    """Runs the checks and notices for granting access, unless the account has no password."""
+    """Runs the checks and notices for granting access, unless nobody holds the account yet."""
     account = accounts.by_id(conn, account_id)
-    if account is not None and account.password_hash:
+    has_password = account is not None and account.password_hash is not None
+    if has_password or back_in.has_unsent_link(conn, account_id, actor.now):
         access_grants.prepare_grant(conn, way, actor, account_id, **words)
-    elif way is access_grants.NUMBER:  # the link may have gone to the wrong one
-        accounts.end_links(conn, account_id, actor.now)
+    elif way is access_grants.NUMBER:
+        back_in.end_misdirected_links(conn, account_id, actor.now)

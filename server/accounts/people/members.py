@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any, get_args
 
-from server.accounts.identity import access_grants, consent, second_leader, second_person
+from server.accounts.identity import access_grants, back_in, consent, second_leader, second_person
 from server.accounts.identity.models import Role
 from server.accounts.identity.queries import approvals
 from server.accounts.messages.queue import resend_to_new_address
@@ -232,7 +232,7 @@ def _store_change(
         consent.enter(conn, actor, member.id, approved_return=change.is_approved)
     elif change.is_returning and keeps_account and accounts.was_reset(conn, member.named_account):
         # The password may have been reset for a staff role, without the cell taking part.
-        accounts.end_links(conn, member.named_account, actor.now)
+        back_in.end_links(conn, member.named_account, actor.now)
     elif change.is_leaving:
         consent.after_departure(conn, actor, member)
 
@@ -334,7 +334,7 @@ def _grant(
     if name not in LEADERS:
         consent.before_staff_role(conn, account_id, actor.now)
     elif member.control != "manages":  # this cell was not asked about them
-        accounts.end_links(conn, account_id, actor.now)
+        back_in.end_links(conn, account_id, actor.now)
     ids = {"id": actor.new_id(), "account_id": account_id}
     cell_id = cell.id if name in LEADERS else None
     store.grant_role(conn, {**ids, "cell_id": cell_id, "role": name, "granted_at": actor.now})

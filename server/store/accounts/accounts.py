@@ -114,6 +114,11 @@ def unused_link(conn: Connection, token_hash: str, now: datetime) -> OneTimeLink
     return fetch_first(conn, OneTimeLinkRow, query.where(one_time_link.c.expires_at > now))
 
 
+def usable_link_of(conn: Connection, account_id: str, now: datetime) -> OneTimeLinkRow | None:
+    query = select(one_time_link).filter_by(account_id=account_id, used_at=None)
+    return fetch_first(conn, OneTimeLinkRow, query.where(one_time_link.c.expires_at > now))
+
+
 def use_link(conn: Connection, token_hash: str, now: datetime) -> OneTimeLinkRow | None:
     """Consumes a one-time link and returns it, or None if it is unknown, expired or used."""
     result = conn.execute(
@@ -200,11 +205,17 @@ def resets(
         .order_by(reset.c.approved_at.is_not(None), reset.c.requested_at.desc())
         .limit(200)
     )
-    if only:
-        query = query.where(reset.c.id == only)
+    query = query.where(reset.c.id == only if only else reset.c.closed_at.is_(None))
     if among is not None:
         query = query.where(reset.c.account_id.in_(among))
     return fetch_all(conn, NamedReset, query)
+
+
+def close_resets(conn: Connection, account_id: str, now: datetime) -> list[NamedReset]:
+    """Closes an account's pending resets, and returns them."""
+    pending = update(reset).filter_by(account_id=account_id, approved_at=None, closed_at=None)
+    closed_ids = conn.scalars(pending.values(closed_at=now).returning(reset.c.id)).all()
+    return [row for reset_id in closed_ids for row in resets(conn, reset_id)]
 
 
 def approve_reset(conn: Connection, reset_id: str, administrator_id: str, now: datetime) -> bool:
@@ -214,6 +225,7 @@ def approve_reset(conn: Connection, reset_id: str, administrator_id: str, now: d
         .where(
             reset.c.id == reset_id,
             reset.c.approved_at.is_(None),
+            reset.c.closed_at.is_(None),
             reset.c.secretary_id != administrator_id,
         )
         .values(administrator_id=administrator_id, approved_at=now)

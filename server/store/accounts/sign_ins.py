@@ -31,6 +31,11 @@ def exists(conn: Connection, sign_in_id: str) -> bool:
     return conn.scalar(select(sign_in.c.id).filter_by(id=sign_in_id)) is not None
 
 
+def account_awaiting_factor(conn: Connection, sign_in_id: str) -> str | None:
+    """Returns the sign-in's account, unless a second factor was already given."""
+    return conn.scalar(select(sign_in.c.account_id).filter_by(id=sign_in_id, factor_at=None))
+
+
 def complete(conn: Connection, sign_in_id: str, token_hash: str, now: datetime) -> None:
     """Records the second factor and replaces the token, to prevent session fixation."""
     conn.execute(

@@ -132,6 +132,7 @@ class ResetRow:
     approved_at: dt.datetime | None
     # Empty unless the reset is a recovery, whose link only the member's browser gets.
     verified_by: Annotated[Literal[Verification, ""], Sql(10, default="")]
+    closed_at: dt.datetime | None  # unapproved, because the owner got back in another way
 
 
 reset = table("reset", ResetRow)

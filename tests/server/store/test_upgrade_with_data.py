@@ -270,3 +270,24 @@ async def test_migration_finds_the_form_of_stored_ballots(bare_database: Databas
         lambda conn: {row.box: row.form for row in conn.execute(query)}
     )
     assert forms == {"at-cell": "classes", "at-committee": "election", "unknown": ""}
+
+
+async def test_migration_closes_resets_that_a_recovery_overtook(bare_database: Database) -> None:
+    def fill_resets(conn: Connection) -> None:
+        put(conn, "account", id="a", phone="0900000101", disabled=False, created_at=NOW)
+        recovered = {"administrator_id": "a", "approved_at": NOW}
+        put(conn, "reset", id="recovery", account_id="a", requested_at=NOW, **recovered)
+        for name, days in (("earlier", -1), ("later", 1)):
+            put(conn, "reset", id=name, account_id="a", requested_at=NOW + timedelta(days=days))
+            waits = {"code": "reset_waits", "params": {"request": name}}
+            put(conn, "notice", id=name, account_id="a", created_at=NOW, **waits)
+
+    def closed(conn: Connection) -> list[list[str]]:
+        tables = whole_schema().tables
+        times = tables["reset"].c.closed_at, tables["notice"].c.seen_at
+        return [list(conn.scalars(select(at.table.c.id).where(at == NOW))) for at in times]
+
+    upgrade(bare_database, "0088")
+    await bare_database.write(fill_resets)
+    upgrade(bare_database)
+    assert await bare_database.read(closed) == [["earlier"], ["earlier"]]

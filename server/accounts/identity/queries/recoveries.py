@@ -8,6 +8,7 @@ from sqlalchemy import Connection, delete, func, select, update
 
 from server.accounts.identity.tables import RecoveryRequestRow, RecoveryState, recovery_request
 from server.base.texts import say
+from server.store.accounts.accounts import close_request_notices
 from server.store.meeting import presence
 from server.store.meeting.recoveries import seats_of
 from server.store.rows import fetch_all, fetch_first, insert_if_absent
@@ -40,6 +41,12 @@ def advance(conn: Connection, row: RecoveryRequestRow, to: RecoveryState, **valu
     """Moves a request to its next state. Returns False if somebody else has moved it."""
     guarded_update = update(recovery_request).filter_by(id=row.id, state=row.state)
     return conn.execute(guarded_update.values(state=to, **values)).rowcount == 1
+
+
+def end(conn: Connection, row: RecoveryRequestRow, now: datetime) -> bool:
+    """Ends a request and its notices. Returns False if somebody else has moved it."""
+    close_request_notices(conn, "recovery_waits", row.id, now)
+    return advance(conn, row, "ended")
 
 
 def forget_expired(conn: Connection, before: datetime) -> None:
