@@ -3,7 +3,6 @@
 import io
 import wave
 from collections.abc import Iterable, Iterator
-from typing import cast
 
 import av
 from av.container import InputContainer
@@ -27,7 +26,7 @@ def opus_decoder(header: bytes | None = None) -> av.AudioCodecContext:
 
     FFmpeg's own turns 60 ms packets with error correction, and some steady tones, into loud noise.
     """
-    codec = cast(av.AudioCodecContext, av.CodecContext.create("libopus", "r"))
+    codec = av.CodecContext.create("libopus", "r")
     codec.extradata = header
     return codec
 

@@ -40,7 +40,7 @@ SENDERS = {
     "wideband SILK": Sender(SILK, 24_000, 8000),
     "SILK with error correction": Sender(SILK, 32_000, 8000, loss=20),
     "SILK in long packets": Sender(SILK, 24_000, 8000, milliseconds=60),
-    "SILK in long packets with error correction": Sender(SILK, 20_000, 8000, 60, loss=5),
+    "SILK in long packets with error correction": Sender(SILK, 24_000, 8000, 60, loss=10),
     "super-wideband hybrid": Sender(HYBRID, 28_000, 12_000),
     "fullband hybrid with error correction": Sender(HYBRID, 40_000, 20_000, loss=20),
     "CELT": Sender(CELT, 96_000, 20_000, application="audio"),

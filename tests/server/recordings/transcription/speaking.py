@@ -22,7 +22,7 @@ from signaling.client.interface import RemoteTrack
 
 CLIP = Path(__file__).with_name("common_voice_vi_23397238.opus")
 SAID = "vào người"  # some of it
-THIN = {"frame_duration": "60", "fec": "1", "packet_loss": "5"}
+THIN = {"frame_duration": "60", "fec": "1", "packet_loss": "10"}
 
 
 @cache
