@@ -23,6 +23,7 @@ from server.session.view.view import view_of
 from voting.translatable import Language
 
 EntryReader = Callable[[int, int], list[Entry]]  # log entries after the first up to the second
+Audience = tuple[Language, bool]  # viewers with the same shared fields; True: with excuses
 _CLOCK = "now"  # sent with every message, but triggers no update by itself
 
 
@@ -38,10 +39,11 @@ class ViewVersion:
         self._parts = parts
         self._fields = set(parts.shared_fields)  # those that are the same for all
         self._read_entries = read_entries
-        self._alike: dict[Language, dict[str, Any]] = {}
+        self._alike: dict[Audience, dict[str, Any]] = {}
         self._views: dict[Viewer, dict[str, Any]] = {}
         self._headers: dict[int, list[dict[str, Any]]] = {}  # of the entries after that one
-        self._alike_changed: dict[tuple[int, Language], dict[str, Any]] = {}  # by older version
+        # By the older version's number, and the audience then and now.
+        self._alike_changed: dict[tuple[int, Audience, Audience], dict[str, Any]] = {}
         self._messages: dict[tuple[int, Viewer], str | None] = {}
 
     @contextmanager
@@ -53,16 +55,19 @@ class ViewVersion:
         finally:
             self.cost += time.perf_counter() - begun
 
+    def audience(self, viewer: Viewer) -> Audience:
+        return viewer.language, self._parts.shows_excuses(viewer.person)
+
     def view(self, viewer: Viewer) -> dict[str, Any]:
         """Returns the viewer's whole view as JSON values; cached, so callers must not modify it."""
         if viewer not in self._views:
             fields = self._fields
-            language = viewer.language
-            shown = translate_model(view_of(self._parts, viewer), language)
-            if language not in self._alike:
-                self._alike[language] = shown.model_dump(mode="json", by_alias=True, include=fields)
+            audience = self.audience(viewer)
+            shown = translate_model(view_of(self._parts, viewer), viewer.language)
+            if audience not in self._alike:
+                self._alike[audience] = shown.model_dump(mode="json", by_alias=True, include=fields)
             own = shown.model_dump(mode="json", by_alias=True, exclude=fields)
-            self._views[viewer] = self._alike[language] | own
+            self._views[viewer] = self._alike[audience] | own
         return self._views[viewer]
 
     def snapshot(self, viewer: Viewer, after: int, now: datetime) -> str:
@@ -78,17 +83,17 @@ class ViewVersion:
         return self._messages[key]
 
     def _update(self, since: ViewVersion, viewer: Viewer, then: Viewer) -> str | None:
-        patch = self._patch(since, since.view(then), self.view(viewer), viewer.language)
+        patch = self._patch(since, viewer, then)
         if not patch and self.state.seq == since.state.seq:
             return None
         patch[_CLOCK] = self.view(viewer)[_CLOCK]
         headers = self._headers_after(since.state.seq)
         return _text({"kind": "update", "patch": patch, "headers": headers})
 
-    def _patch(
-        self, since: ViewVersion, old: dict[str, Any], new: dict[str, Any], language: Language
-    ) -> dict[str, Any]:
-        key = since.number, language
+    def _patch(self, since: ViewVersion, viewer: Viewer, then: Viewer) -> dict[str, Any]:
+        old = since.view(then)
+        new = self.view(viewer)
+        key = since.number, since.audience(then), self.audience(viewer)
         if key not in self._alike_changed:
             self._alike_changed[key] = _changes(old, new, self._fields - {_CLOCK})
         own = _changes(old, new, new.keys() - self._fields)

@@ -123,6 +123,35 @@ class SharedViewParts:
             "trouble": say(f"refused.{context.trouble}") if context.trouble else "",
         }
 
+    def shows_excuses(self, person: str | None) -> bool:
+        """Returns whether a viewer's list of people has reasons that the others' lists lack."""
+        return bool(self._excuses) and self.presides(person)
+
+    def presides(self, person: str | None) -> bool:
+        return person is not None and person in (self.state.chair, self.state.secretary)
+
+    def fields_for(self, person: str | None) -> dict[str, Any]:
+        """Returns the shared fields, for chair and session secretary with the members' excuses."""
+        return self._fields_with_excuses if self.shows_excuses(person) else self.shared_fields
+
+    @cached_property
+    def _excuses(self) -> dict[str, str]:
+        """The reasons in replies to the summons that the roll call has not put on record."""
+        unexcused = (Attendance.EXPECTED, Attendance.ABSENT)
+        return {
+            person: excuse
+            for person, excuse in self.context.excuses.items()
+            if (member := self.state.members.get(person)) and member.attendance in unexcused
+        }
+
+    @cached_property
+    def _fields_with_excuses(self) -> dict[str, Any]:
+        people = [
+            one.model_copy(update={"reason": one.reason or self._excuses.get(one.id, "")})
+            for one in self.shared_fields["people"]
+        ]
+        return self.shared_fields | {"people": people}
+
     @cached_property
     def _state_now(self) -> State:
         """What a reading of the minutes would describe now, open waits included."""
@@ -200,7 +229,7 @@ def _person(state: State, member: Member, context: ViewContext, is_over: bool) -
         too_late=is_over and not member.attended,
         vouched_by=list(member.vouched_by),
         # Pages send a reason back unless the member is barred, so only a bar is translatable.
-        reason=exclusion.text_vi if exclusion else str(member.reason) or _excuse(member, context),
+        reason=exclusion.text_vi if exclusion else str(member.reason),
         barred=exclusion is not None,
         excused_by_standing=not_expected(member.standing) is not None,
         site_cut_off=member.attendance is Attendance.EXPECTED
@@ -211,12 +240,6 @@ def _person(state: State, member: Member, context: ViewContext, is_over: bool) -
         camera=connection.camera,
         asked_floor_at=member.asked_at,
     )
-
-
-def _excuse(member: Member, context: ViewContext) -> str:
-    """Returns the excuse from a member's reply to the summons, until the chair accepts it."""
-    is_unexcused = member.attendance in (Attendance.EXPECTED, Attendance.ABSENT)
-    return context.excuses.get(member.line.id, "") if is_unexcused else ""
 
 
 def _quorum(state: State) -> models.Quorum:

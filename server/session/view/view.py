@@ -34,7 +34,7 @@ def view_of(parts: SharedViewParts, viewer: Viewer) -> models.SessionView:
     state = parts.state
     view_context = parts.context
     me = viewer.person if viewer.person in state.members else None
-    presides = me is not None and me in (state.chair, state.secretary)
+    presides = parts.presides(me)
     minutes_text = _minutes(parts, presides)
     # From law 4 on, members who share a name are told apart by their roster numbers.
     named_state = parts.named if state.convened.under_law(4) else state
@@ -55,7 +55,7 @@ def view_of(parts: SharedViewParts, viewer: Viewer) -> models.SessionView:
     current_motion = next((motion for motion in motion_views if motion.id == current_id), None)
     no_step = models.NextStep(act=None, blocked=None, others=[])
     return models.SessionView(
-        **parts.shared_fields,
+        **parts.fields_for(me),
         me=me,
         my_roles=_roles(state, me),
         motion=current_motion,

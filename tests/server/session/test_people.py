@@ -20,6 +20,8 @@ from server.session.log.state import Attendance, Place
 from server.session.minutes.document import time_vi
 from server.session.minutes.minutes import minutes_to_read_out
 from server.session.view.context import ViewContext
+from server.session.view.editions import ViewVersion
+from tests.server.session.reader import Reader
 from tests.support.evidence import faults
 from tests.support.meeting import Meeting, at_vote, convened, meeting
 from tests.support.sealed import sealed_texts
@@ -446,6 +448,23 @@ def test_secretary_sees_excuses_during_roll_call():
     m.check_in("p02")
     reasons = {row.id: row.reason for row in m.view("p03", context).people}
     assert (reasons["p04"], reasons["p02"]) == ("Đau chân", "")
+
+
+@pytest.mark.parametrize("order", [("p01", "p02"), ("p02", "p01")])
+def test_excuse_reaches_members_only_once_it_is_on_record(order: tuple[str, str]):
+    m = meeting().gather("p01", "p02", "p03").open().give("p01", "start-roll-call")
+    readers = {person: Reader(person) for person in order}
+
+    def reasons(number: int, **excuses: str) -> dict[str, str]:
+        version = ViewVersion(number, m.parts(ViewContext(excuses=excuses)), lambda *_: [])
+        for reader in readers.values():
+            reader.follow(version, m)
+        return {person: one.view["people"][3]["reason"] for person, one in readers.items()}
+
+    assert reasons(1, p04="Ốm") == {"p01": "Ốm", "p02": ""}
+    assert reasons(2, p04="Đi viện") == {"p01": "Đi viện", "p02": ""}
+    m.give("p03", "mark-absent", person="p04", with_reason=True, reason="Việc riêng")
+    assert reasons(3, p04="Đi viện") == {"p01": "Việc riêng", "p02": "Việc riêng"}
 
 
 def test_excused_absence_requires_reason():
