@@ -14,7 +14,6 @@
   import { t } from '$texts/vi/app';
   import { device } from '$features/notebook/app/device.svelte';
   import { installation, startWorker } from '$features/notebook/app/install.svelte';
-  import { eraseOldChoices } from '$features/session/protocol/old-choices';
   import { openSessions } from '$features/session/protocol/open-sessions';
   import { upgrade } from './upgrade.svelte';
 
@@ -27,6 +26,13 @@
   upgrade.watch();
   eraseOldUnsent();
   eraseOldChoices().catch(() => {});
+
+  /** A device that never attended a session does not load the room's code for this. */
+  async function eraseOldChoices() {
+    if (!(await indexedDB.databases()).length) return;
+    const choices = await import('$features/session/protocol/old-choices');
+    await choices.eraseOldChoices();
+  }
 
   function refresh() {
     if (document.hidden || !self.known) return;
