@@ -33,7 +33,9 @@ def exists(conn: Connection, sign_in_id: str) -> bool:
 
 def account_awaiting_factor(conn: Connection, sign_in_id: str) -> str | None:
     """Returns the sign-in's account, unless a second factor was already given."""
-    return conn.scalar(select(sign_in.c.account_id).filter_by(id=sign_in_id, factor_at=None))
+    query = select(sign_in.c.account_id).filter_by(id=sign_in_id, factor_at=None)
+    account_id: str | None = conn.scalar(query)
+    return account_id
 
 
 def complete(conn: Connection, sign_in_id: str, token_hash: str, now: datetime) -> None:

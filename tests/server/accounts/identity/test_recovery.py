@@ -129,6 +129,7 @@ async def test_account_reset_takes_two_people_and_sends_notices(village: Village
 
 async def test_reset_approval_needs_step_up(village: Village) -> None:
     secretary = await village.signed_in(SECRETARY)
+    deputy = await village.signed_in(DEPUTY)
     path = f"/api/members/{village.members[DEPUTY]}/reset"
     reset = await secretary.ok("POST", path, {"reason": "Mất điện thoại ở chợ"})
     village.clock.forward(minutes=1)
@@ -139,7 +140,7 @@ async def test_reset_approval_needs_step_up(village: Village) -> None:
     assert (refused.status_code, refused.json()["code"]) == (403, "step_up_needed")
     (waiting,) = (await administrator.ok("GET", "/api/admin/resets"))["resets"]
     assert waiting["approved_by_administrator"] is None
-    assert (await village.signed_in(DEPUTY)).csrf  # nothing was taken from the member
+    await deputy.ok("GET", "/api/me")  # nothing was taken from the member
     code = {"kind": "totp", "code": village.code(ADMINISTRATOR)}
     await administrator.ok("POST", "/api/me/factor", code)
     assert (await administrator.ok("POST", approve))["link"]
