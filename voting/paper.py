@@ -85,8 +85,14 @@ class Mismatch:
     row: int | None = None
 
 
-def mismatches(slip: Slip, sheet: Sheet, voters: int) -> Iterator[Mismatch]:
-    """Yields each inconsistency in a tally sheet, given how many voters could get a paper."""
+def mismatches(
+    slip: Slip, sheet: Sheet, voters: int, *, blank_is_valid: bool = True
+) -> Iterator[Mismatch]:
+    """Yields each inconsistency in a tally sheet, given how many voters could get a paper.
+
+    Without `blank_is_valid`, each valid paper has at least one mark. An encrypted ballot with boxes
+    for each name may have none, because its count cannot tell.
+    """
     papers = (sheet.issued, sheet.returned, sheet.valid, sheet.invalid)
     has_right_shape = [len(row) for row in sheet.marks] == [len(slip.columns)] * slip.rows
     if not has_right_shape or min(*papers, *map(min, sheet.marks)) < 0:
@@ -107,6 +113,9 @@ def mismatches(slip: Slip, sheet: Sheet, voters: int) -> Iterator[Mismatch]:
     votes = sum(marks[0] for marks in sheet.marks)
     if slip.form == "election" and votes > sheet.valid * slip.seats:
         yield Mismatch("seats", votes, sheet.valid * slip.seats)
+    all_marks = sum(map(sum, sheet.marks))
+    if not blank_is_valid and slip.form != "question" and all_marks < sheet.valid:
+        yield Mismatch("unmarked", all_marks, sheet.valid)
 
 
 @dataclass(frozen=True, slots=True)

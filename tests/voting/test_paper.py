@@ -1,6 +1,7 @@
 """The checks of a counting board's sheet, and what follows from its totals."""
 
 from dataclasses import replace
+from itertools import combinations_with_replacement, product
 
 import pytest
 
@@ -39,6 +40,50 @@ def votes(*counts):
 )
 def test_each_impossible_figure_is_named_with_its_limit(slip, totals, found):
     assert list(mismatches(slip, totals, 10)) == found
+
+
+def valid_papers(slip):
+    """Returns every way to fill in one valid paper, as its marks by row and column."""
+    width = len(slip.columns)
+    rows = [row for row in product((0, 1), repeat=width) if sum(row) <= 1]
+    marked = [paper for paper in product(rows, repeat=slip.rows) if any(map(any, paper))]
+    if slip.form != "election":
+        return marked
+    return [paper for paper in marked if sum(row[0] for row in paper) <= slip.seats]
+
+
+@pytest.mark.parametrize(
+    ("slip", "most_valid"),
+    [
+        (QUESTION, 3),
+        (Slip("classes", ("a",)), 3),
+        (CLASSES, 1),
+        (CONTESTED, 3),
+        (Slip("election", ("a", "b", "c"), 1), 3),
+        (UNOPPOSED, 3),
+        (Slip("election", ("a",), 1), 3),
+        (Slip("election", ("a", "b"), 3), 3),
+    ],
+)
+def test_exactly_the_sheets_that_real_papers_produce_are_accepted(slip, most_valid):
+    width = len(slip.columns)
+    for valid in range(most_valid + 1):
+        possible = {
+            tuple(
+                tuple(sum(paper[row][column] for paper in box) for column in range(width))
+                for row in range(slip.rows)
+            )
+            for box in combinations_with_replacement(valid_papers(slip), valid)
+        }
+        typed = product(product(range(valid + 2), repeat=width), repeat=slip.rows)
+        accepted = {
+            marks
+            for marks in typed
+            if not any(
+                mismatches(slip, Sheet(3, 3, valid, 3 - valid, marks), 3, blank_is_valid=False)
+            )
+        }
+        assert accepted == possible
 
 
 def test_impossible_sheet_is_not_counted(rules):

@@ -120,7 +120,9 @@ def _counted(context: CommandContext[MotionCommand]) -> tuple[Motion, Slip]:
 def enter_count(context: CommandContext[EnterCount]) -> Events:
     motion, slip = _counted(context)
     sheet = context.body.sheet.counted()
-    if wrong := next(mismatches(slip, sheet, len(motion.counting.voters)), None):
+    voters = len(motion.counting.voters)
+    blank_is_valid = not context.state.convened.under_law(6)
+    if wrong := next(mismatches(slip, sheet, voters, blank_is_valid=blank_is_valid), None):
         name = "" if wrong.row is None else context.state.name(slip.names[wrong.row])
         raise Unlawful(f"count_{wrong.code}", found=wrong.found, limit=wrong.limit, name=name)
     return [] if sheet == motion.counting.sheet else [events.CountEntered(motion.id, sheet)]

@@ -41,6 +41,7 @@ class PaperVoteChecker:
     board: Sequence[str]
     roll: AttendanceChecker
     heads: Sequence[str]
+    blank_is_valid: bool  # before law 6
     voters: set[str] = field(default_factory=set)
     counting: bool = False
     figures: Mapping[str, Any] | None = None
@@ -69,8 +70,10 @@ class PaperVoteChecker:
             self.photo = hashlib.sha256(base64.b64decode(data["jpeg"])).hexdigest()
             return "" if self.photo == data["sha256"] else phrase("paper_ballots.photo_altered")
         self.figures = data["sheet"]
-        wrong = any(mismatches(self.method.slip, sheet_of(data["sheet"]), len(self.voters)))
-        return phrase("counting.wrong_sum") if wrong else ""
+        sheet = sheet_of(data["sheet"])
+        voters = len(self.voters)
+        found = mismatches(self.method.slip, sheet, voters, blank_is_valid=self.blank_is_valid)
+        return phrase("counting.wrong_sum") if any(found) else ""
 
     def _confirmation_fault(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> str:
         statement = data["statement"]

@@ -10,6 +10,7 @@ from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding, finding
 from server.verify.log.box_reader import LoggedBox
 from server.verify.log.box_votes import BOX_ENTRY_TYPES, BoxVoteChecker
+from server.verify.log.laws import under_law
 from server.verify.log.paper_ballots import PAPER_ENTRY_TYPES, PaperVoteChecker, slip_of
 from server.verify.log.people import AttendanceChecker
 from server.verify.malformed import Known
@@ -86,6 +87,7 @@ class VoteChecker:
         self.ballots = 0
         self.announced = 0
         self.mode = "online"
+        self.blank_is_valid = True  # on paper
         self.congress: tuple[str, ...] = ()  # a content of every item of a congress
         self.contents: dict[str, tuple[str, ...]] = {}  # declared for each agenda item
         self.board: list[str] = []  # the members of the counting board that was elected last
@@ -96,6 +98,7 @@ class VoteChecker:
         match entry.type:
             case "convened":
                 self.mode = data["mode"]
+                self.blank_is_valid = not under_law(data, 6)
                 self.congress = ("congress",) if data.get("kind") == "congress" else ()
                 for item in data["items"]:
                     self.contents[item["id"]] = (*item.get("contents", ()), *self.congress)
@@ -215,6 +218,7 @@ class VoteChecker:
                 board=data["board"],
                 roll=roll,
                 heads=self.ledger.heads,
+                blank_is_valid=self.blank_is_valid,
             )
             state.paper.note_voters_in_room()
             if len(state.paper.voters) < votes_needed:

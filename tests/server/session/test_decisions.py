@@ -445,7 +445,7 @@ def test_unfilled_committee_seats_must_be_settled_before_electing_secretary():
     m.press().openly()
     assert m.refused("p01", "finish-item", item="i1").code == "round_owed"
     assert [act.code for act in m.view("p01").next.others] == ["postpone_item"]
-    m.on_paper([4], [4])
+    m.on_paper([4], [4], invalid=1)
     m.press().openly(0)
     assert m.propose("secretary", "p01").on_paper([9, 0]).passed
 

@@ -130,7 +130,11 @@ def _on_paper(w: RandomWriter, election: Election, voters: list[str], board: lis
     vote = w.story.votes[-1]
     vote.invalid = 0 if election.is_unanimous else w.random.choice((0, 0, 1))
     valid = len(voters) - vote.invalid
-    _tally(vote, election, voters, _slips(w, election, valid))
+    slips = _slips(w, election, valid)
+    _tally(vote, election, voters, slips)
+    if len(names) > seats:  # a slip on which every name is struck is invalid
+        vote.invalid += slips.count([])
+        valid = len(voters) - vote.invalid
     disturb_vote(w)
     w.wait(200)
     w.close_vote()

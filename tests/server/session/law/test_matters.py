@@ -39,7 +39,7 @@ def committee(*votes: int):
 
 @played_once
 def undecided_election():
-    return with_board().propose("delegates", "p01", "p02", seats=1).papers([2], [2])
+    return with_board().propose("delegates", "p01", "p02", seats=1).papers([2], [2], invalid=1)
 
 
 @pytest.mark.parametrize(
@@ -238,7 +238,7 @@ def test_further_round_is_suggested_once_and_numbered():
     assert matters.round_to_ask(m.state).id == "m2"
     assert matters.round_to_ask(m.propose("second_round", of="m2").state) is None
     assert m.carried().not_proposed("delegates", "p03", seats=1).code == "elected_already"
-    m.papers([2], [2]).propose("second_round", of="m4").carried()
+    m.papers([2], [2], invalid=1).propose("second_round", of="m4").carried()
     assert m.motion.text == "Bầu 1 đại biểu dự đại hội cấp trên, vòng 3"
     assert m.not_proposed("second_round", of="m2").code == "procedure_astray"
 

@@ -5,9 +5,12 @@ import base64
 import pytest
 
 from server.session.law import paper_ballots
+from server.session.log import events
 from tests.server.session.law.voters import cell, played_once, reprimand
+from tests.support.evidence import faults
 from tests.support.hall import confirmation, photo
 from tests.support.meeting import refusal_code
+from voting.paper import Sheet
 
 
 @played_once
@@ -107,3 +110,22 @@ def test_counter_may_leave_after_confirming_but_two_must_confirm():
     assert refusal_code(m.on_motion, "announce") == "count_not_confirmed"
     assert refusal_code(m.copy().confirm("p03").on_motion, "announce") is None
     assert refusal_code(m.give("p03", "leave").on_motion, "announce") == "board_gone"
+
+
+def election_with_two_votes(law):
+    """Five valid slips choose one of two names, but only two votes are typed."""
+    m = cell(law=law).board("p03", "p04")
+    m.propose("delegates", "p01", "p02", seats=1).collected()
+    return m, m.sheet([1], [1])
+
+
+def test_fewer_votes_than_valid_slips_are_refused_with_both_figures():
+    m, sheet = election_with_two_votes(law=6)
+    assert "chỉ là 2, ít hơn 5 phiếu hợp lệ" in m.refused("p03", "enter-count", **sheet).reason
+
+
+@pytest.mark.parametrize(("law", "is_fault"), [(5, False), (6, True)])
+def test_verifier_holds_fewer_votes_than_valid_slips_against_law_6_only(law, is_fault):
+    m, _ = election_with_two_votes(law)
+    m.append([events.CountEntered(m.motion.id, Sheet(5, 5, 5, 0, ((1,), (1,))))], "p03", "count-1")
+    assert bool(faults(m.entries)) is is_fault

@@ -72,8 +72,8 @@ class Cell(BoxHall):
     def rejected(self) -> Self:
         return self.carried(approve=0)
 
-    def papers(self, *marks: list[int]) -> Self:
-        self.on_paper(*marks)
+    def papers(self, *marks: list[int], invalid: int = 0) -> Self:
+        self.on_paper(*marks, invalid=invalid)
         return self
 
     def suspend(self, person: str) -> Self:
