@@ -266,6 +266,7 @@ ENTRY_SHAPES: Mapping[str, Shape] = {
     "call-interrupted": {"person": str, "call": str, "interrupted": bool},
     "call-vouched": {"person": str, "call": str, "identified": bool},
     "chair-answered": {"person": str},
+    "kept-open": {"person": str},
     "chair-asked": {"person": str},
     "chair-handed": {"person": str},
     "chair-taken": {"person": str, "away_seconds": NUMBER},

@@ -8,7 +8,9 @@ from tests.stories.driver import play
 from tests.stories.generator import SAMPLE, story_of
 
 AFTER_SEALING = "It follows the sealed documents, which are all that a story compares."
+ONLY_A_DELAY = "It only delays an ending, and no document tells of it. See test_idle_close.py."
 ENTRIES_LEFT_OUT = {
+    "kept-open": ONLY_A_DELAY,
     "recording-gap": "It comes from the recording's files. tests/honest has a model of them.",
     "recording-finished": "It comes from the recording's files. tests/honest has a model of them.",
     "transcript-made": AFTER_SEALING,
@@ -19,7 +21,7 @@ ENTRIES_LEFT_OUT = {
     "report-reviewed": AFTER_SEALING,
     "report-corrected": AFTER_SEALING,
 }
-COMMANDS_LEFT_OUT = {"correct-report": AFTER_SEALING}
+COMMANDS_LEFT_OUT = {"keep-open": ONLY_A_DELAY, "correct-report": AFTER_SEALING}
 
 
 @pytest.mark.slow

@@ -322,6 +322,13 @@ export function awayView(): SessionView {
   };
 }
 
+/** The last minutes before the application ends a session that nobody uses. */
+export function endingView(): SessionView {
+  const view = leaderlessView();
+  const endsAt = new Date(Date.parse(view.now) + 5 * 60_000).toISOString();
+  return { ...view, ends_itself_at: endsAt, may: [...view.may, 'keep-open'] };
+}
+
 /** Neither the chair nor the deputy is there: the secretary's screen once the time has come. */
 export function leaderlessView(): SessionView {
   const view = awayView();

@@ -27,10 +27,9 @@ from server.meeting.live.telephones import LostCalls, is_telephone
 from server.meeting.live.writer import SessionLog
 from server.session.law import guests, recording, system
 from server.session.law.chair import question_allowed_at, takeover_allowed_at
-from server.session.law.context import ExternalFacts
 from server.session.law.leaderless import leaderless_deadlines
 from server.session.law.opening import may_open_at
-from server.session.law.timeouts import timeout_events
+from server.session.law.timeouts import timeout_events, warned_end
 from server.session.log.events import SYSTEM
 from server.session.log.history import BRIEF
 from server.session.log.stages import ENDED, GATHERING
@@ -408,7 +407,7 @@ class SessionHub:
             room_code=self._room_code(state, now),
         )
         observation = _ObservedContext(
-            context, _time_dependent_state(state, context.facts(), now), obstacles.checked_at
+            context, _time_dependent_state(state, context, now), obstacles.checked_at
         )
         if state.session in self._watches:
             self._seen[state.session] = observation
@@ -448,9 +447,9 @@ def _visible_context(observation: _ObservedContext) -> tuple[object, ...]:
     return (replace(observation.context, recorder=None), recorder_summary, observation.clock)
 
 
-def _time_dependent_state(state: State, facts: ExternalFacts, now: datetime) -> tuple[object, ...]:
+def _time_dependent_state(state: State, context: ViewContext, now: datetime) -> tuple[object, ...]:
     """Returns the view's values that change with time alone, to detect when to refresh it."""
-    obstacle = recording.recording_obstacle(state, facts, now)
+    obstacle = recording.recording_obstacle(state, context.facts(), now)
     turns = tuple(
         at is not None and now >= at
         for at in (takeover_allowed_at(state), question_allowed_at(state))
@@ -459,7 +458,8 @@ def _time_dependent_state(state: State, facts: ExternalFacts, now: datetime) -> 
     lapse = leaderless_deadlines(state)
     passed_deadlines = () if lapse is None else (now >= lapse.since, now >= lapse.secretary_at)
     obstacle_key = obstacle and (obstacle.code, obstacle.params.get("name"))
-    return (obstacle_key, turns, early, passed_deadlines)
+    ends_at = warned_end(state, context.serving_since, now)
+    return (obstacle_key, turns, early, passed_deadlines, ends_at)
 
 
 async def _no_op(_session_id: str) -> None:

@@ -1,7 +1,7 @@
 """Session commands for recess, conclusion, minutes and ending the session."""
 
 from dataclasses import replace
-from datetime import datetime, timedelta
+from datetime import datetime
 
 from server.base.times import to_text
 from server.session.law import recording
@@ -11,7 +11,6 @@ from server.session.law.refusal import Unlawful
 from server.session.law.requests import Adjourn, AgreeMinutes, BeginRecess, Conclude, Reason
 from server.session.log import events
 from server.session.log.attendance import count_attendance
-from server.session.log.stages import ENDED
 from server.session.log.state import ItemStage, State
 from server.session.minutes.minutes import minutes_to_read_out, must_read_again, text_hash
 from server.session.record.record import SessionRecord
@@ -88,20 +87,6 @@ def ready_to_close(context: CommandContext) -> None:
 
 def close(context: CommandContext) -> Events:
     return closing_events(context.state, context.now)
-
-
-def idle_close_at(state: State, reachable_since: datetime | None) -> datetime | None:
-    """Returns when the application closes the session if no member acts; None if it does not.
-
-    The wait restarts at `reachable_since`, because nobody could act while the server was down.
-    """
-    if state.stage in ENDED or not state.minutes_agreed or not state.convened.under_law(5):
-        return None
-    if must_read_again(state):
-        return None
-    last_step = next(step for step in reversed(state.history.steps) if step.actor in state.members)
-    idle_since = max(last_step.at, reachable_since or last_step.at)
-    return idle_since + timedelta(minutes=state.rules.number("closing.idle_minutes"))
 
 
 def uncounted_at_close(state: State, now: datetime, leaderless_since: str | None) -> int | None:

@@ -16,6 +16,7 @@ from server.session.law import (
     corrections,
     devices,
     guests,
+    idleness,
     kinds,
     leaderless,
     matters,
@@ -32,6 +33,7 @@ from server.session.law import (
     standing,
     tasks,
     telephone_commands,
+    timeouts,
     votes,
 )
 from server.session.law.consequences import require_no_warning
@@ -755,6 +757,15 @@ LAWS = law_table(
             useful=applicable.is_chair_asked,
             makes=events.ChairAnswered,
             undo=Undo.NEEDLESS,
+        ),
+        "keep-open": Law(
+            _ANY,
+            leaderless.TIMED_STAGES,
+            requests.Command,
+            idleness.keep_open,
+            useful=timeouts.is_end_near,
+            makes=events.KeptOpen,
+            undo=Undo.PERSONAL,
         ),
         "take-chair": Law(
             RequiredRole.DEPUTY,

@@ -2,8 +2,8 @@
 
 A session is leaderless while nobody entitled to the chair attends. Two timeouts run
 from the moment when the last such person was disconnected: after the first the session
-secretary may end the session, after the second the application ends it. Both are rules
-stored in the log; a log from before these rules has neither.
+secretary may end the session, after the second the application ends it, unless it is
+still in use. Both are rules stored in the log; a log from before these rules has neither.
 """
 
 from dataclasses import dataclass
@@ -14,8 +14,9 @@ from server.base.texts import say
 from server.base.times import clock_vi, date_vi, hour_vi, to_text
 from server.session.law.agenda import end_turn
 from server.session.law.chair import answer_due, chair_away_since
-from server.session.law.closing import closing_events, idle_close_at, void_pending_vote
+from server.session.law.closing import closing_events, void_pending_vote
 from server.session.law.context import CommandContext, Events, require_here
+from server.session.law.idleness import idle_close_at, last_used_at
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import Reason
 from server.session.log.events import Abandoned
@@ -23,6 +24,9 @@ from server.session.log.stages import ENDED, GATHERING, RUNNING, Stage
 from server.session.log.state import State
 from voting.errors import RuleMissing
 from voting.translatable import join
+
+TIMED_STAGES = RUNNING | {Stage.WAITING}
+STILL_IN_USE = timedelta(minutes=30)  # after the last use, whoever is missing
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,7 +95,7 @@ def leaderless_deadlines(
     return LeaderlessDeadlines(
         since,
         since + timedelta(minutes=secretary_minutes),
-        timeout_start + timedelta(minutes=timeout_minutes),
+        max(timeout_start + timedelta(minutes=timeout_minutes), last_used_at(state) + STILL_IN_USE),
     )
 
 
@@ -117,9 +121,18 @@ def end_leaderless(context: CommandContext[Reason]) -> Events:
     return _end(context.state, context.body.reason.strip(), since, context.now)
 
 
+def automatic_end_at(state: State, reachable_since: datetime | None) -> datetime | None:
+    """Returns when the application ends the session, as idle or leaderless; None if it does not."""
+    if state.stage not in TIMED_STAGES:
+        return None
+    deadlines = leaderless_deadlines(state, reachable_since)
+    times = (idle_close_at(state, reachable_since), deadlines and deadlines.ends_at)
+    return min((time for time in times if time is not None), default=None)
+
+
 def leaderless_timeout_events(state: State, reachable_since: datetime, now: datetime) -> Events:
     """Returns the events that end a leaderless session once its timeout has passed."""
-    if state.stage not in RUNNING | {Stage.WAITING}:
+    if state.stage not in TIMED_STAGES:
         return []
     deadlines = leaderless_deadlines(state, reachable_since)
     if deadlines is None or now < deadlines.ends_at:
@@ -148,8 +161,7 @@ def leaderless_notice(state: State, reachable_since: datetime | None, now: datet
     deadlines = leaderless_deadlines(state, reachable_since)
     if deadlines is None or now < deadlines.since:
         return ""
-    idle_at = idle_close_at(state, reachable_since)
-    ends_at = min(deadlines.ends_at, idle_at or deadlines.ends_at)
+    ends_at = automatic_end_at(state, reachable_since) or deadlines.ends_at
     end = _moment(ends_at, deadlines)
     if state.stage in GATHERING:
         return say("session.leaderless.not_held", end=end)

@@ -161,6 +161,14 @@ class ChairAnswered:
 
 
 @dataclass(frozen=True, slots=True)
+class KeptOpen:
+    """A member answered the warning that the application would end the session."""
+
+    TYPE: ClassVar[str] = "kept-open"
+    person: str
+
+
+@dataclass(frozen=True, slots=True)
 class ChairTaken:
     """The deputy took over the chair, after its holder was away or did not answer."""
 
@@ -195,6 +203,7 @@ CourseEvent = (
     | Abandoned
     | ChairAsked
     | ChairAnswered
+    | KeptOpen
     | ChairTaken
     | ChairHanded
 )

@@ -71,6 +71,7 @@ def initial_state(session: str, entry: LoggedEvent) -> State:
         head=entry.hash,
         time=entry.time,
         convened_at=entry.time,
+        member_acted_at=entry.time,
         chair=convening.chair,
         deputy=convening.deputy,
         starts_at=from_text(convening.starts_at),
@@ -106,6 +107,7 @@ def apply(state: State, logged: LoggedEvent) -> State:
     new_state = replace(
         new_state,
         chair_acted_at=logged.time if actor_is_chair else new_state.chair_acted_at,
+        member_acted_at=logged.time if logged.actor in state.members else state.member_acted_at,
         question=None if actor_is_chair else _with_actor_seen(new_state.question, logged.actor),
         seq=logged.seq,
         head=logged.hash,
@@ -210,7 +212,7 @@ def _apply_course_event(state: State, logged: LoggedEvent) -> State | None:
             return replace(ended_state, end_reason=reason, leaderless_since=since)
         case events.ChairAsked():
             return replace(state, question=ChairQuestion(logged.time))
-        case events.ChairAnswered():
+        case events.ChairAnswered() | events.KeptOpen():
             return state
         case events.ChairTaken(person) | events.ChairHanded(person):
             return _change_chair(state, person, logged.time)

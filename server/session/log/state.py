@@ -519,6 +519,7 @@ class State:
     head: str
     time: datetime  # of the last event
     convened_at: datetime
+    member_acted_at: datetime  # the last entry of any member
     chair: str
     deputy: str | None
     starts_at: datetime

@@ -326,6 +326,8 @@ class SessionView(Model):
     chair_asked_until: datetime | None = None
     # Says how and when the session will end while nobody entitled to the chair is present.
     leaderless: InterfaceText = ""
+    # Set in the last minutes before the application ends the session; `keep-open` answers it.
+    ends_itself_at: datetime | None = None
     people: list[Person]
     sites: list[SiteShown] = Field(default_factory=list)  # empty with one meeting room
     quorum: Quorum

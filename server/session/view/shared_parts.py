@@ -13,6 +13,7 @@ from server.session.law.commands import FINAL_COMMANDS
 from server.session.law.latecomers import has_work_ended
 from server.session.law.leaderless import closes_without_chair, leaderless_notice
 from server.session.law.report import open_return
+from server.session.law.timeouts import warned_end
 from server.session.log.attendance import needed_now, quorum_now
 from server.session.log.events import to_data
 from server.session.log.outage_reasons import reason_text
@@ -89,6 +90,7 @@ class SharedViewParts:
             "chair_away_since": chair_away_since(state) if state.stage not in ENDED else None,
             "chair_asked_until": answer_due(state) if state.stage not in ENDED else None,
             "leaderless": _leaderless(state, context, self.now),
+            "ends_itself_at": warned_end(self.state, context.serving_since, self.now),
             "people": [_person(state, m, context, is_over) for m in state.members.values()],
             "quorum": _quorum(state),
             "items": _items(state),

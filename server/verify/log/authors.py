@@ -61,6 +61,7 @@ AUTHORS: Mapping[str, tuple[str, ...]] = {
     "abandoned": ("chair", "leader before the opening", LEADERLESS),
     "chair-asked": ("deputy", "secretary"),
     "chair-answered": ("chair",),
+    "kept-open": ("self",),
     "chair-taken": ("self",),
     "chair-handed": ("chair",),
     "item-started": ("chair",),

@@ -34,7 +34,7 @@ UNCOUNTED = (tasks.WORK_ENTRY_TYPES | DRAFT_ENTRY_TYPES).union(
     floor-given floor-ended muted note-added vote-extended objection-raised chat-allowed
     slip-shown slip-hidden item-added absence-explained task-shown guest-invited guest-uninvited
     all-muted hand-lowered guest-asked guest-answered guest-entered guest-left
-    paper-shown paper-put-away
+    paper-shown paper-put-away kept-open
     message-said recess-begun resumed concluded chair-asked chair-answered chair-taken chair-handed
     server-restarted recording-gap checkpointed recording-finished transcript-made""".split()  # noqa: SIM905
 )

@@ -57,7 +57,7 @@ def spoken() -> Meeting:
     m.give("p01", "mute-all")
     m.give("p01", "end-floor").give("p03", "note", text="Nhất trí", person="p04", item="i1")
     m.give("p02", "reserve-opinion", text="Bảo lưu").give("p07", "leave")
-    m.wait(120).give("p02", "ask-chair").give("p01", "answer")
+    m.wait(120).give("p04", "keep-open").give("p02", "ask-chair").give("p01", "answer")
     m.give("p01", "remove", person="p05", reason="Gây rối").drop("p01").wait(61)
     m.give("p02", "take-chair").connect("p01").give("p02", "hand-chair", person="p01")
     barred = {"standing": "suspended", "since": "2026-12-01", "document": "15-QĐ/ĐU"}

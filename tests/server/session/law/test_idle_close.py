@@ -1,4 +1,4 @@
-"""A session whose minutes are approved closes by itself after 30 idle minutes."""
+"""The application ends a session only when it is not in use, and warns first."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -6,9 +6,10 @@ from datetime import timedelta
 import pytest
 
 from server.session.law.closing import closing_events
+from server.session.law.replay import find_breaches
 from server.session.law.timeouts import timeout_events
 from server.session.log.events import SYSTEM
-from server.session.log.stages import Stage
+from server.session.log.stages import ENDED
 from tests.server.session.law.scripted import Scripted, summons
 from tests.support.evidence import faults
 from tests.support.meeting import START
@@ -27,13 +28,58 @@ def due_after(meeting, minutes, reachable_since=START):
     return timeout_events(meeting.state, reachable_since, meeting.now)
 
 
-@pytest.mark.parametrize("steps", ["", "give-floor p04", "recess", "drop p01 p02"])
-def test_application_closes_after_30_minutes_and_the_verifier_accepts_it(steps):
-    meeting = approved(steps)
-    assert due_after(meeting, 29) == []
-    meeting.append(due_after(meeting, 30), SYSTEM)
-    assert meeting.state.stage is Stage.CLOSED
+def warning_after(meeting, minutes):
+    meeting.now = meeting.state.time + timedelta(minutes=minutes)
+    return meeting.view("p04").ends_itself_at
+
+
+ENDINGS = [
+    (APPROVED, 30),
+    (f"{APPROVED}, give-floor p04", 180),
+    (f"{APPROVED}, recess", 180),
+    (f"{APPROVED}, drop p01 p02", 30),
+    ("agenda, drop p01 p02", 120),
+    ("agenda, recess, drop p01 p02", 720),
+]
+
+
+@pytest.mark.parametrize(("script", "minutes"), ENDINGS)
+def test_every_ending_follows_a_warning_and_the_verifier_accepts_it(script, minutes):
+    meeting = Scripted(summons()).play(script)
+    assert warning_after(meeting, minutes - 6) is None
+    assert warning_after(meeting, minutes - 5) == meeting.state.time + timedelta(minutes=minutes)
+    assert due_after(meeting, minutes - 1) == []
+    meeting.append(due_after(meeting, minutes), SYSTEM)
+    assert meeting.state.stage in ENDED
     assert faults(meeting.entries) == []
+
+
+@pytest.mark.parametrize("law", [5, 6])
+@pytest.mark.parametrize(("script", "minutes"), ENDINGS)
+def test_one_press_of_any_member_answers_the_warning(script, minutes, law):
+    meeting = Scripted(replace(summons(), law=law)).play(script)
+    assert warning_after(meeting, minutes - 1)
+    meeting.give("p04", "keep-open").give("p05", "keep-open")
+    assert meeting.entries[-1].actor == "p04"
+    assert warning_after(meeting, 24) is None
+    assert due_after(meeting, 29) == []
+    meeting.append(due_after(meeting, 180), SYSTEM)
+    assert meeting.state.stage in ENDED
+    assert faults(meeting.entries) == []
+    assert list(find_breaches("s1", [entry.logged() for entry in meeting.entries])) == []
+
+
+def test_chat_restarts_the_wait():
+    meeting = approved().give("p01", "allow-chat", allowed=True).wait(20 * 60)
+    meeting.give("p04", "say", text="Còn một việc")
+    assert due_after(meeting, 29) == []
+
+
+def test_changed_minutes_that_lose_their_quorum_close_only_after_a_warning():
+    meeting = approved("note p04, at 22:00, drop p03 p04 p05")
+    assert warning_after(meeting, 0)
+    assert due_after(meeting, 4) == []
+    assert due_after(meeting, 5)
 
 
 def test_minutes_end_at_the_approval_and_say_who_closed_the_room():

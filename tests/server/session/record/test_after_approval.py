@@ -66,6 +66,7 @@ UNCHANGED = (
     "give-floor p04 | give-floor p04, end-floor, give-floor p04, p04 leave-floor",
     "mute p04, mute-all, put-paper-away, allow-chat, p04 say",
     "at 21:14, p02 ask-chair, answer",
+    "at 21:14, p04 keep-open",
     "revoke_device p04, show-task task=s0:t1",
     "knock g1 | answer-guest g1 admitted=no",
 )

@@ -30,6 +30,7 @@
   import KeepAwake from '$features/session/KeepAwake.svelte';
   import { joinMedia } from './media.svelte';
   import PersonDialog from './PersonDialog.svelte';
+  import EndingPrompt from './EndingPrompt.svelte';
   import PresencePrompt from './PresencePrompt.svelte';
   import StandingDialog from './StandingDialog.svelte';
   import WarningDialog from './WarningDialog.svelte';
@@ -184,6 +185,11 @@
       onanswer={() => controller.do('answer')}
     />
   {/if}
+  <EndingPrompt
+    endsAt={live.view.ends_itself_at}
+    seats={media.room?.seats ?? []}
+    onanswer={() => controller.do('keep-open')}
+  />
   {#if leaving}<LeaveDialog {controller} onclose={() => (leaving = false)} />{/if}
   {#if casting && live.view.motion && !live.view.motion.box}
     <!-- A vote that is repeated is another one. -->
