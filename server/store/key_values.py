@@ -21,7 +21,7 @@ from server.store.tables.ops import upkeep
 # last failures of e-mail or SMS), `tree/<peer id>` (the version of its last answer about the tree),
 # `unmatched/<peer id>` (the bodies that it claims and we lack), `gateway` (its last heartbeat),
 # `gateway_refusals` (refused calls), `running` and `off/<time>` (see `store/downtime.py`),
-# `recess/<session id>` (the planned minutes of a running recess).
+# `recess/<session id>` (the planned minutes of a running recess), `report_obstacle/<session id>`.
 # `store/federation/restores.py` and `restore_waits.py` name those of a restore.
 
 _GET = select(upkeep).where(upkeep.c.name == bindparam("key"))

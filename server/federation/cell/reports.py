@@ -12,12 +12,15 @@ from typing import Any
 
 import structlog
 
+from server.base.errors import Unavailable
+from server.base.texts import say
 from server.base.times import VIETNAM, to_text
 from server.documents.issuing.queries import register
 from server.documents.reports import queries as reports
 from server.documents.reports.bundle import (
     FORMS,
     KINDS,
+    PackageUnusable,
     ReportPackage,
     build_signed_report,
     pack_report,
@@ -36,7 +39,7 @@ from server.store.archive import retention
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import outbox, restores
+from server.store.federation import outbox, report_obstacles, restores
 from server.store.federation import peers as store
 from server.store.meeting import events as event_store
 from server.store.tables.federation import SentReport
@@ -95,18 +98,27 @@ class ReportPreparer:
         failure: Exception | None = None
         for session_id in await self.services.database.read(reports.unreported):
             try:
-                await self.advance(session_id)
-            except BlobMissing as error:
-                log.error("report_file_missing", session=session_id, blob=str(error))
-                failure = error
+                obstacle = await self.advance(session_id)
             except Exception as error:
-                log.exception("report_not_made", session=session_id)
+                obstacle = _explain_failure(session_id, error)
                 failure = error
+            try:
+                await self._tell_chair(session_id, obstacle)
+            except Unavailable as error:  # the chair is then told that the report is late
+                failure = failure or error
         if failure:
             raise failure
 
-    async def advance(self, session_id: str) -> None:
-        """Runs the pending steps for a report: render, sign, queue and log the receipt."""
+    async def _tell_chair(self, session_id: str, obstacle: str) -> None:
+        database = self.services.database
+        if obstacle != await database.read(report_obstacles.get, session_id):
+            await database.write(report_obstacles.put, session_id, obstacle, self.services.clock())
+
+    async def advance(self, session_id: str) -> str:
+        """Runs the pending steps for a report: render, sign, queue and log the receipt.
+
+        Returns the sentence on what it must wait for, or "".
+        """
         database = self.services.database
         version = await database.read(reports.version, session_id)
         blob = package_blob(session_id, version)
@@ -114,16 +126,20 @@ class ReportPreparer:
             files = await database.read(reports.file_row, session_id, "minutes", "json")
             if files is None or files.blob != _file_blob(session_id, version, "minutes.json"):
                 if await database.read(restores.session_numbers_wait, session_id):
-                    return
+                    return say("submission.error.restored")
                 await self._render(session_id, version)
             await self._log_report_signed(session_id, blob)
             self._sealed.add((session_id, version))
         message = await database.read(store.report_message, session_id)
         if message is None or message.blob != blob:
-            if to := await committee_for(self.services, session_id):
-                await self._queue(to.id, session_id, blob)
+            to = await committee_for(self.services, session_id)
+            if to is None:
+                is_paired = await database.read(store.committees)
+                return say("submission.error.unrouted") if is_paired else ""
+            await self._queue(to.id, session_id, blob)
         elif message.state == "received":
             await self._log_receipt(message)
+        return ""
 
     async def _assign_numbers(self, session_id: str, state: State) -> None:
         """Assigns document numbers and logs them before any document is rendered with them."""
@@ -218,6 +234,17 @@ class ReportPreparer:
                 ),
             )
         await self.services.database.write(outbox.finish, message.id)
+
+
+def _explain_failure(session_id: str, error: Exception) -> str:
+    """Logs a failure for the administrator, and returns the sentence for the chair."""
+    if isinstance(error, BlobMissing):
+        log.error("report_file_missing", session=session_id, blob=str(error))
+        return say("outbox.error.file_missing")
+    log.error("report_not_made", session=session_id, exc_info=error)
+    if isinstance(error, PackageUnusable) and error.reason == "too_large":
+        return say("submission.error.too_large")
+    return say("submission.error.not_made")
 
 
 def _replay_log(session_id: str, entries: Sequence[Entry]) -> FoldedLog:

@@ -25,7 +25,7 @@ from server.session.view.context import (
     ViewContext,
 )
 from server.store.database import Connection
-from server.store.federation import peers, permits
+from server.store.federation import peers, permits, report_obstacles
 from server.store.meeting import cell_boxes, presence
 from server.store.meeting import sessions as store
 
@@ -145,9 +145,10 @@ def _documents(conn: Connection, session_ids: list[str]) -> dict[str, list[Docum
 def _delivery(conn: Connection, session_id: str) -> DeliveryFacts:
     kinds = tuple(store.report_kinds(conn, session_id))
     row = store.report_delivery(conn, session_id)
+    obstacle = report_obstacles.get(conn, session_id)
     if row is None:
-        return DeliveryFacts(documents=kinds)
-    return DeliveryFacts(row.attempts, row.next_try_at, row.error, kinds)
+        return DeliveryFacts(error=obstacle, documents=kinds)
+    return DeliveryFacts(row.attempts, row.next_try_at, obstacle or row.error, kinds)
 
 
 def code_scope(state: State, site: str) -> str:

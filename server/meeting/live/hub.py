@@ -35,6 +35,7 @@ from server.session.log.history import BRIEF
 from server.session.log.stages import ENDED, GATHERING
 from server.session.log.state import State
 from server.session.view.context import ConnectionQuality, ViewContext
+from server.session.view.delivery import is_late
 from server.store import downtime, notifications, waiting_guests
 from server.store.database import Connection, Database
 from server.store.meeting import presence
@@ -459,7 +460,7 @@ def _time_dependent_state(state: State, context: ViewContext, now: datetime) -> 
     passed_deadlines = () if lapse is None else (now >= lapse.since, now >= lapse.secretary_at)
     obstacle_key = obstacle and (obstacle.code, obstacle.params.get("name"))
     ends_at = warned_end(state, context.serving_since, now)
-    return (obstacle_key, turns, early, passed_deadlines, ends_at)
+    return (obstacle_key, turns, early, passed_deadlines, ends_at, is_late(state, context, now))
 
 
 async def _no_op(_session_id: str) -> None:

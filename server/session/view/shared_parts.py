@@ -12,7 +12,6 @@ from server.session.law.chair import answer_due, chair_away_since
 from server.session.law.commands import FINAL_COMMANDS
 from server.session.law.latecomers import has_work_ended
 from server.session.law.leaderless import closes_without_chair, leaderless_notice
-from server.session.law.report import open_return
 from server.session.law.timeouts import warned_end
 from server.session.log.attendance import needed_now, quorum_now
 from server.session.log.events import to_data
@@ -30,8 +29,9 @@ from server.session.view import models
 from server.session.view.agenda_models import LabelledItem, Recess, ShownPlace
 from server.session.view.closing_check import ClosingCheck, closing_check, unexcused_names
 from server.session.view.context import PersonConnection, ViewContext
+from server.session.view.delivery import delivery_view
 from server.session.view.drafts import drafts_view
-from server.session.view.evidence_models import CorrectionShown, Review, Witnessed
+from server.session.view.evidence_models import Witnessed
 from server.session.view.guests import guest_people, guests_shown
 from server.session.view.motions import MotionVisibility, motion_view
 from server.session.view.sites import sites_view
@@ -115,7 +115,7 @@ class SharedViewParts:
             "minutes_agreed": state.minutes_agreed,
             "conclusion": state.conclusion,
             "final": FINAL_COMMANDS,
-            "delivery": _delivery(state, context),
+            "delivery": delivery_view(state, context, self.now),
             "head": self.head,
             "witnessed_seq": state.witnessed_seq,
             "witnessed": _countersignature(state),
@@ -368,60 +368,6 @@ def _recorder(state: State, context: ViewContext, now: datetime) -> models.Recor
         ],
         tracks=len(recorder_status.tracks) if recorder_status else 0,
         disk_free=recorder_status.disk_free // _DISK_STEP * _DISK_STEP if recorder_status else 0,
-    )
-
-
-def _delivery(state: State, context: ViewContext) -> models.Delivery:
-    facts = context.delivery
-    receipt = None
-    if state.report_received is not None:
-        event = state.report_received
-        receipt = models.Receipt(
-            committee=event.committee,
-            number=event.number,
-            received_at=from_text(event.received_at),
-            sha256=event.sha256,
-            key_id=event.key_id,
-        )
-    # A session that was cancelled before its opening has no report.
-    has_report = state.stage in ENDED and state.opened_at is not None
-    due_at = None
-    if has_report and state.ended_at is not None:
-        due_at = state.ended_at + timedelta(days=state.rules.number("report.deadline_days"))
-    stages: list[tuple[bool, models.DeliveryStage]] = [
-        (not has_report, "none"),
-        (receipt is not None, "acknowledged"),
-        (not state.report_sealed, "drafting"),
-        (facts.attempts > 0, "sending"),
-    ]
-    return models.Delivery(
-        state=next((name for holds, name in stages if holds), "sealed"),
-        attempts=facts.attempts,
-        next_try_at=facts.next_try_at,
-        error=facts.error,
-        receipt=receipt,
-        documents=list(facts.documents),
-        minutes_due_at=due_at,
-        review=_review(state),
-        numbers=dict(state.numbers),
-        corrections=[
-            CorrectionShown(
-                version=c.version, reason=c.reason, text=c.text, by=state.name(c.person), at=c.at
-            )
-            for c in state.corrections
-        ],
-    )
-
-
-def _review(state: State) -> Review | None:
-    review = state.review
-    if review is None:
-        return None
-    return Review(
-        state=review.state,
-        note=review.note,
-        at=from_text(review.reviewed_at),
-        asks=open_return(state) is not None,
     )
 
 

@@ -50,7 +50,6 @@ export const desk = {
     'No receipt yet. The system keeps resending until the upper committee receives it.',
   'after.attempts': 'Times sent: {n}.',
   'after.next_try': 'Next attempt at {time}.',
-  'after.error': 'Last attempt: {error}',
   'after.recording': 'Watch recording',
   'after.export': 'Download dossier to verify independently',
   'after.step': 'Your next step',

@@ -50,7 +50,6 @@ export const desk = {
   'after.receipt.none': 'Chưa có biên nhận. Hệ thống tự gửi lại cho đến khi cấp trên nhận.',
   'after.attempts': 'Đã gửi {n} lần.',
   'after.next_try': 'Lần tới lúc {time}.',
-  'after.error': 'Lần gần nhất: {error}',
   'after.recording': 'Xem lại bản ghi',
   'after.export': 'Tải hồ sơ để kiểm tra độc lập',
   'after.step': 'Việc của đồng chí',

@@ -218,9 +218,13 @@
             <p>{t('after.receipt.seal', { hash: shortHash(receipt.sha256) })}</p>
           </Technical>
         {:else}
-          <p class="second">
-            {t(view.needs_pairing ? 'after.receipt.unpaired' : 'after.receipt.none')}
-          </p>
+          {#if delivery.error}
+            <p class="warn">{delivery.error}</p>
+          {:else}
+            <p class="second">
+              {t(view.needs_pairing ? 'after.receipt.unpaired' : 'after.receipt.none')}
+            </p>
+          {/if}
           {#if delivery.attempts}
             <p>
               {t('after.attempts', { n: delivery.attempts })}
@@ -229,11 +233,10 @@
               {/if}
             </p>
           {/if}
-          {#if delivery.error}<p class="warn">{t('after.error', { error: delivery.error })}</p>{/if}
         {/if}
       </section>
     </main>
-    <AfterStep {id} {delivery} issued={issued.value} />
+    <AfterStep {id} {delivery} issued={issued.value} unpaired={view.needs_pairing} />
   </div>
 {/if}
 

@@ -14,8 +14,9 @@
     id: string;
     delivery: SessionView['delivery'];
     issued: IssuedDocuments | null;
+    unpaired?: boolean;
   }
-  let { id, delivery, issued }: Props = $props();
+  let { id, delivery, issued, unpaired }: Props = $props();
   const t = texts(desk);
   const closing = texts(roomSheets);
   const confirmation = confirmationOf(() => id);
@@ -27,12 +28,14 @@
     const due = issued?.due_at;
     if (delivery.review?.asks) return plain(t('after.step.correct'), t('after.step.correct.line'));
     if (delivery.error && !delivery.receipt)
-      return { title: t('after.step.retry'), detail: t('after.receipt.none'), refused: true };
+      return { title: t('after.step.retry'), detail: delivery.error, refused: true };
     if (owed && owed.kind !== 'signed')
       return plain(
         t(`after.step.${owed.kind}`, { titles: owed.titles, name: owed.signer }),
         due ? t('after.step.due', { time: clock(due), day: day(due) }) : '',
       );
+    if (!delivery.receipt && unpaired)
+      return { title: t('after.step.retry'), detail: t('after.receipt.unpaired'), refused: true };
     if (!delivery.receipt) return plain(t('after.step.wait'), t('after.step.wait.line'));
     if (owed) return plain(t('after.step.signed'), t('after.step.done.line'));
     return plain(t('after.step.done'), t('after.step.done.line'));

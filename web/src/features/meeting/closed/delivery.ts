@@ -19,7 +19,7 @@ export function deliverySteps(view: SessionView): Step[] {
       i < reached
         ? 'done'
         : i === reached
-          ? key === 'sent' && delivery.error
+          ? delivery.error
             ? 'failed'
             : 'now'
           : 'ahead',
