@@ -57,6 +57,7 @@ SCREENS = {
     "chu-tri-xong": ("/phien/da-be-mac/chu-tri",),
     "pho-bi-thu": ("/phien/chu-tri-vang/chu-tri",),
     "khong-ai-chu-tri": ("/phien/khong-ai-chu-tri/phong",),
+    "sap-tu-ket-thuc": ("/phien/sap-tu-ket-thuc/phong",),
     "thu-ky-ket-thuc": ("/phien/khong-ai-chu-tri/thu-ky", "Kết thúc buổi họp"),
     "bi-dinh-chi": (
         "/phien/thao-luan/chu-tri",
