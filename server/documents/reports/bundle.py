@@ -48,7 +48,7 @@ NAMES = frozenset({LOG, READ, *(f"{kind}.{form}" for kind in KINDS for form in F
 # Limits on the unpacked size of each file and of the whole package. The log of a long session
 # has about 10 MB.
 MAX_BYTES_BY_FILE = {MANIFEST: 1 << 20, SIGNATURE: 1 << 20, LOG: 48 << 20}
-MAX_OTHER_FILE_BYTES = 8 << 20
+MAX_OTHER_FILE_BYTES = 24 << 20
 MAX_PACKAGE_BYTES = 64 << 20
 MAX_ZIP_DIRECTORY_BYTES = 16 << 10  # a package has at most 13 files
 _END = struct.Struct("<4s4H2LH")  # APPNOTE.TXT 4.3.16: the end of central directory record

@@ -16,6 +16,7 @@ from datetime import datetime
 
 from server.base.errors import Conflict, NotFound, Unavailable
 from server.base.times import to_millisecond, to_text
+from server.session.law.capacity import require_room
 from server.session.law.context import Events
 from server.session.law.follow_up import follow_up_events
 from server.session.log.chain import GENESIS, Entry, make_entry
@@ -321,6 +322,7 @@ def _outcome(state: State, pending: _PendingCommand) -> AppendResult | Exception
         if not events:
             return AppendResult(state, ())
         entries, new_state = _apply_events(state, events, pending.actor, pending.command, time)
+        require_room(state.usage, new_state.usage, [entry.logged() for entry in entries])
         follow_up_entries, new_state = _apply_events(
             new_state, follow_up_events(new_state, time), SYSTEM, None, time
         )

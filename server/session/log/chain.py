@@ -51,6 +51,7 @@ class Entry:
             event=from_data(self.type, payload["data"]),
             command=payload["command"],
             hash=self.hash,
+            body=self.body,
         )
 
 

@@ -7,7 +7,7 @@ and the time of an event are in its header, not in the payload. People are ident
 their pseudonyms in the session.
 """
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from functools import cache
 from typing import Any
@@ -59,6 +59,7 @@ class LoggedEvent:
     event: Event
     command: str | None  # id of the command that caused it
     hash: str
+    body: str = field(default="", compare=False, repr=False)  # the payload as logged
 
 
 @cache

@@ -39,6 +39,7 @@ from server.session.log.state import (
     State,
 )
 from server.session.log.typists import TextKey, Typist, text_key
+from server.session.log.usage import Usage, usage_after
 from server.verify.malformed import Malformed
 from voting.kinds import held_under
 from voting.rules import RuleSet, rules_of_log
@@ -81,6 +82,7 @@ def initial_state(session: str, entry: LoggedEvent) -> State:
         members={line.id: fold_people.member_as_convened(line, rules) for line in convening.roster},
         items={line.id: Item(line) for line in sorted(convening.items, key=lambda i: i.number)},
         ledger=LogLedger().with_head(entry.hash),
+        usage=usage_after(Usage(), entry, True, len(convening.roster)),
     )
 
 
@@ -117,9 +119,17 @@ def apply(state: State, logged: LoggedEvent) -> State:
         members=with_statuses(state, new_state, logged.time),
         history=history_after(state, new_state, logged),
         typists=_with_typist(state, logged),
+        usage=usage_after(state.usage, logged, _is_in_office(state, logged), len(state.members)),
         unwitnessed=not isinstance(logged.event, events.HeadWitnessed),
     )
     return update_single_hall(state, new_state, logged)
+
+
+def _is_in_office(state: State, logged: LoggedEvent) -> bool:
+    """Whether the entry is the work of a leader, the session secretary or a counting board."""
+    is_counting = isinstance(logged.event, events.SheetPhotographed | events.BoxShare)
+    is_preparing = state.opened_at is None
+    return is_counting or is_preparing or logged.actor in (state.chair, state.secretary)
 
 
 def _with_typist(state: State, logged: LoggedEvent) -> Mapping[TextKey, Typist]:

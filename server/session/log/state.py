@@ -46,6 +46,7 @@ from server.session.log.history import BRIEF, History
 from server.session.log.site_state import SiteOutage
 from server.session.log.stages import Stage
 from server.session.log.typists import TextKey, Typist
+from server.session.log.usage import Usage
 from server.session.log.work import Work
 from voting.attendance import Attendee
 from voting.ballot import Choice
@@ -603,6 +604,7 @@ class State:
     numbered: tuple[int, str] | None = None  # that entry's seq and hash
     commands: Mapping[tuple[str, str], int] = field(default_factory=dict)  # (actor, id) → seq
     history: History = field(default_factory=History)
+    usage: Usage = field(default_factory=Usage, compare=False)
 
     @property
     def month(self) -> str:

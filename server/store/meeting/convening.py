@@ -7,6 +7,7 @@ from typing import Any
 
 from sqlalchemy import Connection, Table, and_, delete, func, insert, or_, select, update
 
+from server.base.errors import Conflict
 from server.session.log.stages import RUNNING
 from server.store import revocations
 from server.store.meeting.sessions import NOT_ENDED
@@ -31,8 +32,15 @@ from server.store.tables.papers import paper_passage
 from server.store.tables.people import cell, member
 from voting.kinds import ONE_ROOM, REHEARSAL
 
+MAX_DRAFTS = 50  # of one cell
+
 
 def create_session(conn: Connection, values: Values) -> None:
+    """Raises Conflict if it is one draft too many for its cell."""
+    of_cell = select(func.count()).where(session.c.cell_id == values["cell_id"])
+    drafts = of_cell.where(session.c.stage == "draft")
+    if values["stage"] == "draft" and conn.execute(drafts).scalar_one() >= MAX_DRAFTS:
+        raise Conflict("too_many_drafts", most=MAX_DRAFTS)
     conn.execute(insert(session).values(**values))
 
 

@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from pydantic import TypeAdapter
-from sqlalchemy import Connection, delete, insert, select
+from sqlalchemy import Connection, delete, func, insert, select
 
 from server.session.log.resolution import ResolutionText, text_data
 from server.session.log.resolution_nesting import nested
@@ -66,6 +66,11 @@ def put_comment(conn: Connection, row: DraftCommentRow) -> None:
     values = {column.name: getattr(row, column.name) for column in draft_comment.c}
     delete_comments(conn, **{key.name: values[key.name] for key in draft_comment.primary_key})
     conn.execute(insert(draft_comment).values(values))
+
+
+def count_comments(conn: Connection, session_id: str, member_id: str) -> int:
+    query = select(func.count()).select_from(draft_comment)
+    return conn.execute(query.filter_by(session_id=session_id, member_id=member_id)).scalar_one()
 
 
 def delete_comments(conn: Connection, session_id: str, **key: str) -> None:

@@ -31,6 +31,8 @@ from server.store.database import Connection
 from server.store.meeting import convening, sessions
 from server.store.tables.meeting import DraftCommentRow
 
+MAX_COMMENTS = 100  # of one member for one session; the opening logs their ids
+
 
 async def state_of(call: Call) -> State | None:
     """Returns the session's state, or None until it is convened."""
@@ -203,6 +205,8 @@ async def put_comment(call: Call[CommentBody]) -> PreparedDrafts:
         drafts.put_comment(
             conn, DraftCommentRow(**key, quote=quote, text=call.body.text, at=call.now)
         )
+        if drafts.count_comments(conn, key["session_id"], key["member_id"]) > MAX_COMMENTS:
+            raise Conflict("too_many_comments", most=MAX_COMMENTS)
 
     await call.services.database.write(write)
     return await list_drafts(call)

@@ -107,7 +107,7 @@ def zipped(*files: tuple[str, bytes], comment: bytes = b"") -> bytes:
 
 @pytest.mark.parametrize(
     ("name", "size"),
-    [("manifest.json", 2), ("report.json", 9), ("minutes.pdf", 9), ("log.jsonl", 49)],
+    [("manifest.json", 2), ("report.json", 25), ("minutes.pdf", 25), ("log.jsonl", 49)],
 )
 def test_unpacking_report_refuses_zip_bomb_file_as_too_large(name: str, size: int):
     bomb = zipped(("signature.json", b"{}"), (name, bytes(size << 20)))

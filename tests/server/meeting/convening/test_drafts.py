@@ -212,6 +212,29 @@ async def test_draft_comments_are_private_to_author_and_session_leaders(
             await comment(cell, circulated, 3, "levy", words)
 
 
+async def test_comment_past_a_members_limit_is_refused(
+    cell: Cell, circulated: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("server.meeting.convening.resolution.api.MAX_COMMENTS", 1)
+    await comment(cell, circulated, 3, "levy", "Xin giảm.")
+    with pytest.raises(Conflict, match="too_many_comments"):
+        await comment(cell, circulated, 3, "~all", "Nhất trí.")
+    await comment(cell, circulated, 3, "levy", "Xin góp công.")
+    await comment(cell, circulated, 4, "~all", "Nhất trí.")
+    assert await comments(cell, circulated, 3) == [("Xin góp công.", LEVY, "same")]
+
+
+async def test_draft_session_past_the_cells_limit_is_refused(
+    cell: Cell, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("server.store.meeting.convening.MAX_DRAFTS", 1)
+    first = await cell.draft()
+    with pytest.raises(Conflict, match="too_many_drafts"):
+        await cell.draft()
+    await cell.desk("DELETE", SESSION, session_id=first.id)
+    await cell.draft()
+
+
 async def test_comment_survives_deletion_of_its_point_or_draft(cell: Cell, circulated: str) -> None:
     draft = await save(cell, circulated, LABOUR)
     await comment(cell, circulated, 3, "levy", "Xin giảm.", version=1)  # her page was not reloaded
