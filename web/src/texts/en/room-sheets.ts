@@ -58,7 +58,8 @@ export const roomSheets = {
   leftTheRoom: 'Switch to attending online',
   cameToTheRoom: 'I am in the room',
   ending: 'The session is about to end',
-  endingWhy: 'Nobody has done anything for a while. Unless somebody answers, the system ends the session at {time}.',
+  endingWhy:
+    'Nobody has done anything for a while. Unless somebody answers, the system ends the session at {time}.',
   endingNo: 'We are still meeting',
   leaderless: 'Nobody has chaired since {time}.',
   chairAway: 'The chair has been disconnected since {time}.',

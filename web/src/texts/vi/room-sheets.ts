@@ -56,7 +56,8 @@ export const roomSheets = {
   leftTheRoom: 'Chuyển sang dự trực tuyến',
   cameToTheRoom: 'Tôi đang ở phòng họp',
   ending: 'Buổi họp sắp tự kết thúc',
-  endingWhy: 'Đã lâu không ai thao tác. Nếu không ai trả lời, hệ thống kết thúc buổi họp lúc {time}.',
+  endingWhy:
+    'Đã lâu không ai thao tác. Nếu không ai trả lời, hệ thống kết thúc buổi họp lúc {time}.',
   endingNo: 'Vẫn đang họp',
   leaderless: 'Không có ai chủ trì từ {time}.',
   chairAway: 'Chủ trì mất kết nối từ {time}.',

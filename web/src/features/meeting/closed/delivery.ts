@@ -15,14 +15,7 @@ export function deliverySteps(view: SessionView): Step[] {
   const keys = ['closed', 'drafted', 'sent', 'received'] as const;
   return keys.map((key, i) => ({
     key,
-    state:
-      i < reached
-        ? 'done'
-        : i === reached
-          ? delivery.error
-            ? 'failed'
-            : 'now'
-          : 'ahead',
+    state: i < reached ? 'done' : i === reached ? (delivery.error ? 'failed' : 'now') : 'ahead',
     at:
       key === 'closed'
         ? view.closed_at
