@@ -44,6 +44,7 @@ export function baseView(): SessionView {
     chair_away_since: null,
     chair_asked_until: null,
     leaderless: '',
+    ends_itself_at: null,
     people: people(),
     quorum: {
       present: 12,

@@ -126,7 +126,7 @@ def automatic_end_at(state: State, reachable_since: datetime | None) -> datetime
     if state.stage not in TIMED_STAGES:
         return None
     deadlines = leaderless_deadlines(state, reachable_since)
-    times = (idle_close_at(state, reachable_since), deadlines and deadlines.ends_at)
+    times = (idle_close_at(state, reachable_since), deadlines.ends_at if deadlines else None)
     return min((time for time in times if time is not None), default=None)
 
 

@@ -57,10 +57,6 @@ export const roomSheets = {
   stillHereYes: 'I am chairing',
   leftTheRoom: 'Switch to attending online',
   cameToTheRoom: 'I am in the room',
-  ending: 'The session is about to end',
-  endingWhy:
-    'Nobody has done anything for a while. Unless somebody answers, the system ends the session at {time}.',
-  endingNo: 'We are still meeting',
   leaderless: 'Nobody has chaired since {time}.',
   chairAway: 'The chair has been disconnected since {time}.',
   chairAwayWhy: 'The cell secretary or deputy may take the chair if the chair has not rejoined.',

@@ -55,10 +55,6 @@ export const roomSheets = {
   stillHereYes: 'Tôi đang chủ trì',
   leftTheRoom: 'Chuyển sang dự trực tuyến',
   cameToTheRoom: 'Tôi đang ở phòng họp',
-  ending: 'Buổi họp sắp tự kết thúc',
-  endingWhy:
-    'Đã lâu không ai thao tác. Nếu không ai trả lời, hệ thống kết thúc buổi họp lúc {time}.',
-  endingNo: 'Vẫn đang họp',
   leaderless: 'Không có ai chủ trì từ {time}.',
   chairAway: 'Chủ trì mất kết nối từ {time}.',
   chairAwayWhy: 'Bí thư hoặc phó bí thư được nhận chủ trì nếu chủ trì chưa vào lại.',

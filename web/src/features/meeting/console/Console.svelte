@@ -185,11 +185,14 @@
       onanswer={() => controller.do('answer')}
     />
   {/if}
-  <EndingPrompt
-    endsAt={live.view.ends_itself_at}
-    seats={media.room?.seats ?? []}
-    onanswer={() => controller.do('keep-open')}
-  />
+  {#if live.view.ends_itself_at}
+    <EndingPrompt
+      session={id}
+      endsAt={live.view.ends_itself_at}
+      seats={media.room?.seats ?? []}
+      onanswer={() => controller.do('keep-open')}
+    />
+  {/if}
   {#if leaving}<LeaveDialog {controller} onclose={() => (leaving = false)} />{/if}
   {#if casting && live.view.motion && !live.view.motion.box}
     <!-- A vote that is repeated is another one. -->

@@ -1,5 +1,10 @@
 <!-- Warns that the application is about to end the session. One press answers it, and so does
      speech, but not for ever: a forgotten phone may be hearing a television. -->
+<script lang="ts" module>
+  const MOST_SPOKEN_ANSWERS = 4;
+  const spokenAnswers: Record<string, number> = {}; // by session
+</script>
+
 <script lang="ts">
   import { untrack } from 'svelte';
   import { texts } from '$lib/i18n';
@@ -7,40 +12,37 @@
   import type { MediaParticipant } from '$lib/media/room.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
-  import { roomSheets } from '$texts/vi/room-sheets';
+  import { ending } from '$texts/vi/ending';
 
   interface Props {
-    endsAt: string | null | undefined;
+    session: string;
+    endsAt: string;
     seats: MediaParticipant[];
     onanswer: () => void;
   }
-  let { endsAt, seats, onanswer }: Props = $props();
-  const s = texts(roomSheets);
-  const MOST_SPOKEN_ANSWERS = 4;
+  let { session, endsAt, seats, onanswer }: Props = $props();
+  const t = texts(ending);
+  const isSpeaking = $derived(seats.some((seat) => seat.speaking));
+  let hasAnswered = false;
 
-  let spokenAnswers = 0;
-  const warnedEnd = $derived(endsAt);
-  const isAnsweredBySpeech = $derived(!!warnedEnd && seats.some((seat) => seat.speaking));
-  let answeredEnd: typeof endsAt;
+  function answerBySpeech() {
+    const count = spokenAnswers[session] ?? 0;
+    if (hasAnswered || count >= MOST_SPOKEN_ANSWERS) return;
+    hasAnswered = true;
+    spokenAnswers[session] = count + 1;
+    onanswer();
+  }
 
   $effect(() => {
-    if (!isAnsweredBySpeech || answeredEnd === warnedEnd) return;
-    if (spokenAnswers === MOST_SPOKEN_ANSWERS) return;
-    answeredEnd = warnedEnd;
-    spokenAnswers += 1;
-    untrack(onanswer);
+    if (isSpeaking) untrack(answerBySpeech);
   });
   // A phone that lies on the table is heard.
-  $effect(() => {
-    if (warnedEnd) navigator.vibrate?.(800);
-  });
+  $effect(() => void navigator.vibrate?.(800));
 </script>
 
-{#if warnedEnd}
-  <Dialog title={s('ending')} onclose={onanswer}>
-    <p>{s('endingWhy', { time: clock(warnedEnd) })}</p>
-    {#snippet foot()}
-      <Button kind="primary" onclick={onanswer}>{s('endingNo')}</Button>
-    {/snippet}
-  </Dialog>
-{/if}
+<Dialog title={t('title')} onclose={onanswer}>
+  <p>{t('why', { time: clock(endsAt) })}</p>
+  {#snippet foot()}
+    <Button kind="primary" onclick={onanswer}>{t('answer')}</Button>
+  {/snippet}
+</Dialog>

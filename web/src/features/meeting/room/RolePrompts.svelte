@@ -8,7 +8,6 @@
   import { clock } from '$lib/i18n/format';
   import type { MediaRoom } from '$lib/media/room.svelte';
   import { roomSheets } from '$texts/vi/room-sheets';
-  import EndingPrompt from '../console/EndingPrompt.svelte';
   import PresencePrompt from '../console/PresencePrompt.svelte';
   import { ledCell } from '../recovery/helping.svelte';
   import { justRecovered } from '$features/accounts/identity/device-memory';
@@ -123,11 +122,17 @@
 {:else if view.chair_asked_until && office !== 'take'}
   <PostNotice priority="session" title={s('askedChair', { time: clock(view.chair_asked_until) })} />
 {/if}
-<EndingPrompt
-  endsAt={view.ends_itself_at}
-  seats={media?.seats ?? []}
-  onanswer={() => ongive('keep-open')}
-/>
+{#if view.ends_itself_at}
+  <Lazy
+    of={() => import('../console/EndingPrompt.svelte')}
+    given={{
+      session: view.id,
+      endsAt: view.ends_itself_at,
+      seats: media?.seats ?? [],
+      onanswer: () => ongive('keep-open'),
+    }}
+  />
+{/if}
 {#if office}
   <div role="status">
     {#if office === 'take'}
