@@ -9,6 +9,7 @@ import typst
 from playwright.async_api import Browser, expect
 
 from tests.e2e.screens import ARTEFACTS, PHONE, Screen, chromium
+from tests.server.documents.papers import unseen_samples as unseen
 from tests.server.documents.papers.office_samples import SECRET, ole_file, word_file, workbook
 from tests.server.documents.papers.report import report_pdf
 from tests.support.stack import Stack
@@ -96,12 +97,20 @@ def pdf_with_pictured_passage() -> bytes:
     return typst.compile(source.encode(), sys_inputs={"drawn": drawn.decode()})
 
 
-async def test_pdf_is_previewed_only_if_it_has_a_doubt_which_readers_see_too(stack: Stack) -> None:
+async def test_pdf_is_previewed_only_if_it_has_unseen_words_or_a_doubt(stack: Stack) -> None:
     async with chromium() as browser:
         chung = await drafting(stack, browser)
         await offer(chung, "Báo cáo.pdf", report_pdf(), "Gửi tài liệu")
         listed = chung.page.get_by_role("link", name="Báo cáo", exact=True)
         await expect(listed).to_be_visible(timeout=CONVERSION)
+
+        await offer(chung, "Kỷ luật.pdf", unseen.signed(unseen.OVER_NAME), "Gửi tài liệu")
+        cleaned = chung.page.get_by_role("dialog")
+        await expect(cleaned).to_contain_text("Dong chi bi nhac nho", timeout=CONVERSION)
+        await expect(cleaned).to_contain_text("chữ bị bôi đen")
+        await expect(cleaned).to_contain_text("không còn chữ ký số")
+        await chung.look("unseen-preview")
+        await chung.press("Không gửi")
 
         await offer(chung, "Làm đường.pdf", pdf_with_pictured_passage(), "Gửi tài liệu")
         preview, picture = chung.page.get_by_role("dialog"), chung.page.locator("[data-doubt] img")

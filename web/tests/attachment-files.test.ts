@@ -1,5 +1,10 @@
 import { expect, test } from 'vitest';
-import { needsPreview, validateFiles } from '../src/features/documents/papers/attachment-files';
+import { ApiError } from '../src/lib/api/client';
+import {
+  needsPreview,
+  storeUnchanged,
+  validateFiles,
+} from '../src/features/documents/papers/attachment-files';
 
 const file = (name: string, size = 1000) => ({ name, size }) as File;
 
@@ -20,4 +25,12 @@ test('an Office file is previewed whatever its name, and nothing else is', async
   expect(await needsPreview([new File(['{\\rtf1'], 'báo cáo')])).toBe(true);
   expect(await needsPreview([new File(['%PDF-1.7'], 'báo cáo.docx')])).toBe(false);
   expect(await needsPreview([])).toBe(false);
+});
+
+test('a PDF needs a preview only if the server finds unseen content in it', async () => {
+  const pdf = [new File(['%PDF-1.7'], 'báo cáo.pdf')];
+  const refuse = (code: string) => () => Promise.reject(new ApiError(code, code, 400));
+  expect(await storeUnchanged(pdf, () => Promise.resolve())).toBe(true);
+  expect(await storeUnchanged(pdf, refuse('paper_unseen'))).toBe(false);
+  await expect(storeUnchanged(pdf, refuse('pdf_locked'))).rejects.toThrow('pdf_locked');
 });

@@ -21,12 +21,13 @@ OCR_PIXELS = 8_700_000  # A4 at 300 dpi
 _turns: WeakKeyDictionary[asyncio.AbstractEventLoop, asyncio.Lock] = WeakKeyDictionary()
 
 
-async def read_docx(data: bytes, listing: str = "") -> PaperText:
+async def read_docx(data: bytes, listing: str = "", *, by_colours: bool = False) -> PaperText:
     """Extracts and checks a DOCX file's text in the sandbox. Raises UnreadableText.
 
-    `listing` is that of the file which the DOCX was converted from, as JSON.
+    `listing` is that of the file which the DOCX was converted from, as JSON. With
+    `by_colours`, words in the colour of their background are left out.
     """
-    if (text := await _text({"listing": listing}, b"", data)) is None:
+    if (text := await _text({"listing": listing, "by_colours": by_colours}, b"", data)) is None:
         raise UnreadableText
     return text
 

@@ -30,10 +30,11 @@ def main() -> None:
         from server.documents.papers.word.docx import docx_text
         from server.documents.papers.word.docx_listing import docx_listing
 
+        by_colours = request["by_colours"]
         given = request["listing"]
-        text = checked(
-            docx_text(docx), LISTING.validate_json(given) if given else docx_listing(docx)
-        )
+        text = docx_text(docx, by_colours)
+        listing = LISTING.validate_json(given) if given else docx_listing(docx, by_colours)
+        text = checked(text, listing)
         sys.stdout.write(text.model_dump_json(exclude_defaults=True))
 
 

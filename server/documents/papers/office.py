@@ -1,14 +1,15 @@
 """Converts Office files for publication, with LibreOffice in the confined runner.
 
 Every format is first saved as flat OpenDocument. Comments and hidden content are removed from that
-one form, and the PDF is made from the result. So is the text, except that of a DOCX.
+one form, and the PDF is made from the result. So is the text, except that of a DOCX. Words that
+the pages do not show are then removed from both.
 """
 
 import asyncio
 import re
 import shutil
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager, nullcontext, suppress
+from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
 
@@ -21,10 +22,12 @@ from server.base.scratch import scratch_folder
 from server.documents.papers import libreoffice, office_subprocess
 from server.documents.papers.extraction import locate_blocks, read_docx, read_pdf
 from server.documents.papers.formatting import unread, with_doubts
+from server.documents.papers.limits import MAX_PAGES
 from server.documents.papers.office_formats import FORMATS, Kind, is_office, may_be_docx
 from server.documents.papers.office_subprocess import FINDINGS, Findings
-from server.documents.papers.opendocument.odf_cleaning import Omission
+from server.documents.papers.omissions import Omission
 from server.documents.papers.text import PaperText, TextBlock, TextRun, UnreadableText
+from server.documents.papers.visible import visible_part
 from server.store.blobs import translate_os_errors
 
 LIMITS = Limits(seconds=60, memory=2048 * MB, output=500 * MB)  # of each step
@@ -59,10 +62,15 @@ async def convert(data: bytes, data_dir: Path, pages: int) -> Converted:
         pdf = await document.export(libreoffice.pdf_target(document.kind, pages))
         text = document.text
         with suppress(UnreadableText):
-            text = text or await read_document(data, data_dir, document)
-    if text is None or (document.kind == "text" and not _has_words(text)):
-        return Converted(document.kind, pdf, await read_pdf(pdf), document.omitted)
-    return Converted(document.kind, pdf, await locate_blocks(pdf, text), document.omitted)
+            text = text or await _read_text(data, document)
+    visible = await visible_part(pdf, text or PaperText(source="none"))
+    omitted = sorted({*document.omitted, *visible.omitted})
+    assert visible.text is not None
+    if text is None or (document.kind == "text" and not _has_words(visible.text)):
+        text = await read_pdf(visible.pdf)
+    else:
+        text = await locate_blocks(visible.pdf, visible.text)
+    return Converted(document.kind, visible.pdf, text, omitted)
 
 
 def _has_words(text: PaperText) -> bool:
@@ -70,15 +78,32 @@ def _has_words(text: PaperText) -> bool:
     return any(re.sub(r"\[[^\[\]]*\]", "", block.text).strip() for block in text.blocks)
 
 
-async def read_document(data: bytes, data_dir: Path, cleaned: _Cleaned | None = None) -> PaperText:
-    """Reads and checks a text document, as a paper or a draft. Raises Refused or UnreadableText.
+async def read_document(data: bytes, data_dir: Path) -> tuple[PaperText, list[Omission]]:
+    """Reads what a text document shows, and what it lost. Raises Refused or UnreadableText."""
+    own_text = await read_docx(data) if may_be_docx(data) else None
+    try:
+        async with _cleaned(data, data_dir, "text") as document:
+            pdf = await document.export(libreoffice.pdf_target("text", MAX_PAGES))
+            text = own_text or await _read_text(data, document)
+    except CannotConvert:
+        if own_text is None:
+            raise
+        return await read_without_pages(data)
+    visible = await visible_part(pdf, text)
+    return visible.text or text, sorted({*document.omitted, *visible.omitted})
 
-    A DOCX is read as it is: its reader leaves out what is hidden or deleted.
-    """
+
+async def read_without_pages(docx: bytes) -> tuple[PaperText, list[Omission]]:
+    """Reads a DOCX where no page can be drawn, and so judges its words by their colours."""
+    text = await read_docx(docx, by_colours=True)
+    return text, [] if text == await read_docx(docx) else ["unseen_text"]
+
+
+async def _read_text(data: bytes, document: _Cleaned) -> PaperText:
+    """A DOCX is read as it is: its reader leaves out what is hidden or deleted."""
     if may_be_docx(data):
         return await read_docx(data)
-    async with nullcontext(cleaned) if cleaned else _cleaned(data, data_dir, "text") as document:
-        text = await read_docx(await document.export("docx"), document.listing)
+    text = await read_docx(await document.export("docx"), document.listing)
     if document.loses_equations:
         notice = TextBlock(kind="paragraph", runs=[TextRun(text=unread("some_equation"))])
         return text.model_copy(update={"blocks": [*text.blocks, *with_doubts([notice])]})
@@ -118,7 +143,8 @@ async def _cleaned(
         source = source.rename(source.with_suffix(f".{recognised.format}"))
         flat = await _convert(program, source, file_format.filter, _FLAT[file_format.kind][0])
         source.unlink()
-        cleaned = await _step("clean", flat, CLEANING_LIMITS)
+        is_excel = recognised.format in ("xls", "xlsx")
+        cleaned = await _step("clean-excel" if is_excel else "clean", flat, CLEANING_LIMITS)
         omitted = sorted({*recognised.omitted, *cleaned.omitted})
         yield _Cleaned(
             program=program,

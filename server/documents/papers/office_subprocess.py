@@ -1,7 +1,7 @@
 """The sandboxed subprocess that detects an Office file's format or strips hidden content.
 
 `recognise FILE` and `clean FILE` write a `Findings` to `findings.json`. `no-math FILE` is
-`recognise` for a LibreOffice without Math.
+`recognise` for a LibreOffice without Math, and `clean-excel FILE` is `clean` for Excel's files.
 """
 
 import io
@@ -17,8 +17,10 @@ from server.base.confined.machine_errors import machine_error
 from server.base.model import Model
 from server.documents.papers.office_check import LISTING, checked
 from server.documents.papers.office_formats import RejectedOffice, recognise
+from server.documents.papers.omissions import Omission
 from server.documents.papers.opendocument.odf import convert_fonts, find
-from server.documents.papers.opendocument.odf_cleaning import Omission, clean
+from server.documents.papers.opendocument.odf_cleaning import clean
+from server.documents.papers.opendocument.odf_colours import keep_black_on_black
 from server.documents.papers.opendocument.odf_listing import odf_listing
 from server.documents.papers.opendocument.odf_sheets import (
     prepare_sheets,
@@ -58,7 +60,7 @@ def recognise_file(path: Path, has_math: bool = True) -> Findings:
     return Findings(format=name, loses_equations=loses_equations(data, name, has_math))
 
 
-def clean_file(path: Path) -> Findings:
+def clean_file(path: Path, is_excel: bool = False) -> Findings:
     """Rewrites a flat OpenDocument file for publication. Raises RejectedOffice."""
     tree = etree.parse(path, etree.XMLParser(huge_tree=True, resolve_entities=False))
     root = tree.getroot()
@@ -66,6 +68,7 @@ def clean_file(path: Path) -> Findings:
     sheets = None
     omitted = clean(root)
     style_cells(root)
+    keep_black_on_black(root, in_cells=is_excel)
     convert_fonts(root)
     if find(root, "office:body/office:spreadsheet"):
         sheets, hidden = prepare_sheets(root)
@@ -93,7 +96,10 @@ def main() -> None:
     step = sys.argv[1]
     path = Path(sys.argv[2])
     try:
-        findings = clean_file(path) if step == "clean" else recognise_file(path, step != "no-math")
+        if step in ("clean", "clean-excel"):
+            findings = clean_file(path, step == "clean-excel")
+        else:
+            findings = recognise_file(path, step != "no-math")
     except RejectedOffice as refusal:
         if machine_error(refusal):
             raise

@@ -22,6 +22,7 @@ from server.base.user_text import distinct_name, one_line
 from server.documents.papers.limits import MAX_PHOTOS
 from server.documents.papers.office_formats import is_office
 from server.documents.papers.stored_text import store_text
+from server.documents.papers.visible import visible_part
 from server.http.call import Call
 from server.http.files import blob_response
 from server.http.services import Services
@@ -160,7 +161,10 @@ async def read_paper(call: Call, upload: Upload) -> previews.Paper:
     if upload.preview:
         return await previews.load_preview(call, upload.preview)
     files = [await file.read() for file in upload.files]
-    return previews.Paper(upload.name, *await render_attachment(files))
+    pdf, pages = await render_attachment(files)
+    if (await visible_part(pdf)).omitted:  # the uploader must first see what is left out
+        raise BadInput("paper_unseen")
+    return previews.Paper(upload.name, pdf, pages)
 
 
 async def store_attachment(call: Call, upload: Upload) -> str:

@@ -15,12 +15,13 @@ from server.base.errors import BadInput, NotFound, Unavailable
 from server.base.model import Done, Model
 from server.base.threads import in_thread_pool
 from server.documents.papers import office
-from server.documents.papers.extraction import locate_blocks, read_docx, read_pdf
+from server.documents.papers.extraction import locate_blocks, read_pdf
 from server.documents.papers.limits import MAX_PAGES
 from server.documents.papers.office_formats import is_office, may_be_docx
-from server.documents.papers.opendocument.odf_cleaning import Omission
+from server.documents.papers.omissions import Omission
 from server.documents.papers.plain_pdf import plain_pdf
 from server.documents.papers.text import PaperText, UnreadableText
+from server.documents.papers.visible import visible_part
 from server.http.call import Call
 from server.meeting.convening.page_images import render_attachment
 from server.store.blobs import BlobMissing
@@ -76,7 +77,10 @@ async def _convert(
 ) -> tuple[Paper, list[Omission], bool]:
     if not any(map(is_office, files)):
         pdf, pages = await render_attachment(files)
-        return Paper(name, pdf, pages, await read_pdf(pdf)), [], False
+        visible = await visible_part(pdf)
+        if visible.omitted:
+            pdf, pages = await render_attachment([visible.pdf])
+        return Paper(name, pdf, pages, await read_pdf(pdf)), visible.omitted, False
     if len(files) > 1:
         raise BadInput("papers_mixed")
     try:
@@ -84,19 +88,20 @@ async def _convert(
     except office.CannotConvert:
         if not may_be_docx(files[0]):
             raise
-        return await _text_only(name, files[0]), [], True
+        return *await _text_only(name, files[0]), True
     return Paper(name, output.pdf, await _pages(output.pdf), output.text), output.omitted, False
 
 
-async def _text_only(name: str, docx: bytes) -> Paper:
+async def _text_only(name: str, docx: bytes) -> tuple[Paper, list[Omission]]:
     try:
-        text = await read_docx(docx)
+        text, omitted = await office.read_without_pages(docx)
     except UnreadableText:
         raise BadInput("office_broken") from None
     if text.cut or not text.blocks:
         raise BadInput("office_too_large" if text.cut else "office_empty")
     pdf = await plain_pdf(text)
-    return Paper(name, pdf, await _pages(pdf), await locate_blocks(pdf, text, original=False))
+    text = await locate_blocks(pdf, text, original=False)
+    return Paper(name, pdf, await _pages(pdf), text), omitted
 
 
 async def _pages(pdf: bytes) -> list[bytes]:

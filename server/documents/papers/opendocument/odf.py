@@ -122,6 +122,18 @@ class Styles:
                 return value
         return None
 
+    def chain(self, element: Element) -> Iterator[Element]:
+        """Yields the styles that apply to an element, the strongest first."""
+        for node in (element, *element.iterancestors()):
+            for family, reference in _STYLE_REFERENCES.get(node.tag, _SHAPE_STYLE_REFERENCES):
+                style_name = node.get(name(reference))
+                names = set()
+                while style_name and style_name not in names:
+                    names.add(style_name)
+                    if (style := self.style(family, style_name)) is not None:
+                        yield style
+                        style_name = style.get(name("style:parent-style-name"))
+
     def inherited(self, element: Element, attribute: str) -> str | None:
         """Returns a style attribute of the element, or else of its nearest ancestor that has it."""
         for node in (element, *element.iterancestors()):

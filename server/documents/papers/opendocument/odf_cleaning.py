@@ -2,8 +2,8 @@
 
 from collections.abc import Iterator
 from itertools import chain
-from typing import Literal
 
+from server.documents.papers.omissions import Omission
 from server.documents.papers.opendocument.odf import (
     PARAGRAPHS,
     Element,
@@ -16,17 +16,6 @@ from server.documents.papers.opendocument.odf import (
     text_of,
 )
 
-Omission = Literal[
-    "comments",
-    "deletions",
-    "hidden_text",
-    "hidden_sheets",
-    "hidden_cells",
-    "unprinted_cells",
-    "hidden_slides",
-    "notes",
-    "links",
-]
 _XPATH_BY_OMISSION: dict[Omission, str] = {
     "comments": "//office:annotation | //officeooo:annotation",
     "deletions": "//text:deletion | //table:tracked-changes[*]",

@@ -10,6 +10,7 @@ from copy import deepcopy
 from dataclasses import dataclass, field
 
 from server.documents.papers.office_formats import MAX_CELLS, RejectedOffice
+from server.documents.papers.omissions import Omission
 from server.documents.papers.opendocument.odf import (
     Element,
     Styles,
@@ -18,7 +19,6 @@ from server.documents.papers.opendocument.odf import (
     lines_of,
     name,
 )
-from server.documents.papers.opendocument.odf_cleaning import Omission
 from server.documents.papers.opendocument.odf_shapes import shape_blocks, shapes_in
 from server.documents.papers.text import TextBlock
 

@@ -6,7 +6,7 @@ import re
 import sys
 import zlib
 from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from itertools import count, islice, pairwise
 from typing import Any, NamedTuple
@@ -113,7 +113,7 @@ def read_page(
 
     A hurried reading is not checked, and takes all its pictures as unread.
     """
-    source = _load_flattened(pdf, number)
+    source = load_flattened(pdf, number)
     turn, ocr_table = ocr or (_upright_turn(source), None)
     source.set_rotation((source.get_rotation() + turn) % 360)
     page, objects = _typed_page(source, number, with_second_reading=not hurried)
@@ -159,14 +159,14 @@ def without_typed_text(pdf: pypdfium2.PdfDocument, number: int) -> pypdfium2.Pdf
 
     Otherwise OCR would read an upright stamp, and would not turn a sideways scan.
     """
-    source = _load_flattened(pdf, number)
+    source = load_flattened(pdf, number)
     _page, text_objects = _typed_page(source, number, with_second_reading=False)
     for shape in text_objects:
         raw.FPDFPageObj_SetIsActive(shape, False)
     return source
 
 
-def _load_flattened(pdf: pypdfium2.PdfDocument, number: int) -> pypdfium2.PdfPage:
+def load_flattened(pdf: pypdfium2.PdfDocument, number: int) -> pypdfium2.PdfPage:
     """Loads a page with its form fields, signatures and annotations as ordinary content."""
     source = pdf[number - 1]
     if not raw.FPDFPage_GetAnnotCount(source):
@@ -290,10 +290,10 @@ def _characters(
     follows_any_space = False
     handle = text.raw
     for index in range(min(text.count_chars(), MAX_PAGE_CHARACTERS)):
-        code = _code_point(handle, index)
+        code = code_point(handle, index)
         if code is None:
             continue
-        char = _character_of(code)
+        char = character_of(code)
         if char in " \r\n\t\xa0":
             # PDFium guesses spaces, also within words whose letters come from two fonts.
             follows_typed_space = follows_typed_space or not raw.FPDFText_IsGenerated(handle, index)
@@ -324,7 +324,7 @@ def _characters(
         follows_typed_space = follows_any_space = False
 
 
-def _code_point(handle: Any, index: int) -> int | None:
+def code_point(handle: Any, index: int) -> int | None:
     """The character's code, read from both halves of a surrogate pair; None for a second half."""
     code: int = raw.FPDFText_GetUnicode(handle, index)
     if code in _HIGH_SURROGATES:
@@ -333,7 +333,7 @@ def _code_point(handle: Any, index: int) -> int | None:
     return None if code in _LOW_SURROGATES else code
 
 
-def _character_of(code: int) -> str:
+def character_of(code: int) -> str:
     if code == _PDFIUM_HYPHEN:
         return "-"
     return chr(code) if 0 < code <= sys.maxunicode else "\ufffd"
@@ -427,7 +427,7 @@ def _add_path(page: Page, path: Any, matrix: pypdfium2.PdfMatrix, space: _Space)
     fill_mode = ctypes.c_int()
     stroke_mode = ctypes.c_int()
     raw.FPDFPath_GetDrawMode(path, fill_mode, stroke_mode)
-    figures = _polylines(path, matrix, space)
+    figures = polylines(path, lambda x, y: space.point(*matrix.on_point(x, y)))
     if sum(len(points) == 1 for points in figures) > 1:  # the control points of curves
         page.shapes.append(_bounding_box(point for points in figures for point in points))
     for points in figures:
@@ -436,7 +436,7 @@ def _add_path(page: Page, path: Any, matrix: pypdfium2.PdfMatrix, space: _Space)
         )
 
 
-def _polylines(path: Any, matrix: pypdfium2.PdfMatrix, space: _Space) -> list[list[_Point]]:
+def polylines(path: Any, place: Callable[[float, float], _Point]) -> list[list[_Point]]:
     """Splits a path into runs of points that straight lines connect."""
     x, y = ctypes.c_float(), ctypes.c_float()
     figures: list[list[_Point]] = []
@@ -445,7 +445,7 @@ def _polylines(path: Any, matrix: pypdfium2.PdfMatrix, space: _Space) -> list[li
         raw.FPDFPathSegment_GetPoint(segment, x, y)
         if not figures or raw.FPDFPathSegment_GetType(segment) != raw.FPDF_SEGMENT_LINETO:
             figures.append([])
-        figures[-1].append(space.point(*matrix.on_point(x.value, y.value)))
+        figures[-1].append(place(x.value, y.value))
     return figures
 
 

@@ -16,6 +16,7 @@ from server.base.user_text import one_line
 from server.documents.papers.formatting import unread, with_doubts, written_out
 from server.documents.papers.structure import Paragraph, Piece, classified, is_stamp, tidy
 from server.documents.papers.text import PaperText, TextBlock, UnreadableText, within_limits
+from server.documents.papers.word.docx_colours import hide_unseen_runs
 from server.documents.papers.word.docx_numbering import (
     LEVELS,
     Numbering,
@@ -41,13 +42,16 @@ _DAMAGED = (zipfile.BadZipFile, zlib.error, expat.ExpatError, EOFError, RuntimeE
             ValueError, LookupError)  # fmt: skip
 
 
-def docx_text(data: bytes) -> PaperText:
+def docx_text(data: bytes, by_colours: bool = False) -> PaperText:
     """Extracts a DOCX file's text, with every block on page 1. Raises UnreadableText."""
-    return within_limits("document", with_doubts(_Reader(*docx_parts(data)).blocks()))
+    return within_limits("document", with_doubts(_Reader(*docx_parts(data, by_colours)).blocks()))
 
 
-def docx_parts(data: bytes) -> list[Element]:
-    """Parses the body, styles, numbering, footnotes and endnotes. Raises UnreadableText."""
+def docx_parts(data: bytes, by_colours: bool) -> list[Element]:
+    """Parses the body, styles, numbering, footnotes and endnotes. Raises UnreadableText.
+
+    With `by_colours`, runs in the colour of their background become hidden text.
+    """
     try:
         with zipfile.ZipFile(io.BytesIO(data)) as archive:
             path = _targets(archive, "").get("officeDocument", "word/document.xml")
@@ -59,6 +63,10 @@ def docx_parts(data: bytes) -> list[Element]:
         raise UnreadableText from error
     if (body := main.find("body")) is None:
         raise UnreadableText
+    if by_colours:
+        styles, _, *notes = others
+        for part in (body, *notes):
+            hide_unseen_runs(part, Styles(styles))
     return [body, *others]
 
 

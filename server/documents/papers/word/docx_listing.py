@@ -33,9 +33,9 @@ _Format = dict[str, str]
 _Runs = list[tuple[Formatted, str]]  # each with its font
 
 
-def docx_listing(data: bytes) -> list[Listed]:
+def docx_listing(data: bytes, by_colours: bool = False) -> list[Listed]:
     """Lists the paragraphs. A note or a text box follows the paragraph that it belongs to."""
-    body, styles, _, *notes = docx_parts(data)
+    body, styles, _, *notes = docx_parts(data, by_colours)
     walk = _Walk(styles, notes)
     walk.visit(body, walk.default, None, [])
     font_runs_by_line = [[(run.text, font) for run, font in runs] for runs, _ in walk.lines]

@@ -72,7 +72,7 @@ class Styles:
                 return setting
         return value(self._defaults, tag)
 
-    def _chain(self, name: str | None) -> Iterator[Element]:
+    def chain(self, name: str | None) -> Iterator[Element]:
         for _ in range(20):  # a damaged file may have a cycle
             if name is None or (style := self._styles.get(name)) is None:
                 return
@@ -82,7 +82,7 @@ class Styles:
     def value(self, name: str | None, path: str) -> str | None:
         """Returns a property of the named style, or else of the styles it is based on."""
         if (name, path) not in self._known:
-            values = (value(style, path) for style in self._chain(name))
+            values = (value(style, path) for style in self.chain(name))
             self._known[name, path] = next((text for text in values if text is not None), None)
         return self._known[name, path]
 

@@ -34,6 +34,7 @@ from voting.kinds import PARTIAL
 
 MAX_INPUT = 2 * MAX_CHARACTERS  # with what is left out
 SESSIONS_BACK = 6
+_UNSEEN = {"comments", "deletions", "hidden_text", "unseen_text"}
 
 
 async def import_text(call: Call[models.PastedDraftBody]) -> models.ImportedDraft:
@@ -54,10 +55,13 @@ async def import_file(call: Call) -> models.ImportedDraft:
     except MultiPartException, HTTPException:
         raise BadInput("bad_upload") from None
     try:
-        paper = await office.read_document(data, call.services.config.data_dir)
+        paper, omitted = await office.read_document(data, call.services.config.data_dir)
     except UnreadableText:
         raise BadInput("draft_unreadable") from None
-    return await _import_paper(call, paper)
+    draft = await _import_paper(call, paper)
+    if _UNSEEN.isdisjoint(omitted):
+        return draft
+    return draft.model_copy(update={"notes": [say("draft_import.unseen"), *draft.notes]})
 
 
 def _require_short(characters: int) -> None:

@@ -113,7 +113,7 @@ async def test_samples_read_the_same_as_a_paper_and_as_a_draft(
     monkeypatch.setattr(libreoffice, "has_math", lambda: math)
     data = word("".join(body for body, _ in READABLE.values()), **PARTS)
     paper = await office.convert(data, tmp_path, 10)
-    draft = await office.read_document(data, tmp_path)
+    draft, _ = await office.read_document(data, tmp_path)
     expected = [line for _, lines in READABLE.values() for line in lines]
     for text in (draft, paper.text):
         assert [block.labelled_text for block in text.blocks] == expected
@@ -127,7 +127,8 @@ async def test_samples_read_the_same_as_a_paper_and_as_a_draft(
 
 async def test_equation_that_libreoffice_drops_is_reported(tmp_path: Path) -> None:
     data = rb"{\rtf1 Thu {\field{\*\fldinst EQ \\f(3,4)}{\fldrslt}} ha.\par}"
-    last = (await office.read_document(data, tmp_path)).blocks[-1]
+    text, _ = await office.read_document(data, tmp_path)
+    last = text.blocks[-1]
     assert ("công thức" in last.text, len(last.doubts)) == (True, 1)
 
 

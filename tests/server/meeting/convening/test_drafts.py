@@ -1,6 +1,5 @@
 """The draft resolution before the opening: saved, tied to its item, circulated and commented on."""
 
-import asyncio
 from datetime import timedelta
 from typing import Any
 
@@ -8,13 +7,13 @@ import pytest
 
 from server.base.errors import BadInput, Conflict, NotFound, Refused
 from server.base.times import to_text
-from server.documents.papers import office
 from server.meeting.convening.queries import drafts as draft_store
 from server.session.log.events import Abandoned, Adjourned, Event, SecretaryNamed
 from server.session.log.resolution_nesting import nested
 from server.store.database import Connection
 from server.store.meeting import convening as store
 from server.store.meeting import events as event_store
+from tests.server.documents.papers import unseen_samples
 from tests.server.documents.papers.office_samples import SECRET, word_file
 from tests.server.meeting.convening.changes import cancel, log_of, move
 from tests.server.meeting.convening.drafts import DRAFTS, LABOUR, LEVY, save
@@ -85,12 +84,14 @@ async def test_resolution_text_import_saves_nothing_and_refuses_empty_or_long_te
 
 
 async def test_draft_import_reads_docx_and_refuses_damaged_file(cell: Cell) -> None:
-    """Reading a DOCX does not wait for running attachment conversions."""
     session, data = (await cell.draft()).id, word_file(LEVY)
-    async with office._one_at_a_time, asyncio.timeout(30):
-        preview = await cell.upload(session, data, to="draft-import/file")
+    preview = await cell.upload(session, data, to="draft-import/file")
     words = " ".join(part.text for part in preview.text.parts)
     assert (LEVY in words, SECRET in words) == (True, False)
+    blacked_out = unseen_samples.word_file(with_box=False)
+    preview = await cell.upload(session, blacked_out, to="draft-import/file")
+    assert unseen_samples.HIDDEN not in repr(preview)
+    assert preview.notes[0].startswith("Đã bỏ phần không hiện trên trang")
     for bad in (b"", b"%PDF-1.7", data[: len(data) // 2]):
         with pytest.raises(BadInput):
             await cell.upload(session, bad, to="draft-import/file")

@@ -1,5 +1,7 @@
 """Publishing office files via a preview. Tests not marked `needs` run without LibreOffice."""
 
+import hashlib
+import io
 from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
@@ -7,10 +9,13 @@ from typing import Any
 
 import pypdfium2
 import pytest
+from PIL import Image
 
 from server.base.errors import BadInput, Conflict, NotFound
+from server.documents.papers.jobs import PaperTextJob
 from server.meeting.convening.previews import LIFETIME, drop_stale_previews
 from server.store.attachment_blobs import file_blob, page_blob, speech_blob
+from tests.server.documents.papers import unseen_samples as unseen
 from tests.server.documents.papers.office_samples import SECRET, word_file, workbook
 from tests.support.convening import SESSION, STARTS, Cell
 from tests.support.kernels import without_landlock
@@ -77,6 +82,33 @@ async def test_office_file_is_published_after_preview_and_withdrawal_erases_all_
     await desk("POST", DOCUMENT + "/withdraw", {"reason": "Gửi nhầm tệp"}, **ids)
     assert traces(cell, *needles) == []
     assert [await blobs.list_folder(folder) for folder in ("document", "preview")] == [[], []]
+
+
+async def test_pdf_with_unseen_words_is_published_only_as_its_previewed_copy(cell: Cell) -> None:
+    desk, session = cell.desk, await cell.draft()
+    pale_name = unseen.line(unseen.NAME, 400, "0.96 g")
+    note = f"/Subtype/Text/Contents({unseen.NAME})"
+    data = unseen.pdf(unseen.SENTENCE + unseen.OVER_NAME + pale_name, note)
+    with pytest.raises(BadInput, match="paper_unseen"):
+        await cell.upload(session.id, data)
+    preview = await cell.upload(session.id, data, to="previews")
+    assert preview.omitted == ["comments", "unseen_text"]
+    published = await confirm(cell, session.id, preview)
+    await PaperTextJob(desk.services).run()  # indexes it for the search
+
+    ids = {"session_id": session.id, "document_id": published.id}
+    text = await desk("GET", DOCUMENT + "/text", **ids)
+    page = await desk("GET", DOCUMENT + "/pages/{page}", **ids, page="1")
+    file = await desk("GET", DOCUMENT + "/file", **ids)
+    download = b"".join([bytes(chunk) async for chunk in file.body_iterator])
+    layer = pypdfium2.PdfDocument(download)[0].get_textpage().get_text_range()
+    assert text.blocks[0].text == " ".join(layer.split()) == "Dong chi bi nhac nho"
+    assert published.sha256 == hashlib.sha256(download).hexdigest()
+    darkest, lightest = (
+        Image.open(io.BytesIO(page.body)).convert("L").crop((0, 500, 780, 700)).getextrema()
+    )
+    assert darkest == lightest
+    assert traces(cell, unseen.NAME.encode(), unseen.NAME.lower().encode()) == []
 
 
 async def test_unconfirmed_preview_is_deleted_after_expiry(cell: Cell, pdf: Any) -> None:

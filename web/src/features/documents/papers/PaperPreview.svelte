@@ -14,7 +14,7 @@
 
   interface Props {
     preview: Preview;
-    /** False for a PDF, which is published unchanged. */
+    /** False for a PDF that is published unchanged. */
     converted?: boolean;
     /** The label of the button that publishes it. */
     act: string;
@@ -32,6 +32,7 @@
     picture: async (page) => `${url}/pages/${page}`,
   };
   const omitted = [...preview.omitted, 'author' as const].map((what) => t(`omitted.${what}`));
+  const losesSignature = preview.omitted.includes('signatures');
   const action = new Action();
   const close = () => action.busy || onclose();
   let reader = $state<ReturnType<typeof Reader>>();
@@ -49,13 +50,17 @@
 
 <Dialog wide tall title={t('title', { name: preview.name })} onclose={close}>
   {#if preview.text_only}
-    <Banner title={t('textOnly')}>{t('textOnly.more')}</Banner>
+    <Banner title={t('textOnly')}>
+      {t('textOnly.more')}
+      {#if preview.omitted.length}{t('omitted', { list: omitted.join('; ') })}{/if}
+    </Banner>
   {:else}
     <p class="meta">
       {t('private')}
       {#if converted}{t('omitted', { list: omitted.join('; ') })}{/if}
     </p>
   {/if}
+  {#if losesSignature}<Banner title={t('unsigned')}>{t('unsigned.more')}</Banner>{/if}
   {#if preview.doubts}
     <p class="doubts">
       <b>{t('doubts', { count: preview.doubts })}</b>

@@ -1,4 +1,5 @@
 /** Validates chosen files before they are uploaded. */
+import { ApiError } from '$lib/api/client';
 
 const MAX_BYTES = 50 * 1024 * 1024; // bytes; the server takes no more either
 /** For a file chooser. */
@@ -27,6 +28,21 @@ async function firstBytes(files: readonly File[]): Promise<string> {
 /** Whether the server must convert them first. By content, since names are often wrong. */
 export const needsPreview = async (files: readonly File[]) =>
   OFFICE.includes(await firstBytes(files));
+
+/** Stores the files at once if the server takes them as they are. False if they need a preview. */
+export async function storeUnchanged(
+  files: readonly File[],
+  store: (form: FormData) => Promise<unknown>,
+): Promise<boolean> {
+  if (await needsPreview(files)) return false;
+  try {
+    await store(uploadForm(files));
+    return true;
+  } catch (error) {
+    if (error instanceof ApiError && error.code === 'paper_unseen') return false;
+    throw error;
+  }
+}
 
 export const isPdf = async (files: readonly File[]) =>
   /\.pdf$/i.test(files[0]?.name ?? '') || (await firstBytes(files)) === '25504446';

@@ -91,7 +91,7 @@
         form,
         (now) => (part = now),
       );
-      if (converts || read.doubts) preview = read;
+      if (converts || read.doubts || read.omitted.length) preview = read;
       else await confirm(read.id);
     });
     if (uploading.code.includes('late_reason')) needsReason = true;
@@ -267,7 +267,7 @@
     given={{
       preview,
       act: t('draft.upload.send'),
-      converted: converts,
+      converted: converts || preview.omitted.length > 0,
       onconfirm: () => confirm(id),
       onclose: () => (preview = null),
     }}

@@ -8,7 +8,7 @@
   import { notices } from '$texts/vi/notices';
   import {
     ACCEPTED,
-    needsPreview,
+    storeUnchanged,
     uploadForm,
     validateFiles,
   } from '$features/documents/papers/attachment-files';
@@ -33,12 +33,11 @@
       throw new ApiError('too_large', t('file.large', { megabytes }));
     if (validateFiles(picked)) throw new ApiError('papers_mixed', t('file.mixed'));
     progress = 0;
-    if (await needsPreview(picked)) {
-      onpreview(await enclosing.preview(uploadForm(picked), onprogress));
-    } else {
-      const id = await enclosing.store(uploadForm(picked), onprogress);
+    const isStored = await storeUnchanged(picked, async (form) => {
+      const id = await enclosing.store(form, onprogress);
       files = [...files, { id, name }];
-    }
+    });
+    if (!isStored) onpreview(await enclosing.preview(uploadForm(picked), onprogress));
   }
 
   async function chosen(from: HTMLInputElement) {

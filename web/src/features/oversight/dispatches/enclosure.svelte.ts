@@ -1,7 +1,7 @@
 /** The file of a dispatch, from choosing it until the server has it. */
 import { upload } from '$lib/api/files';
 import type { Preview } from '$lib/api/types';
-import { needsPreview, uploadForm } from '$features/documents/papers/attachment-files';
+import { storeUnchanged, uploadForm } from '$features/documents/papers/attachment-files';
 
 export class Enclosure {
   /** A converted file that the officer must look at before it is sent. */
@@ -29,12 +29,9 @@ export class Enclosure {
   /** Uploads the chosen files, if any. Resolves to false if their preview must be confirmed first. */
   async upload(): Promise<boolean> {
     if (this.sha256 || !this.#files.length) return true;
-    if (await needsPreview(this.#files)) {
-      this.preview = await upload('/api/officer/previews', uploadForm(this.#files));
-      return false;
-    }
-    await this.#store(uploadForm(this.#files));
-    return true;
+    if (await storeUnchanged(this.#files, (form) => this.#store(form))) return true;
+    this.preview = await upload('/api/officer/previews', uploadForm(this.#files));
+    return false;
   }
 
   async confirm(preview: Preview) {
