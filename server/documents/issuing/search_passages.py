@@ -48,6 +48,7 @@ def index_issued(
 def drop_from_index(conn: Connection, session_id: str, names: Collection[str]) -> None:
     for name in names:
         search_index.put_documents(conn, session_id, (), title_of(name))
+    search_index.erase_deleted_words(conn)
 
 
 def document_passages(

@@ -63,6 +63,12 @@ def put_documents(
     _replace(conn, session_id, passages, passage.c.kind == "document", *title_conditions)
 
 
+def erase_deleted_words(conn: Connection) -> None:
+    """Rewrites SQLite's index, which would otherwise keep the words of deleted passages."""
+    if conn.dialect.name == "sqlite":
+        conn.execute(text("INSERT INTO passage_words(passage_words) VALUES ('optimize')"))
+
+
 def _replace(
     conn: Connection, session_id: str, passages: Iterable[Passage], *conditions: Any
 ) -> None:
