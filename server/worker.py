@@ -38,6 +38,7 @@ from server.ops.backup.restored_copy import require_original
 from server.ops.condition import HealthStatus
 from server.ops.monitoring.monitor import Monitor
 from server.ops.onboarding import jobs as onboarding
+from server.ops.remains import jobs as remains
 from server.ops.security_log import jobs as security_log
 from server.outbox_kinds import lanes
 from server.oversight.confirmations import jobs as confirmations
@@ -111,6 +112,7 @@ class Worker:
             *review.jobs(services),
             *roster.jobs(services),
             *backup.jobs(services),
+            *remains.jobs(services),
             *onboarding.jobs(services),
             *security_log.jobs(services),
             *confirmations.jobs(services),

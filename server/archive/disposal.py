@@ -17,6 +17,7 @@ from server.base.interface_text import InterfaceText
 from server.base.texts import say
 from server.base.times import date_vi, from_text
 from server.recordings.retention import status as retention_status
+from server.recordings.retention.remains import describe_remains
 from server.recordings.retention.rules import RetentionState, changes_for_action
 from server.recordings.retention_models import Keeping, KeepingBody
 from server.secret_ballots.queries import ballots
@@ -151,7 +152,7 @@ def describe_disposal(
     conn: Connection, session_id: str, kind: DisposalKind, actor: Actor, admin: bool
 ) -> Disposal:
     state, row = load_disposal_state(conn, session_id, kind, actor.today)
-    sentences = _sentences(state, store.get_disposal(conn, session_id, kind), actor.today)
+    sentences = _sentences(conn, state, store.get_disposal(conn, session_id, kind), actor.today)
     view = retention_status.build_retention_view(conn, state, row, actor, admin, sentences)
     if state.is_request_overruled(actor.today):
         view = view.model_copy(update={"state": "kept"})
@@ -178,7 +179,9 @@ def pending(conn: Connection, actor: Actor) -> list[Disposal]:
     ]
 
 
-def _sentences(state: DisposalState, row: DisposalRow, today: date) -> Iterator[str]:
+def _sentences(
+    conn: Connection, state: DisposalState, row: DisposalRow, today: date
+) -> Iterator[str]:
     if done := row.destroyed:
         day = date_vi(from_text(done["time"]))
         # Records up to release 0.5.0 name their ruling only inside the sentence `rule`.
@@ -187,8 +190,9 @@ def _sentences(state: DisposalState, row: DisposalRow, today: date) -> Iterator[
         else:
             yield say("archive.disposal.done_by_default", day=day)
         yield from retention_status.describe_actions(state)
-        yield say("archive.disposal.copies")
-        if not row.wiped_at:
+        if row.wiped_at:
+            yield from describe_remains(conn, row.wiped_at)
+        else:
             yield say("archive.disposal.wiping")
         return
     if state.is_request_overruled(today):

@@ -60,6 +60,7 @@ class HealthStatus:
     disks: dict[str, int] = field(default_factory=dict)  # free bytes, by the disk's purpose
     disk_needed: int = 0  # bytes, for the recordings of the coming week
     upload_waits: datetime | None = None  # since when the recording store refuses uploads
+    versions_kept: bool = False  # a bucket refuses to delete the versions of destroyed files
     certificate_ends: datetime | None = None  # the earliest expiry
     certificate_faults: Mapping[str, str] = field(default_factory=dict)  # sentences by alarm
     bad_trust_files: tuple[str, ...] = ()  # names in the trust folder
@@ -150,6 +151,8 @@ def _storage_alarms(health: HealthStatus, now: datetime) -> list[Alarm]:
         alarms.append(Alarm("disk_short", params={"free": free, "needed": health.disk_needed}))
     if health.upload_waits and now - health.upload_waits > UPLOAD_WAITS:
         alarms.append(Alarm("upload_waits", params={"since": health.upload_waits}))
+    if health.versions_kept:
+        alarms.append(Alarm("versions_kept"))
     if health.storage != "ok":
         alarms.append(Alarm("storage_away"))
     return alarms

@@ -16,6 +16,7 @@ from server.ops.backup.dumps import (
     schema_version_of,
 )
 from server.ops.queries import heartbeats
+from server.ops.remains.database_copies import AFTER_UPGRADE, BEFORE_UPGRADE, KEPT_FOR
 from server.store.database import Database
 from server.store.installation_keys import has_schema
 from server.store.meeting import sessions
@@ -48,7 +49,7 @@ def upgrade_database(config: Config, database: Database, *, at_once: bool = Fals
         _require(database, version, "" if at_once else "session")
         saved_copy = _save_database_copy(config, _pre_upgrade_dir(config))
         upgrade(database)
-    return say("upgrade.done", found=version, ours=head(), file=saved_copy)
+    return say("upgrade.done", found=version, ours=head(), file=saved_copy, days=KEPT_FOR.days)
 
 
 def _require(database: Database, version: str, session: str) -> None:
@@ -83,10 +84,11 @@ def roll_back_upgrade(config: Config, *, at_once: bool = False) -> str:
         if not at_once and (titles := database.write_blocking(sessions.held_since, upgraded)):
             params = {"day": date_vi(upgraded), "titles": ", ".join(titles)}
             raise UpgradeRefused(say("upgrade.held_since", **params))
-        aside = f"after-upgrade-{datetime.now(UTC):%Y%m%d-%H%M%S-%f}"
+        aside = f"{AFTER_UPGRADE}{datetime.now(UTC):%Y%m%d-%H%M%S-%f}"
         newer = _save_database_copy(config, config.data_dir / aside)
         roll_back_database(database, saved_copy)
-        return say("upgrade.back", found=database.write_blocking(current), file=newer)
+        version = database.write_blocking(current) or ""
+        return say("upgrade.back", found=version, file=newer, days=KEPT_FOR.days)
 
 
 def _save_database_copy(config: Config, folder: Path) -> Path:
@@ -99,4 +101,4 @@ def _save_database_copy(config: Config, folder: Path) -> Path:
 
 
 def _pre_upgrade_dir(config: Config) -> Path:
-    return config.data_dir / "before-upgrade"
+    return config.data_dir / BEFORE_UPGRADE

@@ -3,12 +3,15 @@
 Every process uses the store through it. The fixity check reads the files on this list,
 so a new kind of file needs no check of its own. A name is removed before its file
 changes and added afterwards, so a crash causes no false alarm.
+
+Whatever is deleted through it also loses its old versions in a bucket.
 """
 
 import asyncio
 import hashlib
 
 from server.base.errors import Unavailable
+from server.store.archive import remains
 from server.store.archive import stored_files as store
 from server.store.core import Blobs, BlobStream, CoreServices
 from server.store.database import Database
@@ -40,11 +43,16 @@ class InventoriedBlobs:
         await self._forget(name)
         await self.files.delete(name)
         await self._forget(name)  # a scan may have listed it meanwhile
+        await remains.purge(self.database, self.files, "blobs", name)
 
     async def clear(self, folder: str) -> None:
         await self.database.write(store.forget_folder, folder)
         await self.files.clear(folder)
         await self.database.write(store.forget_folder, folder)
+        await remains.purge(self.database, self.files, "blobs", folder)
+
+    async def purge(self, name: str) -> bool:
+        return await self.files.purge(name)
 
     async def get(self, name: str) -> bytes:
         return await self.files.get(name)

@@ -27,6 +27,7 @@ from obstore.store import S3Store
 
 from recording import packs
 from server.base.errors import Unavailable
+from server.store.bucket_versions import VersionsKept, VersionsUnlisted, delete_old_versions
 from server.store.core import Blobs, BlobStream
 from signaling.shared.files import exists, files_below
 from signaling.shared.tasks import spawn
@@ -109,6 +110,9 @@ class LocalBlobs:
         path = self._path(name)
         with translate_os_errors():
             await asyncio.to_thread(path.unlink, missing_ok=True)
+
+    async def purge(self, name: str) -> bool:
+        return True  # a folder keeps no versions
 
     async def check(self) -> None:
         """Raises Unavailable unless a file could be written now."""
@@ -343,6 +347,19 @@ class S3Blobs:
                 await obstore.delete_async(self.store, name)
         except BlobMissing:
             return
+
+    async def purge(self, name: str) -> bool:
+        try:
+            with translate_s3_errors(validate_name(name)):
+                await delete_old_versions(self.store, name, self.silence)
+        except VersionsUnlisted:  # some providers have no versions, and some keys no such right
+            with suppress(Unavailable):
+                return not await self.assigns_versions()
+        except (VersionsKept, Unavailable) as error:
+            log.warning("versions_kept", reason=str(error))
+        else:
+            return True
+        return False
 
     async def check(self) -> None:
         """Raises Unavailable unless an object could be written now."""

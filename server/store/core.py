@@ -42,6 +42,10 @@ class Blobs(Protocol):
         """Deletes every blob whose name starts with `folder/`."""
         ...
 
+    async def purge(self, name: str) -> bool:
+        """Deletes the old versions of a blob or folder. Returns False if some may remain."""
+        ...
+
     async def list_folder(self, folder: str) -> list[str]:
         """Returns the names that start with `folder/`."""
         ...

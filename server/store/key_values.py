@@ -22,7 +22,8 @@ from server.store.tables.ops import upkeep
 # `unmatched/<peer id>` (the bodies that it claims and we lack), `gateway` (its last heartbeat),
 # `gateway_refusals` (refused calls), `running` and `off/<time>` (see `store/downtime.py`),
 # `recess/<session id>` (the planned minutes of a running recess), `report_obstacle/<session id>`.
-# `store/federation/restores.py` and `restore_waits.py` name those of a restore.
+# `store/federation/restores.py` and `restore_waits.py` name those of a restore, and
+# `store/archive/remains.py` those of what is left after a destruction.
 
 _GET = select(upkeep).where(upkeep.c.name == bindparam("key"))
 

@@ -42,7 +42,7 @@ SHARED = {"Decoder", "Findings", "Kind", "RevocationData", "is_office", "may_be_
 SHARED |= {"wav", "__name__"}
 OUTSIDE = {
     *names("recording", "synthetic webm"),
-    *names("server", "accounts.messages.sms base.settings.messages"),
+    *names("server", "accounts.messages.sms base.settings.messages store.bucket_versions"),
     *names("server", "recordings.films.cards session.law.paper_ballots"),
     *names("server.documents.render", "docx pdf"),
     *names("server.documents.signatures", "isolation keys timestamps token_subprocess"),

@@ -21,7 +21,7 @@ _DATABASE_ALARMS = (  # alarms that can be determined only from the database
     *("committee_older", "cell_newer", "outbox_fault", "email_failing", "sms_failing"),
     *("push_failing", "ruling_missing", "cells_unclear", "gateway_away", "restore_unreviewed"),
     *("clock_unreviewed", "retention_unreadable", "backup_unreadable", "security_log_changed"),
-    *("peer_moved", "report_folder_failing"),
+    *("peer_moved", "report_folder_failing", "versions_kept"),
 )
 # While the alarm of a key is active, the alarms listed for it are not reported as ended.
 HIDES = {

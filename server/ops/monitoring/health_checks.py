@@ -34,7 +34,7 @@ from server.ops.tls.certificates import CertificateReport, inspect_certificate, 
 from server.recordings.storage import disk_space
 from server.recordings.transcription import health as transcription_health
 from server.store import key_values, leases
-from server.store.archive import gate
+from server.store.archive import gate, remains
 from server.store.core import CoreServices
 from server.store.database import FULL, Connection
 from server.store.federation import outbox, routing
@@ -89,6 +89,7 @@ async def check_health(services: CoreServices, probes: ProbeState, now: datetime
         disks=_free_disk_space(config),
         disk_needed=stored_health.disk_needed,
         upload_waits=stored_health.upload_waits,
+        versions_kept=stored_health.versions_kept,
         certificate_ends=min(
             (cert.expires_at for cert in certificates if cert.expires_at), default=None
         ),
@@ -171,6 +172,7 @@ class _StoredHealth:
     moved_peers: tuple[str, ...] = ()
     disk_needed: int = 0
     upload_waits: datetime | None = None
+    versions_kept: bool = False
     overloaded_at: datetime | None = None
     backups: BackupStatus | None = None
     unsent: Mapping[str, datetime] = field(default_factory=dict)
@@ -214,6 +216,7 @@ def _read_stored_health(conn: Connection, config: Config, now: datetime) -> _Sto
         moved_peers=names_of_moved_peers(conn),
         disk_needed=disk_space.bytes_needed(conn, bool(config.recording_url), now),
         upload_waits=upload_waits_at,
+        versions_kept=bool(remains.kept_versions(conn)),
         overloaded_at=overloaded_at,
         backups=backup_status(conn),
         unsent=alert_receivers.failed_receivers(conn),

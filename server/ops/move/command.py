@@ -19,6 +19,7 @@ from server.ops.backup.queries import check_logs
 from server.ops.command_log import describe_command
 from server.ops.queries import heartbeats
 from server.ops.queries.command_entries import write_command
+from server.ops.remains.database_copies import KEPT_FOR
 from server.ops.setup.command import save, start_command
 from server.secret_ballots.tables import box_secret
 from server.store import schema
@@ -76,7 +77,10 @@ def move_database(
     if address != config.database_url:
         report(_switch_settings(env, settings, address, user))
     start = start_command(settings or settings_file.DEFAULT, is_running=False)
-    report(say("move.next", command=start, file=file))
+    if file == default_sqlite_file(config):
+        report(say("move.next", command=start, file=file, days=KEPT_FOR.days))
+    else:
+        report(say("move.next_own_file", command=start, file=file))
 
 
 def _read_address(target: str) -> str:

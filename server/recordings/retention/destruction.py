@@ -32,7 +32,7 @@ from server.recordings.retention_models import DestructionCertificate
 from server.recordings.storage import committee_copies, derived, segments
 from server.recordings.storage.disk import recording_directory
 from server.store.accounts.security_log import write_audit
-from server.store.archive import gate, retention
+from server.store.archive import gate, remains, retention
 from server.store.blobs import remove_tree, translate_os_errors
 from server.store.core import CoreServices
 from server.store.database import Connection
@@ -244,19 +244,28 @@ async def _manifest(services: CoreServices, session_id: str) -> Manifest:
 
 
 async def _wipe(services: CoreServices, session_id: str) -> None:
+    await delete_files(services, session_id)
+    await services.database.clear_journal()
+    await services.database.write(retention.change, session_id, {"wiped_at": services.clock()})
+    log.info("recording_destroyed", session=session_id)
+
+
+async def delete_files(services: CoreServices, session_id: str) -> None:
     """Deletes a recording's keys, media and derived files, keeping only its manifest."""
     await session_keys.destroy_keys(services, session_id)
     if session_keys.is_cell(services):
         with translate_os_errors():
             await asyncio.to_thread(_empty, recording_directory(services, session_id))
         if store := segments.recording_store(services):
-            await store.delete(f"{session_id}/{session_keys.OWN_KEY_FILE}")
-            await store.clear(f"{session_id}/segments")
+            key_file = f"{session_id}/{session_keys.OWN_KEY_FILE}"
+            segment_folder = f"{session_id}/segments"
+            await store.delete(key_file)
+            await store.clear(segment_folder)
+            for name in (key_file, segment_folder):
+                await remains.purge(services.database, store, "recordings", name)
     await services.blobs.clear(committee_copies.folder(session_id))
     await services.blobs.clear(derived.folder(session_id))
     await services.blobs.delete(f"thumbnail/{session_id}.jpg")  # earlier versions kept one
-    await services.database.write(retention.change, session_id, {"wiped_at": services.clock()})
-    log.info("recording_destroyed", session=session_id)
 
 
 def _empty(folder: Path) -> None:

@@ -9,6 +9,7 @@ from server.base.errors import NotFound
 from server.base.texts import say, stored_text
 from server.base.times import date_vi, from_text, to_text
 from server.base.user_text import one_line
+from server.recordings.retention.remains import describe_remains
 from server.recordings.retention.rules import (
     ActionRecord,
     RetentionPeriod,
@@ -119,7 +120,7 @@ def audit_and_notify(
 
 def describe_retention(conn: Connection, session_id: str, actor: Actor, admin: bool) -> Keeping:
     state, row = load_retention_state(conn, session_id, actor.today)
-    return build_retention_view(conn, state, row, actor, admin, _sentences(state, row))
+    return build_retention_view(conn, state, row, actor, admin, _sentences(conn, state, row))
 
 
 def build_retention_view(
@@ -188,13 +189,13 @@ def _responsible_accounts(conn: Connection, row: RetainedSession, today: date) -
     return set(assignments.followers(conn, (row.peer_id, row.cell_id), today))
 
 
-def _sentences(state: RetentionState, row: RetainedSession) -> Iterator[str]:
+def _sentences(conn: Connection, state: RetentionState, row: RetainedSession) -> Iterator[str]:
     for text in (row.certificate, row.cells_certificate):
         if text:
             yield describe_certificate(json.loads(text))
             yield from loss_sentences(json.loads(text))
     if state.destroyed:
-        yield say("vault.backups" if row.wiped_at else "vault.wiping")
+        yield from describe_remains(conn, row.wiped_at) if row.wiped_at else [say("vault.wiping")]
         return
     yield _rule(state.term)
     if state.until and state.term.months:

@@ -49,6 +49,10 @@ def pending(conn: Connection) -> Sequence[DisposalRow]:
     return fetch_all(conn, DisposalRow, query.order_by(*disposal.primary_key))
 
 
+def wiped(conn: Connection) -> Sequence[DisposalRow]:
+    return fetch_all(conn, DisposalRow, select(disposal).where(disposal.c.wiped_at.is_not(None)))
+
+
 def on_hold(conn: Connection, peer_id: str) -> list[str]:
     """Returns the ids of the peer's sessions that have a legal hold here, or may have lost one."""
     sent = select(inbox.c.session_id).filter_by(peer_id=peer_id)

@@ -74,6 +74,11 @@ def to_destroy(conn: Connection) -> Sequence[KeptRecordingRow]:
     return fetch_all(conn, KeptRecordingRow, query)
 
 
+def wiped(conn: Connection) -> Sequence[str]:
+    """Returns the sessions whose recording's files were deleted."""
+    return conn.scalars(select(kept.c.session_id).where(kept.c.wiped_at.is_not(None))).all()
+
+
 def pending(conn: Connection) -> Sequence[str]:
     """Returns the sessions whose recording has a destruction request, then those on hold."""
     has_request_or_hold = or_(kept.c.asked.is_not(None), kept.c.hold.is_not(None))

@@ -91,7 +91,7 @@ def test_every_alarm_can_be_triggered_and_has_message_and_documentation() -> Non
         HealthStatus(upload_waits=NOW - hour, damaged=1, history_differs=True),
         HealthStatus(security_log_changed=True, report_folder_problem="Hết chỗ."),
         HealthStatus(gate_reasons=dict.fromkeys(gate.REASONS, "")),
-        HealthStatus(ruling_missing=True, sms_unchecked=True),
+        HealthStatus(ruling_missing=True, sms_unchecked=True, versions_kept=True),
         HealthStatus(unclear_cells=3, silent_peers=("Xã Thử",)),
         HealthStatus(moved_peers=("Chi bộ Thử",)),
         HealthStatus(older_committees=("Đảng ủy (0.1.0)",), newer_cells=("Chi bộ (9.0.0)",)),

@@ -1,0 +1,1 @@
+"""Removes what is left of destroyed records in database copies and in buckets."""
