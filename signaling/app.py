@@ -161,8 +161,7 @@ async def healthz(request: Request) -> Response:
 
 async def metrics(request: Request) -> Response:
     engine = cast(Engine, request.app.state.engine)
-    host = request.client.host if request.client else ""
-    if not may_read_metrics(engine.config, request.headers, host):
+    if not may_read_metrics(engine.config, request.headers):
         return PlainTextResponse("not allowed", status_code=401)
     registry = CollectorRegistry()
     connections = [c for runtime in engine.rooms.values() for c in runtime.connections.values()]

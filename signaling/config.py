@@ -30,7 +30,7 @@ class MediaConfig:
     `node_ips` are the addresses put into ICE candidates; empty means `host` (`sfu.addresses`).
     `auto_create` makes rooms at the first join, as LiveKit does by default.
     `workers` processes share the rooms; each has the media ports `udp_port` and `tcp_port` plus
-    its index. `metrics_token` opens `/metrics`; without one it is for this machine alone.
+    its index. `metrics_token` opens `/metrics`; without one it is closed.
     `listen_fds` are signalling sockets that the parent process has opened.
     """
 

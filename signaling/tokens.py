@@ -12,7 +12,7 @@ from livekit.protocol.models import ParticipantPermission, TrackSource
 
 from signaling.config import MediaConfig
 from signaling.errors import Denied
-from signaling.shared.metrics_auth import has_token, may_scrape
+from signaling.shared.metrics_auth import has_token
 
 LEEWAY = 10.0  # seconds of clock difference forgiven for `nbf` and `exp`
 REFRESH_TTL = 600  # seconds a refreshed token lives: LiveKit's default
@@ -172,7 +172,6 @@ def worker_key(config: MediaConfig) -> str:
     return hmac.new(config.api_secret.encode(), b"worker-metrics", hashlib.sha256).hexdigest()
 
 
-def may_read_metrics(config: MediaConfig, headers: Mapping[str, str], address: str) -> bool:
+def may_read_metrics(config: MediaConfig, headers: Mapping[str, str]) -> bool:
     """Returns whether a request is from an allowed scraper or this engine's control process."""
-    from_control = has_token(worker_key(config), headers)
-    return from_control or may_scrape(config.metrics_token, headers, address)
+    return has_token(worker_key(config), headers) or has_token(config.metrics_token, headers)

@@ -18,6 +18,7 @@ from server.store.accounts.rulings import rules_on
 from server.store.caller import Principal
 from server.store.core import CoreServices
 from server.store.database import Connection
+from signaling.shared.metrics_auth import has_token
 
 SEEN_EVERY = timedelta(minutes=5)  # how often "last seen" is written
 MAX_TOKEN_LENGTH = 100  # a longer cookie is not looked up
@@ -62,6 +63,18 @@ async def authenticate(services: CoreServices, request: HTTPConnection, now: dat
     if principal.sign_in_id and is_usable and now - last_seen > SEEN_EVERY:
         await services.database.write_batched(sign_ins.touch, principal.sign_in_id, now)
     return principal
+
+
+def has_service_key(services: CoreServices, request: HTTPConnection) -> bool:
+    """Whether the request bears the key of one of our own processes, or the metrics token."""
+    config = services.config
+    keys = (
+        config.recorder_service_key.value,
+        config.gateway.service_key,
+        worker_key(services.keys),
+        config.metrics_token.value,
+    )
+    return any(has_token(key, request.headers) for key in keys)
 
 
 def _service_principal(services: CoreServices, bearer_key: bytes) -> Principal:

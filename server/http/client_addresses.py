@@ -10,12 +10,11 @@ from starlette.requests import HTTPConnection
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from server.base.errors import TooMany
-from server.http.authenticate import authenticate
+from server.http.authenticate import authenticate, has_service_key
 from server.http.problems import problem_response
 from server.http.rate_limits import ADDRESS_RATE
 from server.http.services import Services
 from signaling.shared.connection_limits import network
-from signaling.shared.metrics_auth import may_scrape
 
 # Path limit in characters, five times our longest. Route matching can be quadratic in the length.
 LONGEST_PATH = 1000
@@ -44,8 +43,9 @@ class AddressRateLimit:
         await self.app(scope, receive, send)
 
     async def _refusal(self, request: HTTPConnection) -> Exception | None:
-        if may_scrape("", request.headers, request.client.host if request.client else ""):
-            return None  # our own processes
+        # Not by address: behind a proxy that forwards none, everybody seems to be local.
+        if has_service_key(self.services, request):
+            return None
         try:
             self.services.rate_limiter.require(client_address(request), ADDRESS_RATE)
         except TooMany as refusal:

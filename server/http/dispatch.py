@@ -38,7 +38,7 @@ from server.http.routing import PEERS, Route, Who
 from server.http.security_events import log_refusal, set_logged_account
 from server.http.services import Services
 from server.store.caller import Principal
-from signaling.shared.metrics_auth import may_scrape
+from signaling.shared.metrics_auth import has_token
 from signaling.shared.sockets import close, reporting_failure
 from voting.translatable import join
 
@@ -280,9 +280,7 @@ async def model_response(model: Model, request: Request) -> Response:
 
 
 def authenticate_scraper(services: Services, request: Request) -> Principal:
-    """Authenticates a metrics request by its token, or as a direct local connection."""
-    host = request.client.host if request.client else ""
-    is_allowed = may_scrape(services.config.metrics_token.value, request.headers, host)
+    is_allowed = has_token(services.config.metrics_token.value, request.headers)
     return Principal("metrics" if is_allowed else "anonymous")
 
 

@@ -55,7 +55,7 @@ class Who(Enum):
     LOWER_COMMITTEE = "lower_committee"  # a committee's installation that reports here
     PEER_BELOW = "peer_below"  # either of these
     OWN_COMMITTEE = "witness"  # the committee that this cells' installation reports to
-    METRICS = "metrics"  # loopback, or the metrics token
+    METRICS = "metrics"  # the metrics token
 
 
 class StepUp(Enum):

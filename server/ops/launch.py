@@ -21,7 +21,13 @@ from server.base import machine
 from server.base.child_processes import child_command
 from server.base.errors import Unavailable
 from server.base.keys import ensure_secret, write_secret
-from server.base.settings.key_folder import API_KEY, RECORDER_FILES, SECRET_FILES
+from server.base.settings.key_folder import (
+    API_KEY,
+    METRICS_FILE,
+    METRICS_TOKEN,
+    RECORDER_FILES,
+    SECRET_FILES,
+)
 from server.base.terminal import show
 from server.base.texts import say
 from server.config import Config, is_here, names_own_engine, settings_reader
@@ -84,9 +90,12 @@ def with_secrets(env: Mapping[str, str]) -> dict[str, str]:
     full_env = {"CHIBO_KEYS": str(keys), **env}
     with closing(Database(config.database_url)) as database:
         _query_database(lambda: open_keys(config, database), database)
+    reader = settings_reader(env)
+    if not reader.has_secret(METRICS_TOKEN):
+        with suppress(OSError):  # with a read-only key folder, the metrics stay closed
+            full_env[METRICS_TOKEN] = ensure_secret(keys / METRICS_FILE)
     if _kind(env) != "cell":
         return full_env  # only a cell holds sessions and needs the media and recorder secrets
-    reader = settings_reader(env)
     for name, file in SECRET_FILES.items():
         is_needed = name != "CHIBO_SIP_SERVICE_KEY" or config.gateway.enabled
         if is_needed and not reader.has_secret(name):
@@ -127,25 +136,26 @@ def programs(plan: Plan) -> list[Program]:
     env = _child_env(plan)
     kind = config.installation_kind
     app_url = env["CHIBO_APP_URL"]
-    ready = readiness_probe(app_url, ("database",))
+    key = config.metrics_token.value
+    ready = readiness_probe(app_url, ("database",), key)
     children = [Program(f"{kind}/app", ("app",), env, ready, hangs=unresponsive_probe(app_url))]
     if plan.media:
         children.append(_media_program(plan, kind, env))
     if kind == "cell":
         # The recorder's links to the engine are inside this machine or network.
         recorder_env = env | {"LIVEKIT_INTERNAL_URL": _socket_url(config.livekit_internal_url)}
-        ready = readiness_probe(app_url, ("recorder",))
-        hangs = missing_heartbeat_probe(app_url, "recorder")
+        ready = readiness_probe(app_url, ("recorder",), key)
+        hangs = missing_heartbeat_probe(app_url, "recorder", key)
         children.append(
             Program(f"{kind}/recorder", ("recorder",), recorder_env, ready, hangs=hangs)
         )
-    ready = readiness_probe(app_url, ("worker",))
-    hangs = missing_heartbeat_probe(app_url, "worker")
+    ready = readiness_probe(app_url, ("worker",), key)
+    hangs = missing_heartbeat_probe(app_url, "worker", key)
     children.append(Program(f"{kind}/worker", ("worker",), env, ready, hangs=hangs))
     if config.words.recognises:
         children.append(Program(f"{kind}/scribe", ("scribe",), env, _always_ready))
     if config.gateway.enabled:  # sessions do not wait for it, and start without it
-        hangs = lost_heartbeat_probe(app_url, "gateway")
+        hangs = lost_heartbeat_probe(app_url, "gateway", key)
         children.append(Program(f"{kind}/gateway", ("gateway",), env, _always_ready, hangs=hangs))
     return children
 
@@ -158,7 +168,7 @@ def _media_program(plan: Plan, kind: str, env: dict[str, str]) -> Program:
         name=f"{kind}/media",
         command=("media",),
         env=env,
-        ready=readiness_probe(env["CHIBO_APP_URL"], ("media",)),
+        ready=readiness_probe(env["CHIBO_APP_URL"], ("media",), plan.config.metrics_token.value),
         port=(media.host, media.port) if media.port else None,
         hangs=unresponsive_probe(url) if media.port else None,
     )

@@ -1,4 +1,7 @@
-"""HTTP probes that tell the supervisor whether a process is ready or hangs."""
+"""HTTP probes that tell the supervisor whether a process is ready or hangs.
+
+Their `key` is the metrics token, which exempts them from the limit per address.
+"""
 
 import asyncio
 import json
@@ -23,11 +26,12 @@ def _opener() -> urllib.request.OpenerDirector:
     return urllib.request.build_opener(no_proxy, urllib.request.HTTPSHandler(context=context))
 
 
-def _fetch(url: str, timeout: float) -> bytes | None:
+def _fetch(url: str, timeout: float, key: str = "") -> bytes | None:
     """Fetches a URL and returns the response body for any status, or None without a response."""
+    headers = {"Authorization": f"Bearer {key}"} if key.isascii() else {}
     try:
         try:
-            answer = _opener().open(url, timeout=timeout)
+            answer = _opener().open(urllib.request.Request(url, headers=headers), timeout=timeout)
         except urllib.error.HTTPError as error:
             answer = error
         with answer:
@@ -36,9 +40,11 @@ def _fetch(url: str, timeout: float) -> bytes | None:
         return None
 
 
-def fetch_readiness(url: str, timeout: float, query: str = "") -> dict[str, Any] | None:
+def fetch_readiness(
+    url: str, timeout: float, query: str = "", key: str = ""
+) -> dict[str, Any] | None:
     """The application's /readyz response, or None if chibo does not answer there."""
-    body = _fetch(f"{url}/readyz{query}", timeout) or b""
+    body = _fetch(f"{url}/readyz{query}", timeout, key) or b""
     try:
         readiness = json.loads(body)
     except ValueError:
@@ -48,11 +54,11 @@ def fetch_readiness(url: str, timeout: float, query: str = "") -> dict[str, Any]
     return None
 
 
-def readiness_probe(url: str, checks: tuple[str, ...]) -> Probe:
+def readiness_probe(url: str, checks: tuple[str, ...], key: str) -> Probe:
     """Returns a probe that passes when /readyz reports "ok" for all the given checks."""
 
     def ask() -> bool:
-        readiness = fetch_readiness(url, PROBE_SECONDS)
+        readiness = fetch_readiness(url, PROBE_SECONDS, key=key)
         return readiness is not None and all(
             readiness["checks"].get(check) == "ok" for check in checks
         )
@@ -72,21 +78,23 @@ def unresponsive_probe(url: str) -> Probe:
     return hangs
 
 
-def missing_heartbeat_probe(url: str, check: str) -> Probe:
+def missing_heartbeat_probe(url: str, check: str, key: str) -> Probe:
     """Returns a probe that is true when /readyz shows the database up but this process down."""
 
     async def hangs() -> bool:
-        readiness = await asyncio.to_thread(fetch_readiness, url, PROBE_SECONDS, "?processes=1")
+        readiness = await asyncio.to_thread(
+            fetch_readiness, url, PROBE_SECONDS, "?processes=1", key
+        )
         checks = readiness["checks"] if readiness else {}
         return checks.get("database") == "ok" and checks.get(check) == "away"
 
     return hangs
 
 
-def lost_heartbeat_probe(url: str, check: str) -> Probe:
+def lost_heartbeat_probe(url: str, check: str, key: str) -> Probe:
     """Like `missing_heartbeat_probe`, but false until the process has been ready once."""
-    ready = readiness_probe(url, (check,))
-    missing = missing_heartbeat_probe(url, check)
+    ready = readiness_probe(url, (check,), key)
+    missing = missing_heartbeat_probe(url, check, key)
     was_ready = False
 
     async def hangs() -> bool:

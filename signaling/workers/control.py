@@ -128,7 +128,7 @@ class Control:
         if path == "/healthz":
             return self._health()
         if path == "/metrics":
-            if not may_read_metrics(self._config, request.headers, _client_address(connection)):
+            if not may_read_metrics(self._config, request.headers):
                 return Response(401, b"not allowed")
             return Response(200, (await self._metrics()).encode(), PROMETHEUS)
         return Response(404, b"not found")
@@ -189,15 +189,6 @@ class Control:
             ("chibo_media_lost_workers", "Workers that ended by themselves", self._pool.restarts),
         ]
         return merge_metrics(pages) + "".join(gauge(*sample) for sample in pool_gauges)
-
-
-def _client_address(connection: socket.socket) -> str:
-    """Returns the client's IP address; "" if TLS was terminated here or it has gone."""
-    try:
-        name = connection.getpeername()
-    except OSError:
-        return ""
-    return str(name[0]) if isinstance(name, tuple) else ""
 
 
 def merge_metrics(pages: Mapping[int, str]) -> str:

@@ -97,7 +97,9 @@ class Commune:
     def yielding(self) -> int:
         """Returns the highest load shedding level among the media workers."""
         url = f"http://127.0.0.1:{self.media_port}/metrics"
-        with suppress(OSError), urllib.request.urlopen(url, timeout=3) as answer:
+        token = {"Authorization": f"Bearer {self.config.metrics_token.value}"}
+        request = urllib.request.Request(url, headers=token)
+        with suppress(OSError), urllib.request.urlopen(request, timeout=3) as answer:
             samples = [line.split() for line in answer.read().decode().splitlines()]
             return max(int(float(s[1])) for s in samples if s[0].startswith("chibo_media_yielding"))
         return 0

@@ -17,6 +17,7 @@ import httpx
 from tests.support.chromium import LEAN
 from tests.support.media_engine import COMMAND, KEY, SECRET, settings, token
 from tests.support.ports import free_port
+from tests.support.settings import SCRAPER
 
 __all__ = ["KEY", "SECRET", "free_port", "token"]  # with what follows, for the tests beside us
 
@@ -126,7 +127,7 @@ def worker_pids(engine: EngineProcess) -> list[int]:
 
 def samples(engine: EngineProcess, name: str) -> list[float]:
     """Returns a metric's value for each engine worker."""
-    page = httpx.get(engine.http + "/metrics").text
+    page = httpx.get(engine.http + "/metrics", headers=SCRAPER).text
     return [float(line.split()[-1]) for line in page.splitlines() if line.startswith(name + "{")]
 
 

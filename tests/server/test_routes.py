@@ -308,7 +308,7 @@ async def world(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[World
     folder = tmp_path_factory.mktemp("world")
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(server.app, "ROUTES", [replace(r, handler=_handler(r)) for r in ROUTES])
-        made = World(folder / "data", CHIBO_METRICS_TOKEN="m" * 40, **GATEWAY_ON)
+        made = World(folder / "data", **GATEWAY_ON)
     with capture_logs():  # the sessions have no logs, and the hub would print that at every turn
         async with made.running():
             await made.settle(folder)

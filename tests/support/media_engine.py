@@ -5,6 +5,8 @@ import sys
 
 from livekit import api
 
+from tests.support.settings import METRICS_TOKEN
+
 KEY, SECRET = "testkey", "a-secret-for-tests-of-32-bytes-or-more"
 COMMAND = (
     sys.executable,
@@ -22,6 +24,7 @@ def settings(port: int, **more: str) -> dict[str, str]:
     return {
         "LIVEKIT_API_KEY": KEY,
         "LIVEKIT_API_SECRET": SECRET,
+        "CHIBO_METRICS_TOKEN": METRICS_TOKEN,
         "CHIBO_MEDIA_PORT": str(port),
         "CHIBO_MEDIA_WORKERS": os.environ.get("CHIBO_MEDIA_WORKERS", "1"),
         "CHIBO_MEDIA_UDP_PORT": "0",

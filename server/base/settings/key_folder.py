@@ -9,7 +9,9 @@ from server.base.texts import say
 from signaling.shared.settings import SettingsReader
 
 API_KEY = "chibo"
-# The files that `chibo serve` creates in the key folder, by setting.
+METRICS_TOKEN = "CHIBO_METRICS_TOKEN"
+METRICS_FILE = "metrics.key"
+# The other files that `chibo serve` creates in a cell's key folder, by setting.
 SECRET_FILES = {
     "CHIBO_SERVICE_KEY": "service.key",
     "CHIBO_SIP_SERVICE_KEY": "gateway.key",
@@ -32,13 +34,13 @@ def with_key_folder(env: Mapping[str, str]) -> dict[str, str]:
     """
     read = settings_reader(env)
     full = dict(env)
-    if read.text("CHIBO_KIND", "cell") != "cell":
-        return full
+    is_cell = read.text("CHIBO_KIND", "cell") == "cell"
     keys = read.path("CHIBO_KEYS", read.path("CHIBO_DATA", Path("data")) / "keys")
-    unset = {f"{name}_FILE": file for name, file in SECRET_FILES.items() if not read.text(name)}
-    for name, file in (unset | RECORDER_FILES).items():
+    secrets = {METRICS_TOKEN: METRICS_FILE} | (SECRET_FILES if is_cell else {})
+    unset = {f"{name}_FILE": file for name, file in secrets.items() if not read.text(name)}
+    for name, file in (unset | (RECORDER_FILES if is_cell else {})).items():
         if not read.text(name) and os.access(keys / file, os.R_OK):
             full[name] = str(keys / file)
-    if settings_reader(full).has_secret("LIVEKIT_API_SECRET"):
+    if is_cell and settings_reader(full).has_secret("LIVEKIT_API_SECRET"):
         full["LIVEKIT_API_KEY"] = read.text("LIVEKIT_API_KEY", API_KEY)
     return full

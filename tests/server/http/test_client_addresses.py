@@ -10,6 +10,7 @@ from server.accounts.identity import throttling as slow
 from server.http import client_addresses
 from server.http.rate_limits import ANONYMOUS_RATE, RateLimit
 from signaling.shared.connection_limits import network
+from tests.support.settings import METRICS_TOKEN, SERVICE_KEY
 from tests.support.site import Site
 from tests.support.village import MEMBER, SECRETARY, Village
 from tests.support.village import village as village
@@ -67,6 +68,22 @@ async def test_flood_throttles_only_anonymous_requests_from_that_address(
     for path in ("/api/me", "/api/installation", "/healthz"):
         assert (await secretary("GET", path)).status_code == 200
         assert (await village.browser(home)("GET", path)).status_code != 429
+
+
+async def test_local_address_is_limited_but_our_own_processes_are_not(
+    site: Site, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Behind a proxy that sends no forwarding header, every request comes from this machine."""
+    monkeypatch.setattr(client_addresses, "HELD", 0)
+    monkeypatch.setattr(client_addresses, "ADDRESS_RATE", RateLimit("source", 2, 0.01))
+
+    async def status(key: str) -> int:
+        headers = {"Authorization": f"Bearer {key}"}
+        return (await site.browser("127.0.0.1")("GET", "/healthz", headers=headers)).status_code
+
+    own_keys = [SERVICE_KEY, METRICS_TOKEN, site.services.keys.worker_token]
+    keys = [*own_keys, "", "wrong", "", *own_keys]
+    assert [await status(key) for key in keys] == [200] * 5 + [429] + [200] * 3
 
 
 @pytest.mark.parametrize(

@@ -17,6 +17,7 @@ from server.store.archive.stored_files import REPAIRED_KEY
 from server.store.columns import whole_schema
 from server.store.federation import verdicts
 from server.worker import Worker
+from tests.support.settings import SCRAPER
 from tests.support.site import Site
 from tests.support.waiting import until
 
@@ -49,7 +50,7 @@ async def test_failing_job_shows_in_admin_api_and_metrics(
             return {job["name"]: job for job in jobs} if ran else {}
 
         shown = await until(all_have_run)
-        text = (await browser("GET", "/metrics")).text
+        text = (await browser("GET", "/metrics", headers=SCRAPER)).text
     assert [name for name, job in shown.items() if job["failures"]] == ["fixity_checks"]
     assert shown["fixity_checks"]["title"] == "Kiểm tra hồ sơ lưu trữ còn nguyên vẹn"
     assert shown["fixity_checks"]["last_error"] == "Kho tài liệu không trả lời"

@@ -52,6 +52,7 @@ from tests.support import post_office
 from tests.support.authority import Authority
 from tests.support.manual import LANGUAGES, page
 from tests.support.post_office import PostOffice
+from tests.support.settings import SCRAPER
 from tests.support.site import Site
 
 NOW = dt.datetime(2027, 3, 1, 8, tzinfo=dt.UTC)
@@ -221,7 +222,7 @@ async def readiness(site: Site) -> tuple[int, dict[str, Any]]:
 
 
 async def gauge(site: Site, name: str) -> float:
-    page = (await site.browser()("GET", "/metrics")).text
+    page = (await site.browser()("GET", "/metrics", headers=SCRAPER)).text
     return float(next(li.split()[1] for li in page.splitlines() if li.startswith(f"chibo_{name} ")))
 
 

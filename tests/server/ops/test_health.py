@@ -18,6 +18,7 @@ from server.store import leases
 from server.store.database import Connection
 from tests.server.ops.answering import answering
 from tests.support.ports import free_port
+from tests.support.settings import SCRAPER
 from tests.support.site import Site
 from tests.support.waiting import until
 
@@ -146,7 +147,10 @@ async def test_health_check_skips_further_queries_when_database_hangs(
     monkeypatch.setattr("server.ops.monitoring.health_checks.TIMEOUT", 0.2)
     monkeypatch.setattr(site.services.database, "read", frozen)
     assert "database_away" in (await site.browser()("GET", "/readyz")).json()["why"]
-    assert "chibo_database_writable 0" in (await site.browser()("GET", "/metrics")).text
+    assert (
+        "chibo_database_writable 0"
+        in (await site.browser()("GET", "/metrics", headers=SCRAPER)).text
+    )
     assert not {
         is_any_address_throttled,
         counts.all_counts,
@@ -154,19 +158,14 @@ async def test_health_check_skips_further_queries_when_database_hangs(
     } & set(queries)
 
 
-async def test_metrics_require_localhost_or_token(site: Site, tmp_path: Path) -> None:
-    page = await site.browser("127.0.0.1")("GET", "/metrics")
-    assert page.status_code == 200
+async def test_metrics_require_the_token_even_from_this_machine(site: Site, tmp_path: Path) -> None:
+    page = await site.browser("10.0.0.5")("GET", "/metrics", headers=SCRAPER)
     assert "chibo_http_requests_total" in page.text
-    assert (await site.browser("10.0.0.5")("GET", "/metrics")).status_code == 401
-    for header in ("X-Forwarded-For", "X-Real-IP", "Forwarded", "Via"):
-        proxied = {header: "203.0.113.9"}
-        assert (await site.browser()("GET", "/metrics", headers=proxied)).status_code == 401
-    guarded = Site(tmp_path / "guarded", CHIBO_METRICS_TOKEN="m" * 40)
-    async with guarded.running():
-        token = {"Authorization": "Bearer " + "m" * 40}
-        assert (await guarded.browser("10.0.0.5")("GET", "/metrics", headers=token)).is_success
-        assert (await guarded.browser("127.0.0.1")("GET", "/metrics")).status_code == 401
+    without_token = Site(tmp_path / "other", CHIBO_METRICS_TOKEN="")
+    async with without_token.running():
+        for local in (site.browser("127.0.0.1"), without_token.browser("127.0.0.1")):
+            for headers in ({}, {"Authorization": "Bearer "}):
+                assert (await local("GET", "/metrics", headers=headers)).status_code == 401
 
 
 async def test_openapi_document_is_cached(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -114,8 +114,8 @@ async def test_supervisor_restarts_hung_child(
 async def test_missing_heartbeat_means_hung_only_if_database_is_healthy(
     readiness: dict | None, hangs: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(process_probes, "fetch_readiness", lambda url, timeout, query: readiness)
-    assert await process_probes.missing_heartbeat_probe("", "worker")() == hangs
+    monkeypatch.setattr(process_probes, "fetch_readiness", lambda *_: readiness)
+    assert await process_probes.missing_heartbeat_probe("", "worker", "")() == hangs
 
 
 async def test_supervisor_gives_up_at_once_on_missing_executable(

@@ -158,7 +158,6 @@ def test_example_proxy_configs_pass_media_and_uploads_and_hide_metrics(
             # The application, not the proxy, refuses an oversized upload, with a readable message.
             answer = browser.post(PAPERS, content=b"x" * 51 * MB)
             assert (answer.status_code, "50 MB" in answer.text) == (413, True)
-            # A request through the proxy does not count as local.
             assert browser.get("/metrics").status_code == 401
             browser.get("/xac-nhan/the-members-token")
             for path, status in (("/", 3), ("/api/me", 4), ("/rtc/validate", 4)):
@@ -171,5 +170,8 @@ def test_example_proxy_configs_pass_media_and_uploads_and_hide_metrics(
         trusted.set_ciphers("AES:!AESGCM")
         with pytest.raises(httpx.ConnectError):
             httpx.get(site.url, verify=trusted, timeout=SOON)
-        assert httpx.get(f"http://127.0.0.1:{site.app}/metrics").status_code == 200
+        token = {"Authorization": f"Bearer {(site.folder / 'data/keys/metrics.key').read_text()}"}
+        for port in (site.app, site.media):
+            assert httpx.get(f"http://127.0.0.1:{port}/metrics").status_code == 401
+            assert httpx.get(f"http://127.0.0.1:{port}/metrics", headers=token).status_code == 200
     assert not any("the-members-token" in log.read_text() for log in site.folder.glob("*.log"))
