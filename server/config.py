@@ -37,7 +37,6 @@ MIN_SECRET = 32  # characters; an HS256 key shorter than its hash is weaker than
 KINDS = ("cell", "committee")
 # Recorded sessions of fifteen members, with all processes on one machine: docs/operating/scaling.md
 SESSIONS_PER_CORE = 8
-ON_TWO_CORES = 25
 
 
 _RECIPIENT = re.compile(r"age1[02-9ac-hj-np-z]{58}")  # Bech32, as age writes X25519 keys
@@ -202,7 +201,7 @@ class Config:
             ),
             sessions_at_once=read.number(
                 "CHIBO_SESSIONS_AT_ONCE",
-                _default_session_capacity(),
+                SESSIONS_PER_CORE * len(os.sched_getaffinity(0)),
                 NOT_A_NUMBER,
                 range(1_000_000),
             ),
@@ -395,11 +394,6 @@ def _origin(read: SettingsReader, name: str, default: str) -> str:
     host = f"[{host}]" if ":" in host else host
     default_port = {"http": 80, "https": 443}.get(parts.scheme)
     return f"{parts.scheme}://{host}" + (f":{port}" if port not in (None, default_port) else "")
-
-
-def _default_session_capacity() -> int:
-    cores = len(os.sched_getaffinity(0))
-    return max(SESSIONS_PER_CORE * cores, ON_TWO_CORES if cores > 1 else 0)
 
 
 def names_own_engine(env: Mapping[str, str]) -> bool:

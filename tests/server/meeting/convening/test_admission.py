@@ -3,14 +3,17 @@
 import asyncio
 from collections.abc import Awaitable, Iterable
 from datetime import timedelta
+from pathlib import Path
 from typing import Any
 
 import pytest
 
 from server.base.errors import Conflict
+from server.config import Config
 from server.meeting.convening.admission import CapacitySlot, alternative_start_times, has_capacity
 from tests.support.convening import SESSION, STARTS, Cell, draft_body
 from tests.support.desk import NOW
+from tests.support.settings import settings
 
 EVENING = NOW.replace(hour=12, minute=30)  # 19:30 in Vietnam
 HOUR = timedelta(hours=1)
@@ -119,3 +122,11 @@ class TestOnEitherDatabase:
         body = {"starts_at": STARTS.isoformat(), "place": "Trực tuyến", "reason": "Bão số 12"}
         moves = (cell.desk("POST", f"{SESSION}/reschedule", body, session_id=s) for s in ids)
         assert len(await granted(moves)) == 1
+
+
+@pytest.mark.parametrize(("cores", "sessions"), [(1, 8), (2, 16), (3, 24), (8, 64)])
+def test_default_limit_is_eight_sessions_per_core(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, cores: int, sessions: int
+) -> None:
+    monkeypatch.setattr("os.sched_getaffinity", lambda _pid: set(range(cores)))
+    assert Config.load(settings(tmp_path)).sessions_at_once == sessions
