@@ -30,7 +30,7 @@ from server.ops.speech_model.hub import FetchFailed, Hub, HubFile
 from server.recordings.recogniser.transducer import trial_error
 from signaling.shared.files import is_dir
 
-DEFAULT_MODEL = "g-group-ai-lab/gipformer1.5-68M-rnnt"
+DEFAULT_MODEL = "csukuangfj/sherpa-onnx-zipformer-vi-int8-2025-04-20"
 EXTRA_FILES = ("bpe.model", "bpe.vocab", "README.md", "LICENSE")
 _NAME = re.compile(r"\w[\w.-]*/\w[\w.-]*", re.ASCII)
 

@@ -106,6 +106,15 @@ def test_check_suggests_model_fetch_which_enables_captions(
     assert len(hub.sent) == 4
 
 
+def test_another_model_stays_in_use_until_the_default_is_fetched(hub: Any) -> None:
+    assert main(["model", "fetch", "g-group-ai-lab/gipformer1.5-68M-rnnt"]) == 0
+    assert config().words.captions
+    assert "gipformer" in checked()
+    hub.sha = SECOND
+    assert main(["model", "fetch"]) == 0
+    assert "csukuangfj/sherpa-onnx-zipformer-vi-int8-2025-04-20" in checked()
+
+
 def test_demo_hints_at_model_fetch_until_model_is_installed(
     hub: Any, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
