@@ -157,7 +157,14 @@ _PART: Shape = {
     "label?": nullable(str),
     "rows?": nullable([[_DRAFT_CELL]]),
 }
-_DRAFT_TASK: Shape = {"id": str, "person": nullable(str), "text": str, "due": nullable(DATE)}
+_DRAFT_TASK: Shape = {
+    "id": str,
+    "person": nullable(str),
+    "text": str,
+    "due": nullable(DATE),
+    "part?": str,
+    "unsettled?": bool,
+}
 _MATTER: Shape = {
     "purpose": one_of(*Purpose),
     "names?": [str],

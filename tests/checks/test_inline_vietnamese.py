@@ -48,6 +48,7 @@ ALLOWED = {
         "server/session/log": (
             "resolution resolution_labels resolution_outline resolution_references"
         ),
+        "server/session/law": "assignments",
         "server/session/minutes": "phrases",
         "voting": "wording",
     },

@@ -24,6 +24,8 @@ async def test_focus_moves_no_field_and_the_first_click_adds_a_task():
                     sheet = page.locator(".sheet", has=page.locator(".part"))
                     fields = sheet.locator(".part textarea")
                     await fields.last.fill("Giao đồng chí Lường Thị Sen thu tiền.")
+                    add = sheet.get_by_role("button", name="Đưa vào bảng phân công").last
+                    await expect(add).to_be_visible()
                     await page.evaluate("document.fonts.ready")
                     places = await sheet.evaluate(FIELD_PLACES)
                     for field in reversed(await fields.all()):
@@ -33,6 +35,5 @@ async def test_focus_moves_no_field_and_the_first_click_adds_a_task():
 
                     tasks = sheet.locator(".task")
                     task_count = await tasks.count()
-                    add = sheet.get_by_role("button", name="Đưa vào bảng phân công").last
                     await add.click(delay=100)
                     await expect(tasks).to_have_count(task_count + 1)

@@ -59,7 +59,9 @@ async def import_and_comment(chair: Screen, sen: Screen, account: Account, sessi
     await expect(point).to_have_value(LEVY)
     await point.fill(f"Giao đồng chí {SEN} thu tiền.")
     await chair.press("Đưa vào bảng phân công")
-    await expect(chair.page.get_by_label("Người thực hiện").locator(":checked")).to_have_text(SEN)
+    await expect(chair.page.get_by_role("group", name="Việc 1")).to_contain_text(
+        f"thực hiện: {SEN}"
+    )
     await chair.press("Xóa việc 1")
     await point.fill(LEVY)
     await chair.press("Lưu dự thảo")

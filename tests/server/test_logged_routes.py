@@ -54,7 +54,8 @@ recordings: finish_recording receive_checkpoint
 recovery: compare_revocations confirm_restore_review exchange_revocations
 register: revoke_permit
 rehearsal: end_rehearsal open_room report_result start_rehearsal
-resolution: import_file import_text put_comment save_draft withdraw_comment withdraw_draft
+resolution: import_file import_text put_comment read_points save_draft withdraw_comment
+    withdraw_draft
 retention: approve_cell_destruction change_replica_retention change_retention decide_destruction
     receive_key_deposit
 review: note_paper save_own save_summary set_deadline

@@ -30,7 +30,7 @@ NOT_EDITS = """
     AdviceBody AskBody AuthorisationBody CopyBody CsvBody DecisionBody DeviceKeyBody
     DispatchAnswerBody DisposalBody EnrolBody FilingBody KeepingBody NewKeyBody PurposeBody ReadBody
     ReasonBody RemarkBody ReminderBody RemovalBody ReplyBody ResendBody ResetBody ReviewBody
-    MemberChange PastedDraftBody PaperReceivedBody DeviceTestResult
+    MemberChange PastedDraftBody PaperReceivedBody DeviceTestResult TypedDraftBody
     CommitteeNoticeBody LibraryBody NoticeBody OpinionAnswerBody OpinionBody
     AbsenceAnswerBody PhonedReplyBody PrepareMonthBody
     RecordAnswerBody RecordEntryBody ReferralAnswerBody TaskReportBody

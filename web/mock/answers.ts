@@ -225,6 +225,7 @@ const bySession: Record<string, (id: string) => unknown> = {
     page: { committee: 'Đảng ủy xã Mường Tha', url: 'https://cap-tren.example/xac-nhan' },
   }),
   'task-reports': notebook.taskReports,
+  'draft-points': () => ({ points: { p4: { person: null, due: null, untracked: true } } }),
   'draft-sources': () => ({ sources: [] }),
   view: (id) => scenes[id]?.(),
   recording: (id) =>

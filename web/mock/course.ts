@@ -55,6 +55,7 @@ export function scoringView(): SessionView {
         },
       ],
       never_counted: [],
+      untracked: [],
       cut_sites: [],
       quorum_lost: [],
       excused_by_outage: [],

@@ -60,7 +60,8 @@ export const draft = (): S['DraftShown'] => ({
   })),
   tasks: tasks.map((task) => {
     const name = 'Hà Thị Mến';
-    return { ...task, ...kept, name, old_name: name, old_due: task.due };
+    const own = { part: null, place: '', unsettled: false };
+    return { ...task, ...kept, ...own, name, old_name: name, old_due: task.due };
   }),
   versions: [
     { ...made, number: 1, cause: 'circulated', at: at('08:00:00') },
@@ -155,7 +156,7 @@ export const preparedDrafts = (): S['PreparedDrafts'] => ({
       item_number: 5,
       version: 2,
       revision: '2',
-      text: { title, parts: draft().parts, tasks },
+      text: { title, parts: draft().parts, tasks: draft().tasks },
       labels: Object.fromEntries(draft().parts.map(({ id, label }) => [id, label])),
       comments: [
         {

@@ -1,12 +1,11 @@
 // @vitest-environment happy-dom
-/** The minutes on screen, the recording's badge and warning, and assignments in a draft. */
+/** The minutes on screen, and the recording's badge and warning. */
 import { mount, unmount } from 'svelte';
 import { expect, test } from 'vitest';
 import { act } from '../mock/sequence';
 import { baseView } from '../mock/session';
 import { barOf } from '../src/features/meeting/console/bar';
 import { unrecorded } from '../src/features/meeting/console/unrecorded';
-import { untrackedTask } from '../src/features/meeting/resolution/assignments';
 import { blocksOf } from '../src/features/session/minutes-blocks';
 import RecordingChip from '../src/lib/ui/RecordingChip.svelte';
 
@@ -59,39 +58,4 @@ test('both ways out stand beside a blocked approval', () => {
     'abandon',
     'agree_minutes',
   ]);
-});
-
-const PEOPLE = [
-  { id: 'a', name: 'Hà Thị Mến' },
-  { id: 'b', name: 'Lò Văn An' },
-  { id: 'c', name: 'Lò Văn An' },
-];
-const NOW = Date.parse('2026-12-03T12:00:00Z');
-
-test.each([
-  ['Giao đồng chí Hà Thị Mến lập danh sách trước ngày 15/01/2027.', ['a', '2027-01-15']],
-  ['Phân công đồng chí Mến theo dõi.', ['a', null]],
-  ['Giao cho đồng chí Lò Văn An, hạn 20/12.', [null, '2026-12-20']],
-  ['Tháng trước đã giao đồng chí Mến lập danh sách.', undefined],
-  ['Sửa đường giao thông trước ngày 15/01/2027.', undefined],
-])('the task offered for “%s”', (text, expected) => {
-  const task = untrackedTask({ text }, [], PEOPLE, NOW);
-  expect(task && [task.person, task.due]).toEqual(expected);
-  expect(untrackedTask({ text }, task ? [task] : [], PEOPLE, NOW)).toBeUndefined();
-});
-
-test.each([
-  ['Giao đồng chí Mến lập danh sách hộ nghèo.', false],
-  ['Giao đồng chí Mến lập xong danh sách các hộ trước ngày 15/01/2027.', false],
-  ['Giao đồng chí Hà Thị Mến thu đảng phí.', true],
-  ['Giao đồng chí Hà Thị Mến lập danh sách thanh niên.', true],
-  ['Giao đồng chí Hà Thị Mến thu đảng phí trước ngày 15/01/2027.', true],
-])('beside a task of the same person, “%s” is offered: %s', (text, offered) => {
-  for (const given of [
-    'Lập danh sách hộ nghèo',
-    'Giao đồng chí Hà Thị Mến lập danh sách hộ nghèo trước ngày 15/01/2027.',
-  ]) {
-    const tasks = [{ text: given, person: 'a', due: '2027-01-15' }];
-    expect(!!untrackedTask({ text }, tasks, PEOPLE, NOW)).toBe(offered);
-  }
 });

@@ -29,6 +29,7 @@ test.each([
 ])('the writing page names the items without notes: %j', (without_notes, expected) => {
   const check = {
     absences: [],
+    untracked: [],
     never_counted: [],
     cut_sites: [],
     quorum_lost: [],
@@ -65,6 +66,7 @@ test.each([
 test('the closing review says why an absent member may have tried to attend, and when the quorum was lost', () => {
   const check = {
     absences: [],
+    untracked: [],
     never_counted: [
       { person: 'p09', name: 'An', waited: false, connected: false, unreached: false },
       { person: 'p10', name: 'Ba', waited: true, connected: true, unreached: false },

@@ -50,6 +50,7 @@ ROUTES = [
     Route("PUT", "/api/sessions/{session_id}/drafts/{item_id}/comments/{part_id}", Who.PARTICIPANT, resolution_api.put_comment),
     Route("DELETE", "/api/sessions/{session_id}/drafts/{item_id}/comments/{part_id}", Who.PARTICIPANT, resolution_api.withdraw_comment),
     Route("GET", "/api/sessions/{session_id}/draft-sources", Who.SESSION_LEADER, sources.list_sources),
+    Route("POST", "/api/sessions/{session_id}/draft-points", Who.PARTICIPANT, sources.read_points, max_body=MAX_BODY),
     Route("POST", "/api/sessions/{session_id}/draft-import/text", Who.SESSION_LEADER, sources.import_text, max_body=MAX_BODY, rate=HEAVY_RATE),
     Route("POST", "/api/sessions/{session_id}/draft-import/file", Who.SESSION_LEADER, sources.import_file, max_body=MAX_FILE, rate=HEAVY_RATE),
 ]  # fmt: skip

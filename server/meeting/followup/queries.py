@@ -35,7 +35,7 @@ class EndedSessionEntry:
 
 
 def log_entries(
-    conn: Connection, cell_id: str, types: Iterable[str]
+    conn: Connection, cell_id: str, types: Iterable[str], session_ids: Iterable[str] | None = None
 ) -> Sequence[EndedSessionEntry]:
     """Returns the undestroyed log entries of these types from a cell's past sessions, in order."""
     beside = and_(
@@ -55,6 +55,8 @@ def log_entries(
             event_payload.c.body != "",
         )
     )
+    if session_ids is not None:
+        query = query.where(session.c.id.in_(list(session_ids)))
     return fetch_all(conn, EndedSessionEntry, query.order_by(session.c.closed_at, event.c.seq))
 
 

@@ -9,6 +9,7 @@ from pydantic import TypeAdapter
 from server.accounts.people import queries as roster_queries
 from server.base.names import title_order
 from server.base.texts import say
+from server.session.law.assignments import assignee
 from server.session.law.opening import abbreviate_names
 from server.session.log.events_convened import GroupLine, RoundLine
 from server.session.log.resolution import DraftTask, ResolutionText
@@ -107,10 +108,14 @@ def shared_text(text: ResolutionText, members: Sequence[MemberRow]) -> Resolutio
     def named(task: DraftTask) -> DraftTask:
         if task.person is None or task.person not in names:
             return task
-        words = say("round.task", text=task.text, name=names[task.person])
-        return replace(task, person=None, text=words)
+        words = text.words_of(task)
+        if task.part and assignee(words, tuple(names.items())):
+            return replace(task, person=None)
+        words = say("round.task", text=words, name=names[task.person])
+        return replace(task, person=None, text=words, part=None)
 
-    return replace(text, tasks=tuple(map(named, text.tasks)))
+    standing_tasks = (task for task in text.tasks if task.part is None or text.part(task.part))
+    return replace(text, tasks=tuple(map(named, standing_tasks)))
 
 
 def group_name(session: SessionRow) -> str | None:

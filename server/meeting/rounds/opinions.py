@@ -7,7 +7,7 @@ from server.base.texts import say
 from server.meeting.rounds.models import RoundOpinion
 from server.session.log.drafts import IN_TEXT, Draft, DraftAmendment, DraftVersion
 from server.session.log.resolution import DraftTask
-from server.session.log.resolution_difference import difference
+from server.session.log.resolution_difference import difference, task_changes
 from server.session.log.stages import BROKEN_OFF
 from server.session.log.state import Motion, State
 from server.session.minutes.phrases import place_at, place_of
@@ -150,14 +150,13 @@ class GroupOpinions:
                 place = place_of(old_text if kind == "deleted" else new_text, key)
                 stands = new_text.wording(key) == last_text.wording(key)
                 yield change(kind, place, part.old.text if part.old else "", part.row.text, stands)
-        for task in changes.tasks:
-            if task.change != "kept":
-                was_deleted = task.change == "deleted"
-                is_in_last_text = task.row in last_text.tasks
-                old_words = self._task_words(task.old) if task.old else ""
-                new_words = self._task_words(task.row)
-                stands = is_in_last_text != was_deleted
-                yield change(task.change, _text("task"), old_words, new_words, stands)
+        last_tasks = {(t.id, t.person, last_text.words_of(t), t.due) for t in last_text.tasks}
+        for task in task_changes(old_text, new_text):
+            row = task.row
+            is_in_last_text = (row.id, row.person, row.text, row.due) in last_tasks
+            old_words = self._task_words(task.old) if task.old else ""
+            stands = is_in_last_text != (task.change == "deleted")
+            yield change(task.change, _text("task"), old_words, self._task_words(row), stands)
         if version.reason:
             yield self._opinion(draft.item, author, _text("reason"), version.reason)
 

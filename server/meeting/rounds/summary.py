@@ -249,7 +249,9 @@ def _question(state: State, motion: Motion) -> Hashable:
     text = state.drafts[motion.item].text_of(motion.draft.version)
     places: dict[str | None, int] = {part.id: n for n, part in enumerate(text.parts)}
     parts = tuple((places.get(part.parent), part.label, part.wording) for part in text.parts)
-    tasks = tuple((task.text, task.due, task.person and state.session) for task in text.tasks)
+    tasks = tuple(
+        (text.words_of(task), task.due, task.person and state.session) for task in text.tasks
+    )
     return item.number, text.title, parts, tasks
 
 

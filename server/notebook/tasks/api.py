@@ -4,6 +4,7 @@ from server.base.errors import BadInput, NotFound
 from server.base.model import Done
 from server.documents.issuing.open_signatures import open_signatures
 from server.http.call import Call
+from server.meeting.followup.contradicting_tasks import open_contradictions
 from server.meeting.followup.open_tasks import list_petitions, open_tasks, tasks_for
 from server.notebook.tasks import queries
 from server.notebook.tasks.listing import cell_tasks, own_open_tasks
@@ -51,6 +52,7 @@ async def list_cell_tasks(call: Call) -> CellTasks:
         return CellTasks(
             tasks=tasks,
             orphaned=[task.id for task in tasks if task.member_id not in current],
+            contradictions=open_contradictions(conn, cell_id),
             petitions=[petition for _, petition in reversed(list_petitions(conn, cell_id))],
         )
 

@@ -4,6 +4,7 @@ from datetime import date, datetime
 
 from server.base.texts import say
 from server.meeting.followup import queries as followup_queries
+from server.meeting.followup.contradicting_tasks import open_contradictions
 from server.meeting.followup.open_tasks import given_tasks
 from server.notebook.attention import Attention
 from server.notebook.tasks import queries
@@ -44,11 +45,13 @@ def own_open_tasks(conn: Connection, account_id: str, today: date) -> list[TaskS
 
 
 def tasks_in_trouble(conn: Connection, cell_id: str, today: date) -> list[Attention]:
-    """Returns one checklist alert for overdue tasks and one for blocked tasks."""
+    """Returns a checklist alert each for blocked, overdue and contradicting tasks."""
+    contradictions = open_contradictions(conn, cell_id)
     tasks = [task for task in cell_tasks(conn, cell_id, today) if task.outcome == "open"]
     groups = {
         "blocked": [task for task in tasks if task.report and task.report.state == "blocked"],
         "overdue": [task for task in tasks if task.overdue],
+        "contradicting": [task for task in tasks if task.id in contradictions],
     }
     return [
         Attention(

@@ -5,6 +5,7 @@ from typing import Literal
 
 from pydantic import Field
 
+from server.base.interface_text import InterfaceText
 from server.base.model import Model
 from server.base.user_text import Paragraphs
 from server.documents.issuing.models import OpenSignatures
@@ -48,6 +49,7 @@ class MyTasks(Model):
 class CellTasks(Model):
     tasks: list[TaskShown]  # still open, the one due first stands first
     orphaned: list[str]  # ids of the tasks whose member has left the cell
+    contradictions: dict[str, InterfaceText]  # by task id, how it differs from its resolution
     petitions: list[PetitionListed]  # the newest first
 
 

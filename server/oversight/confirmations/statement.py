@@ -386,7 +386,9 @@ def _stated_draft(state: State, motion: Motion) -> StatedText | None:
         ),
         tasks=tuple(
             StatedTask(
-                name=_short_line(state.name(task.person)), text=one_line(task.text), due=task.due
+                name=_short_line(state.name(task.person)),
+                text=one_line(text.words_of(task)),
+                due=task.due,
             )
             for task in text.tasks
         ),

@@ -45,10 +45,22 @@ class PartBody(Model):
 
 
 class DraftTaskBody(Model):
+    """A task of a `part` has no `text`, and gets the person and the deadline that the part states.
+
+    To confirm a task, send it without `unsettled`.
+    """
+
     id: RowId
     person: str | None = Field(default=None, max_length=64)
-    text: Paragraphs = Field(max_length=MAX_CHARACTERS)
+    text: Paragraphs = Field(default="", max_length=MAX_CHARACTERS)
     due: date | None = None
+    part: RowId | None = None
+    unsettled: bool | None = None
+
+    def to_task(self) -> DraftTask:
+        due = self.due.isoformat() if self.due else None
+        unsettled = self.unsettled or None
+        return DraftTask(self.id, self.person or None, self.text, due, self.part, unsettled)
 
 
 class DraftTextBody(Model):
@@ -60,9 +72,9 @@ class DraftTextBody(Model):
         """Converts the request to a ResolutionText, dropping empty rows."""
         parts = (part for part in map(PartBody.to_part, self.parts) if part.text or part.label)
         tasks = (
-            DraftTask(task.id, task.person or None, task.text, str(task.due) if task.due else None)
+            task.to_task()
             for task in self.tasks
-            if task.text or task.person or task.due
+            if task.text or task.part or task.person or task.due
         )
         return ResolutionText(self.title, tuple(parts), tuple(tasks))
 

@@ -49,6 +49,14 @@ def require_fit_size(text: ResolutionText) -> None:
     """Raises Unlawful for a violated limit on size. The text need not be nested yet."""
     if not text.title or not text.parts:
         raise Unlawful("draft_empty")
+    require_fit_counts(text)
+    _require_fit_tables(text)
+    _require_fit_rows(text)
+    _require_distinct_ids(text)
+
+
+def require_fit_counts(text: ResolutionText) -> None:
+    """Raises Unlawful if a text has too many parts, tasks or characters to be read."""
     for count, limit, code in (
         (len(text.parts), resolution.MAX_PARTS, "draft_parts_too_many"),
         (len(text.tasks), resolution.MAX_TASKS, "draft_tasks_too_many"),
@@ -56,9 +64,6 @@ def require_fit_size(text: ResolutionText) -> None:
     ):
         if count > limit:
             raise Unlawful(code, found=count, most=limit)
-    _require_fit_tables(text)
-    _require_fit_rows(text)
-    _require_distinct_ids(text)
 
 
 def _require_fit_tables(text: ResolutionText) -> None:
@@ -81,7 +86,8 @@ def _require_fit_rows(text: ResolutionText) -> None:
         if not part.rows:
             _require_fit_length(part.text or part.label, resolution.MAX_PART)
     for task in text.tasks:
-        _require_fit_length(task.text, resolution.MAX_TASK)
+        if task.part is None:
+            _require_fit_length(task.text, resolution.MAX_TASK)
 
 
 def _require_fit_length(words: str | None, limit: int) -> None:
@@ -106,21 +112,29 @@ class CellTask(NamedTuple):
 def cell_tasks(text: ResolutionText) -> list[CellTask]:
     """Returns the draft's tasks that have both an assignee and a deadline."""
     return [
-        CellTask(task.person, task.text, task.due)
+        CellTask(task.person, text.words_of(task), task.due)
         for task in text.tasks
         if task.person and task.due
     ]
 
 
-def require_summoned(state: State, tasks: Sequence[DraftTask]) -> None:
-    for task in tasks:
-        if task.person is not None and task.person not in state.members:
-            raise Unlawful("draft_task_stranger", words=shorten(task.text, QUOTED_CHARACTERS))
+def require_summoned(state: State, text: ResolutionText, known: Sequence[DraftTask] = ()) -> None:
+    """Raises Unlawful if a task that is not `known` names somebody who is not summoned."""
+    for task in text.tasks:
+        if task.person is not None and task.person not in state.members and task not in known:
+            raise Unlawful("draft_task_stranger", words=_quoted(text, task))
+
+
+def _quoted(text: ResolutionText, task: DraftTask) -> str:
+    return shorten(text.words_of(task), QUOTED_CHARACTERS)
 
 
 def require_givable_tasks(state: State, text: ResolutionText, now: datetime) -> None:
-    """Raises Unlawful unless the draft's tasks still have valid assignees and deadlines."""
-    require_summoned(state, text.tasks)
+    """Raises Unlawful unless the draft's tasks are settled, with valid assignees and deadlines."""
+    for task in text.tasks:
+        if task.unsettled:
+            raise Unlawful("draft_task_unsettled", words=_quoted(text, task))
+    require_summoned(state, text)
     tasks = cell_tasks(text)
     if state.work.tasks_given + len(tasks) > MAX_ENTERED:
         raise Unlawful("too_many_entered", most=MAX_ENTERED)

@@ -10,6 +10,7 @@ from server.base.texts import say
 from server.session.law import votes
 from server.session.law.agenda import proposal
 from server.session.law.context import CommandContext, Events, require_no_pending_vote
+from server.session.law.copied_tasks import copy_warnings
 from server.session.law.draft_amendments import require_applicable, restored_text
 from server.session.law.draft_comments import unanswered_comments
 from server.session.law.draft_references import question_warnings
@@ -153,13 +154,15 @@ def require_no_draft_warning(context: CommandContext, events: Events) -> None:
     """Raises a warning if the events propose a vote on a draft that may not be ready.
 
     The warning names stale references. For a vote on the whole draft, it also names passages that
-    the import could not read and comments that have no answer.
+    the import could not read, tasks that contradict the text, and comments that have no answer.
     """
     for event in events:
         if isinstance(event, MotionProposed) and event.draft:
             sentences = question_warnings(context.state.drafts[event.item], event.draft)
             if event.draft.whole:
                 sentences += _unread_passages(context.state.drafts[event.item])
+                copies = copy_warnings(context.state, context.state.drafts[event.item])
+                sentences += [sentence for _, sentence in copies]
                 sentences += unanswered_comments(context, event.item)
             if sentences:
                 raise Unlawful("warning", text=join(sentences))

@@ -4,7 +4,8 @@ from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime
 
-from server.session.law import draft_text
+from server.session.law import draft_tasks, draft_text
+from server.session.law.assignments import Reader
 from server.session.law.context import CommandContext, Events, item_of, member_of
 from server.session.law.convened import require_before_opening, require_leader
 from server.session.law.draft_requests import EditDraft
@@ -39,16 +40,29 @@ def circulate(state: State, actor: str, item: str, text: ResolutionText | None) 
     if text is None:
         return [events.DraftWithdrawn(item)]
     require_draftable(state, item)
-    require_summoned(state, text.tasks)
+    require_summoned(state, text)
     return [checked_revision(state, item, text, "circulated")]
 
 
 def _in_form_of_law(state: State, draft: Draft | None, text: ResolutionText) -> ResolutionText:
-    """Converts a text to the form in which it is logged: a tree from law 3 on, flat before."""
+    """Converts a text to the form in which it is logged.
+
+    It is a tree from law 3 on, and from law 6 on its tasks follow its points.
+    """
+    before = draft.current.text if draft else EMPTY
+    draft_text.require_fit_counts(text)
+    if state.convened.under_law(6):
+        return next_text(before, text, draft_tasks.reader_of(state))
+    text = draft_tasks.with_copies(text)
     draft_text.require_fit_size(text)
-    if not state.convened.under_law(3):
-        return flattened(text)
-    return nested(text, draft.current.text if draft else EMPTY)
+    return nested(text, before) if state.convened.under_law(3) else flattened(text)
+
+
+def next_text(before: ResolutionText, typed: ResolutionText, reader: Reader) -> ResolutionText:
+    """Returns an edited text as a tree whose tasks follow its points. Raises Unlawful."""
+    text = draft_tasks.joined(typed, before)
+    draft_text.require_fit_size(text)
+    return draft_tasks.followed([before], nested(text, before), reader)
 
 
 def edit_draft(context: CommandContext[EditDraft]) -> Events:
@@ -61,8 +75,7 @@ def edit_draft(context: CommandContext[EditDraft]) -> Events:
         return []
     if draft or body.version:
         require_version(state, changeable_draft(state, body.item), body.version)
-    existing_tasks = draft.current.text.tasks if draft else ()
-    require_summoned(state, [task for task in text.tasks if task not in existing_tasks])
+    require_summoned(state, text, known=draft.current.text.tasks if draft else ())
     asked_by = body.asked_by
     if asked_by:
         asked_by = member_of(state, asked_by).line.id
@@ -188,8 +201,12 @@ def _reads_as(amendment: DraftAmendment, text: ResolutionText) -> bool:
 def revision(
     state: State, item: str, text: ResolutionText, cause: events.RevisionCause
 ) -> events.DraftRevised:
+    """Builds the entry for a draft's next version. A typed text comes from `_in_form_of_law`."""
     draft = state.drafts.get(item)
     old_text = draft.current.text if draft else EMPTY
+    if draft and state.convened.under_law(6) and cause not in ("circulated", "edited"):
+        versions = [version.text for version in draft.versions]
+        text = draft_tasks.followed(versions, text, draft_tasks.reader_of(state))
     old_parts = set(old_text.parts)
     return events.DraftRevised(
         item=item,

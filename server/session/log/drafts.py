@@ -12,6 +12,7 @@ from server.session.log.resolution_tree import (
     quotation,
     subtree,
     with_branch,
+    with_tasks_of,
     without_branch,
 )
 
@@ -147,11 +148,14 @@ class Draft:
         return text.part(part_id) is not None or (self.has_parent(part) and not left)
 
     def restored(self, part_id: str, version: int) -> ResolutionText:
-        """The current text with one part as that version had it."""
+        """The current text with one part and its tasks as that version had them."""
         earlier = self.text_of(version)
         if (part := earlier.part(part_id)) is None:
             return without_branch(self.current.text, part_id)
-        return with_branch(self.current.text, earlier, part)
+        before = self.current.text
+        text = with_branch(before, earlier, part)
+        returned_ids = {row.id for row in text.parts} - {row.id for row in before.parts}
+        return with_tasks_of(text, earlier, {part_id, *returned_ids})
 
     def origin(self, part_id: str) -> DraftVersion | None:
         """Returns the version that last changed a paragraph; None if it is as sent to members.

@@ -105,12 +105,17 @@ def table_text(rows: Rows) -> str:
 
 @dataclass(frozen=True, slots=True)
 class DraftTask:
-    """A row of the table of tasks. Only one with a member and a date becomes a task of the cell."""
+    """A row of the table of tasks. Only one with a member and a date becomes a task of the cell.
+
+    From law 6 on, it may belong to a `part`, and then has no `text`.
+    """
 
     id: str
     person: str | None  # in the log, a pseudonym
     text: str
     due: str | None  # ISO date
+    part: Annotated[str | None, OMITTED_IF_NONE] = None
+    unsettled: Annotated[bool | None, OMITTED_IF_NONE] = None  # true: a person must confirm it
 
 
 @dataclass(frozen=True, slots=True)
@@ -125,6 +130,10 @@ class ResolutionText:
     def wording(self, part_id: str) -> tuple[object, ...] | None:
         part = self.part(part_id)
         return part.wording if part else None
+
+    def words_of(self, task: DraftTask) -> str:
+        part = self.part(task.part)
+        return part.text if part else task.text
 
     @property
     def is_tree(self) -> bool:

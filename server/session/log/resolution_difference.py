@@ -6,7 +6,7 @@ It is only shown. Nothing that is logged or hashed depends on it.
 import re
 from bisect import bisect_left
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from difflib import SequenceMatcher
 from functools import lru_cache
 from itertools import groupby, takewhile
@@ -55,6 +55,19 @@ def difference(old: ResolutionText, new: ResolutionText) -> Difference:
         tuple(_rows(old.parts, new.parts)),
         tuple(_rows(old.tasks, new.tasks)),
     )
+
+
+def task_changes(old: ResolutionText, new: ResolutionText) -> list[RowChange[DraftTask]]:
+    """Returns the changes to tasks that no change to their part accounts for, with their words."""
+
+    def worded(text: ResolutionText) -> list[DraftTask]:
+        return [
+            replace(task, text=text.words_of(task), unsettled=None)
+            for task in text.tasks
+            if task.part is None or old.wording(task.part) == new.wording(task.part)
+        ]
+
+    return [row for row in _rows(worded(old), worded(new)) if row.change != "kept"]
 
 
 def _rows[Row: (Part, DraftTask)](

@@ -3,7 +3,7 @@
 In a flat text nothing belongs to a part, so sessions before law 3 replay as they were held.
 """
 
-from collections.abc import Sequence
+from collections.abc import Sequence, Set
 from dataclasses import replace
 
 from server.session.log.resolution import Part, ResolutionText, ids_up_to, with_part
@@ -50,8 +50,20 @@ def quotation(parts: Sequence[Part]) -> str:
 
 
 def without_branch(text: ResolutionText, part_id: str) -> ResolutionText:
-    parts = remove_numbered(text.parts, {part.id for part in branch(text, part_id)})
-    return replace(text, parts=follow_parents(parts, text.parts))
+    removed_ids = {part.id for part in branch(text, part_id)}
+    parts = remove_numbered(text.parts, removed_ids)
+    tasks = tuple(task for task in text.tasks if task.part not in removed_ids)
+    return replace(text, parts=follow_parents(parts, text.parts), tasks=tasks)
+
+
+def with_tasks_of(text: ResolutionText, source: ResolutionText, ids: Set[str]) -> ResolutionText:
+    """The text with the tasks that these parts have in `source`, each at its place there."""
+    tasks = list(text.tasks)
+    for place, task in enumerate(source.tasks):
+        if task.part in ids:
+            tasks = [row for row in tasks if row.id != task.id]
+            tasks.insert(place, task)
+    return replace(text, tasks=tuple(tasks))
 
 
 def with_branch(text: ResolutionText, source: ResolutionText, part: Part) -> ResolutionText:

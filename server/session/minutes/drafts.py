@@ -148,7 +148,8 @@ def _draft(state: State, draft: Draft) -> DraftFacts:
         motion=draft.adopted_by,
         parts=tuple(PartFacts(part.kind, numbers[part.id], typed(part.text)) for part in parts),
         tasks=tuple(
-            DraftTaskFacts(state.name(row.person), typed(row.text), row.due) for row in tasks
+            DraftTaskFacts(state.name(row.person), typed(text.words_of(row)), row.due)
+            for row in tasks
         ),
         amendments=tuple(_amendment_facts(state, draft, change) for change in draft.amendments),
         comments=tuple(fate for _, fate in draft.comments),

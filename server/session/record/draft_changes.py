@@ -1,13 +1,13 @@
 """What a sitting changed in a draft, and which of those changes a later sitting's draft lacks."""
 
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 
 from server.session.log.drafts import Draft
 from server.session.log.events_sittings import DraftChange
 from server.session.log.resolution import DraftTask, Part, ResolutionText
-from server.session.log.resolution_difference import RowChange, difference
+from server.session.log.resolution_difference import RowChange, difference, task_changes
 from server.session.log.state import State
 
 
@@ -25,8 +25,10 @@ def changes_to(draft: Draft | None) -> Iterator[DraftChange]:
     current = draft.current.text
     if circulated.title != current.title:
         yield DraftChange(circulated.title, current.title)
-    changes = difference(circulated, current)
-    rows: list[RowChange[Part] | RowChange[DraftTask]] = [*changes.parts, *changes.tasks]
+    rows: list[RowChange[Part] | RowChange[DraftTask]] = [
+        *difference(circulated, current).parts,
+        *task_changes(circulated, current),
+    ]
     for row in rows:
         old_words = _words(row.old) if row.old else ""
         new_words = _words(row.row)
@@ -50,7 +52,8 @@ def lost_changes(state: State) -> Iterator[LostChange]:
 
 
 def _all_words(text: ResolutionText) -> set[str]:
-    return {text.title, *map(_words, text.parts), *map(_words, text.tasks)}
+    tasks = (replace(task, text=text.words_of(task)) for task in text.tasks)
+    return {text.title, *map(_words, text.parts), *map(_words, tasks)}
 
 
 def _words(row: Part | DraftTask) -> str:

@@ -6,7 +6,10 @@ from datetime import datetime
 from server.base.interface_text import InterfaceText
 from server.base.model import Model
 from server.session.law.absences import STATED_CAUSES
+from server.session.law.draft_tasks import reader_of, untracked_points
+from server.session.log.decided import adopted_texts
 from server.session.log.events import Medium, StatedCause, TaskReviewed
+from server.session.log.resolution import MAX_TASK, DraftTask
 from server.session.log.sites import site_name
 from server.session.log.stages import Stage
 from server.session.log.state import Attendance, ItemStage, State
@@ -74,6 +77,14 @@ class NeverCounted(Model):
     unreached: bool  # the room in which they may have sat had no link at the roll call
 
 
+class UntrackedPoint(Model):
+    """An adopted point that assigns work which is no task of the session."""
+
+    text: str
+    person: str | None
+    due: str | None  # ISO date
+
+
 class RecordedSeconds(Model):
     working: int
     sound: int
@@ -92,6 +103,7 @@ class ClosingCheck(Model):
     hall_unseen: bool  # the only hall had neither a device nor a check-in
     without_notes: list[str]  # ids of items
     unnoted_turns: list[UnnotedTurn]
+    untracked: list[UntrackedPoint]
     recorded: RecordedSeconds | None  # None: not recorded, or not measured
 
 
@@ -127,8 +139,18 @@ def closing_check(record: SessionRecord) -> ClosingCheck | None:
         hall_unseen=is_hall_unseen(record),
         without_notes=_without_notes(state),
         unnoted_turns=_unnoted_turns(record.state),
+        untracked=_untracked(state),
         recorded=_recorded_seconds(record),
     )
+
+
+def _untracked(state: State) -> list[UntrackedPoint]:
+    parts = [part for adopted in adopted_texts(state) for part in adopted.text.parts]
+    tasks = [DraftTask(row.id, row.person, row.text, row.due) for row in state.work.tasks.values()]
+    return [
+        UntrackedPoint(text=point.text[:MAX_TASK], person=terms.person, due=terms.due)
+        for point, terms in untracked_points(parts, tasks, reader_of(state))
+    ]
 
 
 def unexcused_names(record: SessionRecord) -> list[str]:

@@ -42,6 +42,9 @@ class DraftTaskShown(Model):
     runs: list[WordRun]  # empty when it is kept
     old_name: str
     old_due: str | None
+    part: str | None = None  # that it belongs to; its `text` is then empty
+    place: InterfaceText = ""  # of that part
+    unsettled: bool = False  # the vote waits until chair or session secretary confirms it
 
 
 class DraftVersionShown(Model):
@@ -101,7 +104,8 @@ class DraftShown(DraftTextShown):
     versions: list[DraftVersionShown]  # oldest first
     amendments: list[AmendmentShown]
     comments: dict[str, CommentFate] = Field(default_factory=dict)  # by id
-    # On references, by citing row.
+    untracked: list[str] = Field(default_factory=list)  # parts that assign work and have no task
+    # On references and tasks, by row.
     warnings: dict[str, list[InterfaceText]] = Field(default_factory=dict)
     # Those that concern the open vote.
     vote_warnings: list[InterfaceText] = Field(default_factory=list)

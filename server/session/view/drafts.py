@@ -5,11 +5,15 @@ from functools import lru_cache
 from typing import Any, Literal
 
 from server.session.law import draft_references
+from server.session.law.assignments import Reader
+from server.session.law.copied_tasks import copy_warnings
+from server.session.law.draft_tasks import reader_of, untracked_points
 from server.session.log.drafts import Draft, DraftAmendment, DraftVersion
 from server.session.log.events import DraftQuestion
-from server.session.log.resolution import DraftTask, Part, ids_up_to, labels
+from server.session.log.resolution import DraftTask, Part, ResolutionText, ids_up_to, labels
 from server.session.log.resolution_difference import RowChange, difference, word_runs
 from server.session.log.state import State
+from server.session.minutes.phrases import place_of
 from server.session.record.people import with_distinct_names
 from server.session.view import draft_models
 
@@ -21,7 +25,16 @@ def drafts_view(state: State) -> list[draft_models.DraftShown]:
     drafts = [draft for item in state.items if (draft := state.draft_of(item))]
     pending = state.pending
     pending_questions = {pending.item: pending.draft} if pending else {}
-    return [_draft(draft, _names(state), pending_questions.get(draft.item)) for draft in drafts]
+    return [
+        _draft(
+            draft,
+            _names(state),
+            pending_questions.get(draft.item),
+            reader_of(state),
+            copy_warnings(state, draft),
+        )
+        for draft in drafts
+    ]
 
 
 def version_view(state: State, draft: Draft, version: int) -> draft_models.DraftTextShown:
@@ -36,20 +49,28 @@ def _names(state: State) -> tuple[tuple[str, str], ...]:
 
 @lru_cache(maxsize=64)
 def _draft(
-    draft: Draft, people: tuple[tuple[str, str], ...], pending_question: DraftQuestion | None
+    draft: Draft,
+    people: tuple[tuple[str, str], ...],
+    pending_question: DraftQuestion | None,
+    reader: Reader,
+    task_warnings: tuple[tuple[str, str], ...],
 ) -> draft_models.DraftShown:
     names: Names = dict(people)
     text = _text(draft, draft.current.number, draft.circulated, names)
     text["parts"] = [_with_origin(draft, part) for part in text["parts"]]
     warnings: dict[str, list[str]] = {}
-    for row, sentence in draft_references.standing_warnings(draft):
+    for row, sentence in (*draft_references.standing_warnings(draft), *task_warnings):
         warnings.setdefault(row, []).append(sentence)
+    vote_warnings = []
+    if pending_question:
+        vote_warnings = draft_references.question_warnings(draft, pending_question)
+        vote_warnings += [sentence for _, sentence in task_warnings if pending_question.whole]
+    untracked = untracked_points(draft.current.text.parts, draft.current.text.tasks, reader)
     return draft_models.DraftShown(
         **text,
         warnings=warnings,
-        vote_warnings=draft_references.question_warnings(draft, pending_question)
-        if pending_question
-        else [],
+        vote_warnings=vote_warnings,
+        untracked=[point.id for point, _ in untracked],
         id=draft.item,
         state=_draft_state(draft, pending_question),
         motion=draft.adopted_by,
@@ -82,7 +103,10 @@ def _text(draft: Draft, version: int, since: int, names: Names) -> dict[str, Any
         "title": new_text.title,
         "title_runs": [] if new_text.title == old_text.title else list(diff.title),
         "parts": [_part(change, numbers.get(change.row.id, "")) for change in diff.parts],
-        "tasks": [_task(change, names) for change in diff.tasks],
+        "tasks": [
+            _task(change, old_text if change.change == "deleted" else new_text, names)
+            for change in diff.tasks
+        ],
     }
 
 
@@ -111,7 +135,9 @@ def _with_origin(draft: Draft, part: draft_models.PartShown) -> draft_models.Par
     return part.model_copy(update=origin_fields)
 
 
-def _task(diff: RowChange[DraftTask], names: Names) -> draft_models.DraftTaskShown:
+def _task(
+    diff: RowChange[DraftTask], text: ResolutionText, names: Names
+) -> draft_models.DraftTaskShown:
     task = diff.row
     old_task = diff.old or diff.row
     return draft_models.DraftTaskShown(
@@ -122,6 +148,9 @@ def _task(diff: RowChange[DraftTask], names: Names) -> draft_models.DraftTaskSho
         due=task.due,
         old_name=names.get(old_task.person, ""),
         old_due=old_task.due,
+        part=task.part,
+        place=place_of(text, task.part) if task.part else "",
+        unsettled=bool(task.unsettled),
         **_change(diff),
     )
 

@@ -23,17 +23,19 @@ For encrypted ballots: request_box, rekey_box, open_box, repeat_box, close_box, 
 mark_slip, change_slip.
 
 At an item with a draft resolution: take_amendment, set_aside_amendment, put_amendment,
-put_draft, edit_draft.
+put_draft, edit_draft, settle_task.
 """
 
 from dataclasses import dataclass, replace
 from typing import Any
 
 from server.base.texts import say
+from server.base.user_text import shorten
 from server.session.law import draft_votes, matters, motions, secret_ballots
 from server.session.law.agenda import next_item
 from server.session.law.commands import LAWS
 from server.session.law.context import CommandContext, check_preconditions
+from server.session.law.draft_text import QUOTED_CHARACTERS
 from server.session.law.drafts import require_revisable
 from server.session.law.latecomers import is_too_late
 from server.session.law.leaderless import closes_without_chair
@@ -402,6 +404,9 @@ def draft_offers(state: State) -> list[Offer]:
         return _amendment_offers(state, draft, draft.open_amendments[0])
     if draft.rejected == draft.current.number:
         return []
+    if task := next((task for task in draft.current.text.tasks if task.unsettled), None):
+        words = shorten(draft.current.text.words_of(task), QUOTED_CHARACTERS)
+        return [Offer(make_act("settle_task", "edit-draft", {"item": draft.item}, words=words))]
     motion = draft_votes.whole_motion(state, draft)
     version = draft.current.number
     body = {"item": draft.item, "version": version}

@@ -40,6 +40,16 @@ class Version:
             row = {(y, x): own for y, cells in rows for x, own in enumerate(cells)}.get((*cell,))
         return str(row["text"]) if row else None
 
+    def task_words(self, task: Data) -> str | None:
+        return self.words(task["part"]) if "part" in task else str(task["text"])
+
+    @property
+    def is_well_formed(self) -> bool:
+        """Whether the parts form a tree, and each task of a part has that part and no words."""
+        tasks = (task for task in self.text["tasks"] if "part" in task)
+        has_stray_task = any(task["text"] or self.task_words(task) is None for task in tasks)
+        return is_well_formed(self.text["parts"]) and not has_stray_task
+
 
 @dataclass(frozen=True, slots=True)
 class Adoption:
@@ -145,7 +155,7 @@ class DraftChecker:
                 return join(
                     [phrase("drafts.wrong_hash"), self._changed_parts_text(entry, data)], ""
                 )
-            case "draft-revised" if not is_well_formed(self._revised_version(data).text["parts"]):
+            case "draft-revised" if not self._revised_version(data).is_well_formed:
                 return phrase("drafts.malformed")
             case "draft-revised" if data["cause"] == "voted" and self.result is None:
                 return phrase("drafts.vote_unknown")
@@ -192,6 +202,8 @@ class DraftChecker:
             return phrase("drafts.votes_on_other")
         if (_is_whole(motion) and not self.in_round) != (motion["decision"] == "resolution"):
             return phrase("drafts.wrong_decision")
+        if _is_whole(motion) and any(task.get("unsettled") for task in version.text["tasks"]):
+            return phrase("drafts.task_unsettled")
         return ""
 
     def _revised_version(self, data: Data) -> Version:
@@ -268,7 +280,12 @@ class DraftChecker:
             version = self.versions[item]
             self.adopted[item] = Adoption(seq, motion["motion"], version)
             self.tasks_owed = [
-                {"motion": motion["motion"], **{key: row[key] for key in ("person", "text", "due")}}
+                {
+                    "motion": motion["motion"],
+                    "person": row["person"],
+                    "text": version.task_words(row),
+                    "due": row["due"],
+                }
                 for row in version.text["tasks"]
                 if row["person"] and row["due"] and self.assigns_tasks
             ]

@@ -164,6 +164,10 @@ def _counts(motion: Motion) -> list[str]:
     ]
 
 
+def _day(due: str | None) -> str:
+    return "/".join(reversed((due or "").split("-")))
+
+
 def _draft(view: SessionView, turns: int) -> Screen | None:
     if not view.drafts:
         return None
@@ -177,7 +181,7 @@ def _draft(view: SessionView, turns: int) -> Screen | None:
     if not lines and _is_discussing(view):
         return None
     tasks = [
-        " · ".join(filter(None, (t.name, t.text, "/".join(reversed((t.due or "").split("-"))))))
+        " · ".join(filter(None, (t.name, t.text or t.place, _day(t.due))))
         for t in draft.tasks
         if t.change != "deleted"
     ]

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from pydantic import TypeAdapter
 from sqlalchemy import Connection, delete, func, insert, select
 
+from server.session.law.draft_tasks import joined
 from server.session.log.resolution import ResolutionText, text_data
 from server.session.log.resolution_nesting import nested
 from server.session.log.stages import Stage
@@ -30,7 +31,7 @@ _TEXT = TypeAdapter(ResolutionText)
 def texts(conn: Connection, session_id: str) -> dict[str, ResolutionText]:
     """Returns a session's draft resolutions by agenda item. Tasks refer to member ids."""
     rows = conn.execute(select(resolution_draft).filter_by(session_id=session_id))
-    return {row.item_id: nested(_TEXT.validate_python(row.text)) for row in rows}
+    return {row.item_id: joined(nested(_TEXT.validate_python(row.text))) for row in rows}
 
 
 def put_texts(conn: Connection, session_id: str, by_item: Mapping[str, ResolutionText]) -> None:

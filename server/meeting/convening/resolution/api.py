@@ -6,12 +6,14 @@ from functools import partial
 
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.revisions import require_revision
+from server.base.times import vietnam_day
 from server.http.call import Call
 from server.meeting.convening.preparation import load_preparation, stray_tasks
 from server.meeting.convening.queries import drafts
 from server.meeting.convening.resolution import agenda_tie
 from server.meeting.convening.resolution.circulation import circulated, logged_texts, member_ids
 from server.meeting.convening.resolution.models import CommentBody, PreparedDrafts, SaveDraftBody
+from server.meeting.convening.resolution.point_tasks import editor_reader
 from server.meeting.convening.resolution.views import (
     draft_revision,
     find_session,
@@ -20,10 +22,12 @@ from server.meeting.convening.resolution.views import (
 )
 from server.meeting.rounds.groups import shared_text
 from server.meeting.rounds.waiting import lock_draft_groups, waiting_groups
+from server.session.law.assignments import Reader
 from server.session.law.context import Events
-from server.session.law.draft_text import require_fit_size, require_fit_text
+from server.session.law.draft_tasks import joined
+from server.session.law.draft_text import require_fit_counts, require_fit_text
+from server.session.law.drafts import next_text
 from server.session.log.resolution import EMPTY, ResolutionText
-from server.session.log.resolution_nesting import nested
 from server.session.log.stages import GATHERING
 from server.session.log.state import State
 from server.store.accounts.people import current_members
@@ -51,25 +55,26 @@ async def save_draft(call: Call[SaveDraftBody]) -> PreparedDrafts:
     """Saves a draft resolution. After the convening, each changed text logs a new version."""
     session_id = call.path["session_id"]
     body = call.body
-    text = call.body.text.to_text()
-    require_fit_size(text)
+    database = call.services.database
     item_id = ""
-    session = await call.services.database.read(find_session, session_id)
+    session = await database.read(find_session, session_id)
+    text = call.body.text.to_text()
+    require_fit_counts(text)
     if session.round:
-        text = shared_text(
-            text, await call.services.database.read(current_members, session.cell_id)
-        )
+        members = await database.read(current_members, session.cell_id)
+        text = shared_text(joined(text), members)
 
     def in_row(conn: Connection) -> None:
         nonlocal item_id
         preparation = load_preparation(conn, find_session(conn, session_id))
         chosen_item = agenda_tie.chosen_item(preparation.items, body.item_id)
         require_revision(body.revision, draft_revision(preparation.drafts.get(chosen_item or "")))
-        if stray := stray_tasks(text, {row.id for row in preparation.summoned}):
+        before = preparation.drafts.get(chosen_item or "", EMPTY)
+        tree = next_text(before, text, editor_reader(conn, preparation.session, None))
+        if stray := stray_tasks(tree, {row.id for row in preparation.summoned}):
             raise BadInput("draft_task_person", number=stray[0])
-        item_id = chosen_item or agenda_tie.add_item(conn, preparation, call.services.new_id)
-        tree = nested(text, preparation.drafts.get(item_id, EMPTY))
         require_fit_text(tree)
+        item_id = chosen_item or agenda_tie.add_item(conn, preparation, call.services.new_id)
         drafts.put_texts(conn, session_id, {**preparation.drafts, item_id: tree})
 
     def in_log(state: State, actor: str) -> Events:
@@ -129,7 +134,7 @@ async def _share_with_round(call: Call, item_id: str, text: ResolutionText | Non
             texts = drafts.texts(conn, group.id)
             before = texts.pop(own_item or "", EMPTY)
             if own_item and text is not None:
-                texts[own_item] = nested(text, before)
+                texts[own_item] = next_text(before, text, Reader((), vietnam_day(group.starts_at)))
             drafts.put_texts(conn, group.id, texts)
 
     await services.database.write(change_rows)

@@ -32,6 +32,22 @@ class SaveDraftBody(Edit):
     continues: str | None = None  # the id of an unfinished source, whose comments come along
 
 
+class TypedDraftBody(Model):
+    text: DraftTextBody
+
+
+class PointReading(Model):
+    """What a point's words state. Each is None where they leave it open."""
+
+    person: str | None  # a member id; from the opening on, a pseudonym
+    due: str | None  # ISO date
+    untracked: bool  # it assigns work that no task has
+
+
+class PointReadings(Model):
+    points: dict[str, PointReading]  # by id, the parts that have or lack a task
+
+
 class CommentBody(Model):
     text: ScreenText = Field(max_length=MAX_COMMENT)
     version: int | None = None  # of the draft as it was read; None: the current one

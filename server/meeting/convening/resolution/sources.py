@@ -22,8 +22,10 @@ from server.meeting.convening.resolution import models
 from server.meeting.convening.resolution.api import state_of
 from server.meeting.convening.resolution.circulation import logged_texts, member_ids, with_persons
 from server.meeting.convening.resolution.outline import read_outline
+from server.meeting.convening.resolution.point_tasks import editor_reader, point_readings
 from server.meeting.convening.resolution.views import draft_people, find_session
-from server.session.law.draft_text import require_fit_text
+from server.session.law.draft_tasks import joined
+from server.session.law.draft_text import require_fit_counts, require_fit_text
 from server.session.log.decided import adopted_texts
 from server.session.log.resolution import MAX_CHARACTERS, ResolutionText
 from server.session.log.resolution_nesting import nested
@@ -97,6 +99,16 @@ def _usual_title(day: date) -> str:
     return say("draft_template.title", month=day.month, year=day.year)
 
 
+async def read_points(call: Call[models.TypedDraftBody]) -> models.PointReadings:
+    """Reads whom the points of an unsaved draft give work to, and by when."""
+    text = call.body.text.to_text()
+    require_fit_counts(text)
+    database = call.services.database
+    session = await database.read(find_session, call.path["session_id"])
+    reader = await database.read(editor_reader, session, await state_of(call))
+    return await in_thread_pool(point_readings, text, reader)
+
+
 async def list_sources(call: Call) -> models.DraftSources:
     """Lists texts to start a draft from: undecided drafts, the last resolution, the template."""
     session, roster = await _session_and_roster(call)
@@ -127,16 +139,17 @@ def left_by(row: SessionRow, state: State, roster: dict[str, str]) -> Iterator[m
     }
     drafts_by_item = {} if row.stage == "closed" else logged_texts(state)
     for item_id, text in (drafts_by_item | adopted_by_item).items():
-        text = with_persons(nested(text), {member_id: member_id for member_id in roster})
+        text = with_persons(joined(nested(text)), {member_id: member_id for member_id in roster})
         yield models.DraftSource(
             id=f"{row.id}:{item_id}",
             kind="adopted" if item_id in adopted_by_item else "unfinished",
             held_at=row.meets_at,
-            text=_without_deadlines(text) if item_id in adopted_by_item else text,
+            text=_without_given_tasks(text) if item_id in adopted_by_item else text,
             notes=[say("draft_import.from_adopted")] if item_id in adopted_by_item else [],
         )
 
 
-def _without_deadlines(text: ResolutionText) -> ResolutionText:
-    """Clears the tasks' deadlines, so that reusing the text does not assign them again."""
-    return replace(text, tasks=tuple(replace(task, due=None) for task in text.tasks))
+def _without_given_tasks(text: ResolutionText) -> ResolutionText:
+    """Removes the points' tasks and the other tasks' deadlines, so that none is given again."""
+    tasks = (replace(task, due=None) for task in text.tasks if task.part is None)
+    return replace(text, tasks=tuple(tasks))

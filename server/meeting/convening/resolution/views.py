@@ -165,7 +165,8 @@ def quote_of(text: ResolutionText | None, part_id: str) -> str | None:
     """The words that a comment is about; None if the draft has no such part or task."""
     if text is None:
         return None
-    words = {row.id: row.text for rows in (text.parts, text.tasks) for row in rows}
+    words = {part.id: part.text for part in text.parts}
+    words |= {task.id: text.words_of(task) for task in text.tasks}
     return "" if part_id == models.WHOLE else words.get(part_id)
 
 

@@ -239,7 +239,7 @@ def _adopted_texts(facts: SessionFacts) -> Iterator[Block]:
             yield Heading(drafts.text("adopted", title=title, version=adoption.version))
         yield from _text_blocks(adopted_text)
         tasks = (
-            (t.text, state.name(t.person), day_text(t.due) if t.due else "")
+            (adopted_text.words_of(t), state.name(t.person), day_text(t.due) if t.due else "")
             for t in adopted_text.tasks
         )
         if rows := tuple(tasks):

@@ -13,14 +13,14 @@ from server.session.minutes.phrases import place_of
 def task_rows(resolution: ResolutionText, state: State) -> Iterator[tuple[DraftTask, str]]:
     """Yields each task that needs a row, with the reference to print instead of its words, or "".
 
-    A task that repeats a point needs a row only for an assignee or deadline that the point lacks.
+    A point's task needs a row only for an assignee or a deadline that the point lacks.
     """
     # A heading at the end of the text is the table's, and must not be left without rows.
     has_own_heading = any(part.kind == "section" for part in resolution.parts[-1:])
     for task in resolution.tasks:
         words = _comparable(task.text)
         points = (part for part in resolution.parts if _comparable(part.text) == words)
-        if (point := next(points, None)) is None:
+        if (point := resolution.part(task.part) or next(points, None)) is None:
             yield task, ""
         elif has_own_heading or not _states_who_and_when(point.text, task, state):
             yield task, text("as_point", place=place_of(resolution, point.id))

@@ -235,6 +235,11 @@ export const acts = {
     head: 'Propose a secret ballot on version {version}',
     line: 'The meeting first votes openly on whether to use a secret ballot.',
   },
+  settle_task: {
+    button: 'Check the task',
+    head: 'Is the task still right?',
+    line: 'Confirm it before the vote: “{words}”',
+  },
   edit_draft: {
     button: 'Keep editing',
     head: 'Edit the draft',

@@ -10,6 +10,7 @@ export const work = {
   due: 'Task, due {day}',
   dueOf: '{name}, due {day}',
   unvoted: 'Assigned by the chair, without a vote',
+  contradicts: 'The signed resolution stays. At the next session, drop or reassign this task.',
   overdue: 'Overdue',
   'outcome.done': 'Recorded by the cell as completed',
   'outcome.dropped': 'Dropped by the cell',

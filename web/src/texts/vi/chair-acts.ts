@@ -224,6 +224,11 @@ export const acts: Record<string, { button: string; head: string; line: string }
     head: 'Đề nghị bỏ phiếu kín về bản số {version}',
     line: 'Hội nghị biểu quyết công khai trước về việc có dùng phiếu kín không.',
   },
+  settle_task: {
+    button: 'Xem lại việc giao',
+    head: 'Việc giao còn đúng không?',
+    line: 'Cần xác nhận trước khi biểu quyết: “{words}”',
+  },
   edit_draft: { button: 'Sửa tiếp', head: 'Sửa dự thảo', line: 'Mỗi lần lưu là một bản mới.' },
   take_amendment: {
     button: 'Tiếp thu',

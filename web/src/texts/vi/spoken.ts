@@ -1,8 +1,6 @@
 /** How people give a task aloud. None of this is shown. */
 export const spoken = {
   comrade: 'đồng chí',
-  /** With its first group, it is a handover or a past assignment. */
-  assigns: '(bàn |chuyển |đã )?(giao|phân công)( nhiệm vụ)?( cho)?( các)?:? (đồng chí|đ/c) ',
   volunteers: 'tôi xin nhận',
   numerals: 'một/mốt hai ba bốn/tư năm/lăm/nhăm sáu bảy/bẩy tám chín mười/mươi',
   /** This one and the next. */

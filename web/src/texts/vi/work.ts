@@ -13,6 +13,7 @@ export const work = {
   due: 'Việc giao, hạn {day}',
   dueOf: 'Đồng chí {name}, hạn {day}',
   unvoted: 'Chủ trì giao, không qua biểu quyết',
+  contradicts: 'Nghị quyết đã ký không đổi. Ở buổi họp tới, cho thôi việc này hoặc giao lại.',
   overdue: 'Quá hạn',
   'outcome.done': 'Chi bộ ghi nhận đã hoàn thành',
   'outcome.dropped': 'Chi bộ cho thôi thực hiện',

@@ -4,13 +4,11 @@
   import Button from '$lib/ui/Button.svelte';
   import Panel from '$features/session/console/Panel.svelte';
   import TaskDialog from '$features/session/console/TaskDialog.svelte';
-  import { textOf } from '$features/session/protocol/draft';
   import { isSecret, type Absence } from '$features/session/types';
   import type { ConsoleController } from '$features/session/console/controller.svelte';
   import { t as chair } from '$texts/vi/chair';
   import { t } from '$texts/vi/closing-check';
   import { t as course } from '$texts/vi/course';
-  import { untrackedTask } from '../resolution/assignments';
   import AbsenceDialog from './AbsenceDialog.svelte';
   import CheckRow from './CheckRow.svelte';
   import NoteDialog from './NoteDialog.svelte';
@@ -21,7 +19,7 @@
   const TOLERATED_SHARE = 0.1;
 
   let { controller }: { controller: ConsoleController } = $props();
-  const { check, work, conclusion, drafts, people, now } = $derived(controller.view);
+  const { check, work, conclusion } = $derived(controller.view);
   const unreviewed = $derived(work.reviewed.filter((task) => !task.outcome));
   const items = $derived(
     check?.without_notes.flatMap((id) => controller.item(id)?.item ?? []) ?? [],
@@ -31,15 +29,6 @@
     [...(check?.absences ?? [])].sort((a, b) => +!a.choices.length - +!b.choices.length),
   );
   const scored = $derived(work.sheet.length > 0);
-  const untracked = $derived.by(() => {
-    const tasks = work.tasks.map((task) => ({
-      ...task,
-      person: people.find(({ name }) => name === task.name)?.id ?? null,
-    }));
-    return (drafts ?? [])
-      .flatMap((draft) => (draft.state === 'adopted' ? textOf(draft).parts : []))
-      .flatMap((part) => untrackedTask(part, tasks, people, Date.parse(now)) ?? []);
-  });
 
   const length = (seconds: number) =>
     seconds < 120 ? t('seconds', { n: seconds }) : t('minutes', { n: Math.floor(seconds / 60) });
@@ -106,9 +95,9 @@
         {/if}
       {/each}
     </CheckRow>
-    {#if untracked.length}
+    {#if check.untracked.length}
       <CheckRow title={t('untracked')} open>
-        {#each untracked as { text, person, due }, at (at)}
+        {#each check.untracked as { text, person, due }, at (at)}
           {const begun = $derived({ text, person: person ?? '', due: due ?? '' })}
           <div>
             <p>{text}</p>

@@ -75,8 +75,12 @@
     });
 
   function cursor(page: HTMLElement) {
-    const at = untrack(() => part) ?? begun.typed.parts[0]?.id;
-    page.querySelector<HTMLElement>(`textarea[id$="-${at}"]`)?.focus();
+    const { tasks } = begun.typed;
+    const added = tasks.find((task) => !begun.read.text.tasks.some(({ id }) => id === task.id));
+    const task = added ?? tasks.find(({ unsettled }) => unsettled);
+    const at = untrack(() => part) ?? task?.id ?? begun.typed.parts[0]?.id;
+    const field = `textarea[id$="-${at}"], [data-task="${at}"] :is(select, input, button)`;
+    page.querySelector<HTMLElement>(field)?.focus();
   }
 </script>
 
@@ -87,7 +91,12 @@
 {/if}
 <!-- Words typed while a save is on its way would be lost when it succeeds. -->
 <div class="text" inert={action.busy} {@attach cursor}>
-  <Editor bind:value={() => edit.form, (value) => (edit.form = keyed(value))} {people} {beside} />
+  <Editor
+    session={live.session}
+    bind:value={() => edit.form, (value) => (edit.form = keyed(value))}
+    {people}
+    {beside}
+  />
   {#if !begun.amendment}
     <PersonSelect {people} label={t('askedBy')} empty={t('askedByNobody')} bind:value={askedBy} />
   {/if}

@@ -41,7 +41,6 @@
           view.drafts?.find((one) => one.state !== 'adopted') ??
           view.drafts?.at(-1)),
   );
-  const text = $derived(draft && textOf(draft));
   const places = $derived(draft ? placesOf(draft) : new Map<string, string>());
   const open = $derived(!passive && (draft?.state === 'open' || draft?.state === 'rejected'));
   const edits = $derived(open && live.may('edit-draft'));
@@ -127,12 +126,9 @@
       passive={passive || !!editing}
       onreword={(amendment) => edit(amendment.part, amendment)}
     />
-    {#if id && text && edits && !editing}<TaskOffer
-        {text}
-        {id}
-        people={view.people}
-        onadd={(task) => edit(task.id, undefined, [task])}
-      />{/if}
+    {#if id && edits && !editing && draft.untracked?.includes(id)}
+      <TaskOffer part={id} onadd={(task) => edit(null, undefined, [task])} />
+    {/if}
     <Comments
       comments={id
         ? comments.filter((one) => one.part_id === id && places.has(id))

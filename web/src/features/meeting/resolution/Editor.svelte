@@ -9,7 +9,7 @@
   import { tick, untrack, type Snippet } from 'svelte';
   import ToolButton from '$lib/ui/ToolButton.svelte';
   import { t } from '$texts/vi/draft-editor';
-  import { MOST } from '$features/session/draft/editing';
+  import { MOST, newId } from '$features/session/draft/editing';
   import type {
     EditedPart,
     EditedTask,
@@ -22,12 +22,14 @@
   import Warnings from '$features/session/draft/Warnings.svelte';
   import GrowingText from './GrowingText.svelte';
   import { citationNotes } from './numbering';
+  import { pointReadings } from './point-readings.svelte';
   import * as tree from './restructuring';
   import TableEditor from './TableEditor.svelte';
-  import TaskEditor from './TaskEditor.svelte';
+  import TaskFields from './TaskFields.svelte';
   import TaskOffer from './TaskOffer.svelte';
 
   interface Props {
+    session: string;
     value: EditedText;
     /** Who can be given a task. */
     people: readonly { id: string; name: string }[];
@@ -36,13 +38,17 @@
     /** Whether labels can be typed. A ballot does not list a changed label, so not in a session. */
     relabels?: boolean;
   }
-  let { value = $bindable(), people, beside, relabels = false }: Props = $props();
+  let { session, value = $bindable(), people, beside, relabels = false }: Props = $props();
   const uid = $props.id();
   const KINDS: PartKind[] = ['section', 'point', 'paragraph'];
   const names = $derived(namesOf(value.parts));
   const indent = $derived(indents(value.parts));
   const unread = $derived([...value.parts, ...value.tasks].filter(isUnread));
   const begun = untrack(() => $state.snapshot(value));
+  const readings = pointReadings(
+    untrack(() => session),
+    () => value,
+  );
   /** The part that the tools act on. */
   let current = $state('');
   const partWithTools = $derived(value.parts.find(({ id }) => id === current) ?? value.parts[0]);
@@ -72,7 +78,13 @@
   async function track(task: EditedTask) {
     value = { ...value, tasks: [...value.tasks, task] };
     await tick();
-    document.querySelector<HTMLElement>(`textarea[id$="-${task.id}"]`)?.focus();
+    const fields = document.querySelector(`[data-task="${task.id}"]`);
+    fields?.querySelector<HTMLElement>('textarea, select, input, button')?.focus();
+  }
+
+  function changeTask(changed: EditedTask) {
+    const tasks = value.tasks.map((task) => (task.id === changed.id ? changed : task));
+    value = { ...value, tasks };
   }
 
   const changeTable = (id: string, rows: Rows) =>
@@ -189,9 +201,28 @@
   <div class="notes">
     <Warnings sentences={citationNotes(id, begun, value)} />
     {#if unread.some((row) => row.id === id)}<Warnings sentences={[t('unread')]} />{/if}
-    <TaskOffer text={value} {id} {people} onadd={track} />
+    {#if readings.value?.points[id]?.untracked && !value.tasks.some(({ part }) => part === id)}
+      <TaskOffer part={id} onadd={track} />
+    {/if}
   </div>
   {@render beside?.(id)}
+{/snippet}
+
+<!-- The tasks of a part, or with null those that have their own words. -->
+{#snippet tasksOf(part: string | null)}
+  {#each value.tasks as task, at (task.id)}
+    {#if (task.part ?? null) === part}
+      <TaskFields
+        {task}
+        number={at + 1}
+        {people}
+        stated={readings.value?.points[part ?? '']}
+        beside={notes}
+        onchange={changeTask}
+        onremove={() => remove('tasks', at)}
+      />
+    {/if}
+  {/each}
 {/snippet}
 
 <div class="sheet">
@@ -232,6 +263,7 @@
         </div>
       {/if}
       {@render notes(part.id)}
+      {@render tasksOf(part.id)}
     </div>
     {#if part.id === partWithTools?.id}{@render tools(part, at)}{/if}
   {/each}
@@ -244,13 +276,13 @@
       <Plus size={20} />{t('addSection')}
     </ToolButton>
   </div>
-  <TaskEditor
-    tasks={value.tasks}
-    {people}
-    beside={notes}
-    onchange={(tasks) => (value = { ...value, tasks })}
-    onremove={(at) => remove('tasks', at)}
-  />
+  {#if value.tasks.some(({ part }) => !part)}<h2>{t('tasks')}</h2>{/if}
+  {@render tasksOf(null)}
+  <div>
+    <ToolButton onclick={() => track({ id: newId(), person: null, text: '', due: null })}>
+      <Plus size={20} />{t('addTask')}
+    </ToolButton>
+  </div>
   {#if removed?.list === 'tasks'}{@render undo()}{/if}
   <p class="sr" role="status">{announcement}</p>
 </div>
@@ -265,6 +297,11 @@
   }
   .title {
     font-size: 1.375rem;
+    font-weight: 700;
+  }
+  h2 {
+    padding: 16px 8px 8px;
+    font-size: 1.125rem;
     font-weight: 700;
   }
   .notes {

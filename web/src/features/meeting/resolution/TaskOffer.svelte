@@ -1,27 +1,20 @@
 <!-- Under a point that assigns work: the offer to enter it in the table of tasks. -->
 <script lang="ts">
   import Button from '$lib/ui/Button.svelte';
-  import { newId, type EditedTask, type EditedText } from '$features/session/draft/editing';
+  import { newId, type EditedTask } from '$features/session/draft/editing';
   import { t } from '$texts/vi/draft-editor';
-  import { untrackedTask } from './assignments';
 
-  interface Props {
-    text: EditedText;
-    id: string;
-    people: readonly { id: string; name: string }[];
-    onadd: (task: EditedTask) => void;
+  let { part, onadd }: { part: string; onadd: (task: EditedTask) => void } = $props();
+
+  function add() {
+    onadd({ id: newId(), person: null, text: '', due: null, part });
   }
-  let { text, id, people, onadd }: Props = $props();
-  const part = $derived(text.parts.find((one) => one.id === id));
-  const task = $derived(part && untrackedTask(part, text.tasks, people, Date.now()));
 </script>
 
-{#if task}
-  <div>
-    <p class="meta">{t('assigns')}</p>
-    <Button small kind="quiet" onclick={() => onadd({ ...task, id: newId() })}>{t('track')}</Button>
-  </div>
-{/if}
+<div>
+  <p class="meta">{t('assigns')}</p>
+  <Button small kind="quiet" onclick={add}>{t('track')}</Button>
+</div>
 
 <style>
   div {

@@ -1,4 +1,5 @@
 /** The editor's changes to a draft's tree. A part always takes its descendants with it. */
+import { loggedTask } from '$features/session/protocol/draft';
 import { newId } from '$features/session/draft/editing';
 import type { EditedPart, EditedText, PartKind } from '$features/session/draft/editing';
 import { inTreeOrder, isFootnote, piecesOf, subtree } from '$features/session/draft/tree';
@@ -149,7 +150,11 @@ export function filled({ title, parts, tasks }: EditedText, merged?: Parts): Edi
       return { id, kind, text, parent: keptParent(part), label, rows };
     }),
     tasks: tasks
-      .filter((task) => task.text.trim() || task.person || task.due)
-      .map(({ id, person, text, due }) => ({ id, person, text, due })),
+      .filter((task) =>
+        task.part
+          ? kept.some(({ id }) => id === task.part)
+          : task.text.trim() || task.person || task.due,
+      )
+      .map(loggedTask),
   };
 }

@@ -16,10 +16,12 @@
     named?: boolean;
     /** Ids of the tasks whose member has left the cell. */
     orphaned?: string[];
+    /** By task id, how it differs from the resolution that gave it. */
+    contradictions?: Record<string, string>;
     /** Given for the reader's own tasks, on which they can then report. */
     onchange?: () => Promise<unknown>;
   }
-  let { tasks, named = false, orphaned = [], onchange }: Props = $props();
+  let { tasks, named = false, orphaned = [], contradictions = {}, onchange }: Props = $props();
   let reporting = $state.raw<Task>();
 </script>
 
@@ -35,6 +37,9 @@
         <b>{task.text}</b>
         <Progress {task} />
         {#if orphaned.includes(task.id)}<span>{calendar('orphaned')}</span>{/if}
+        {#if contradictions[task.id]}
+          <span class="contradiction">{contradictions[task.id]} {t('contradicts')}</span>
+        {/if}
         {#if task.outcome !== 'open'}<span>{t(`outcome.${task.outcome}`)}</span>{/if}
       </div>
       {#if task.overdue}<Chip kind="warn">{t('overdue')}</Chip>{/if}
@@ -57,5 +62,8 @@
   /* On a phone the button goes below, so that the words get the whole width. */
   li > div.task {
     flex-basis: 20rem;
+  }
+  .contradiction {
+    color: var(--warn);
   }
 </style>

@@ -22,7 +22,7 @@
     {#snippet children({ tasks })}
       {#if tasks.length}
         <h2>{t('mine')}</h2>
-        <TaskRows {tasks} onchange={mine.reload} />
+        <TaskRows {tasks} contradictions={all.value?.contradictions} onchange={mine.reload} />
       {:else if !cell.leads}
         <p class="second">{t('none')}</p>
       {/if}
@@ -30,11 +30,11 @@
   </Loaded>
   {#if cell.leads}
     <Loaded of={all}>
-      {#snippet children({ tasks, orphaned, petitions })}
+      {#snippet children({ tasks, orphaned, contradictions, petitions })}
         {const others = $derived(tasks.filter((task) => !own.has(task.id)))}
         <h2>{t('all')}</h2>
         {#if others.length}
-          <TaskRows tasks={others} named {orphaned} />
+          <TaskRows tasks={others} named {orphaned} {contradictions} />
         {:else}
           <p class="second">{t('allNone')} {t('allWhy')}</p>
         {/if}

@@ -30,6 +30,7 @@
   /** A deleted part must not come between a new sub-item and its parent. */
   const ordered = $derived(inTreeOrder(parts));
   const indent = $derived(indents(ordered));
+  const listed = $derived(tasks.filter((task) => !parts.some(({ id }) => id === task.part)));
 
   function tapped({ target, currentTarget }: MouseEvent) {
     const button = (currentTarget as Element).querySelector('button');
@@ -66,12 +67,18 @@
       </div>
       {#if isUnread(part) && part.change !== 'deleted'}<Warnings sentences={[t('unread')]} />{/if}
       {#if part.moved}<p class="meta">{t('moved')}</p>{/if}
+      {#each tasks.filter((task) => task.part === part.id) as task (task.id)}
+        <div data-part={task.id}>
+          <TaskWords {task} underPart />
+          {@render beside?.(task.id)}
+        </div>
+      {/each}
       {@render beside?.(part.id)}
     </div>
   {/each}
-  {#if tasks.length}
+  {#if listed.length}
     <h3 class="part">{t('tasks')}</h3>
-    {#each tasks as task (task.id)}
+    {#each listed as task (task.id)}
       <div class={['part', { changed: changed(task) }]} data-part={task.id}>
         <TaskWords {task} />
         {@render beside?.(task.id)}

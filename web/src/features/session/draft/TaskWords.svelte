@@ -4,9 +4,15 @@
   import { runsOf } from '../protocol/draft';
   import { t } from '$texts/vi/draft-text';
   import { replaced, type ShownTask } from './shown';
+  import Warnings from './Warnings.svelte';
   import Words from './Words.svelte';
 
-  let { task }: { task: ShownTask } = $props();
+  interface Props {
+    task: ShownTask;
+    /** It stands right under its part, which need not be named. */
+    underPart?: boolean;
+  }
+  let { task, underPart = false }: Props = $props();
 
   const terms = (name: string, due: string | null) =>
     [name && t('taskPerson', { name }), due && t('taskDue', { day: day(due) })]
@@ -19,8 +25,14 @@
   );
 </script>
 
-<p><Words runs={runsOf(task)} /></p>
-{#if old || now}<p class="second"><Words {runs} /></p>{/if}
+{#if !task.part}<p><Words runs={runsOf(task)} /></p>{/if}
+{#if old || now}
+  <p class="second">
+    {#if task.part}{t(underPart ? 'taskHere' : 'taskOf', { place: task.place ?? '' })}{/if}
+    <Words {runs} />
+  </p>
+{/if}
+{#if task.unsettled && task.change !== 'deleted'}<Warnings sentences={[t('taskUnsettled')]} />{/if}
 
 <style>
   p {

@@ -14,6 +14,10 @@ export interface EditedTask {
   person: string | null;
   text: string;
   due: string | null;
+  /** The part that it belongs to. It then has no `text`. */
+  part?: string | null;
+  /** The vote waits until somebody confirms it. */
+  unsettled?: boolean | null;
 }
 export interface EditedText {
   title: string;

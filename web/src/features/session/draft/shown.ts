@@ -24,6 +24,10 @@ export interface ShownTask extends Row {
   /** Of the person in charge; empty if the text names nobody. */
   name: string;
   due: string | null;
+  part?: string | null;
+  /** Of its part. */
+  place?: string;
+  unsettled?: boolean | null;
   old_name?: string;
   old_due?: string | null;
 }

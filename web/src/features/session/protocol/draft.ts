@@ -2,6 +2,7 @@
 import type { components } from '$lib/api/schema';
 import type { Motion, SessionView } from '$lib/api/types';
 import { sha256, statementHash } from '$lib/api/canonical';
+import type { EditedTask } from '../draft/editing';
 
 type S = components['schemas'];
 export type Draft = S['DraftShown'];
@@ -21,6 +22,16 @@ export const runsOf = ({ text, runs }: { text: string; runs?: readonly Run[] }):
 
 const stands = ({ change }: { change: string }) => change !== 'deleted';
 
+/** A task with the fields that the log has. */
+export const loggedTask = ({ id, person, text, due, part, unsettled }: EditedTask) => ({
+  id,
+  person,
+  text,
+  due,
+  ...(part ? { part } : {}),
+  ...(unsettled ? { unsettled } : {}),
+});
+
 /** The text itself, with the fields that its hash covers. */
 export const textOf = ({ title, parts, tasks, tree }: VersionText) => ({
   title,
@@ -32,7 +43,7 @@ export const textOf = ({ title, parts, tasks, tree }: VersionText) => ({
     ...(parent ? { parent } : {}),
     ...(rows && { rows }),
   })),
-  tasks: tasks.filter(stands).map(({ id, person, text, due }) => ({ id, person, text, due })),
+  tasks: tasks.filter(stands).map(loggedTask),
 });
 
 /** The words that are not struck out. */

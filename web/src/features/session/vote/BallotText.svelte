@@ -54,7 +54,10 @@
 {:else if matches && draft}
   {const places = $derived(placesOf(draft))}
   {const parts = $derived(inTreeOrder(draft.parts).filter(changed))}
-  {const tasks = $derived(draft.tasks.filter(changed))}
+  <!-- Voters also see a task that stayed as it was while its point changed. -->
+  {const tasks = $derived(
+    draft.tasks.filter((task) => changed(task) || parts.some(({ id }) => id === task.part)),
+  )}
   <div class="card">
     <Warnings sentences={draft.vote_warnings} />
     {#if amendment}

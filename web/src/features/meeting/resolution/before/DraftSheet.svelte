@@ -116,6 +116,7 @@
     <ImportNotes bind:origin bind:text={() => edit.form, (text) => (edit.form = keyed(text))} />
     <div class="paper">
       <Editor
+        {session}
         bind:value={() => edit.form, (text) => (edit.form = keyed(text))}
         people={listed.people.filter((one) => one.summoned)}
         relabels

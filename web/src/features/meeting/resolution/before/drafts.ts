@@ -33,7 +33,15 @@ export const keyed = ({ title, parts, tasks }: EditedText) => ({
     label,
     rows,
   })),
-  tasks: tasks.map(({ id, person, text, due }) => ({ key: id, id, person, text, due })),
+  tasks: tasks.map(({ id, person, text, due, part = null, unsettled = null }) => ({
+    key: id,
+    id,
+    person,
+    text,
+    due,
+    part,
+    unsettled,
+  })),
 });
 
 /** What a comment can be about, by id, in the order of the text. */
@@ -75,7 +83,16 @@ export function replacing(old: EditedText, imported: EditedText): EditedText {
   return {
     title: imported.title,
     parts: parts.map((part) => (part.parent ? { ...part, parent: ids.get(part.parent) } : part)),
-    tasks: withIds(old.tasks, imported.tasks),
+    tasks: [
+      ...withIds(
+        old.tasks.filter((task) => !task.part),
+        imported.tasks,
+      ).map((task) => (task.part ? { ...task, part: ids.get(task.part) } : task)),
+      // A point that is still there keeps its task, unless the new text brings its own tasks.
+      ...old.tasks.filter(
+        (task) => !imported.tasks.length && parts.some(({ id }) => id === task.part),
+      ),
+    ],
   };
 }
 
