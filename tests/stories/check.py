@@ -103,12 +103,18 @@ def differences(story: Story, m: Played) -> Differences:
         report=in_report,
         figures=figures,
         resolution=read_draft(resolution_text(m) if is_resolved else minutes),
+        log={"tracked tasks": _voted_tasks(m)},
         documents={"printed in error": [w for w in story.withdrawn if w in minutes + report]},
     )
     hindered = {name for _, name, _ in in_report["hindered"]}
     if blamed := hindered.intersection(in_minutes["unexcused names"]):
         found["documents: hindered and unexcused"] = {"stated": blamed, "true": set()}
     return in_summary | found
+
+
+def _voted_tasks(m: Played) -> list[tuple[str, str, str]]:
+    tasks = (task for task in m.state.work.tasks.values() if task.motion)
+    return sorted((m.story.name(task.person), task.text, task.due) for task in tasks)
 
 
 def _round_differences(round_: Round, m: Played) -> Differences:

@@ -10,7 +10,7 @@ from server.session.law.carried_amendments import carried_amendments
 from server.session.law.context import ROOM, CommentFact, TrackFact
 from server.session.law.timeouts import timeout_events
 from server.session.log import events
-from server.session.log.resolution import Part, ResolutionText
+from server.session.log.resolution import DraftTask, Part, ResolutionText
 from server.session.log.state import State
 from server.session.record.record import SessionRecord
 from server.session.record.sittings import sitting_of
@@ -126,7 +126,13 @@ def _request(m: Played, act: Act) -> dict[str, Any]:
 
 def _draft_text(body: dict[str, Any]) -> ResolutionText:
     parts = (Part(point, "point", words) for point, words in body["points"].items())
-    return ResolutionText(body["title"], tuple(parts), ())
+    tasks = (
+        DraftTask(f"of-{point}", None, "", None, point)
+        if task.stated
+        else DraftTask(f"of-{point}", task.person, "", task.due.isoformat(), point)
+        for point, task in body["tasks"].items()
+    )
+    return ResolutionText(body["title"], tuple(parts), tuple(tasks))
 
 
 def _happen(m: Played, act: Act) -> None:

@@ -148,6 +148,9 @@ def _setting(random: Random) -> Story:
     if random.random() < 0.4:
         points = {f"point{n}": f"Sửa xong {work} trước Tết." for n, work in enumerate(WORKS[:4])}
         story.draft = Draft("i2", "Nghị quyết về việc chung", points)
+        for turn, point in enumerate(list(points)[1:]):
+            points[point] = drafts.assign(story, story.draft, points[point], turn)
+        story.draft.circulated = dict(points)
     return story
 
 

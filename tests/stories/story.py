@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field
-from datetime import datetime, timedelta, timezone
+from datetime import date, datetime, timedelta, timezone
 from typing import Any
 
 VIETNAM = timezone(timedelta(hours=7))
@@ -68,6 +68,15 @@ class Vote:
     on_devices: set[str] = field(default_factory=set)  # who cast an open ballot on their own
 
 
+@dataclass(frozen=True)
+class PointTask:
+    """The work that a point gives. Unless it is `stated`, only the table of tasks has its terms."""
+
+    person: str
+    due: date
+    stated: bool = True
+
+
 @dataclass
 class Draft:
     """A draft resolution. `points` has the current words by the id of each point."""
@@ -79,9 +88,16 @@ class Draft:
     adopted: bool = False
     withdrawn: bool = False
     open_amendment: tuple[str, str] | None = None  # its author and words
+    tasks: dict[str, PointTask] = field(default_factory=dict)  # by the words of a point
 
     def __post_init__(self) -> None:
         self.circulated = dict(self.points)
+
+    @property
+    def point_tasks(self) -> dict[str, PointTask]:
+        """The tasks that the current words give, by the id of their point."""
+        points = self.points.items()
+        return {point: self.tasks[words] for point, words in points if words in self.tasks}
 
 
 @dataclass

@@ -1,12 +1,15 @@
 """A draft resolution is amended, and then put to the vote or withdrawn."""
 
+from datetime import timedelta
 from typing import Any
 
 from tests.stories.episodes.endings import BROKEN_OFF
 from tests.stories.episodes.votes import take_ballots
 from tests.stories.random_writer import RandomWriter
-from tests.stories.story import Change, Draft
+from tests.stories.story import Change, Draft, PointTask, Story
 from tests.stories.writer import SECRETARY
+
+LEADERS = ("p01", "p02", "p03")  # never suspended, so their tasks can always be given
 
 
 def debate_draft(w: RandomWriter, draft: Draft) -> None:
@@ -36,6 +39,35 @@ def debate_draft(w: RandomWriter, draft: Draft) -> None:
     w.story.votes[-1].points = tuple(draft.points.values())
 
 
+def assign(story: Story, draft: Draft, work: str, turn: int) -> str:
+    """Returns words that give the work to a member. Each turn has another member and deadline."""
+    people = [p for p in LEADERS if story.in_round or story.name(p) == story.members[p].name]
+    if not people:
+        return work
+    person = people[turn % len(people)]
+    due = story.summoned.date() + timedelta(20 + turn % 9)
+    words = f"{work[:-1]}, giao đồng chí {story.name(person)} làm xong trước ngày {due:%d/%m/%Y}."
+    draft.tasks[words] = PointTask(person, due)
+    return words
+
+
+def _assign_in_table(draft: Draft, work: str, old: PointTask) -> str:
+    """Returns words that name nobody. Only the table has their new person and deadline."""
+    person = next(person for person in LEADERS if person != old.person)
+    words = f"{work[:-1]}, giao đồng chí tổ trưởng làm sớm."
+    draft.tasks[words] = PointTask(person, old.due + timedelta(1), stated=False)
+    return words
+
+
+def _new_words(w: RandomWriter, draft: Draft, point: str, stated: bool = True) -> str:
+    work = f"{w.proposal().capitalize()}."
+    if (old := draft.point_tasks.get(point)) is None:
+        return work
+    if stated or w.story.in_round:  # a group's tasks have no persons
+        return assign(w.story, draft, work, len(w.story.acts))
+    return _assign_in_table(draft, work, old)
+
+
 def _seen(draft: Draft) -> dict[str, Any]:
     return {"item": draft.item, "version": draft.version}
 
@@ -59,7 +91,7 @@ def _put(w: RandomWriter, command: str, text: str, /, **body: Any) -> bool:
 
 
 def _propose(w: RandomWriter, draft: Draft, point: str) -> tuple[str, str]:
-    person, words = w.in_browser(), f"{w.proposal().capitalize()}."
+    person, words = w.in_browser(), _new_words(w, draft, point)
     w.command("propose-amendment", person, **_seen(draft), action="change", part=point, text=words)
     w.story.amendments.append((person, words))
     change = Change("proposed", person, _place(draft, point), words, draft.points[point], "open")
@@ -97,11 +129,11 @@ def _amend(w: RandomWriter, draft: Draft, point: str) -> None:
 
 
 def _edit(w: RandomWriter, draft: Draft, point: str) -> None:
-    """The minute-taker changes a point at a member's request."""
+    """The minute-taker changes a point at a member's request, and picks its task's terms."""
     person, seen = w.random.choice(w.story.present(w.now)), _seen(draft)
-    before, words = draft.points[point], f"{w.proposal().capitalize()}."
+    before, words = draft.points[point], _new_words(w, draft, point, stated=False)
     _revise(draft, point, words)
-    text = {"title": draft.title, "points": dict(draft.points)}
+    text = {"title": draft.title, "points": dict(draft.points), "tasks": draft.point_tasks}
     w.command("edit-draft", SECRETARY, **seen, **text, asked_by=person)
     w.story.changes.append(Change("changed", person, _place(draft, point), words, before))
     w.opine(person)

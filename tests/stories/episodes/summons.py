@@ -22,7 +22,13 @@ def prepare(w: RandomWriter) -> None:
         w.happen("add-paper", document="mistaken")
         w.happen("withdraw-paper", document="mistaken")
     if draft := story.draft:
-        w.happen("circulate", item=draft.item, title=draft.title, points=dict(draft.points))
+        w.happen(
+            "circulate",
+            item=draft.item,
+            title=draft.title,
+            points=dict(draft.points),
+            tasks=draft.point_tasks,
+        )
         w.happen("carry-amendments")
     w.now = opening
 

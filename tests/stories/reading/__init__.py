@@ -101,7 +101,7 @@ def read_report(text: str) -> Facts:
 
 def _earlier_tasks(text: str) -> list[tuple[str, str]]:
     table = last(r"^Việc đã giao ở lần họp trước.*\n((?:“.*\n)*)", text)
-    return [(name, words) for words, name in every(r"^“(.*?)”.*? · (.*?) · ", table)]
+    return sorted((name, words) for words, name in every(r"^“(.*?)”.*? · (.*?) · ", table))
 
 
 def _score(table: str) -> tuple[object, ...]:
@@ -119,4 +119,8 @@ def _score(table: str) -> tuple[object, ...]:
 
 def read_draft(text: str) -> Facts:
     """Reads the points of the resolution, or of a group's text in the annex of its minutes."""
-    return {"adopted draft": every(r"^\d\. (Sửa .*)", text)}
+    rows = every(r"^(?:\d+ · )?.*?điểm (\d)[^·\n]* · ([^·\n]*) · (\d\d/\d\d/\d{4})$", text)
+    return {
+        "adopted draft": every(r"^\d\. (Sửa .*)", text),
+        "table of tasks": sorted((int(point), name, due) for point, name, due in rows),
+    }

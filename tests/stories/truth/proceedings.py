@@ -11,6 +11,8 @@ def proceedings_facts(timeline: Timeline) -> Facts:
     guests = [guest for guest in story.guests if guest.came != NEVER]
     place = "tại phòng họp" if story.one_room else "trực tuyến"
     draft, labels = story.draft, {str(n) for n in range(1, len(story.agenda) + 1)}
+    given = draft.point_tasks if draft and draft.adopted and not story.in_round else {}
+    places = {point: number for number, point in enumerate(draft.points if draft else (), 1)}
 
     def named(rows: list[tuple[str, str]]) -> list[tuple[str, str]]:
         return [(story.name(person), words) for person, words in rows]
@@ -27,6 +29,16 @@ def proceedings_facts(timeline: Timeline) -> Facts:
         "tasks": named(story.tasks),
         "petitions": [words for _, words in story.petitions],
         "adopted draft": list(draft.points.values()) if draft and draft.adopted else [],
+        "tracked tasks": sorted(
+            (story.name(task.person), draft.points[point], f"{task.due:%F}")
+            for point, task in given.items()
+            if draft
+        ),
+        "table of tasks": sorted(
+            (places[point], story.name(task.person), f"{task.due:%d/%m/%Y}")
+            for point, task in given.items()
+            if not task.stated
+        ),
         "guests": [
             (GUEST_KINDS[guest.kind], guest.name, place, clock(guest.came)) for guest in guests
         ],

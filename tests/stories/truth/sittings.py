@@ -102,6 +102,12 @@ class Session:
         totals = attendance, *absentees, self.working_minutes()
         earlier = story.sittings[:-1]
         tasks = [(s.name(person), words) for s in earlier for person, words in s.tasks]
+        tasks += [
+            (s.name(task.person), s.draft.points[point].rstrip("."))
+            for s in earlier
+            if s.draft and s.draft.adopted and not s.in_round
+            for point, task in s.draft.point_tasks.items()
+        ]
         # A sitting hands on who of the cell's own members spoke, but nothing of its visitors.
         opinions = [-NEVER for sitting in earlier if sitting.opinions]
         first_opinion = min([*opinions, *(at for at, _ in story.opinions)], default=NEVER)
@@ -117,5 +123,5 @@ class Session:
             "too short": story.approval != NEVER and self.minutes_with_outages() < 90,
             "cited": [f"{sitting.opened:%H giờ %M ngày %d/%m/%Y}" for sitting in earlier],
             "totals of the sittings": totals if earlier else (),
-            "tasks of earlier sittings": tasks,
+            "tasks of earlier sittings": sorted(tasks),
         }
