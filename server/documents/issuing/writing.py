@@ -34,6 +34,7 @@ from server.documents.issuing.search_passages import index_issued
 from server.documents.issuing.session_documents import SessionDocuments
 from server.documents.render.html import render_html
 from server.documents.render.pdf import render_pdf
+from server.session.law.draft_tasks import reader_of
 from server.session.minutes.numbers import register_years
 from server.store.accounts.rulings import rules_of_cell
 from server.store.caller import Actor
@@ -115,7 +116,7 @@ async def save_draft(
         texts[key] = paragraphs(words)
         if key in passages and passages[key].proposed in (words, texts[key]):
             del texts[key]
-    await in_thread_pool(_require_form_only, folder.history, name, texts)
+    await in_thread_pool(require_form_only, folder.history, name, texts)
     if name in folder.drafts and folder.drafts[name].texts == texts:
         return  # the client sent the same draft again, because the response was lost
     stored_revision = folder.drafts[name].revision if name in folder.drafts else 0
@@ -127,9 +128,12 @@ async def save_draft(
         raise Conflict("issue_changed")
 
 
-def _require_form_only(history: SessionHistory, name: str, texts: Mapping[str, str]) -> None:
+def require_form_only(history: SessionHistory, name: str, texts: Mapping[str, str]) -> None:
+    reader = reader_of(history.state)
     for correction in corrections_of(decided_passages(history, name), texts):
-        if excess := correction.excess:
+        old_person = reader.terms(correction.passage.words).person
+        is_reassigned = old_person and reader.terms(correction.words).person != old_person
+        if excess := correction.excess or ("assignee" if is_reassigned else None):
             explanation = phrase(f"issuing.excess_{excess}")
             raise BadInput("issue_not_form", name=correction.passage.name, why=explanation)
 

@@ -8,8 +8,10 @@ import pypdfium2
 import pytest
 from docx import Document as opened
 
+from server.base.errors import BadInput
 from server.base.texts import in_wording
 from server.documents.issuing.drafting import (
+    decided_passages,
     document_of,
     draft_document,
     editable_texts,
@@ -19,6 +21,7 @@ from server.documents.issuing.kinds import fold_history, issuable_names
 from server.documents.issuing.log_check import compare_with_log
 from server.documents.issuing.record import Record
 from server.documents.issuing.search_passages import lines_of
+from server.documents.issuing.writing import require_form_only
 from server.documents.render.docx import render_docx
 from server.documents.render.html import render_html
 from server.documents.render.pdf import render_pdf
@@ -27,11 +30,11 @@ from server.documents.signatures import isolation, visible_text
 from server.session.law.drafts import circulate
 from server.session.log import events
 from server.session.log.received import parse_log_entries
-from server.session.log.resolution import Part, text_hash, with_part
+from server.session.log.resolution import Part, ResolutionText, text_hash, with_part
 from server.session.minutes.document import Aside, Table
 from server.verify.catalogue import phrase
 from tests.server.documents.issuing.voted import CANAL, SECTIONED, adopted, issued, version_of
-from tests.support.drafting import LABOUR, LEVY, adopt, current, decide
+from tests.support.drafting import LABOUR, LEVY, TEXT, adopt, current, decide
 from tests.support.evidence import faults, forged, lines
 from tests.support.hall import classified
 from tests.support.meeting import START, Meeting, convened, meeting
@@ -63,6 +66,18 @@ def held() -> Meeting:
 @pytest.fixture(scope="module")
 def history(held):
     return fold_history(held.entries)
+
+
+def test_correction_of_form_cannot_give_a_points_work_to_another_member() -> None:
+    words = "Giao đồng chí Mến lập danh sách."
+    text = ResolutionText("Nghị quyết", (TEXT.parts[1], Part("list", "point", words)))
+    history = fold_history(
+        adopted(meeting(names={4: "Hà Thị Mến", 5: "Lò Văn Bình"}), text).entries
+    )
+    (key,) = (row.key for row in decided_passages(history, "resolution") if row.words == words)
+    require_form_only(history, "resolution", {key: words.replace("Mến", "Hà Thị Mến")})
+    with pytest.raises(BadInput, match="issue_not_form"):
+        require_form_only(history, "resolution", {key: words.replace("Mến", "Bình")})
 
 
 def spaced(words: str) -> str:
