@@ -1,5 +1,6 @@
 """Tests that a modified server cannot adopt a text other than the one the ballots signed."""
 
+import hashlib
 import io
 import zipfile
 from collections.abc import Callable
@@ -61,6 +62,14 @@ def proposed() -> Meeting:
     return m.give("p01", "put-draft", **seen(m), open=False)
 
 
+def put_with_unsettled_task() -> Meeting:
+    m = at_draft(replace(TEXT, tasks=(replace(TEXT.tasks[0], unsettled=True),)))
+    motion = proposed().entries[-1].logged().event
+    question = replace(motion.draft, hash=text_hash(current(m)))
+    digest = hashlib.sha256(f"{motion.text}\n{question.hash}".encode()).hexdigest()
+    return appended(m, replace(motion, draft=question, hash=digest))
+
+
 LEVY_TASK = TaskGiven("t1", "p04", "Thu tiền", "2026-12-20", "m1")
 FORGERIES: dict[str, tuple[Callable[[], Meeting], str]] = {
     "changed in the vote": (lambda: revised(in_vote()), "thay đổi dự thảo đang biểu quyết"),
@@ -72,6 +81,7 @@ FORGERIES: dict[str, tuple[Callable[[], Meeting], str]] = {
         "không phải bản",
     ),
     "an amendment passed over": (lambda: opened_on(amend(proposed())), "bỏ qua đề nghị sửa"),
+    "an unsettled task": (put_with_unsettled_task, "việc giao chưa được xác nhận"),
     "another task": (lambda: announced_with(in_vote(), LEVY_TASK), "giao việc khác với nghị quyết"),
     "no task": (lambda: announced_with(in_vote()), "chưa được ghi đủ"),
     "a later task": (
