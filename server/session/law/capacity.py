@@ -19,6 +19,7 @@ LIMITS = {
 }
 OFFICE_SHARE = 3 / 4  # of an account, for one person who leads, takes minutes or counts
 MEMBER_SHARE = 1 / 20
+ROOM_FOR_A_VOTE = Size(log=2 * MB, documents=MB // 4)  # more than one member's share
 # Each can happen only once, or once for each reading or return.
 _NEVER_REFUSED = (
     events.MinutesAgreed,
@@ -35,7 +36,10 @@ def require_room(before: Usage, after: Usage, entries: Sequence[LoggedEvent]) ->
         return
     account = max(map(account_of, entries))
     limit = LIMITS[account]
-    if _grows_past(before.totals.get(account), after.totals.get(account), limit):
+    total = after.totals.get(account, Size())
+    if any(isinstance(entry.event, events.VoteOpened) for entry in entries):
+        total += ROOM_FOR_A_VOTE  # refusing its ballots would change its result
+    if _grows_past(before.totals.get(account), total, limit):
         raise Unlawful(f"full_{account.name.lower()}")
     if account is Account.COURSE:  # only the chair uses it
         return

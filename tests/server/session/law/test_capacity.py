@@ -11,6 +11,7 @@ from server.session.law.capacity import LIMITS, require_room
 from server.session.law.refusal import Unlawful
 from server.session.log.events import Event
 from server.session.log.stages import Stage
+from server.session.log.usage import Account, Size
 from server.session.minutes.facts import fold_ended_entries
 from server.session.minutes.minutes import minutes_document
 from tests.support.meeting import Meeting, convened
@@ -89,6 +90,14 @@ def test_one_member_uses_up_only_their_own_share_and_keeps_their_vote(command, l
     assert (accepted >= least, code) == (True, "full_share")
     m.give("p05", command, text=OPINION).give("p03", "note", text=NOTE)
     m.open_vote().cast("p04", "approve")
+
+
+def test_vote_opens_only_with_room_for_its_ballots(monkeypatch):
+    voting = at_vote()
+    voting.open_vote()
+    monkeypatch.setitem(LIMITS, Account.DECISIONS, Size(log=1 << 20, documents=4 << 20))
+    voting.cast("p04", "approve")
+    assert at_vote().refused("p01", "open-vote", motion="m1").code == "full_decisions"
 
 
 def test_session_secretary_has_room_for_a_hundred_long_notes():
