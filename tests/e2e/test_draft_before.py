@@ -41,7 +41,7 @@ async def import_file_with_picture(chair: Screen) -> None:
     await chair.page.locator("input[type=file]").set_input_files(
         {"name": "nq.docx", "mimeType": "application/octet-stream", "buffer": data.getvalue()}
     )
-    await expect(chair.page.locator(".part [data-doubt]")).to_have_count(1, timeout=60_000)
+    await expect(chair.page.locator(".part [data-doubt]")).to_have_count(1, timeout=240_000)
     await chair.sees("Có 1 chỗ cần so với bản gốc")
     await chair.sees("Đoạn 1 Điều 1 còn thiếu so với bản gốc")
     await chair.page.get_by_role("textbox", name="Điều 2").click()

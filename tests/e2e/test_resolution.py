@@ -56,7 +56,7 @@ async def import_and_comment(chair: Screen, sen: Screen, account: Account, sessi
         await chair.press("Tệp Word")
     await (await chooser.value).set_files(word_file())
     point = chair.page.get_by_role("textbox", name="Điểm 2 phần I")
-    await expect(point).to_have_value(LEVY)
+    await expect(point).to_have_value(LEVY, timeout=240_000)  # LibreOffice draws its pages
     await point.fill(f"Giao đồng chí {SEN} thu tiền.")
     await chair.press("Đưa vào bảng phân công")
     await expect(chair.page.get_by_role("group", name="Việc 1")).to_contain_text(

@@ -30,7 +30,7 @@ def main() -> None:
 
 def _printed(letters: list[Letter]) -> Iterator[Printed]:
     """Joins the letters of a text object that are alike. A space is like the letter before it."""
-    last = None
+    last: Letter | None = None
 
     def kind(letter: Letter) -> tuple[bytes, bool, bool]:
         nonlocal last

@@ -129,7 +129,10 @@ PARTS = {
 # fmt: off
 READABLE: dict[str, tuple[str, list[str]]] = {
     "stamp": (p(box("DỰ THẢO (lần 2)") + r("NGHỊ QUYẾT")), ["DỰ THẢO (lần 2)", "NGHỊ QUYẾT"]),
-    "box": (p(r("Cấy ") + box("Giống do xã cấp.", "margin-top:2cm") + r("lúa.")), ["Cấy lúa.", "Giống do xã cấp."]),
+    "box": (
+        p(r("Cấy ") + box("Giống do xã cấp.", "margin-top:2cm") + r("lúa.")),
+        ["Cấy lúa.", "Giống do xã cấp."],
+    ),
     "fraction": (p(r("Ít nhất ") + m("oMath", TWO_THIRDS) + r(" số hộ")), ["Ít nhất 2/3 số hộ"]),
     "mixed number": (p(m("oMathPara", m("oMath", "1", TWO_THIRDS))), ["1 2/3"]),
     "typed whole part": (p(r("Góp 1") + m("oMath", TWO_THIRDS) + r("tạ")), ["Góp 1 2/3 tạ"]),
