@@ -36,7 +36,7 @@ SHOWN = (
         EnrolmentCode EnrolmentOffer FactorStep Factors IdleState ImportedDraft LinkPreview
         LinkSignIn LinkedStatement Me MediaToken MemberHome MyReview MyTasks NewRecovery NoticeFile
         Notices OfflineSummonses OpenedNotice OwnEnrolments OwnOpinions OwnRecords OwnStatements
-        PasskeyQuestion Preview PrivacyNotice PrivacyNotices Recoveries RecoveryCodes
+        PasskeyQuestion PointReadings Preview PrivacyNotice PrivacyNotices Recoveries RecoveryCodes
         RecoveryProgress RoomPairing RoomSystemCredentials Sessions SignIns SigningQuestion SsoLink
         SsoSignedIn TelephoneAccess TelephoneCode TotpSecret VisitLink privacy.download_own_data""",
     ),
