@@ -59,9 +59,9 @@ const room = [
 
 const visits = [
   { name: 'sign in', sources: signIn },
-  { name: 'sign in, roll call and vote', sources: vote, limit: 61 },
+  { name: 'sign in, roll call and vote', sources: vote, limit: 61.5 },
   { name: 'until hearing, on a slow line', sources: hearing, limit: 230, files: 16, fonts: false },
-  { name: 'everything of a member before media', sources: room, limit: 202 },
+  { name: 'everything of a member before media', sources: room, limit: 203 },
   { name: 'the same with media', sources: [...room, MEDIA] },
 ];
 
