@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
+from unittest import mock
 
 import httpx
 import pytest
@@ -141,7 +142,8 @@ def test_example_proxy_configs_pass_media_and_uploads_and_hide_metrics(
     monkeypatch: pytest.MonkeyPatch,
     capsys: pytest.CaptureFixture[str],
 ) -> None:
-    with monkeypatch.context() as patch, proxy(site):
+    # `main` puts the settings into the environment, where later tests would find them.
+    with mock.patch.dict(os.environ), monkeypatch.context() as patch, proxy(site):
         for name in [key for key in os.environ if key.startswith(("CHIBO_", "LIVEKIT_"))]:
             patch.delenv(name)
         assert main(["check", "--settings", str(site.settings)]) == 0
