@@ -162,8 +162,8 @@ _DRAFT_TASK: Shape = {
     "person": nullable(str),
     "text": str,
     "due": nullable(DATE),
-    "part?": str,
-    "unsettled?": bool,
+    "part?": nullable(str),
+    "unsettled?": nullable(bool),
 }
 _MATTER: Shape = {
     "purpose": one_of(*Purpose),
