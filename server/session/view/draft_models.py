@@ -43,7 +43,7 @@ class DraftTaskShown(Model):
     old_name: str
     old_due: str | None
     part: str | None = None  # that it belongs to; its `text` is then empty
-    place: InterfaceText = ""  # of that part
+    place: InterfaceText = ""  # of that part in this version; empty if it is deleted
     unsettled: bool = False  # the vote waits until chair or session secretary confirms it
 
 

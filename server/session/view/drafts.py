@@ -103,10 +103,7 @@ def _text(draft: Draft, version: int, since: int, names: Names) -> dict[str, Any
         "title": new_text.title,
         "title_runs": [] if new_text.title == old_text.title else list(diff.title),
         "parts": [_part(change, numbers.get(change.row.id, "")) for change in diff.parts],
-        "tasks": [
-            _task(change, old_text if change.change == "deleted" else new_text, names)
-            for change in diff.tasks
-        ],
+        "tasks": [_task(change, new_text, names) for change in diff.tasks],
     }
 
 
@@ -140,6 +137,7 @@ def _task(
 ) -> draft_models.DraftTaskShown:
     task = diff.row
     old_task = diff.old or diff.row
+    part = text.part(task.part)
     return draft_models.DraftTaskShown(
         id=task.id,
         person=task.person,
@@ -149,7 +147,7 @@ def _task(
         old_name=names.get(old_task.person, ""),
         old_due=old_task.due,
         part=task.part,
-        place=place_of(text, task.part) if task.part else "",
+        place=place_of(text, part.id) if part else "",
         unsettled=bool(task.unsettled),
         **_change(diff),
     )

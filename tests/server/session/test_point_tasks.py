@@ -129,6 +129,14 @@ def test_vote_waits_until_a_task_in_doubt_is_confirmed() -> None:
     holds(m)
 
 
+def test_deleted_task_is_placed_by_the_current_numbers() -> None:
+    m = taken(drafted(), "delete", "pipe")
+    edit(m, replace(current(m), tasks=()))
+    assert [task.place for task in m.view("p05").drafts[0].tasks] == ["ý a điểm 1"]
+    taken(m, "delete", "list")
+    assert [task.place for task in m.view("p05").drafts[0].tasks] == [""]
+
+
 def test_deadline_that_only_the_table_has_stays_until_the_words_speak_of_time() -> None:
     m = reword(drafted(), "Giao đồng chí Mến lập danh sách.")
     assert terms(m) == [IN_DOUBT]

@@ -54,9 +54,8 @@
 {:else if matches && draft}
   {const places = $derived(placesOf(draft))}
   {const parts = $derived(inTreeOrder(draft.parts).filter(changed))}
-  <!-- Voters also see a task that stayed as it was while its point changed. -->
   {const tasks = $derived(
-    draft.tasks.filter((task) => changed(task) || parts.some(({ id }) => id === task.part)),
+    draft.tasks.filter((task) => changed(task) && !parts.some(({ id }) => id === task.part)),
   )}
   <div class="card">
     <Warnings sentences={draft.vote_warnings} />
@@ -77,6 +76,10 @@
           {#if part.moved}<span class="meta">{t('moved')}</span>{/if}
         </p>
         {#if part.rows}<DraftTable rows={part.rows} old={part.old_rows} change={part.change} />{/if}
+        <!-- Voters also see a task that stayed as it was while its point changed. -->
+        {#each draft.tasks.filter((task) => task.part === part.id) as task (task.id)}
+          <div><TaskWords {task} underPart /></div>
+        {/each}
       {/each}
       {#each tasks as task (task.id)}<div><TaskWords {task} /></div>{/each}
       {#if !parts.length && !tasks.length && !draft.title_runs.length}
