@@ -60,9 +60,9 @@ async function reload() {
   for (const [key, value] of Object.entries(stored)) localStorage.setItem(key, String(value));
 }
 
-async function openNotice() {
+async function openNotice(store = async () => 'f1') {
   const choices = async () => ['Sen', 'Lợi'].map((value) => ({ value, label: value }));
-  const enclosing = { most: 1, megabytes: 1, preview: vi.fn(), store: async () => 'f1' };
+  const enclosing = { most: 1, megabytes: 1, preview: vi.fn(), store };
   shown = mount(WriteNotice, {
     target,
     props: { title: '', to: 'members', choices, enclosing, onsend },
@@ -93,10 +93,21 @@ test('a notice keeps its recipient and its file', async () => {
   await choose('some');
   await press(find('input[value=Sen]'));
   await attach('so.pdf');
+  await vi.waitFor(() => expect(target.textContent).toContain('Bỏ tệp'));
   await reload();
   await openNotice();
+  expect(target.textContent).not.toContain('không còn được kèm');
   await submit();
   expect(onsend).toHaveBeenCalledWith(WORDS, ['Sen'], ['f1']);
+});
+
+test('a notice names the file that the server was still preparing', async () => {
+  await openNotice(() => new Promise(() => {}));
+  await attach('so.pdf');
+  expect(target.textContent).not.toContain('không còn được kèm');
+  await reload();
+  await openNotice();
+  expect(target.textContent).toContain('“so.pdf” không còn được kèm');
 });
 
 test('a notice that was written in another cell has no recipients', async () => {

@@ -18,6 +18,7 @@ export const notices = {
   'file.mixed': 'Choose one file at a time, or photos of a single document.',
   'file.uploading': 'Uploaded {percent}%',
   'file.preparing': 'The server is preparing the attachment…',
+  'file.dropped': '“{name}” is no longer attached. To send it, choose it again.',
   'file.unreadable':
     'The server cannot open the attachment. Ask the upper committee to send another copy.',
   'file.finished': '{finished}/{n} reached the last page',

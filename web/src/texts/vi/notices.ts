@@ -20,6 +20,7 @@ export const notices = {
   'file.mixed': 'Mỗi lần chọn một tệp, hoặc các ảnh chụp của cùng một văn bản.',
   'file.uploading': 'Đã tải lên {percent}%',
   'file.preparing': 'Máy chủ đang chuẩn bị tệp kèm…',
+  'file.dropped': 'Tệp “{name}” không còn được kèm. Muốn gửi tệp, mời đồng chí chọn lại.',
   'file.unreadable': 'Máy chủ không mở được tệp kèm. Mời đồng chí đề nghị cấp trên gửi bản khác.',
   'file.finished': '{finished}/{n} đã xem tới trang cuối',
   'file.unopened': '{n} người chưa mở',

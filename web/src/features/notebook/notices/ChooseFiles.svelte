@@ -19,9 +19,17 @@
     /** The form's, so that the notice cannot be sent during an upload. */
     action: Action;
     files: Enclosed[];
+    /** The name of the file that was chosen and is not among `files`. */
+    unstored: string;
     onpreview: (preview: Preview) => void;
   }
-  let { enclosing, action, files = $bindable(), onpreview }: Props = $props();
+  let {
+    enclosing,
+    action,
+    files = $bindable(),
+    unstored = $bindable(),
+    onpreview,
+  }: Props = $props();
   const t = texts(notices);
   let input = $state<HTMLInputElement>();
   let progress = $state<number | null>(null);
@@ -33,9 +41,11 @@
       throw new ApiError('too_large', t('file.large', { megabytes }));
     if (validateFiles(picked)) throw new ApiError('papers_mixed', t('file.mixed'));
     progress = 0;
+    unstored = name;
     const isStored = await storeUnchanged(picked, async (form) => {
       const id = await enclosing.store(form, onprogress);
       files = [...files, { id, name }];
+      unstored = '';
     });
     if (!isStored) onpreview(await enclosing.preview(uploadForm(picked), onprogress));
   }

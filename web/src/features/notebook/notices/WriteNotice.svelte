@@ -7,6 +7,7 @@
   import { cell } from '$lib/state/cell.svelte';
   import { resource } from '$lib/state/resource.svelte';
   import { keepUnsent } from '$lib/state/unsent.svelte';
+  import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Checkboxes from '$lib/ui/Checkboxes.svelte';
   import Field from '$lib/ui/Field.svelte';
@@ -39,6 +40,7 @@
   let whom = $state<'all' | 'some'>('all');
   let chosen = $state<string[]>([]);
   let files = $state.raw<Enclosed[]>([]);
+  let unstored = $state('');
   let preview = $state.raw<Preview | null>(null);
   const action = new Action();
   const known = resource(() => (whom === 'some' ? choices() : null));
@@ -51,13 +53,19 @@
       files.map((one) => one.id),
     );
     files = [];
+    unstored = '';
     [words, whom, chosen, step] = [{ title: '', text: '' }, 'all', [], 'sent'];
   }
 
   async function enclose(shown: Preview) {
     const id = await enclosing.store(uploadForm([], { preview: shown.id }));
     files = [...files, { id, name: shown.name }];
+    closePreview();
+  }
+
+  function closePreview() {
     preview = null;
+    unstored = '';
   }
 
   function open() {
@@ -67,10 +75,11 @@
 
   keepUnsent(
     () => `notice/${to}`,
-    () => ({ ...words, whom, chosen, files, cellId: cell.id }),
+    () => ({ ...words, whom, chosen, files, unstored, cellId: cell.id }),
     (kept) => {
       words = { title: kept.title, text: kept.text };
       files = kept.files ?? [];
+      unstored = kept.unstored ?? '';
       // Recipients that were not chosen in this cell are asked for again.
       const isOfThisCell = kept.cellId === cell.id;
       whom = isOfThisCell ? kept.whom : 'some';
@@ -101,7 +110,16 @@
       maxlength={4000}
       bind:value={words.text}
     />
-    <ChooseFiles {enclosing} {action} bind:files onpreview={(made) => (preview = made)} />
+    <ChooseFiles
+      {enclosing}
+      {action}
+      bind:files
+      bind:unstored
+      onpreview={(made) => (preview = made)}
+    />
+    {#if unstored && !action.busy && !preview}
+      <Banner title={t('file.dropped', { name: unstored })} />
+    {/if}
     <Select
       label={t('to')}
       options={[
@@ -129,7 +147,7 @@
       preview,
       act: t('file.confirm'),
       onconfirm: () => enclose(shown),
-      onclose: () => (preview = null),
+      onclose: closePreview,
     }}
   />
 {/if}
