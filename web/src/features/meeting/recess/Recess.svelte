@@ -20,7 +20,7 @@
     recess={view.recess}
     now={() => live.now()}
     next={next.title}
-    recorded={view.recorder.state !== 'off'}
+    recorded={!passive && view.recorder.state !== 'off'}
     large={passive}
   >
     {#if draft && !passive}

@@ -14,6 +14,7 @@
     now: () => number;
     /** The step after the recess; empty if the viewer is not told. */
     next: string;
+    /** Warns that the viewer is recorded if they switch their own device on again. */
     recorded: boolean;
     /** For the hall's display, which is read from a distance. */
     large?: boolean;
