@@ -1,9 +1,11 @@
-"""Browser test on the mock: choosing a part in the draft's editor moves nothing."""
+"""Browser tests of the draft's editor, on the mock."""
+
+from typing import Any
 
 import pytest
 from playwright.async_api import expect
 
-from tests.e2e.fictional import PHONE, fictional_answers, visitor
+from tests.e2e.fictional import PHONE, Session, fictional_answers, visitor
 from tests.e2e.screens import DESKTOP, DRAWN, chromium
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow(slice=10)]
@@ -37,3 +39,29 @@ async def test_focus_moves_no_field_and_the_first_click_adds_a_task():
                     task_count = await tasks.count()
                     await add.click(delay=100)
                     await expect(tasks).to_have_count(task_count + 1)
+
+
+def with_task_in_doubt(view: dict[str, Any]) -> None:
+    draft = view["drafts"][0]
+    draft["amendments"].pop()
+    draft["tasks"][0] |= {"part": "p3", "text": "", "unsettled": True}
+    view["next"]["others"] = []
+    view["next"]["act"] = {
+        "code": "settle_task",
+        "command": "edit-draft",
+        "body": {"item": draft["id"]},
+        "params": {"words": draft["parts"][2]["text"]},
+    }
+
+
+async def test_phone_shows_a_task_in_doubt_whole():
+    with fictional_answers() as url:
+        async with chromium() as browser, visitor(browser, url) as page:
+            session = Session(page)
+            await session.enter("sua-du-thao", "chu-tri")
+            await session.move_to("sua-du-thao", with_task_in_doubt)
+            step = page.get_by_role("button", name="Xem lại việc giao")
+            await step.click()
+            await expect(page.get_by_role("group", name="Việc 1")).to_be_in_viewport(ratio=0.99)
+            await expect(page.get_by_role("button", name="Chèn dưới")).not_to_be_in_viewport()
+            await expect(step).to_be_hidden()

@@ -211,7 +211,7 @@
       {#if compact || !hasMedia}{@render openPanel()}{/if}
     </div>
   </main>
-  <div class="next">
+  <div class={['next', { edits: bar.main?.command === 'edit-draft' }]}>
     {#if ended}<EndedBar {view} />{:else}<StepBar {controller} {bar} {media} />{/if}
   </div>
   {#if compact}<PhoneControls controls={controls.slice(0, 3)} onmore={() => (more = true)} />{/if}
@@ -236,6 +236,10 @@
   }
   .next > :global(.bar) {
     position: static;
+  }
+  /* The step that opens the draft's editor goes on with the editor's own buttons. */
+  .console:has(:global([data-editing])) .edits > :global(.bar) {
+    display: none;
   }
   /* The buttons stay where they are when a longer sentence makes the bar higher. */
   .console:not(.compact) .next :global(.bar .acts) {

@@ -55,6 +55,11 @@
     untrack(() => unsaved.value && (unsaved.value = now));
   });
 
+  /** The console then hides its bar, and saving is the step that follows a change. */
+  const isNextStep = $derived(
+    live.view?.next.act?.command === 'edit-draft' && !live.view.next.first,
+  );
+
   const close = async () => void (unsaved.value = null);
 
   const save = () =>
@@ -79,6 +84,13 @@
     const added = tasks.find((task) => !begun.read.text.tasks.some(({ id }) => id === task.id));
     const task = added ?? tasks.find(({ unsettled }) => unsettled);
     const at = untrack(() => part) ?? task?.id ?? begun.typed.parts[0]?.id;
+    const question = page.querySelector<HTMLElement>(`[data-task="${at}"]`);
+    if (question && !added) {
+      question.focus({ preventScroll: true });
+      // Its answers are at its end, and the words that it asks about are above it.
+      question.scrollIntoView({ block: 'end' });
+      return;
+    }
     const field = `textarea[id$="-${at}"], [data-task="${at}"] :is(select, input, button)`;
     page.querySelector<HTMLElement>(field)?.focus();
   }
@@ -102,13 +114,20 @@
   {/if}
   <OthersChanges {edit} />
 </div>
-<div class="foot">
+<div class="foot" data-editing>
   <ErrorText text={action.error} />
   <p class="meta" role="status">{t(action.busy ? 'saving' : 'onlyHere')}</p>
   <Button kind="quiet" small onclick={() => (edit.dirty ? (dropping = true) : close())}>
     {t('cancel')}
   </Button>
-  <Button small busy={action.busy} onclick={save}>{t('save')}</Button>
+  <Button
+    kind={isNextStep && edit.dirty ? 'primary' : 'second'}
+    small
+    busy={action.busy}
+    onclick={save}
+  >
+    {t('save')}
+  </Button>
 </div>
 {#if dropping}
   <FormDialog

@@ -66,8 +66,13 @@
   const unanswered = $derived(
     Object.values(draft?.comments ?? {}).filter((fate) => fate === 'open').length,
   );
-  /** The part whose tools are shown, or which the editor begins in. */
+  /** The part whose tools are shown. */
   let picked = $state<string | null>(null);
+  /** The part that the editor begins in. The console's bar opens it without one. */
+  let firstPart = $state<string | null>(null);
+  $effect(() => {
+    if (!editing) firstPart = null;
+  });
   let proposing = $state.raw<{ part: string; place: string; comment?: DraftComment } | null>(null);
   let versions = $state(false);
   let page = $state<HTMLElement>();
@@ -84,6 +89,7 @@
 
   function edit(part: string | null, amendment?: Amendment, tasks?: EditedTask[]) {
     picked = part;
+    firstPart = part;
     beginEditing(live, draft?.id ?? view.current_item!, amendment, tasks);
   }
 
@@ -161,7 +167,7 @@
     <h2 class="sr">{t('title')}</h2>
     <Lazy
       of={() => import('./DraftEditing.svelte')}
-      given={{ live, part: picked, beside: notes }}
+      given={{ live, part: firstPart, beside: notes }}
     />
   {:else if draft}
     <!-- A scrolling region must be reachable by keyboard. -->

@@ -356,6 +356,10 @@
     scroll-margin-top: 10rem;
   }
   @container (max-width: 30rem) {
+    /* A task needs the room, and the tools do not act on it. */
+    .sheet:has(:global(.task:focus-within)) .of-part {
+      position: static;
+    }
     .word {
       position: absolute;
       width: 1px;

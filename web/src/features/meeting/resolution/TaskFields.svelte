@@ -36,7 +36,7 @@
   }
 </script>
 
-<div class="task" role="group" aria-label={name} data-task={task.id}>
+<div class="task" role="group" tabindex="-1" aria-label={name} data-task={task.id}>
   {#if !task.part}
     <GrowingText
       id="{uid}-{task.id}"

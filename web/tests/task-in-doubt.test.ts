@@ -1,0 +1,36 @@
+// @vitest-environment happy-dom
+/** The editor that the chair's next step opens has that step's red button. */
+import { createRawSnippet, mount, unmount } from 'svelte';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { amendingView } from '../mock/draft';
+import DraftEditing from '../src/features/meeting/resolution/DraftEditing.svelte';
+import { beginEditing, unsavedOf } from '../src/features/meeting/resolution/unsaved.svelte';
+import type { LiveSession } from '../src/features/session/protocol/live.svelte';
+import { settle, stubServer } from './server';
+
+const red = () => [...document.querySelectorAll('.primary')].map((one) => one.textContent.trim());
+
+test.each(['Vẫn đúng', 'Xóa việc 1'])('saving turns red after “%s”', async (answer) => {
+  stubServer();
+  const view = amendingView();
+  Object.assign(view.drafts![0]!.tasks[0]!, { part: 'p3', text: '', unsettled: true });
+  view.next.act!.command = 'edit-draft';
+  const live = { view, session: view.id } as LiveSession;
+  beginEditing(live, 'm5');
+  const beside = createRawSnippet<[string]>(() => ({ render: () => '<p></p>' }));
+  const editor = mount(DraftEditing, {
+    target: document.body,
+    props: { live, part: null, beside },
+  });
+  onTestFinished(async () => {
+    await unmount(editor);
+    unsavedOf(live).forget();
+    vi.unstubAllGlobals();
+  });
+  await settle();
+  expect(red()).toEqual([]);
+  const buttons = [...document.querySelectorAll('button')];
+  buttons.find((button) => button.textContent.includes(answer))!.click();
+  await settle();
+  expect(red()).toEqual(['Lưu bản mới']);
+});
