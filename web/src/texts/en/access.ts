@@ -12,7 +12,7 @@ export const access = {
   'purpose.none': 'No purpose given',
   members: 'Who viewed the dossier or recording',
   'members.help':
-    'Each time the cell’s leaders or officers view the session’s dossier or open its recording, it is logged here.',
+    'Each time the cell’s leaders or officers view the session’s dossier or open its recording, it is logged here. So is anybody’s search that finds the session, without its words.',
   'purpose.stated': 'Purpose: {purpose}',
   'purpose.change': 'Change purpose',
   'ask.why': 'Why are you opening the recording?',

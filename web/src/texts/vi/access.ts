@@ -22,7 +22,7 @@ export const access = {
   'purpose.none': 'Không nêu mục đích',
   members: 'Ai đã xem hồ sơ, bản ghi',
   'members.help':
-    'Mỗi lần lãnh đạo chi bộ và cán bộ cấp trên xem hồ sơ, mở bản ghi của buổi họp đều được ghi lại ở đây.',
+    'Mỗi lần lãnh đạo chi bộ và cán bộ cấp trên xem hồ sơ, mở bản ghi của buổi họp đều được ghi lại ở đây. Ai tìm kiếm ra buổi họp này cũng được ghi tên, không kèm từ đã tìm.',
 
   'purpose.stated': 'Mục đích: {purpose}',
   'purpose.change': 'Đổi mục đích',
