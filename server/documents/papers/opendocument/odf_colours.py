@@ -7,6 +7,7 @@ highlight, and Excel does not in a cell.
 import re
 from collections.abc import Iterator
 
+from server.documents.papers.contrast import shows_on
 from server.documents.papers.opendocument.odf import (
     PARAGRAPHS,
     Element,
@@ -16,7 +17,7 @@ from server.documents.papers.opendocument.odf import (
     pieces,
 )
 
-_BLACK = re.compile("#(?:[01][0-9a-f]){3}", re.IGNORECASE)
+_RGB = re.compile("#[0-9a-f]{6}", re.IGNORECASE)
 _AUTOMATIC = name("style:use-window-font-color")
 _COLOUR = name("fo:color")
 _BACKGROUND = name("fo:background-color")
@@ -25,7 +26,7 @@ _TEXT_PROPERTIES = name("style:text-properties")
 
 def keep_black_on_black(root: Element, *, in_cells: bool) -> None:
     """Gives automatic text the colour of its black highlight or, `in_cells`, of its black cell."""
-    if not any(map(_BLACK.fullmatch, find(root, "*/style:style/*/@fo:background-color"))):
+    if not any(map(_hides_black, find(root, "*/style:style/*/@fo:background-color"))):
         return
     styles = Styles(root)
     holders = "style:text-properties" + (" | style:table-cell-properties" if in_cells else "")
@@ -34,8 +35,12 @@ def keep_black_on_black(root: Element, *, in_cells: bool) -> None:
             chain = list(styles.chain(slot.styling_element))
             fills = (part.get(_BACKGROUND) for style in chain for part in find(style, holders))
             fill = next(filter(None, fills), "")
-            if _BLACK.fullmatch(fill) and next(_colours(chain), None) is None:
+            if _hides_black(fill) and next(_colours(chain), None) is None:
                 _set_colour(chain[0], fill)
+
+
+def _hides_black(fill: str) -> bool:
+    return bool(_RGB.fullmatch(fill)) and not shows_on("000000", fill[1:])
 
 
 def _colours(chain: list[Element]) -> Iterator[str | None]:

@@ -16,18 +16,22 @@ import pypdfium2
 from numpy.typing import NDArray
 from pypdfium2 import raw
 
+from server.documents.papers.contrast import ON_LIGHT, least_contrast
 from server.documents.papers.pdf.pdf_pages import character_of, code_point
 
 SCALE = 2  # pixels per point
 MAX_PIXELS = 12_000_000
-LEAST_CONTRAST = 16  # of 255; Word's "black, 5 % lighter" differs from black by 13
+FAINT_CONTRAST = 16  # of 255: enough for an edge in a picture, or for a watermark
 LEAST_SIZE = 2  # points
+WATERMARK_SIZE = 36  # points
+THIN_STROKE = 0.5  # of a word's contrast: what is left of it in a stroke finer than a pixel
 MARGIN = 0.3  # of a letter's height: the accents and tails that a box often leaves uncovered
 MAX_LAYERS = 8
 MAX_FORM_DEPTH = 64  # as PDFium draws them
 INK_CONTRAST = 40  # of 255, between pixels that are two apart
 LEAST_COVERED_INK = 40  # pixels: about one letter
 PAPER = 200  # of 255: a lighter place looks empty
+_LEAST_CONTRASTS = np.array([least_contrast(level) for level in range(256)], np.float32)
 
 type Rectangle = tuple[float, float, float, float]  # left, bottom, right, top, in points
 type Pixels = NDArray[np.int16]
@@ -39,6 +43,7 @@ class Letter:
     index: int  # in the page's text
     owner: bytes  # identifies its text object
     box: Rectangle
+    strength: float = 0  # its contrast, as a multiple of the least that a reader sees
     is_drawn: bool = True  # it makes a visible difference to the page
     is_unseen: bool = False  # it belongs to words that a reader cannot see
     is_blotted: bool = False  # its place is dark or coloured
@@ -107,13 +112,17 @@ class PageView:
         letters = [letter for letter in self.letters if not letter.text.isspace()]
         with without(self.text_objects.values()):
             background = self.draw()
+        needed = _LEAST_CONTRASTS[_greatest(background)]
         for layer in self._layers():
             others = [shape for key, shape in self.text_objects.items() if key not in layer]
             with without(others):
-                ink = difference(self.draw(), background) >= LEAST_CONTRAST
+                strengths = difference(self.draw(), background) / needed
             for owner, group in groupby(letters, lambda letter: letter.owner):
                 if owner in layer:
-                    self._judge_object(list(group), ink)
+                    self._measure_object(list(group), strengths)
+        for is_space, group in groupby(self.letters, lambda letter: letter.text.isspace()):
+            if not is_space:
+                _judge_word(list(group))
         for word in self._undrawn_words():
             if self._repeats_scan(word, background):
                 continue
@@ -141,15 +150,18 @@ class PageView:
             layers[number].add(key)
         return [layer for layer in layers if layer]
 
-    def _judge_object(self, letters: list[Letter], ink: NDArray[np.bool_]) -> None:
+    def _measure_object(self, letters: list[Letter], strengths: NDArray[np.floating]) -> None:
         matrix = self.matrix(letters[0])
         size = abs(raw.FPDFText_GetFontSize(self.text.raw, letters[0].index))
-        is_tiny = 0 < size * math.hypot(matrix.c, matrix.d) < LEAST_SIZE
+        size *= math.hypot(matrix.c, matrix.d)
+        if 0 < size < LEAST_SIZE:
+            return
+        gain = ON_LIGHT / FAINT_CONTRAST if size >= WATERMARK_SIZE else 1
         is_level = abs(matrix.b) < abs(matrix.a) / 10
         for letter in letters:
             is_latin = letter.text.isalnum() and letter.text < "\u2000"
             box = _middle(letter.box) if is_level and is_latin else letter.box
-            letter.is_drawn = not is_tiny and bool(ink[self.window(box)].any())
+            letter.strength = gain * float(strengths[self.window(box)].max(initial=0))
 
     def matrix(self, letter: Letter) -> Any:
         matrix = raw.FS_MATRIX()
@@ -172,7 +184,7 @@ class PageView:
             return True  # scanners read dirt as single letters
         boxes = [self.text.get_charbox(letter.index, loose=True) for letter in word]
         place = background[self.window(_around(boxes))].mean(axis=2)
-        if not place.size or np.ptp(place) < INK_CONTRAST:
+        if not place.size or np.ptp(place) < max(INK_CONTRAST, least_contrast(int(place.max()))):
             return False
         # A line through a word crosses its strokes, but a box has only two edges.
         is_dark = place < (place.min() + place.max()) / 2
@@ -232,9 +244,21 @@ def without(shapes: Iterable[Shape]) -> Iterator[None]:
 
 def difference(one: Pixels, other: Pixels) -> Pixels:
     """The greatest difference of the three colours, for each pixel."""
-    red, green, blue = np.moveaxis(np.abs(one - other), 2, 0)
+    return _greatest(np.abs(one - other))
+
+
+def _greatest(pixels: Pixels) -> Pixels:
+    red, green, blue = np.moveaxis(pixels, 2, 0)
     greatest: Pixels = np.maximum(np.maximum(red, green), blue)
     return greatest
+
+
+def _judge_word(letters: list[Letter]) -> None:
+    """A letter that is too faint alone is drawn if it is a thin one in a word that is seen."""
+    strongest = max(letter.strength for letter in letters)
+    least = min(1, THIN_STROKE * strongest) if strongest >= 1 else 1
+    for letter in letters:
+        letter.is_drawn = letter.strength >= least
 
 
 def _edges(pixels: Pixels, contrast: int) -> NDArray[np.bool_]:
@@ -243,7 +267,7 @@ def _edges(pixels: Pixels, contrast: int) -> NDArray[np.bool_]:
 
 def _is_plain(pixels: Pixels) -> NDArray[np.bool_]:
     """Where no edge is near. The thin strokes of a seal or a signature hide nothing."""
-    edges = _edges(pixels, LEAST_CONTRAST)
+    edges = _edges(pixels, FAINT_CONTRAST)
     near = [np.roll(edges, shift, axis) for shift in (-3, -1, 1, 3) for axis in (0, 1)]
     is_plain: NDArray[np.bool_] = ~np.any([edges, *near], axis=0)
     return is_plain

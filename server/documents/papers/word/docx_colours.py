@@ -1,4 +1,4 @@
-"""Hides the runs of a Word document that have the colour of their background.
+"""Hides the runs of a Word document that have nearly the colour of their background.
 
 This serves a server that cannot draw the pages. It sees no shape that lies over the text.
 """
@@ -6,9 +6,9 @@ This serves a server that cannot draw the pages. It sees no shape that lies over
 import re
 from xml.etree.ElementTree import Element, SubElement
 
+from server.documents.papers.contrast import shows_on
 from server.documents.papers.word.docx_numbering import Styles, value
 
-LEAST_CONTRAST = 16  # of 255
 _WHITE = "FFFFFF"
 _BLACK = "000000"
 _HIGHLIGHTS = {"black": _BLACK, "white": _WHITE, "red": "FF0000", "green": "00FF00",
@@ -66,8 +66,7 @@ def _is_unseen(run: Element, styles: Styles, style: str | None, background: str 
     fill = mark or background
     if not (colour and fill):
         return False
-    channels = zip(bytes.fromhex(colour), bytes.fromhex(fill), strict=True)
-    return all(abs(one - other) < LEAST_CONTRAST for one, other in channels)
+    return not shows_on(colour, fill)
 
 
 def _fill(element: Element, properties: str) -> str | None:

@@ -33,6 +33,7 @@ from tests.server.documents.papers.unseen_samples import (
 
 SCAN = "q 595 0 0 842 0 0 cm /Scan Do Q\n"
 OCR_LAYER = f"q 3 Tr {SENTENCE} Q\n"
+SMALL_PRINT = line("Ban luu hanh noi bo, it loi: 1 i l I 17/11", state="{state} 0.5 0 0 0.5 0 0 cm")
 QUAD = "/QuadPoints[125 712 172 712 125 695 172 695]"
 # What a page draws after its first line, its annotation and its scan; then what is left out.
 HIDING = {
@@ -46,6 +47,17 @@ HIDING = {
     ),
     "white": (line(NAME, state="1 g"), "", "", "unseen_text"),
     "nearly white": (line(NAME, state="0.97 g"), "", "", "unseen_text"),
+    "very pale grey": (line(NAME, state="0.92 g"), "", "", "unseen_text"),
+    **{
+        f"{grey:02X} on black": (f"{OVER_NAME} {grey / 255} g {SENTENCE}", "", "", "unseen_text")
+        for grey in (0x1F, 0x26, 0x33, 0x40)
+    },
+    "black on nearly black": (f"0.2 g {OVER_NAME} 0 g {SENTENCE}", "", "", "unseen_text"),
+    "nearly opaque box": (f"{SENTENCE} q /Dense gs {OVER_NAME} Q", "", "", "unseen_text"),
+    "nearly opaque white box": (
+        f"{SENTENCE} q /Denser gs 1 g {OVER_NAME} Q",
+        *("", "", "unseen_text"),
+    ),
     "transparent": (line(NAME, state="/Clear gs"), "", "", "unseen_text"),
     "not drawn": (line(NAME, state="3 Tr"), "", "", "unseen_text"),
     "tiny": (line(NAME, state="0.07 0 0 0.07 99 99 cm"), "", "", "unseen_text"),
@@ -61,11 +73,24 @@ HIDING = {
         "comments",
     ),
     "hidden field": ("", f"/Subtype/Widget/FT/Tx/F 2/V({NAME})", "", "hidden_text"),
+    "OCR under a nearly opaque box": (
+        f"{SCAN}{OCR_LAYER}",
+        *("", f"{SENTENCE} 0.2 g {OVER_NAME} 0 g 125 695 47 17 re W n {SENTENCE}", "unseen_text"),
+    ),
     "OCR of a blacked-out scan": (SCAN + OCR_LAYER, "", SENTENCE + OVER_NAME, "unseen_text"),
 }
 SHOWING = {
     "white on a dark band": ("0 0 0.4 rg 60 690 400 30 re f 1 g " + SENTENCE, "", ""),
     "grey": (line(NAME, state="0.8 g"), "", ""),
+    "small light grey": (SMALL_PRINT.format(state="0.85 g"), "", ""),
+    "small black on dark grey": (
+        "0.25 g 0 0 595 842 re f" + SMALL_PRINT.format(state="0 g"),
+        "",
+        "",
+    ),
+    "black on navy": (f"0 0.125 0.376 rg {OVER_NAME} 0 g {SENTENCE}", "", ""),
+    "grey on black": (f"{OVER_NAME} 0.5 g {SENTENCE}", "", ""),
+    "watermark": (line("DU THAO", 60, "0.92 g 4 0 0 4 -200 0 cm"), "", ""),
     "yellow band": (f"1 1 0 rg {OVER_NAME} 0 g {SENTENCE}", "", ""),
     "yellow highlight": (SENTENCE, f"/Subtype/Highlight/C[1 1 0]{QUAD}", ""),
     "pale box": (f"{SENTENCE} /Pale gs {OVER_NAME}", "", ""),
@@ -214,7 +239,7 @@ async def test_office_file_is_published_without_what_its_pages_hide(
     assert "unseen_text" in output.omitted
     if source == "docx":
         check_word_text(output.text)
-        assert words_of(output.text).count("Đồng chí […] bị nhắc nhở.") == 2
+        assert words_of(output.text).count("Đồng chí […] bị nhắc nhở.") == 5
 
 
 @pytest.mark.parametrize(

@@ -19,7 +19,10 @@ from tests.server.documents.papers.small_pdfs import drawn
 HIDDEN = "Giau"
 WHITE = RGBColor(255, 255, 255)
 BLACK = RGBColor(0, 0, 0)
-WORD_STAYS = ("Tiêu đề trắng", "Chữ tự đổi màu", "Chữ xám", "Chữ tô vàng", "Đầu bảng", "Lò Văn An")
+WORD_STAYS = (
+    *("Tiêu đề trắng", "Chữ tự đổi màu", "Dòng tổng", "Chữ nhạt", "Chữ xám", "Chữ tô vàng"),
+    *("Đầu bảng", "Lò Văn An"),
+)
 SHEET_STAYS = ("Đầu bảng", "Chữ xám", "Chữ tô vàng", "Một dòng dài quá ô của nó")
 SLIDE_STAYS = ("Tiêu đề trắng", "Chữ xám")
 _BOX = (
@@ -49,9 +52,16 @@ def word_file(*, with_box: bool = True) -> bytes:
 
     band("Tiêu đề trắng", "1F3864", WHITE)
     band("Chữ tự đổi màu", "000000", None)
+    band("Dòng tổng", "404040", BLACK)
+    document.add_paragraph().add_run("Chữ nhạt").font.color.rgb = RGBColor(217, 217, 217)
     document.add_paragraph().add_run("Chữ xám").font.color.rgb = RGBColor(191, 191, 191)
     document.add_paragraph().add_run("Chữ tô vàng").font.highlight_color = WD_COLOR_INDEX.YELLOW
     named("highlight").font.highlight_color = WD_COLOR_INDEX.BLACK
+    for grey in ("1F1F1F", "262626", "333333"):
+        font = named(grey).font
+        font.color.rgb = RGBColor.from_string(grey)
+        font.highlight_color = WD_COLOR_INDEX.BLACK
+    named("pale").font.color.rgb = RGBColor(238, 238, 238)
     _shade(named("shading")._r.get_or_add_rPr(), "000000")
     named("white").font.color.rgb = WHITE
     themed = named("theme").font.color
@@ -89,6 +99,7 @@ def workbook() -> bytes:
                 (f"{HIDDEN}white", {"font_color": "white"}),
                 (f"{HIDDEN}black", {"bg_color": "black"}),
                 (f"{HIDDEN}rule", {}),
+                (f"{HIDDEN}dark", {"bg_color": "#262626"}),
                 (
                     f"Một câu trắng rất dài, bị ô bên cắt mất tên {HIDDEN}cut",
                     {"font_color": "white"},
@@ -146,7 +157,8 @@ def pdf(content: str, annotation: str = "", scan: str = "", more: Sequence[str] 
         "<</Type/Pages/Kids[3 0 R]/Count 1/MediaBox[0 0 595 842]>>",
         f"<</Type/Page/Parent 2 0 R/Contents 4 0 R/Annots[{'5 0 R' if annotation else ''}]"
         "/Resources<</Font<</T<</Type/Font/Subtype/Type1/BaseFont/Times-Roman>>>>"
-        "/XObject<</Scan 6 0 R>>/ExtGState<</Clear<</ca 0>>/Pale<</ca 0.4>>>>>>>>",
+        "/XObject<</Scan 6 0 R>>/ExtGState<</Clear<</ca 0>>/Pale<</ca 0.4>>"
+        "/Dense<</ca 0.8>>/Denser<</ca 0.92>>>>>>>>",
         f"<</Length {len(content)}>>stream\n{content}\nendstream",
         f"<</Type/Annot/F 4/Rect[125 695 172 712]{annotation}>>",
         f"<</Subtype/Image/Width {image.width}/Height {image.height}/ColorSpace/DeviceGray"
