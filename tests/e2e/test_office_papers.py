@@ -106,7 +106,7 @@ async def test_pdf_is_previewed_only_if_it_has_unseen_words_or_a_doubt(stack: St
 
         await offer(chung, "Kỷ luật.pdf", unseen.signed(unseen.OVER_NAME), "Gửi tài liệu")
         cleaned = chung.page.get_by_role("dialog")
-        await expect(cleaned).to_contain_text("Dong chi bi nhac nho", timeout=CONVERSION)
+        await expect(cleaned).to_contain_text("Dong chi […] bi nhac nho", timeout=CONVERSION)
         await expect(cleaned).to_contain_text("chữ bị bôi đen")
         await expect(cleaned).to_contain_text("không còn chữ ký số")
         await chung.look("unseen-preview")

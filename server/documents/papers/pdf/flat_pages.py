@@ -14,6 +14,7 @@ from pypdfium2 import raw
 
 from server.documents.papers.pdf.pdf_pages import polylines
 from server.documents.papers.pdf.visibility import Letter, PageView, Shape, difference, without
+from server.documents.papers.unseen_words import BLOT
 
 SCALE = 200 / 72  # pixels per point
 MAX_PIXELS = 8_000_000
@@ -21,6 +22,8 @@ QUALITY = 70
 WRONG_CONTRAST = 128  # of 255: a greater difference is more than a picture's blur
 WRONG_SHARE = 0.08  # of a letter's box
 LEAST_BORDER = 10  # points
+BLOT_WIDTH = 1.556  # of its size, in Helvetica
+BLOT_COLOUR = (255, 255, 255, 12)  # too faint to see, but text is read only if it is drawn
 
 
 def append_flat_page(pdf: pypdfium2.PdfDocument, view: PageView) -> None:
@@ -50,11 +53,16 @@ def _append(pdf: pypdfium2.PdfDocument, view: PageView, pictured: Collection[byt
         _repeat_borders(page, shape)
     with without(shape for key, shape in view.text_objects.items() if key not in pictured):
         page.insert_obj(_picture(pdf, view.page))
-    for owner, run in groupby(
+    blots = _blots(view)
+    for owner, group in groupby(
         _typable(view), lambda letter: _is_shown(view, letter) and letter.owner
     ):
+        run = list(group)
         if owner and owner not in pictured:
-            _type_run(pdf, page, view, list(run))
+            _type_run(pdf, page, view, run)
+        for letter in run:
+            if letter.index in blots:
+                _type_blot(pdf, page, view, blots[letter.index])
     page.gen_content()
     page.close()
 
@@ -66,6 +74,43 @@ def _typable(view: PageView) -> Iterator[Letter]:
 
 def _is_shown(view: PageView, letter: Letter) -> bool:
     return not letter.is_unseen and (letter.is_drawn or view.may_lack_glyph(letter))
+
+
+def _blots(view: PageView) -> dict[int, list[Letter]]:
+    """The unseen letters of each dark place in a line of typed text, by the last one's index."""
+    letters = (letter for letter in view.letters if not letter.text.isspace())
+    groups = groupby(
+        letters, lambda letter: (_is_blot(view, letter), round(_origin(view, letter)[1]))
+    )
+    blots = [list(group) for (is_blot, _), group in groups if is_blot]
+    return {blot[-1].index: blot for blot in blots}
+
+
+def _is_blot(view: PageView, letter: Letter) -> bool:
+    if not (letter.is_unseen and letter.is_blotted):
+        return False
+    return view.is_level(letter) and not view.is_scan
+
+
+def _type_blot(
+    pdf: pypdfium2.PdfDocument, page: pypdfium2.PdfPage, view: PageView, letters: list[Letter]
+) -> None:
+    """Types BLOT at the end of the letters' place, next to any comma that follows."""
+    last = letters[-1]
+    left, _ = _origin(view, letters[0])
+    _, baseline = _origin(view, last)
+    right = view.text.get_charbox(last.index, loose=True)[2]
+    size = min(view.size(last), (right - left) / BLOT_WIDTH)
+    typed = raw.FPDFPageObj_NewTextObj(pdf, b"Helvetica", size)
+    _set_text(typed, BLOT)
+    raw.FPDFPageObj_Transform(typed, 1, 0, 0, 1, right - size * BLOT_WIDTH, baseline)
+    raw.FPDFPageObj_SetFillColor(typed, *BLOT_COLOUR)
+    raw.FPDFPage_InsertObject(page, typed)
+
+
+def _set_text(typed: raw.FPDF_PAGEOBJECT, text: str) -> None:
+    wide_text = ctypes.create_string_buffer(f"{text}\0".encode("utf-16-le", "replace"))
+    raw.FPDFText_SetText(typed, ctypes.cast(wide_text, raw.FPDF_WIDESTRING))
 
 
 def _repeat_borders(page: pypdfium2.PdfPage, shape: Shape) -> None:
@@ -115,8 +160,7 @@ def _type_run(
         return
     size = raw.FPDFText_GetFontSize(view.text, run[0].index)
     typed = raw.FPDFPageObj_CreateTextObj(pdf, raw.FPDFTextObj_GetFont(source), size)
-    wide_text = ctypes.create_string_buffer(f"{text}\0".encode("utf-16-le", "replace"))
-    raw.FPDFText_SetText(typed, ctypes.cast(wide_text, raw.FPDF_WIDESTRING))
+    _set_text(typed, text)
     (left, baseline), *origins = (_origin(view, letter) for letter in run)
     offsets = [
         ((x - left) * matrix.a + (y - baseline) * matrix.b) / squared_scale for x, y in origins

@@ -74,7 +74,8 @@ class PageView:
         self.letters = list(self._letters())
         self._box: Rectangle = page.get_bbox()
         self._scale = min(SCALE, math.sqrt(MAX_PIXELS / math.prod(page.get_size())))
-        self._pictures = [s for s in self.shapes if s.item.type == raw.FPDF_PAGEOBJ_IMAGE]
+        pictures = (shape for shape in self.shapes if shape.item.type == raw.FPDF_PAGEOBJ_IMAGE)
+        self.is_scan = any(_area(picture.box) > _area(self._box) / 2 for picture in pictures)
         if self.letters:
             self._judge_letters(keep_overflow)
 
@@ -151,17 +152,24 @@ class PageView:
         return [layer for layer in layers if layer]
 
     def _measure_object(self, letters: list[Letter], strengths: NDArray[np.floating]) -> None:
-        matrix = self.matrix(letters[0])
-        size = abs(raw.FPDFText_GetFontSize(self.text.raw, letters[0].index))
-        size *= math.hypot(matrix.c, matrix.d)
+        size = self.size(letters[0])
         if 0 < size < LEAST_SIZE:
             return
         gain = ON_LIGHT / FAINT_CONTRAST if size >= WATERMARK_SIZE else 1
-        is_level = abs(matrix.b) < abs(matrix.a) / 10
+        is_level = self.is_level(letters[0])
         for letter in letters:
             is_latin = letter.text.isalnum() and letter.text < "\u2000"
             box = _middle(letter.box) if is_level and is_latin else letter.box
             letter.strength = gain * float(strengths[self.window(box)].max(initial=0))
+
+    def size(self, letter: Letter) -> float:
+        matrix = self.matrix(letter)
+        size: float = raw.FPDFText_GetFontSize(self.text.raw, letter.index)
+        return abs(size) * math.hypot(matrix.c, matrix.d)
+
+    def is_level(self, letter: Letter) -> bool:
+        matrix = self.matrix(letter)
+        return bool(abs(matrix.b) < abs(matrix.a) / 10)
 
     def matrix(self, letter: Letter) -> Any:
         matrix = raw.FS_MATRIX()
@@ -176,8 +184,7 @@ class PageView:
     def _repeats_scan(self, word: list[Letter], background: Pixels) -> bool:
         """Whether a word only repeats ink that is visible in its place, as OCR's words do."""
         is_overlay = _has_no_ink(self.text_objects[word[0].owner].item)
-        is_scan = any(_area(picture.box) > _area(self._box) / 2 for picture in self._pictures)
-        if not (is_scan or is_overlay):
+        if not (self.is_scan or is_overlay):
             return False
         count = sum(letter.text.isalnum() for letter in word)
         if count < 2 and is_overlay:

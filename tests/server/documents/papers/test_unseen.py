@@ -174,11 +174,12 @@ def test_covered_scan_does_not_come_along_with_a_page_that_shares_its_resources(
 
 
 def test_flattened_page_keeps_its_vietnamese_text_table_and_rotation() -> None:
-    source = "Đồng chí #highlight(fill: black)[Giấu] bị nhắc nhở về việc đóng đảng phí.\n\n"
+    source = "Đồng chí #highlight(fill: black)[Lò Thị Giấu], tổ 2, bị nhắc nhở"
+    source += " #text(white)[lần hai] về việc đóng đảng phí.\n\n"
     source += "#table(columns: 3, [Tổ], [Số người], [Ghi chú], [Một], [12], [Đủ])"
     copy, _ = published(typeset(source))
     sentence, table = pdf_text(copy).blocks
-    assert sentence.text == "Đồng chí bị nhắc nhở về việc đóng đảng phí."
+    assert sentence.text == "Đồng chí […], tổ 2, bị nhắc nhở về việc đóng đảng phí."
     assert table.text == "Tổ; Số người; Ghi chú\nMột; 12; Đủ"
     turned = pdf(SENTENCE + OVER_NAME).replace(b"/Type/Page/", b"/Type/Page/Rotate 90/")
     assert pypdfium2.PdfDocument(published(turned)[0])[0].get_size() == (842, 595)

@@ -102,7 +102,7 @@ async def test_pdf_with_unseen_words_is_published_only_as_its_previewed_copy(cel
     file = await desk("GET", DOCUMENT + "/file", **ids)
     download = b"".join([bytes(chunk) async for chunk in file.body_iterator])
     layer = pypdfium2.PdfDocument(download)[0].get_textpage().get_text_range()
-    assert text.blocks[0].text == " ".join(layer.split()) == "Dong chi bi nhac nho"
+    assert text.blocks[0].text == " ".join(layer.split()) == "Dong chi […] bi nhac nho"
     assert published.sha256 == hashlib.sha256(download).hexdigest()
     darkest, lightest = (
         Image.open(io.BytesIO(page.body)).convert("L").crop((0, 500, 780, 700)).getextrema()

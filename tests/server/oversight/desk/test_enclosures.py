@@ -41,4 +41,5 @@ async def test_enclosure_with_unseen_words_is_stored_only_as_its_previewed_copy(
         sha256 = ok(await officer.post("/api/officer/enclosures", files=confirmed))["sha256"]
     assert (refused.json()["code"], preview["omitted"]) == ("paper_unseen", ["unseen_text"])
     stored = pypdfium2.PdfDocument(await committee.services.blobs.get(enclosure_blob(sha256)))
-    assert stored[0].get_textpage().get_text_range().split() == ["Dong", "chi", "bi", "nhac", "nho"]
+    layer = stored[0].get_textpage().get_text_range()
+    assert " ".join(layer.split()) == "Dong chi […] bi nhac nho"
