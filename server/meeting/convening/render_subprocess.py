@@ -10,12 +10,15 @@ import sys
 from collections.abc import Iterator
 from functools import partial
 
+import numpy as np
 import pypdfium2
 import pypdfium2.raw
+from numpy.typing import NDArray
 from PIL import Image
 
 from server.base.confined.frames import pack, unpack
 from server.base.confined.machine_errors import machine_error
+from server.documents.papers.contrast import ON_LIGHT
 from server.documents.papers.limits import MAX_PAGES, MAX_PHOTOS
 from server.documents.papers.pdf.page_pictures import pictures_of
 from server.meeting.convening.pictures import (
@@ -24,7 +27,12 @@ from server.meeting.convening.pictures import (
 )
 
 MAX_BYTES = 60 * 1024  # of a page's picture
-COLOURS = (16, 8, 4)  # for pages of text: sharp letters in half the bytes of a lossy picture
+# For pages of text: sharp letters in half the bytes of a lossy picture. Of the first palette, a
+# black-and-white page uses only 16 greys.
+COLOURS = (256, 16, 8, 4)
+SMALL_ERROR = 12  # of 255: a change of colour that erases no word
+GREAT_ERROR = 64  # of 255: a change to another colour
+REACH = 3  # pixels from a stroke to its background
 QUALITIES = (70, 45, 25)  # for scans and photographs
 FLAT = 0.5  # share of one colour, the paper's, from which a page counts as text
 _OCTREE = Image.Quantize.FASTOCTREE  # keeps rare colours, a red stamp's, that median cut greys
@@ -107,8 +115,44 @@ def _kind(image: Image.Image) -> int:
 
 
 def _few_colours(image: Image.Image, colours: int) -> bytes:
-    quantised_image = image.quantize(colours, _OCTREE, dither=Image.Dither.NONE).convert("RGB")
-    return _webp(quantised_image, lossless=True, quality=75)
+    """Encodes the page in so many colours, and in more only where these would spoil words."""
+    reduced = _quantised(image, colours)
+    if colours < COLOURS[0]:
+        spoilt = _spoilt(_planes(image), _planes(reduced))
+        reduced.paste(_quantised(image, COLOURS[0]), mask=Image.fromarray(spoilt))
+    return _webp(reduced, lossless=True, quality=75)
+
+
+def _quantised(image: Image.Image, colours: int) -> Image.Image:
+    return image.quantize(colours, _OCTREE, dither=Image.Dither.NONE).convert("RGB")
+
+
+def _planes(image: Image.Image) -> NDArray[np.uint8]:
+    """The pixels by colour, row and column: the order in which NumPy compares colours fastest."""
+    return np.stack([np.asarray(band) for band in image.split()])
+
+
+def _spoilt(page: NDArray[np.uint8], reduced: NDArray[np.uint8]) -> NDArray[np.bool_]:
+    """The pixels that have got another colour, or have changed in a faint stroke or a fill."""
+    change = page.astype(np.int16) - reduced
+    error = np.abs(change).astype(np.uint8)
+    contrast = _local_contrast(page)
+    is_faint = (contrast >= ON_LIGHT) & (contrast < 2 * GREAT_ERROR)
+    is_fill = contrast == 0  # unlike the paper of a scan, whose grain takes many bytes
+    is_blurred = (is_faint | is_fill) & (error > SMALL_ERROR) & (error > contrast // 3)
+    has_other_hue = np.abs(change - np.roll(change, 1, axis=0)) > 2 * SMALL_ERROR
+    is_spoilt = is_blurred | has_other_hue | (error > GREAT_ERROR)
+    return np.asarray(is_spoilt.any(axis=0))
+
+
+def _local_contrast(pixels: NDArray[np.uint8]) -> NDArray[np.uint8]:
+    """The range of each colour within REACH of each pixel."""
+    lightest = darkest = pixels
+    for axis in (1, 2):
+        for shift in (-1, 1) * REACH:
+            lightest = np.maximum(lightest, np.roll(lightest, shift, axis))
+            darkest = np.minimum(darkest, np.roll(darkest, shift, axis))
+    return lightest - darkest
 
 
 def _webp(image: Image.Image, **options: object) -> bytes:

@@ -4,6 +4,7 @@ import zlib
 from collections.abc import Callable
 from pathlib import Path
 
+import numpy as np
 import pytest
 from PIL import Image
 
@@ -18,6 +19,7 @@ from server.meeting.convening.render_subprocess import (
     MAX_BYTES,
     PageCompressor,
 )
+from tests.server.documents.papers.small_pdfs import typeset
 
 Make = Callable[..., bytes]
 
@@ -204,6 +206,50 @@ def test_incompressible_page_image_is_downscaled_to_size_limit() -> None:
     data = PageCompressor().compress(noise)
     assert len(data) <= MAX_BYTES
     assert Image.open(io.BytesIO(data)).width < 780
+
+
+# The colours of words and of their background
+LOOKS = (
+    *(("000000", fill) for fill in ("FFFF00", "FF0000", "D9D9D9", "404040")),
+    *(("FFFFFF", fill) for fill in ("2F5496", "FFC000")),
+    *((colour, "FFFFFF") for colour in ("D9D9D9", "BFBFBF", "7F7F7F", "C00000")),
+)
+BAND = 30  # pixels, and points on a page that is WIDTH points wide
+
+
+def text_page(looks: tuple[tuple[str, str], ...], words: int) -> Image.Image:
+    """A band of words for each look, and then plain text."""
+    source = f"#set page(width: {WIDTH}pt, height: 1100pt, margin: 0pt)\n#set block(spacing: 0pt)\n"
+    for colour, fill in looks:
+        source += f'#block(fill: rgb("{fill}"), height: {BAND}pt, width: 200pt, inset: 9pt,'
+        source += f' text(15pt, rgb("{colour}"))[ngày 20 tháng Chạp])\n'
+    pdf = render_subprocess.open_pdf(typeset(f"{source}#text(13pt, lorem({words}))"))
+    return next(render_subprocess.render_pages(pdf, cut=False))
+
+
+@pytest.mark.parametrize("words", [20, 1100], ids=["sparse", "full"])
+def test_page_image_keeps_words_of_every_colour(words: int) -> None:
+    page = text_page(LOOKS, words)
+    packer = PageCompressor()
+    packer.compress(text_page((), 1250))  # an earlier page, which needs the fewest colours
+    for data in (PageCompressor().compress(page), packer.compress(page)):
+        picture = Image.open(io.BytesIO(data)).convert("RGB")
+        assert (len(data) <= MAX_BYTES, picture.size) == (True, page.size)
+        for number, look in enumerate(LOOKS):
+            box = (5, number * BAND + 4, 150, (number + 1) * BAND - 4)
+            drawn, kept = (np.ravel(one.crop(box).convert("L")) for one in (page, picture))
+            assert kept.std() > drawn.std() / 2, look
+            assert np.corrcoef(drawn, kept)[0, 1] > 0.85, look
+
+
+@pytest.mark.parametrize(("words", "greys"), [(300, 16), (1250, 4)])
+def test_plain_page_image_is_no_larger_than_in_a_few_greys(words: int, greys: int) -> None:
+    page = text_page((), words)
+    grey = page.quantize(greys, Image.Quantize.FASTOCTREE).convert("RGB")
+    grey.save(file := io.BytesIO(), "WEBP", lossless=True, quality=75)
+    data = PageCompressor().compress(page)
+    assert Image.open(io.BytesIO(data)).size == page.size
+    assert len(data) <= 1.02 * file.tell()
 
 
 def locked_pdf(owner_only: bool) -> bytes:
