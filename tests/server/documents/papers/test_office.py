@@ -14,25 +14,13 @@ from PIL import Image
 
 from server.base.errors import BadInput, Unavailable
 from server.documents.papers import libreoffice, office
-from server.documents.papers.office_formats import FORMATS
 from tests.server.documents.papers import office_samples as samples
 from tests.server.documents.papers.office_samples import SECRET
+from tests.server.documents.papers.saving import saved_as
 from tests.server.documents.papers.word_samples import PARTS, READABLE, word
 from tests.support import disks
 
 pytestmark = [pytest.mark.needs("soffice"), pytest.mark.timeout(600), pytest.mark.slow(slice=13)]
-
-
-async def saved_as(folder: Path, data: bytes, suffix: str, target: str) -> bytes:
-    if suffix == target:
-        return data
-    program, source = libreoffice.find_program(), folder / f"sample.{suffix}"
-    assert program is not None
-    source.write_bytes(data)
-    reader = FORMATS[suffix].filter if suffix in FORMATS else ""
-    saved = await libreoffice.convert_file(program, source, reader, target, office.LIMITS)
-    assert saved is not None
-    return saved.read_bytes()
 
 
 def pages_of(converted: office.Converted) -> list[str]:

@@ -19,8 +19,8 @@ from server.documents.papers.pdf.visible_copy import inspect_pdf, visible_copy
 from server.documents.papers.text import PaperText
 from tests.server.documents.papers import unseen_samples as samples
 from tests.server.documents.papers.report import report_pdf
+from tests.server.documents.papers.saving import saved_as
 from tests.server.documents.papers.small_pdfs import typeset
-from tests.server.documents.papers.test_office import saved_as
 from tests.server.documents.papers.unseen_samples import (
     HIDDEN,
     NAME,
