@@ -66,7 +66,8 @@ def database_copies(conn: Connection) -> list[DatabaseCopy]:
 
 
 def note_backup_days(conn: Connection, days: int | None, now: datetime) -> None:
-    key_values.put(conn, _BACKUP_DAYS, {"days": days}, now)
+    if days != backup_days(conn):
+        key_values.put(conn, _BACKUP_DAYS, {"days": days}, now)
 
 
 def backup_days(conn: Connection) -> int | None:
