@@ -21,6 +21,11 @@ FOLDERS = (
     "verify verify/catalogue verify/counting verify/files verify/log verify/recording "
     "verify/verdict"
 )
+SHARED_FILES = (
+    "signaling/__init__.py",
+    "signaling/shared/__init__.py",
+    "signaling/shared/files.py",
+)
 ENDINGS = (".py", ".toml", ".ttf", ".txt")
 
 
@@ -40,6 +45,7 @@ def verifier_page(dist: Path) -> bytes:
             *(f"server/{name}" for name in FOLDERS.split()),
         )
         files = [file for folder in folders for file in (ROOT / folder).iterdir()]
+        files += (ROOT / name for name in SHARED_FILES)
         files += filter(exists, map(english_file, text_files()))
         for file in sorted({*(file for file in files if file.suffix in ENDINGS), *text_files()}):
             entry = zipfile.ZipInfo(file.relative_to(ROOT).as_posix())
