@@ -306,9 +306,17 @@ async def test_livekit_removes_a_participant_whatever_the_clock(
         await room.connect(server.url, token)
         await asyncio.sleep(1)  # revocations count in whole seconds
         keeper = keeper_of(server.url.replace("ws", "http", 1), timedelta(seconds=seconds_behind))
+        remove, answered = keeper._remove, asyncio.Event()
+
+        async def remove_and_tell(*arguments: Any) -> None:
+            await remove(*arguments)  # LiveKit disconnects first, and revokes before it answers
+            answered.set()
+
+        keeper._remove = remove_and_tell
         keeper.start()
         try:
             await asyncio.wait_for(out.wait(), PATIENCE)
+            await asyncio.wait_for(answered.wait(), PATIENCE)
         finally:
             await keeper.stop()
         if not seconds_behind:
