@@ -16,7 +16,7 @@ import pypdfium2
 from numpy.typing import NDArray
 from pypdfium2 import raw
 
-from server.documents.papers.contrast import ON_LIGHT, least_contrast
+from server.documents.papers.contrast import BLUE_DIVISOR, ON_LIGHT, least_contrast
 from server.documents.papers.pdf.pdf_pages import character_of, code_point
 
 SCALE = 2  # pixels per point
@@ -117,7 +117,9 @@ class PageView:
         for layer in self._layers():
             others = [shape for key, shape in self.text_objects.items() if key not in layer]
             with without(others):
-                strengths = difference(self.draw(), background) / needed
+                changes = np.abs(self.draw() - background)
+            changes[..., 2] //= BLUE_DIVISOR
+            strengths = _greatest(changes) / needed
             for owner, group in groupby(letters, lambda letter: letter.owner):
                 if owner in layer:
                     self._measure_object(list(group), strengths)

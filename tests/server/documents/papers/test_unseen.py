@@ -240,7 +240,7 @@ async def test_office_file_is_published_without_what_its_pages_hide(
     assert "unseen_text" in output.omitted
     if source == "docx":
         check_word_text(output.text)
-        assert words_of(output.text).count("Đồng chí […] bị nhắc nhở.") == 5
+        assert words_of(output.text).count("Đồng chí […] bị nhắc nhở.") == 7
 
 
 @pytest.mark.parametrize(

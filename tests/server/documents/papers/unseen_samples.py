@@ -57,9 +57,9 @@ def word_file(*, with_box: bool = True) -> bytes:
     document.add_paragraph().add_run("Chữ xám").font.color.rgb = RGBColor(191, 191, 191)
     document.add_paragraph().add_run("Chữ tô vàng").font.highlight_color = WD_COLOR_INDEX.YELLOW
     named("highlight").font.highlight_color = WD_COLOR_INDEX.BLACK
-    for grey in ("1F1F1F", "262626", "333333"):
-        font = named(grey).font
-        font.color.rgb = RGBColor.from_string(grey)
+    for dark in ("1F1F1F", "262626", "333333", "002060", "1F3864"):
+        font = named(dark).font
+        font.color.rgb = RGBColor.from_string(dark)
         font.highlight_color = WD_COLOR_INDEX.BLACK
     named("pale").font.color.rgb = RGBColor(238, 238, 238)
     _shade(named("shading")._r.get_or_add_rPr(), "000000")
