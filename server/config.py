@@ -135,6 +135,10 @@ class Config:
         return self.public_url.startswith("https://")
 
     @property
+    def has_bucket(self) -> bool:
+        return any(url.startswith("s3:") for url in (self.blob_url, self.recording_url))
+
+    @property
     def hostname(self) -> str:
         return urlsplit(self.public_url).hostname or "localhost"
 

@@ -2,6 +2,7 @@
 
 import base64
 import hashlib
+import json
 import re
 import subprocess
 from pathlib import Path
@@ -95,7 +96,9 @@ async def test_destroyed_recording_and_its_keys_leave_no_version(bucket: Bucket,
             await seconded(side)
             await worked(side, who, base)
             await handed_over(pair)
-            assert "Kho S3" not in await worked(side, who, base)
+            assert "kho S3" not in await worked(side, who, base)
+            row = await side.services.database.write(retention.lock_row, SESSION)
+            assert json.loads(row.certificate)["statement"]["remains"]["bucket_versions"]
     assert [bucket.versions(part) for part in secrets] == [[]] * 4
     assert bucket.versions(f"cell/{SESSION}/manifest.jsonl")
 
@@ -130,7 +133,7 @@ async def test_locked_version_is_reported_and_deleted_once_the_lock_ends(
             sentences = await services.database.read(
                 lambda conn: " ".join(describe_remains(conn, site.clock()))
             )
-            return Alarm("versions_kept") in alarms, "Kho S3" in sentences
+            return Alarm("versions_kept") in alarms, "kho S3" in sentences
 
         await services.blobs.put("paper/1/file", b"secret")
         version_id = bucket.version_id("paper/1/file")

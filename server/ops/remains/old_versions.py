@@ -16,9 +16,7 @@ async def purge_old_versions(services: CoreServices) -> None:
     for store_name, name in await database.read(remains.kept_versions):
         if store := stores[store_name]:
             await remains.purge(database, store, store_name, name)
-    config = services.config
-    has_bucket = any(url.startswith("s3:") for url in (config.blob_url, config.recording_url))
-    if has_bucket and not await database.read(key_values.get, EARLIER_PURGED):
+    if services.config.has_bucket and not await database.read(key_values.get, EARLIER_PURGED):
         await _purge_earlier_destructions(services)
         await database.write(key_values.put, EARLIER_PURGED, {}, services.clock())
 

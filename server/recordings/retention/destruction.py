@@ -28,6 +28,7 @@ from server.recordings.playback.export import manifest_of
 from server.recordings.queries import received_files
 from server.recordings.queries import status as status_store
 from server.recordings.retention import status as retention_status
+from server.recordings.retention.remains import find_remains
 from server.recordings.retention_models import DestructionCertificate
 from server.recordings.storage import committee_copies, derived, segments
 from server.recordings.storage.disk import recording_directory
@@ -127,12 +128,16 @@ class RecordingDestroyer:
         take_inventory = _cell_inventory if is_cell else _committee_inventory
         inventory = await take_inventory(services, session_id)
         decision = await services.database.read(self._load_decision, session_id)
+        now = services.clock()
+        # Whether a bucket refuses shows only when the files are deleted, after the signing.
+        remaining = await services.database.read(find_remains, now, services.config.has_bucket)
         statement = {
             "purpose": PURPOSE,
             "session": session_id,
             "installation": services.keys.installation_id,
             "side": services.config.installation_kind,
-            "time": to_text(services.clock()),
+            "time": to_text(now),
+            "remains": remaining,
             **decision,
             **inventory,
         }

@@ -1,21 +1,31 @@
-"""Says where a destroyed recording, document or ballot remains, and until when."""
+"""Finds where a destroyed recording, document or ballot remains, and until when."""
 
 from collections.abc import Iterator
 from datetime import datetime, timedelta
+from typing import Any
 
-from server.base.texts import say
-from server.base.times import date_vi
+from server.base.times import VIETNAM
 from server.store.archive import remains
 from server.store.database import Connection
+from server.verify.recording.destruction import remains_sentences
+
+
+def find_remains(conn: Connection, destroyed_at: datetime, in_bucket: bool) -> dict[str, Any]:
+    """Returns the field `remains` of a certificate of destruction."""
+    copies = [copy for copy in remains.database_copies(conn) if copy.made_at < destroyed_at]
+    days = remains.backup_days(conn)
+    return {
+        "bucket_versions": in_bucket,
+        "database_copies": [{"name": copy.name, "until": _day(copy.expires_at)} for copy in copies],
+        "backups_until": _day(destroyed_at + timedelta(days=days)) if days else None,
+    }
 
 
 def describe_remains(conn: Connection, wiped_at: datetime) -> Iterator[str]:
-    """`wiped_at` is when the installation deleted its own files and rows."""
-    if remains.kept_versions(conn):
-        yield say("remains.versions")
-    for copy in remains.database_copies(conn):
-        if copy.made_at < wiped_at:
-            yield say("remains.database", name=copy.name, day=date_vi(copy.expires_at))
-    if days := remains.backup_days(conn):
-        yield say("remains.backups", day=date_vi(wiped_at + timedelta(days=days)))
-    yield say("remains.outside")
+    """Says what remains today. `wiped_at` is when the installation deleted its files and rows."""
+    in_bucket = bool(remains.kept_versions(conn))
+    return remains_sentences(find_remains(conn, wiped_at, in_bucket))
+
+
+def _day(time: datetime) -> str:
+    return time.astimezone(VIETNAM).date().isoformat()

@@ -9,7 +9,7 @@ and the retention periods that the same dossier states.
 
 import calendar
 import re
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import date, datetime, timedelta, timezone
 from typing import Any
 
@@ -18,7 +18,7 @@ from server.verify.chain import VerifiedEntry
 from server.verify.findings import Findings, fingerprint
 from server.verify.log.session import ENDS, VIETNAM
 from server.verify.malformed import DATA_ERRORS
-from server.verify.schema import Shape, shape_mismatch
+from server.verify.schema import Format, Shape, nullable, shape_mismatch
 from voting.errors import VotingError
 from voting.signing import PublicKey
 from voting.succession import Rotation, successors
@@ -32,6 +32,12 @@ _SIDES = {"cell": phrase("terms.cell"), "committee": phrase("terms.committee")}
 _ACTION: Shape = dict.fromkeys(("account", "name", "time", "reason"), str)
 _SIGNATURE: dict[str, Shape] = {"spki": str, "signature": str, "rotations": [dict]}
 _CONSENT: Shape = {"consent": {"time": str, "lost": [int], **_SIGNATURE}}
+_DAY = Format(str, lambda text: date.fromisoformat(text).isoformat() == text)
+_REMAINS: Shape = {
+    "bucket_versions": bool,
+    "database_copies": [{"name": str, "until": _DAY}],
+    "backups_until": nullable(_DAY),
+}
 _CERTIFICATE: Shape = {
     "statement": {
         **dict.fromkeys(("purpose", "session", "installation", "side", "time", "head"), str),
@@ -40,6 +46,7 @@ _CERTIFICATE: Shape = {
         "approved": _ACTION,
         "files": int,
         "lost": [int],
+        "remains?": _REMAINS,  # since release 0.7.0
     },
     "seal": _SIGNATURE,
 }
@@ -116,9 +123,11 @@ def check_certificate(
     key = PublicKey.from_text(upper["spki"])
     trusted = key in known or _is_committee_key(key, upper["rotations"], log)
     if trusted:
+        remains = certificate["statement"].get("remains")
+        sentences = remains_sentences(remains) if remains else ()
         findings.add(
             "destruction.destroyed",
-            what=describe_certificate(certificate),
+            what=join([describe_certificate(certificate), *sentences]),
             fingerprint=fingerprint(key),
         )
     else:
@@ -146,6 +155,19 @@ def describe_certificate(certificate: Certificate) -> str:
         asked=body["asked"]["name"],
         approved=body["approved"]["name"],
     )
+
+
+def remains_sentences(remains: Mapping[str, Any]) -> Iterator[str]:
+    """Says where something that was destroyed remains, and until when."""
+    if remains["bucket_versions"]:
+        yield phrase("destruction.in_bucket")
+    for copy in remains["database_copies"]:
+        day = date.fromisoformat(copy["until"])
+        yield phrase("destruction.in_database_copy", name=copy["name"], day=f"{day:%d/%m/%Y}")
+    if remains["backups_until"]:
+        day = date.fromisoformat(remains["backups_until"])
+        yield phrase("destruction.in_backups", day=f"{day:%d/%m/%Y}")
+    yield phrase("destruction.elsewhere")
 
 
 def loss_sentences(certificate: Certificate) -> list[str]:

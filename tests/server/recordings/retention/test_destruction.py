@@ -3,6 +3,7 @@
 import json
 import shutil
 import zipfile
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
 
@@ -14,6 +15,7 @@ from server.recordings.retention import destruction
 from server.recordings.retention.destruction import sign_with_key_history
 from server.recordings.storage import derived
 from server.recordings.storage import segments as storage_segments
+from server.store.archive import remains
 from server.verify.command import verify
 from server.verify.recording.destruction import consent_statement
 from server.verify.recording.manifest import DESTRUCTION
@@ -120,6 +122,7 @@ def no_forgery_counts(cell: Installation, folder: Path) -> None:
         genuine | {"consent": other} for other in (None, own, genuine["consent"] | {"lost": [1]})
     ]
     forgeries += [resealed(files=9), resealed(side="committee"), resealed(time="soon"), {}]
+    forgeries.append(resealed(remains=genuine["statement"]["remains"] | {"backups_until": "soon"}))
     for forged in forgeries:
         (folder / "forged" / DESTRUCTION).write_text(json.dumps([forged]))
         findings = verify(folder / "forged")
@@ -127,6 +130,50 @@ def no_forgery_counts(cell: Installation, folder: Path) -> None:
         assert "Chứng nhận hủy" in sentences_at_level(findings, "broken") + sentences_at_level(
             findings, "unchecked"
         )
+
+
+async def test_certificate_says_which_copies_remain_and_until_when(pair: Pair, tmp_path: Path):
+    cell = pair[0]
+    await reported(pair)
+    await accepted(pair)
+    for side in pair:
+        await without_term(side)
+    now = cell.services.clock()
+    evening = datetime(2099, 3, 30, 18, tzinfo=UTC)  # the next day in Vietnam
+    copy = remains.DatabaseCopy("before-upgrade/chibo.db", now - timedelta(days=1), evening)
+    await cell.services.database.write(remains.note_database_copy, copy, now)
+    await cell.services.database.write(remains.note_backup_days, 372, now)
+    async with await leader(cell) as secretary:
+        await do(secretary, LEADER, "ask")
+        await seconded(cell)
+        await worked(cell, secretary, LEADER)
+        await handed_over(pair)
+        await worked(cell, secretary, LEADER)
+        await cell.services.database.write(remains.forget_database_copy, copy)
+        said = sentences_at_level(await checked_export(secretary, LEADER, tmp_path), "erased")
+    with zipfile.ZipFile(tmp_path / "export.zip") as file:
+        [certificate] = json.loads(file.read(DESTRUCTION))
+    signed_at = datetime.fromisoformat(certificate["statement"]["time"]).astimezone(UTC)
+    last_backup_day = (signed_at + timedelta(days=372, hours=7)).date()
+    assert certificate["statement"]["remains"] == {
+        "bucket_versions": False,
+        "database_copies": [{"name": "before-upgrade/chibo.db", "until": "2099-03-31"}],
+        "backups_until": last_backup_day.isoformat(),
+    }
+    assert "before-upgrade/chibo.db" in said
+    assert "31/03/2099" in said
+    assert f"chậm nhất ngày {last_backup_day:%d/%m/%Y}" in said
+
+    # Up to release 0.6.0, a certificate had no such field.
+    del certificate["statement"]["remains"]
+    certificate["seal"] = sign_with_key_history(cell.services.keys, certificate["statement"])
+    consent = consent_statement(certificate)
+    certificate["consent"] |= sign_with_key_history(pair[1].services.keys, consent)
+    shutil.unpack_archive(tmp_path / "export.zip", tmp_path / "earlier")
+    (tmp_path / "earlier" / DESTRUCTION).write_text(json.dumps([certificate]))
+    said = sentences_at_level(verify(tmp_path / "earlier"), "erased")
+    assert "đã hủy theo quy định" in said
+    assert "sao lưu" not in said
 
 
 @pytest.mark.parametrize("owned_to", [True, False])
