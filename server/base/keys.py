@@ -78,10 +78,12 @@ class Keyring:
     def encrypt(self, plain: bytes, context: str) -> bytes:
         """Encrypts with AES-256-GCM, nonce first. Decryption needs the same `context`."""
         nonce = secrets.token_bytes(NONCE)
-        return nonce + AESGCM(self._derive("encrypt")).encrypt(nonce, plain, context.encode())
+        return nonce + AESGCM(_derive(self._master, "encrypt")).encrypt(
+            nonce, plain, context.encode()
+        )
 
     def decrypt(self, sealed: bytes, context: str) -> bytes:
-        cipher = AESGCM(self._derive("encrypt"))
+        cipher = AESGCM(_derive(self._master, "encrypt"))
         try:
             return cipher.decrypt(sealed[:NONCE], sealed[NONCE:], context.encode())
         except InvalidTag, ValueError:
@@ -89,7 +91,7 @@ class Keyring:
 
     def mac(self, purpose: str, data: bytes) -> str:
         """Returns a hex HMAC-SHA-256 under a key derived for `purpose`."""
-        return hmac.new(self._derive(f"mac/{purpose}"), data, hashlib.sha256).hexdigest()
+        return mac(self._master, purpose, data).hex()
 
     @property
     def worker_token(self) -> str:
@@ -100,9 +102,15 @@ class Keyring:
         """Returns a new bearer token: 256 random bits, 43 characters. Store only its hash."""
         return secrets.token_urlsafe(32)
 
-    def _derive(self, purpose: str) -> bytes:
-        # One block of HKDF-Expand (RFC 5869) from a uniformly random key.
-        return hmac.new(self._master, purpose.encode() + b"\x01", hashlib.sha256).digest()
+
+def mac(master: bytes, purpose: str, data: bytes) -> bytes:
+    """Returns an HMAC-SHA-256 under a key derived from the master key for `purpose`."""
+    return hmac.digest(_derive(master, f"mac/{purpose}"), data, hashlib.sha256)
+
+
+def _derive(master: bytes, purpose: str) -> bytes:
+    # One block of HKDF-Expand (RFC 5869) from a uniformly random key.
+    return hmac.digest(master, purpose.encode() + b"\x01", hashlib.sha256)
 
 
 def create_key_files(folder: Path, installation: str) -> None:

@@ -52,7 +52,6 @@ from server.ops.backup.reader import (
     KEYS,
     LIST,
     LIST_COPY,
-    OF_THE_DISK,
     SHORT_ID,
     BackupArchive,
     BackupFailed,
@@ -399,17 +398,14 @@ def _files(folder: Path, keys: Path | None = None, above: tuple[Path, ...] = ())
     """
     if (real := folder.resolve()) in above:
         return
-    try:
-        # Segments after the lists that name them, because both may be growing.
-        entries = sorted(folder.iterdir(), key=lambda path: (path.name == "segments", path.name))
-    except FileNotFoundError:
-        return  # nothing was written there yet, or it has just been destroyed
+    # Segments after the lists that name them, because both may be growing.
+    entries = sorted(children(folder), key=lambda path: path.name == "segments")
     for path in entries:
         if _leads_to(path, keys):
             continue
         if is_file(path):
             yield path
-        elif is_dir(path) and path.name not in (OF_THE_DISK, packs.FOLDER):
+        elif is_dir(path) and path.name != packs.FOLDER:
             yield from _files(path, keys, (*above, real))
     # Listed last: a segment that has gone since the listing above is in a pack by now.
     if is_dir(packed := folder / packs.FOLDER) and not _leads_to(packed, keys):

@@ -17,7 +17,7 @@ from unicodedata import normalize
 import pyrage
 
 from server.base.error_causes import error_text
-from server.base.keys import FILES, Keyring, KeysUnusable, read_master
+from server.base.keys import FILES, KeysUnusable, mac, read_master
 from server.base.terminal import for_operator
 from server.base.texts import say
 from server.config import Config
@@ -26,7 +26,6 @@ from server.ops.backup.reader import BackupFailed, member
 from server.ops.settings_file import BadSettings, decode_text
 from server.recordings.keys.age_key import encode_identity
 from signaling.shared.files import exists
-from voting.signing import PrivateKey
 
 BACKUP_KEY = "backup.key"  # among the keys in a backup; not in the key folder
 MIN_LENGTH = 12  # characters
@@ -67,10 +66,10 @@ def backup_key(config: Config) -> BackupKey:
     if missing_names := sorted(name for name in FILES if not exists(folder / name)):
         raise BackupFailed(say("backup.no_keys", folder=folder, missing=", ".join(missing_names)))
     try:
-        keys = Keyring(PrivateKey.generate(), "", read_master(folder / "master.key"))
+        master = read_master(folder / "master.key")
     except KeysUnusable as error:
         raise BackupFailed(error_text(error)) from None
-    return BackupKey(encode_identity(bytes.fromhex(keys.mac("backup", b"age"))))
+    return BackupKey(encode_identity(mac(master, "backup", b"age")))
 
 
 def encrypt_keys(files: Mapping[str, bytes], passphrase: str) -> bytes:

@@ -21,7 +21,7 @@ from server.gateway.sip.proxy_config import PROXY_FOLDER
 from server.ops.backup.encryption import BackupKey, Undecryptable
 from server.ops.backup.pool import CHUNK, BackupPool, HashingWriter
 from server.store.schema import head
-from signaling.shared.files import exists, is_dir, is_symlink
+from signaling.shared.files import children, exists, is_dir, is_symlink
 from voting.translatable import join
 
 CLEAR_FORMAT = 1
@@ -29,7 +29,6 @@ ENCRYPTED_FORMAT = 2
 LIST = "backup.json"
 LIST_COPY = "backup.json.gz"  # has a checksum; since release 0.5.0
 KEYS = "keys.age"
-OF_THE_DISK = "lost+found"  # at the top of every ext4 file system; only root can read it
 SHORT_ID = 6  # characters of an installation's id in the names of its backups
 _SERIES = re.compile(r"chibo-(.{6})-(?:files$|(?:interim-)?\d{8}-\d+)")
 
@@ -223,11 +222,11 @@ def new_file(path: Path) -> Iterator[IO[bytes]]:
 
 
 def is_empty(folder: Path) -> bool:
-    """Checks that a folder tree has no files, ignoring those of `chibo setup` and `lost+found`."""
-    return not exists(folder) or all(
-        path.name in (OF_THE_DISK, MODELS_FOLDER, VOICES_FOLDER, PROXY_FOLDER)
+    """Checks that a folder tree has no files, ignoring those of `chibo setup`."""
+    return all(
+        path.name in (MODELS_FOLDER, VOICES_FOLDER, PROXY_FOLDER)
         or (is_dir(path) and is_empty(path))
-        for path in folder.iterdir()
+        for path in children(folder)
     )
 
 

@@ -413,9 +413,8 @@ class _Series:
             path.name.removesuffix("files") for path in children(self.folder, "chibo-??????-files")
         }
         other_prefixes = tuple(pools - {f"{self.name}-"})
-        paths = self.folder.iterdir()  # `glob` would take an unreadable folder for an empty one
         return [
             path
-            for path in paths
+            for path in children(self.folder)
             if path.suffix in (".tar", ".damaged") and not path.name.startswith(other_prefixes)
         ]

@@ -11,14 +11,14 @@ from pathlib import Path
 
 from pyrage import IdentityError, x25519
 
-from server.base.keys import Keyring, KeysUnusable, read_master, write_secret
+from server.base.keys import Keyring, KeysUnusable, mac, read_master, write_secret
 from server.config import Config
 from server.store.core import CoreServices
 from signaling.shared.files import exists
-from voting.signing import PrivateKey
 
 FILE = "archive.age"
 PREFIX = "AGE-SECRET-KEY-"
+_FIRST_KEY = "archive", b"age"  # the purpose and data of the MAC that it is
 _LETTERS = "QPZRY9X8GF2TVDW0S3JN54KHCE6MUA7L"
 _GENERATOR = (0x3B6A57B2, 0x26508E6D, 0x1EA119FA, 0x3D4233DD, 0x2A1462B3)
 
@@ -31,7 +31,7 @@ def identities(services: CoreServices) -> list[str]:
 def identities_of(config: Config, keys: Keyring) -> list[str]:
     return [
         *_read_identities(config.keys_dir / FILE),
-        _first(keys),
+        encode_identity(bytes.fromhex(keys.mac(*_FIRST_KEY))),
         *_read_identities(config.recording_identity_file),
     ]
 
@@ -64,7 +64,7 @@ def preserve_derived_key(folder: Path) -> None:
     """Saves the key derived from `master.key` before lost key files force its replacement."""
     with suppress(FileNotFoundError, KeysUnusable):
         master = read_master(folder / "master.key")
-        rotate_archive_key(folder, _first(Keyring(PrivateKey.generate(), "", master)))
+        rotate_archive_key(folder, encode_identity(mac(master, *_FIRST_KEY)))
 
 
 def parse_identities(text: bytes) -> list[str]:
@@ -90,10 +90,6 @@ def encode_identity(secret: bytes) -> str:
             check ^= term * (top >> bit & 1)
     groups += [(check ^ 1) >> shift & 31 for shift in range(25, -1, -5)]
     return f"{PREFIX}1{''.join(_LETTERS[group] for group in groups)}"
-
-
-def _first(keys: Keyring) -> str:
-    return encode_identity(bytes.fromhex(keys.mac("archive", b"age")))
 
 
 def _read_identities(file: Path) -> list[str]:
