@@ -1,17 +1,18 @@
 """Deletes the old versions that a versioned S3 bucket keeps of deleted or overwritten objects.
 
-obstore has no call for versions, so these two requests are signed here (AWS Signature Version 4).
+obstore has no call for versions, so botocore signs these two requests. Its S3 client is not used:
+it would choose the address and the trusted certificates by other rules than the blob store.
 """
 
+import asyncio
 import base64
 import hashlib
-import hmac
 import os
 from collections.abc import Mapping, Sequence
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 from functools import cache
 from itertools import batched
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 from urllib.parse import quote, urlencode
 from xml.etree import ElementTree
 from xml.etree.ElementTree import Element, SubElement
@@ -22,8 +23,16 @@ from obstore.store import S3Store
 
 from signaling.shared.tls import client_context
 
+if TYPE_CHECKING:
+    from botocore.auth import S3SigV4Auth
+
 MAX_KEYS = 1000  # S3's limit for one listing and for one deletion
-_ALGORITHM = "AWS4-HMAC-SHA256"
+# obstore reads no profiles, so botocore must not find other credentials in one.
+_WITHOUT_PROFILES = {
+    "profile": (None, None, None, None),
+    "config_file": (None, None, os.devnull, None),
+    "credentials_file": (None, None, os.devnull, None),
+}
 _NOT_OFFERED = (400, 403, 405, 501)
 _tls_context = cache(client_context)
 
@@ -49,22 +58,38 @@ async def delete_old_versions(store: S3Store, name: str, timeout: float) -> None
     """
     key = f"{store.prefix}/{name}" if store.prefix else name
     signed_url = httpx.URL(await obstore.sign_async(store, "GET", name, timedelta(minutes=1)))
+    # The address and the region are those that obstore has chosen.
+    bucket_url = signed_url.copy_with(path=signed_url.path.removesuffix(key), query=None)
+    _, _, region, _, _ = signed_url.params["X-Amz-Credential"].rsplit("/", 4)
+    signer = await asyncio.to_thread(_signer, region)
     async with httpx.AsyncClient(verify=_tls_context(), timeout=timeout) as http:
-        bucket = _Bucket(http, signed_url, key)
+        bucket = _Bucket(http, bucket_url, signer)
         versions = await bucket.list_old_versions(key)
         await bucket.delete([version for version in versions if not version.is_marker])
         # Last: without its marker, a version that the bucket refuses to delete would reappear.
         await bucket.delete([version for version in versions if version.is_marker])
 
 
+def _signer(region: str) -> S3SigV4Auth:
+    """Signs with the keys in the environment, or else as the machine's or container's role."""
+    from botocore.auth import S3SigV4Auth
+    from botocore.exceptions import BotoCoreError, ClientError, NoCredentialsError
+    from botocore.session import Session
+
+    try:
+        credentials = Session(_WITHOUT_PROFILES).get_credentials()
+        if credentials is None:
+            raise NoCredentialsError
+        return S3SigV4Auth(credentials.get_frozen_credentials(), "s3", region)
+    except (BotoCoreError, ClientError) as error:
+        raise VersionsKept(type(error).__name__) from error
+
+
 class _Bucket:
-    def __init__(self, http: httpx.AsyncClient, signed_url: httpx.URL, key: str) -> None:
-        """Takes the address, region and key id from a URL that obstore has signed for `key`."""
+    def __init__(self, http: httpx.AsyncClient, url: httpx.URL, signer: S3SigV4Auth) -> None:
         self._http = http
-        self._url = signed_url.copy_with(path=signed_url.path.removesuffix(key), query=None)
-        credential = signed_url.params["X-Amz-Credential"]
-        self._key_id, _, self._region, _, _ = credential.rsplit("/", 4)
-        self._token = signed_url.params.get("X-Amz-Security-Token")
+        self._url = url
+        self._signer = signer
 
     async def list_old_versions(self, key: str) -> list[_Version]:
         versions = []
@@ -109,28 +134,13 @@ class _Bucket:
         return answer
 
     def _signed_headers(self, method: str, url: httpx.URL, body: bytes) -> dict[str, str]:
-        now = datetime.now(UTC)
-        stamp = f"{now:%Y%m%dT%H%M%SZ}"
-        body_hash = hashlib.sha256(body).hexdigest()
+        from botocore.awsrequest import AWSRequest
+
         body_md5 = hashlib.md5(body, usedforsecurity=False).digest()
-        headers = {  # in alphabetical order, as the signature needs them
-            "content-md5": base64.b64encode(body_md5).decode(),
-            "host": url.netloc.decode(),
-            "x-amz-content-sha256": body_hash,
-            "x-amz-date": stamp,
-        }
-        if self._token:
-            headers["x-amz-security-token"] = self._token
-        names = ";".join(headers)
-        lines = "".join(f"{name}:{value}\n" for name, value in headers.items())
-        request = "\n".join((method, url.path, url.query.decode(), lines, names, body_hash))
-        scope = f"{now:%Y%m%d}/{self._region}/s3/aws4_request"
-        text = "\n".join((_ALGORITHM, stamp, scope, hashlib.sha256(request.encode()).hexdigest()))
-        signature = f"AWS4{os.environ.get('AWS_SECRET_ACCESS_KEY', '')}".encode()
-        for part in (*scope.split("/"), text):
-            signature = hmac.digest(signature, part.encode(), "sha256")
-        fields = f"Credential={self._key_id}/{scope}, SignedHeaders={names}"
-        return headers | {"authorization": f"{_ALGORITHM} {fields}, Signature={signature.hex()}"}
+        headers = {"Content-MD5": base64.b64encode(body_md5).decode()}
+        request = AWSRequest(method, str(url), headers, body)
+        self._signer.add_auth(request)
+        return dict(request.headers)
 
 
 def _text(element: Element, child: str) -> str:

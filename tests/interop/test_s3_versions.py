@@ -5,9 +5,12 @@ import hashlib
 import json
 import re
 import subprocess
+import threading
+from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 
 import pytest
+from obstore.store import S3Store
 
 from server.base.probe_state import ProbeState
 from server.ops.condition import Alarm, evaluate_alarms
@@ -171,3 +174,33 @@ async def test_key_that_may_not_list_versions_matters_only_with_versioning(
     stores = [S3Blobs("s3://chibo"), S3Blobs(bucket.url)]
     monkeypatch.setenv("AWS_SECRET_ACCESS_KEY", "wrong")  # read again only to ask for versions
     assert [await store.purge("paper/1") for store in stores] == [True, False]
+
+
+class RoleCredentials(BaseHTTPRequestHandler):
+    """Hands out credentials as a container's platform does."""
+
+    def do_GET(self) -> None:
+        keys = {"AccessKeyId": USER, "SecretAccessKey": PASSWORD, "Token": ""}
+        self.send_response(200)
+        self.end_headers()
+        self.wfile.write(json.dumps(keys | {"Expiration": "2999-01-01T00:00:00Z"}).encode())
+
+
+async def test_versions_are_deleted_as_a_role_and_never_with_a_profile(
+    bucket: Bucket, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+):
+    store = S3Store.from_url(bucket.url, client_options={"allow_http": True})  # keeps the keys
+    await store.put_async("paper/1/file", b"secret")
+    await store.delete_async("paper/1/file")
+    profiles = tmp_path / "credentials"
+    profiles.write_text("[default]\naws_access_key_id = other\naws_secret_access_key = other\n")
+    monkeypatch.setenv("AWS_SHARED_CREDENTIALS_FILE", str(profiles))
+    monkeypatch.setenv("AWS_EC2_METADATA_DISABLED", "true")
+    monkeypatch.delenv("AWS_ACCESS_KEY_ID")
+    monkeypatch.delenv("AWS_SECRET_ACCESS_KEY")
+    with HTTPServer(("127.0.0.1", 0), RoleCredentials) as platform:
+        threading.Thread(target=platform.handle_request, daemon=True).start()
+        address = f"http://127.0.0.1:{platform.server_port}/"
+        monkeypatch.setenv("AWS_CONTAINER_CREDENTIALS_FULL_URI", address)
+        await bucket_versions.delete_old_versions(store, "paper/1", 10)
+    assert bucket.versions("paper/") == []
