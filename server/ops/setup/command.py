@@ -73,7 +73,8 @@ def set_up(options: argparse.Namespace) -> int:
     ask = _prompt if sys.stdin.isatty() else None
     if ask:
         show(say("setup.intro", file=file))
-    settings = {**collect_answers({**old_settings, **extra_settings}, flags, ask), **extra_settings}
+    answers = collect_answers(old_settings | extra_settings, flags, ask, is_first=not old_settings)
+    settings = answers | extra_settings
     require_sms_success_text(old_settings, settings)
     needs_passphrase = not settings.get(PASSPHRASE_FILE)
     if needs_passphrase:

@@ -53,14 +53,15 @@ class Question:
     usual: Callable[[Settings], str] = lambda _: ""
     asked: Callable[[Settings], bool] = lambda _: True
     needed: bool = False
-    wanted: Callable[[Settings], bool] = lambda _: False  # required on a terminal, not as a flag
+    wanted: Callable[[Settings], bool] = lambda _: False  # required on a terminal, the first time
 
 
 def collect_answers(
-    old_settings: Settings, flags: Mapping[str, str | None], ask: Ask | None
+    old_settings: Settings, flags: Mapping[str, str | None], ask: Ask | None, is_first: bool = True
 ) -> dict[str, str]:
     """Returns the settings with each question answered by a flag, by `ask` or by its default.
 
+    After the first set-up, an answer that was left empty may stay so.
     Raises BadAnswer for an invalid flag or a missing required answer.
     """
     settings = dict(old_settings)
@@ -70,18 +71,21 @@ def collect_answers(
             continue
         default = settings.get(question.setting) or question.usual(settings)
         if flag is None and ask is not None:
-            value = _ask_until_valid(question, settings, default, ask)
+            is_wanted = question.wanted(settings) and (is_first or bool(default))
+            value = _ask_until_valid(question, settings, default, ask, is_wanted)
         else:
             value = _parse_answer(question, default if flag is None else flag, settings)
         settings = _with_answer(settings, question.setting, value)
     return settings
 
 
-def _ask_until_valid(question: Question, settings: Settings, default: str, ask: Ask) -> str:
+def _ask_until_valid(
+    question: Question, settings: Settings, default: str, ask: Ask, is_wanted: bool
+) -> str:
     while True:
         text = ask(say(f"ask.{question.flag}"), default).strip() or default
         try:
-            if (value := _parse_answer(question, text, settings)) or not question.wanted(settings):
+            if (value := _parse_answer(question, text, settings)) or not is_wanted:
                 return value
             raise BadAnswer(f"wanted_{question.flag}")
         except BadAnswer as problem:

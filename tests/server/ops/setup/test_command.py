@@ -360,3 +360,24 @@ def test_committee_is_asked_for_its_name_until_it_gives_one() -> None:
 
     flags = {"kind": "committee", "address": "http://localhost:8123", "operator": "Văn phòng"}
     assert collect_answers({}, flags, ask)["CHIBO_NAME"] == "Đảng ủy xã Mường Tha"
+
+
+@pytest.mark.parametrize("kind", ["cell", "committee"])
+def test_existing_installation_gets_its_backups_by_accepting_every_default(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, kind: str
+) -> None:
+    file = tmp_path / "chibo.env"
+    address = f"http://localhost:{free_port()}"
+    file.write_text(f"CHIBO_KIND={kind}\nCHIBO_PUBLIC_URL={address}\nCHIBO_DATA={tmp_path}/data\n")
+    questions: list[str] = []
+
+    def press_enter(question: str) -> str:
+        assert question not in questions
+        questions.append(question)
+        return ""
+
+    monkeypatch.setattr(command.sys, "stdin", type("Terminal", (), {"isatty": lambda _: True})())
+    monkeypatch.setattr("builtins.input", press_enter)
+    monkeypatch.setattr(command, "offer_speech_model", lambda *_: False)
+    main(["setup", "--settings", str(file)])
+    assert Config.load(read(file), at_work=False).upkeep.has_backups
