@@ -4,9 +4,10 @@ A backup is one archive, consistent even while a session runs. Order matters: th
 database is copied first, in one transaction. Files are written before the rows that
 name them, so every file that the copy names can still be copied afterwards.
 
-Each file is encrypted by itself, so that damage costs only that file. The list of their names
-and hashes is not, so that pruning never depends on a key. An installation that has no passphrase
-yet gets a clear backup without the keys, which does not count as good.
+Each file is encrypted by itself, so that damage costs only that file. So is each hash, so that
+nobody can test for a file that they know. The list of names is clear, so that pruning never depends
+on a key. An installation that has no passphrase yet gets a clear backup without the keys, which
+does not count as good.
 """
 
 import gzip
@@ -294,13 +295,13 @@ def _unpack_files(
             continue
         kind, _, relative_path = name.partition("/")
         if kind not in folders:  # the name itself is damaged
-            damaged_files[name] = digest
+            damaged_files[name] = archive.sha256(name)
             continue
         path = folders[kind] / relative_path
         with writer.create(path) as file:
             actual_digest = archive.extract_readable_part(name, file)
         if actual_digest != digest:
-            damaged_files[name] = digest
+            damaged_files[name] = archive.sha256(name)
             if path.parent.name != packs.FOLDER or not path.stat().st_size:
                 path.unlink()
     return damaged_files

@@ -1,12 +1,14 @@
 """The age key that encrypts the files of a backup, as streams of any size."""
 
 import hashlib
+import hmac
 import re
 from collections.abc import Callable
 from pathlib import Path
 from typing import IO, Any
 
 import pyrage
+from cryptography.hazmat.primitives.ciphers import Cipher, algorithms, modes
 from pyrage import x25519
 
 _HEADER_END = re.compile(rb"\n--- [A-Za-z0-9+/]{43}\n")
@@ -27,6 +29,16 @@ class BackupKey:
         self._identity = x25519.Identity.from_str(identity)
         self._recipient = self._identity.to_public()
         self.fingerprint = hashlib.sha256(str(self._recipient).encode()).hexdigest()[:8]
+        # A digest is two random-looking blocks, and equal digests must stay equal: ECB suffices.
+        secret = hmac.digest(identity.encode(), b"digests", hashlib.sha256)
+        self._digest_cipher = Cipher(algorithms.AES(secret), modes.ECB())
+
+    def encrypt_digest(self, sha256: str) -> str:
+        """Returns a file's digest as the index has it, which tells nothing without this key."""
+        return self._digest_cipher.encryptor().update(bytes.fromhex(sha256)).hex()
+
+    def decrypt_digest(self, digest: str) -> str:
+        return self._digest_cipher.decryptor().update(bytes.fromhex(digest)).hex()
 
     def encrypt(self, source: Any, target: Any) -> None:
         """Encrypts from a binary reader to a binary writer. Raises what either raises."""

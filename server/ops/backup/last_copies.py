@@ -14,7 +14,8 @@ from server.base.errors import Conflict, NotFound
 from server.base.keys import SIGNING_KEY_FILE, Keyring, KeysUnusable
 from server.config import Config
 from server.ops.backup.encryption import BackupKey, Undecryptable, decrypted_size
-from server.ops.backup.reader import Listing
+from server.ops.backup.keys import backup_key
+from server.ops.backup.reader import BackupFailed, Listing
 from server.recordings.keys import age_key
 from server.recordings.keys.session_keys import OWN_KEY_FILE, decrypt_with
 from server.recordings.queries import received_files
@@ -32,13 +33,13 @@ _RECORDING = re.compile(r"(?:recordings|blobs/recording)/([^/]+)/(.+)")
 class LostFiles:
     """Compares old backups with the newest. What was destroyed, packed or moved is not lost."""
 
-    def __init__(
-        self, config: Config, database: Database, key: BackupKey | None, newest: Listing
-    ) -> None:
+    def __init__(self, config: Config, database: Database, newest: Listing) -> None:
         self._config = config
         self._query = database.write_blocking
         self._newest = newest
-        self._key = key
+        self._key: BackupKey | None = None
+        with suppress(BackupFailed):  # also without a passphrase: there may have been one
+            self._key = backup_key(config)
         self._blobs = local_folder(config.blob_url)
         self._inventory = self._query(stored_files.hashes) if self._blobs else {}
         self._is_destroyed = cache(lambda id_: self._query(retention.destroyed, id_))
@@ -47,12 +48,25 @@ class LostFiles:
 
     def among(self, old: Listing) -> set[tuple[str, str]]:
         """Returns the names and hashes of a backup's files that the installation needs back."""
-        differing_files = old.digests.items() - self._newest.digests.items()
+        # Equal files have different digests if only one of the two backups is encrypted.
+        names = {name for name, _ in old.digests.items() - self._newest.digests.items()}
+        differing_files = self._hashes(old, names) - self._hashes(self._newest, names)
         return {file for file in differing_files if self._is_lost(old, *file)}
 
-    def _is_lost(self, old: Listing, name: str, digest: str) -> bool:
+    def _hashes(self, backup: Listing, names: set[str]) -> set[tuple[str, str]]:
+        """Returns the name and SHA-256 of each of these files that the backup has."""
+        listed_names = names & backup.digests.keys()
+        return {(name, self._sha256(backup, backup.digests[name])) for name in listed_names}
+
+    def _sha256(self, backup: Listing, digest: str) -> str:
+        if not re.fullmatch("[0-9a-f]{64}", digest):  # the index is damaged
+            return ""
+        return self._key.decrypt_digest(digest) if backup.is_encrypted and self._key else digest
+
+    def _is_lost(self, old: Listing, name: str, sha256: str) -> bool:
+        digest = old.digests[name]
         if not (match := _RECORDING.fullmatch(name)):
-            return self._inventory.get(name.removeprefix("blobs/")) == digest
+            return self._inventory.get(name.removeprefix("blobs/")) == sha256
         session_id, relative_path = match.groups()
         file = Path(relative_path)
         if self._is_destroyed(session_id):
@@ -70,7 +84,7 @@ class LostFiles:
         if file.parent.name == packs.FOLDER:
             lost = {name for name in hashes if not self._has_hash(folder / name, hashes[name])}
             return bool(lost and _size(old, digest) and _in_pack(self._read(old, digest), lost))
-        return hashes.get(file.name) == digest and not self._has_hash(folder / file.name, digest)
+        return hashes.get(file.name) == sha256 and not self._has_hash(folder / file.name, sha256)
 
     def _decrypts(self, key_file: bytes) -> bool:
         if keys := _keyring(self._config):

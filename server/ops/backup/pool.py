@@ -1,8 +1,8 @@
 """Content-addressed file pool that deduplicates an installation's backups.
 
-Each content is stored once, named by its SHA-256. Recordings and signed reports never
-change, so years of them are copied once and not every night. The files that one key
-encrypts have a subfolder of their own.
+Each content is stored once, named by its digest: its SHA-256, encrypted if the file is.
+Recordings and signed reports never change, so years of them are copied once and not every
+night. The files that one key encrypts have a subfolder of their own.
 """
 
 import hashlib
@@ -22,7 +22,7 @@ MAX_NIGHTS = 32
 
 
 class BackupPool:
-    """A folder of backed-up files named by SHA-256. `known` has the last backup's digests."""
+    """A folder of backed-up files named by digest. `known` has the last backup's digests."""
 
     def __init__(
         self, folder: Path, known: Mapping[str, str] | None = None, key: BackupKey | None = None
@@ -93,12 +93,12 @@ class BackupPool:
 
 
 def write_copy(source: IO[bytes], target: IO[bytes], key: BackupKey | None) -> str:
-    """Copies a file, encrypted if there is a key, and returns the SHA-256 of its content."""
+    """Copies a file, encrypted if there is a key, and returns the digest of its content."""
     reader = HashingReader(source)
     if key:
         key.encrypt(reader, target)
-    else:
-        shutil.copyfileobj(reader, target, CHUNK)
+        return key.encrypt_digest(reader.hash.hexdigest())
+    shutil.copyfileobj(reader, target, CHUNK)
     return reader.hash.hexdigest()
 
 

@@ -90,7 +90,7 @@ class BackupArchive:
             raise BackupFailed(say("restore.no_pool", folder=self._pool.folder))
 
     def extract(self, name: str, target: IO[bytes] | None = None) -> str:
-        """Returns the SHA-256 of a file's content, and writes it to `target` if there is one."""
+        """Returns the digest of a file's content, and writes it to `target` if there is one."""
         with self.file(name) as file:
             return self._decode(name, file, target)
 
@@ -113,9 +113,14 @@ class BackupArchive:
                 self.key.decrypt(source, writer)
             except Undecryptable:
                 return ""
-        else:
-            shutil.copyfileobj(source, writer, CHUNK)
+            return self.key.encrypt_digest(writer.hash.hexdigest())
+        shutil.copyfileobj(source, writer, CHUNK)
         return writer.hash.hexdigest()
+
+    def sha256(self, name: str) -> str:
+        """Returns the SHA-256 that a restored file should have."""
+        digest = self.listed[name]
+        return self.key.decrypt_digest(digest) if self.is_encrypted and self.key else digest
 
     def forget(self, name: str) -> None:
         if self._pool is not None:

@@ -385,7 +385,7 @@ class _Series:
         """Selects a backup for each file that the installation has lost, with the files' names."""
         if not old_backups:
             return {}
-        lost_files = LostFiles(self.config, self.database, self._key(), self._new_listing)
+        lost_files = LostFiles(self.config, self.database, self._new_listing)
         names_by_backup = dict[Path, list[str]]()
         covered_files = set[tuple[str, str]]()
         for path in sorted(old_backups, reverse=True):

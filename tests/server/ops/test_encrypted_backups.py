@@ -16,11 +16,12 @@ from recording import packs
 from server.config import Config
 from server.ops.backup.backup import files, restore_backup
 from server.ops.backup.encryption import BackupKey, decrypted_size
-from server.ops.backup.reader import BackupFailed
+from server.ops.backup.reader import BackupFailed, read_listing
 from server.ops.backup.schedule import backup_status, due_backup
 from server.ops.backup.scheduled import back_up, back_up_to_file
 from server.ops.condition import HealthStatus, evaluate_alarms
 from server.store import key_values
+from server.store.archive import stored_files
 from server.store.database import Database
 from tests.server.ops.installed import (
     HELD,
@@ -69,6 +70,11 @@ def archives(config: Config) -> list[Path]:
 
 def contents(config: Config) -> dict[str, bytes]:
     return {name: path.read_bytes() for name, path in files(config)}
+
+
+def pooled_file(config: Config, name: str) -> Path:
+    digest = read_listing(archives(config)[0]).digests[name]
+    return next(config.upkeep.backup_dir.rglob(digest))
 
 
 def readable(config: Config) -> list[str]:
@@ -133,10 +139,28 @@ def test_journals_stay_out_of_a_backup_unless_encrypted(config: Config, tmp_path
     assert [path.name for path in new.recording_dir.glob("*/open/*")] == ["TR_1-00004.bad.age"]
 
 
-def test_new_passphrase_copies_no_file_again_and_old_backups_keep_theirs(config, tmp_path):
-    segment = next(config.recording_dir.rglob("*.webm")).read_bytes()
+def test_backup_folder_does_not_show_the_hash_of_any_file(config: Config) -> None:
     back_up(config, NIGHT)
-    [pooled] = config.upkeep.backup_dir.rglob(hashlib.sha256(segment).hexdigest())
+    back_up_to_file(config, config.upkeep.backup_dir / "by-hand.tar", None, NIGHT)
+    shown = " ".join(map(str, config.upkeep.backup_dir.rglob("*"))).encode()
+    shown += b"".join(archive.read_bytes() for archive in archives(config))
+    for name, data in contents(config).items():
+        assert hashlib.sha256(data).hexdigest().encode() not in shown, name
+
+
+def test_encrypted_backup_with_the_last_copy_of_a_report_is_kept(config: Config) -> None:
+    report = config.data_dir / f"blobs/report/{HELD}.zip"
+    sha256 = hashlib.sha256(report.read_bytes()).hexdigest()
+    query(config, stored_files.put, f"report/{HELD}.zip", sha256)
+    back_up(config, NIGHT)
+    [first] = archives(config)
+    report.write_bytes(b"")
+    assert f"Giữ lại {first.name}" in back_up(config, NIGHT + DAY / 24)
+
+
+def test_new_passphrase_copies_no_file_again_and_old_backups_keep_theirs(config, tmp_path):
+    back_up(config, NIGHT)
+    pooled = pooled_file(config, f"blobs/report/{HELD}.zip")
     ciphertext = pooled.read_bytes()
     back_up(with_passphrase(config, "another long passphrase"), NIGHT + DAY)
     assert pooled.read_bytes() == ciphertext
@@ -151,7 +175,7 @@ def test_new_passphrase_copies_no_file_again_and_old_backups_keep_theirs(config,
 def test_damaged_pool_file_costs_only_itself_and_is_copied_again(config, tmp_path, offset):
     name = f"blobs/report/{HELD}.zip"
     back_up(config, NIGHT)
-    [pooled] = config.upkeep.backup_dir.rglob(hashlib.sha256(contents(config)[name]).hexdigest())
+    pooled = pooled_file(config, name)
     data = bytearray(pooled.read_bytes())
     data[offset] ^= 1
     pooled.write_bytes(data)
@@ -160,6 +184,8 @@ def test_damaged_pool_file_costs_only_itself_and_is_copied_again(config, tmp_pat
     assert restore_backup(installation(tmp_path / "a"), first, None, PASSPHRASE.strip).damaged == [
         name
     ]
+    sha256 = hashlib.sha256(contents(config)[name]).hexdigest()
+    assert (tmp_path / "a/data/not-restored.txt").read_text() == f"{sha256}  {name}\n"
     with pytest.raises(BackupFailed, match="Đã chép lại"):
         back_up(config, NIGHT + DAY)
     assert query(config, backup_status).good_at == NIGHT
