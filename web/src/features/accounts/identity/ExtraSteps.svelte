@@ -33,11 +33,12 @@
   const WAITS_MS = 10 * 60_000; // so long the server knows the password was right
   const member = $derived(remembered());
   let leaving = $state(!!inApp(navigator.userAgent));
-  let late = $state(false);
+  /** Why the member is back at the password. */
+  let interruption = $state('');
   let offering = $state(false);
 
-  function startAgain() {
-    late = true;
+  function startAgain(reason: string) {
+    interruption = reason;
     onstep(null);
   }
 
@@ -59,7 +60,7 @@
       const current = await get('/api/sign-in/step');
       if (isAwaited() && JSON.stringify(current) !== JSON.stringify(kept)) onstep(current);
     } catch (error) {
-      if (isAwaited() && error instanceof ApiError && !error.retryable) startAgain();
+      if (isAwaited() && error instanceof ApiError && !error.retryable) startAgain(error.message);
     }
   }
 
@@ -84,8 +85,8 @@
 
   $effect(() => {
     if (!step || step.enrol) return; // who writes down recovery codes is not hurried
-    late = false;
-    const timer = setTimeout(startAgain, WAITS_MS);
+    interruption = '';
+    const timer = setTimeout(() => startAgain(e('late')), WAITS_MS);
     return () => clearTimeout(timer);
   });
 
@@ -122,8 +123,8 @@
     <TextButton onclick={changePerson}>{e('changePerson')}</TextButton>
   </div>
 {:else}
-  {#if late}
-    <p role="alert">{e('late')}</p>
+  {#if interruption}
+    <p role="alert">{interruption}</p>
   {:else if self.installation?.demo}
     <a href="/trinh-dien">{e('demoOthers')}</a>
   {/if}
