@@ -108,6 +108,10 @@ def media_buffer() -> int:
     return sys.maxsize
 
 
+def share_file_system(one: Path, other: Path) -> bool:
+    return one.stat().st_dev == other.stat().st_dev
+
+
 def free_bytes(folder: Path) -> int:
     """Returns the free disk space at a folder, which need not exist yet."""
     existing = next(path for path in (folder, *folder.parents) if exists(path))

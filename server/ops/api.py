@@ -13,6 +13,7 @@ from server.http.call import Call
 from server.jobs import queries as job_queries
 from server.meeting.live.service import session_service
 from server.ops.alarm_texts import describe_alarm
+from server.ops.backup.schedule import folder_on_data_disk
 from server.ops.condition import HealthStatus, evaluate_alarms
 from server.ops.models import Alarms, BackgroundJob, BackgroundJobs
 from server.ops.monitoring.health_checks import are_processes_well, check_database, check_health
@@ -98,7 +99,11 @@ async def list_alarms(call: Call) -> Alarms:
     """Lists the active alarms for the administrator, each with its remedy."""
     services = call.services
     health = await check_health(services, services.probes, call.now)
-    return Alarms(alarms=[describe_alarm(alarm) for alarm in evaluate_alarms(health, call.now)])
+    folder = await services.database.read(folder_on_data_disk)
+    return Alarms(
+        alarms=[describe_alarm(alarm) for alarm in evaluate_alarms(health, call.now)],
+        backup_warning=say("check.backup_same_disk", folder=folder) if folder else "",
+    )
 
 
 async def list_jobs(call: Call) -> BackgroundJobs:

@@ -15,6 +15,9 @@ class AlarmShown(Model):
 
 class Alarms(Model):
     alarms: list[AlarmShown]
+    # Empty unless the backups share the data's disk. It is no alarm, because the server cannot
+    # see a copy that the operator makes elsewhere.
+    backup_warning: InterfaceText
 
 
 class BackgroundJob(Model):

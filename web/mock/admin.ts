@@ -100,6 +100,7 @@ export const readings = (): UnusualReadings => ({
 });
 
 export const alarms = () => ({
+  backup_warning: '',
   alarms: [
     {
       code: 'disk_low',

@@ -6,11 +6,13 @@ import signal
 from collections.abc import Iterable
 from contextlib import suppress
 from datetime import datetime, time, timedelta
+from pathlib import Path
 from typing import Literal
 
 import structlog
 
 from server.base.child_processes import child_command
+from server.base.machine import share_file_system
 from server.base.times import VIETNAM
 from server.ops.backup.queries import is_in_use
 from server.ops.condition import BackupStatus
@@ -34,6 +36,7 @@ MAX_PROBLEM_LENGTH = 300  # characters that are stored from the end of a failed 
 # Keys in `key_values`. Only the time at which each was stored matters.
 CHANGED = "changed"
 INTERIM = "interim_backup"
+ON_DATA_DISK = "backups_on_data_disk"  # its value is their folder
 # An idle server writes to these tables too, when it polls its peers or checks its archive.
 _HOUSEKEEPING = {
     *("outbox", "peer_backoff", "peer_health", "changed_subject"),
@@ -107,6 +110,20 @@ def record_outcome(
         "tried_at": now.isoformat(),
     }
     key_values.put(conn, "backup", fields, now)
+
+
+def record_disk(conn: Connection, folder: Path, data_dir: Path, now: datetime) -> None:
+    """Records whether the backups in `folder` would be lost together with the data."""
+    if share_file_system(folder, data_dir):
+        key_values.put(conn, ON_DATA_DISK, {"folder": str(folder)}, now)
+    else:
+        key_values.forget(conn, ON_DATA_DISK)
+
+
+def folder_on_data_disk(conn: Connection) -> str:
+    """Returns the backups' folder if it was on the data's file system at the last backup."""
+    value, _ = key_values.get(conn, ON_DATA_DISK) or ({"folder": ""}, None)
+    return str(value["folder"])
 
 
 def record_interim(conn: Connection, problem: str, now: datetime) -> None:

@@ -34,7 +34,7 @@ from server.ops.backup.reader import (
     PoolDamaged,
     read_listing,
 )
-from server.ops.backup.schedule import backups_to_keep, record_interim, record_outcome
+from server.ops.backup.schedule import backups_to_keep, record_disk, record_interim, record_outcome
 from server.store import key_values
 from server.store.accounts import accounts
 from server.store.archive import gate, stored_files
@@ -76,6 +76,7 @@ def back_up(config: Config, now: datetime, interim: bool = False) -> str:
             reason = explain_error(error) or error_text(error)
             database.write_blocking(record, reason, now)
             raise BackupFailed(reason) from error
+        database.write_blocking(record_disk, series.folder, config.data_dir, now)
         if interim:
             database.write_blocking(record_interim, "", now)
         else:
@@ -97,6 +98,8 @@ def back_up_to_file(
         is_current = database.write_blocking(current) == head()
         check_backup(config, target, passphrase_file, (), test_restore=is_current)
         if passphrase_file and is_current:
+            if config.upkeep.backup_dir is None:
+                database.write_blocking(record_disk, target.parent, config.data_dir, now)
             database.write_blocking(record_outcome, "", now)
     return message
 

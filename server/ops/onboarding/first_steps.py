@@ -11,7 +11,7 @@ from server.base.names import names_a_committee
 from server.config import Config
 from server.federation.peers.formats import announced_formats
 from server.http.call import Call
-from server.ops.backup.schedule import backup_status
+from server.ops.backup.schedule import backup_status, folder_on_data_disk
 from server.ops.onboarding.models import FirstLeader, FirstSteps, FirstStepsState
 from server.ops.queries import health
 from server.store.accounts import accounts, people
@@ -49,7 +49,7 @@ def _state(conn: Connection, actor: Actor, config: Config) -> FirstStepsState | 
         more_leaders=len(leaders) > MOST_LEADERS,
         is_paired=is_paired,
         awaited_peer=confirmed[-1].name if confirmed and not is_paired else "",
-        has_backup=backup_status(conn).good_at is not None,
+        has_backup=backup_status(conn).good_at is not None and not folder_on_data_disk(conn),
         has_committee_name=_has_committee_name(conn, config),
         awaits_ruling=_awaits_ruling(conn, actor),
     )

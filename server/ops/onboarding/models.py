@@ -145,7 +145,7 @@ class FirstStepsState(Model):
     more_leaders: bool
     is_paired: bool  # both sides have confirmed, and a request was accepted
     awaited_peer: str  # the name of a peer that only this side is known to have confirmed
-    has_backup: bool
+    has_backup: bool  # a good one, and not on the data's disk
     has_committee_name: bool  # for documents: its own at a committee, else that of every cell
     awaits_ruling: bool  # whoever is invited now must choose a password
 

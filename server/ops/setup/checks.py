@@ -340,7 +340,7 @@ def _check_backup_folder(data_dir: Path, folder: Path, user: str) -> CheckResult
         )
     if machine.has_service() and any(map(folder.is_relative_to, KEPT_FROM_SERVICE)):
         return note("backup_kept_from_service", **params)  # unless somebody changed the unit
-    if exists(data_dir) and data_dir.stat().st_dev == existing_path.stat().st_dev:
+    if exists(data_dir) and machine.share_file_system(data_dir, existing_path):
         return note("backup_same_disk", **params)
     return good("backup_folder", **params)
 

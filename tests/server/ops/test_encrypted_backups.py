@@ -17,7 +17,7 @@ from server.config import Config
 from server.ops.backup.backup import files, restore_backup
 from server.ops.backup.encryption import BackupKey, decrypted_size
 from server.ops.backup.reader import BackupFailed, read_listing
-from server.ops.backup.schedule import backup_status, due_backup
+from server.ops.backup.schedule import backup_status, due_backup, folder_on_data_disk
 from server.ops.backup.scheduled import back_up, back_up_to_file
 from server.ops.condition import HealthStatus, evaluate_alarms
 from server.store import key_values
@@ -137,6 +137,11 @@ def test_journals_stay_out_of_a_backup_unless_encrypted(config: Config, tmp_path
         new := installation(tmp_path / "two"), *archives(config), None, lambda: PASSPHRASE
     )
     assert [path.name for path in new.recording_dir.glob("*/open/*")] == ["TR_1-00004.bad.age"]
+
+
+def test_backup_records_that_it_shares_the_disk_of_the_data(config: Config) -> None:
+    back_up(config, NIGHT)
+    assert query(config, folder_on_data_disk) == str(config.upkeep.backup_dir)
 
 
 def test_backup_folder_does_not_show_the_hash_of_any_file(config: Config) -> None:

@@ -2,12 +2,13 @@
 
 from dataclasses import replace
 from datetime import timedelta
+from pathlib import Path
 from typing import Any
 
 import pytest
 
 from server.accounts.identity.installation import register_installation
-from server.ops.backup.schedule import record_outcome
+from server.ops.backup.schedule import record_disk, record_outcome
 from server.ops.onboarding.first_steps import NEW_FOR
 from tests.server.ops.onboarding.province import ADMINISTRATOR, AN, LIST, NAMES, Province
 
@@ -47,6 +48,18 @@ async def test_steps_follow_import_invitation_and_backup(province: Province) -> 
 
     await province.services.database.write(record_outcome, "", province.clock())
     assert (await state(province))["has_backup"]
+
+
+async def test_backup_on_the_disk_of_the_data_is_named_and_does_not_finish_its_step(
+    province: Province, tmp_path: Path
+) -> None:
+    write = province.services.database.write
+    await write(record_outcome, "", province.clock())
+    for folder, is_exposed in ((tmp_path, True), (Path("/dev"), False)):
+        await write(record_disk, folder, tmp_path, province.clock())
+        alarms = await province.administrator.ok("GET", "/api/admin/alarms")
+        assert ("chibo setup --backups" in alarms["backup_warning"]) == is_exposed
+        assert (await state(province))["has_backup"] != is_exposed
 
 
 async def test_only_an_installation_in_use_loses_its_checklist(province: Province) -> None:

@@ -89,6 +89,7 @@
   const alarms = resource(() => (whole ? get('/api/admin/alarms') : null)).poll(30_000);
   /** The checklist has its own step for the first backup. */
   const noBackup = $derived(alarms.value?.alarms.find(({ code }) => code === 'backup_none'));
+  const backupWarning = $derived(alarms.value?.backup_warning || undefined);
   const found = $derived(
     (alarms.value?.alarms ?? []).filter((alarm) => part !== 'start' || alarm !== noBackup),
   );
@@ -114,6 +115,7 @@
     <ErrorText text={alarms.error || setup.error} />
     {#if part === 'health'}
       <AlarmList alarms={found} />
+      {#if backupWarning}<Banner title={backupWarning} />{/if}
     {:else if found.length && part !== 'restore'}
       <Banner title={t('alarms.count', { n: found.length })}>
         {#snippet action()}
@@ -125,7 +127,7 @@
       {#if setup.value?.unfinished}
         <SetupSteps
           setup={setup.value.unfinished}
-          backupHelp={noBackup?.todo}
+          backupHelp={noBackup?.todo ?? backupWarning}
           onchange={setup.reload}
         />
       {/if}

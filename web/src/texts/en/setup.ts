@@ -33,7 +33,7 @@ export const setup = {
     'The officer confirms the rules, authorises online sessions and enrols members’ devices. Done when the officer has signed in.',
   'officer.do': 'Add officer',
   backup: 'Back up',
-  'backup.help': 'Done when the server has made an encrypted backup.',
+  'backup.help': 'Done when the server has made an encrypted backup on another disk.',
   administrator: 'Add a second administrator',
   'administrator.help': 'Work then continues when you are away. Done when they have signed in.',
   'administrator.do': 'Add person',

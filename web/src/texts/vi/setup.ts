@@ -32,7 +32,7 @@ export const setup = {
     'Cán bộ sẽ xác nhận quy định, cho phép họp trực tuyến và đăng ký máy của đảng viên. Xong khi cán bộ đã đăng nhập.',
   'officer.do': 'Thêm cán bộ',
   backup: 'Sao lưu',
-  'backup.help': 'Xong khi máy chủ đã có một bản sao lưu mã hóa.',
+  'backup.help': 'Xong khi máy chủ đã có một bản sao lưu mã hóa ở ổ khác.',
   administrator: 'Thêm người quản trị thứ hai',
   'administrator.help': 'Để việc không dừng khi đồng chí vắng. Xong khi người đó đã đăng nhập.',
   'administrator.do': 'Thêm người',

@@ -14,7 +14,7 @@
 
   interface Props {
     setup: Setup;
-    /** What the server's alarm says to do while there is no backup. */
+    /** What the server says to do while there is no backup, or only on the data's disk. */
     backupHelp?: string;
     onchange: () => unknown;
   }
