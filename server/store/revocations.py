@@ -73,6 +73,10 @@ def history(conn: Connection, kind: RevocationKind, subject: str) -> list[Revoca
     return [complete for row in rows if (complete := whole(conn, row))]
 
 
+def subjects(conn: Connection, kind: RevocationKind) -> list[str]:
+    return list(conn.scalars(select(revocation.c.subject).filter_by(kind=kind).distinct()))
+
+
 def record_state(
     conn: Connection, kind: StateKind, subject: str, now: datetime, **detail: str
 ) -> RevocationRow:

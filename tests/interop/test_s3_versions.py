@@ -18,7 +18,7 @@ from server.ops.monitoring.health_checks import check_health
 from server.ops.remains.old_versions import purge_old_versions
 from server.recordings.retention.remains import describe_remains
 from server.recordings.storage.upload import SegmentUploader
-from server.store import bucket_versions
+from server.store import bucket_versions, revocations
 from server.store.archive import disposals, retention
 from server.store.blobs import BlobMissing, S3Blobs
 from tests.interop.minio_rig import PASSWORD, USER, Minio, minio
@@ -154,7 +154,7 @@ async def test_locked_version_is_reported_and_deleted_once_the_lock_ends(
 
 async def test_versions_that_an_earlier_release_left_are_deleted(bucket: Bucket, tmp_path: Path):
     store = S3Blobs(bucket.url)
-    for name in ("paper/1/file", "paper/2/file", "derived/s/transcript"):
+    for name in ("paper/1/file", "paper/2/file", "derived/s/transcript", "document/d/file"):
         await store.put(name, b"secret")
         await store.delete(name)
     site = Site(tmp_path, CHIBO_BLOB_URL=bucket.url)
@@ -163,8 +163,9 @@ async def test_versions_that_an_earlier_release_left_are_deleted(bucket: Bucket,
         destroyed = {"destroyed": {"blobs": [], "folders": ["paper/1"]}}
         await site.services.database.write(disposals.change, "s", "papers", destroyed | wiped)
         await site.services.database.write(retention.change, "s", wiped)
+        await site.services.database.write(revocations.record, "paper", "d", site.clock())
         await purge_old_versions(site.services)
-    assert bucket.versions("derived/") == []
+    assert bucket.versions("derived/") == bucket.versions("document/") == []
     assert bucket.versions("paper/") == ["paper/2/file"] * 2  # not destroyed, so recoverable
 
 

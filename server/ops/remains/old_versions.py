@@ -2,8 +2,9 @@
 
 from server.recordings.retention.destruction import delete_files
 from server.recordings.storage.segments import recording_store
-from server.store import key_values
+from server.store import key_values, revocations
 from server.store.archive import disposals, remains, retention
+from server.store.attachment_blobs import attachment_folder
 from server.store.core import CoreServices
 
 EARLIER_PURGED = "earlier_versions_purged"  # a key that is set once
@@ -22,7 +23,11 @@ async def purge_old_versions(services: CoreServices) -> None:
 
 
 async def _purge_earlier_destructions(services: CoreServices) -> None:
-    """Releases up to 0.6.0 left the versions of everything that they destroyed."""
+    """Releases up to 0.6.0 left the versions of everything that they deleted.
+
+    Only what the database records as destroyed or withdrawn goes. Any other deleted object may be
+    an accident, which its versions are there to undo.
+    """
     database = services.database
     for session_id in await database.read(retention.wiped):
         await delete_files(services, session_id)
@@ -30,3 +35,5 @@ async def _purge_earlier_destructions(services: CoreServices) -> None:
         decision = row.destroyed or {}
         for name in (*decision.get("blobs", ()), *decision.get("folders", ())):
             await remains.purge(database, services.blobs, "blobs", name)
+    for document_id in await database.read(revocations.subjects, "paper"):
+        await remains.purge(database, services.blobs, "blobs", attachment_folder(document_id))
