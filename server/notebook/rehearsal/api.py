@@ -12,6 +12,7 @@ from server.meeting.convening.preparation import Preparation, load_preparation
 from server.meeting.live.service import session_service
 from server.notebook.rehearsal import lifetime
 from server.notebook.rehearsal.models import LatestRehearsal, Outcome, Rehearsal, Tried
+from server.session.law.leaderless import rehearsal_end_at
 from server.session.log.state import Member, State
 from server.store.database import Connection
 from server.store.meeting import convening
@@ -109,7 +110,7 @@ async def show_rehearsal(call: Call) -> LatestRehearsal:
     sent_sources = await call.services.database.read(store.sources_sent, session_id)
     rehearsal = Rehearsal(
         id=session_id,
-        ends_at=state.ended_at or state.starts_at + lifetime.LONGEST,
+        ends_at=state.ended_at or rehearsal_end_at(state),
         over=state.ended_at is not None,
         end_reason=state.end_reason,
         i_chair=me == state.chair,

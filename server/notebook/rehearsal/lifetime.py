@@ -9,6 +9,7 @@ from server.meeting.live.writer import SessionLog
 from server.session.law.agenda import end_turn
 from server.session.law.closing import void_pending_vote
 from server.session.law.context import Events
+from server.session.law.leaderless import rehearsal_end_at
 from server.session.log import events
 from server.session.log.chain import Entry
 from server.session.log.stages import ENDED
@@ -18,7 +19,6 @@ from server.store.database import Connection
 from server.store.meeting import rehearsals as store
 from voting.kinds import ONE_ROOM
 
-LONGEST = timedelta(hours=2)
 KEPT = timedelta(hours=1)  # after the end, for the leaders to see what worked
 MARGIN = timedelta(minutes=30)  # before the hour of a real session
 LATE_START = timedelta(hours=2)  # so long after its hour a summoned session may still begin
@@ -48,6 +48,8 @@ async def end(log: SessionLog, session_id: str, code: str, now: datetime) -> tup
     def ending_events(state: State, _now: datetime) -> Events:
         if state.stage in ENDED:
             return []
+        if code == "time" and now < rehearsal_end_at(state):  # a member has just answered
+            return []
         return [*void_pending_vote(state, reason), *end_turn(state), events.Abandoned(reason)]
 
     result = await log.append(session_id, events.SYSTEM, None, now, ending_events)
@@ -55,7 +57,7 @@ async def end(log: SessionLog, session_id: str, code: str, now: datetime) -> tup
 
 
 async def end_and_remove_rehearsals(services: CoreServices) -> datetime | None:
-    """Ends rehearsals that overrun or block a real session, and deletes old ended ones."""
+    """Ends rehearsals that are unused or block a real session, and deletes old ended ones."""
     database = services.database
     now = services.clock()
     rehearsals = await database.read(store.listed)
@@ -68,7 +70,7 @@ async def end_and_remove_rehearsals(services: CoreServices) -> datetime | None:
                 await database.write(store.remove, row.id)
             continue
         code: str | None
-        if now >= row.starts_at + LONGEST:
+        if now >= rehearsal_end_at(await log.state(row.id)):
             code = "time"
         else:
             max_sessions = services.config.sessions_at_once

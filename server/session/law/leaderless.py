@@ -27,6 +27,7 @@ from voting.translatable import join
 
 TIMED_STAGES = RUNNING | {Stage.WAITING}
 STILL_IN_USE = timedelta(minutes=30)  # after the last use, whoever is missing
+REHEARSAL_LENGTH = timedelta(hours=2)  # unless it is still in use
 
 
 @dataclass(frozen=True, slots=True)
@@ -121,12 +122,21 @@ def end_leaderless(context: CommandContext[Reason]) -> Events:
     return _end(context.state, context.body.reason.strip(), since, context.now)
 
 
+def rehearsal_end_at(state: State) -> datetime:
+    """Returns when a rehearsal's time is up, if no member acts before then."""
+    return max(state.starts_at + REHEARSAL_LENGTH, last_used_at(state) + STILL_IN_USE)
+
+
 def automatic_end_at(state: State, reachable_since: datetime | None) -> datetime | None:
-    """Returns when the application ends the session, as idle or leaderless; None if it does not."""
+    """Returns when the application ends an idle or leaderless session, or a rehearsal; or None."""
     if state.stage not in TIMED_STAGES:
         return None
     deadlines = leaderless_deadlines(state, reachable_since)
-    times = (idle_close_at(state, reachable_since), deadlines.ends_at if deadlines else None)
+    times = (
+        idle_close_at(state, reachable_since),
+        deadlines.ends_at if deadlines else None,
+        rehearsal_end_at(state) if state.convened.rehearsal else None,
+    )
     return min((time for time in times if time is not None), default=None)
 
 

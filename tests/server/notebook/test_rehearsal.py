@@ -14,7 +14,7 @@ from server.documents.issuing.queries import issuing
 from server.documents.reports import queries as reports_queries
 from server.http.authenticate import csrf_token
 from server.http.routing import Who
-from server.notebook.rehearsal.lifetime import KEPT, LONGEST, end_and_remove_rehearsals
+from server.notebook.rehearsal.lifetime import KEPT, end_and_remove_rehearsals
 from server.routes import ROUTES
 from server.store.archive import retention
 from server.store.columns import whole_schema
@@ -195,12 +195,30 @@ async def test_rehearsal_ends_by_timeout_or_leader_without_notifications(cell: C
     await cell.start()
     assert (await cell.browsers[1].ok("POST", f"{URL}/end"))["rehearsal"]["over"]
     await cell.start()
-    await cell.later(LONGEST - timedelta(minutes=1))
+    await cell.later(timedelta(minutes=119))
     assert not (await cell.shown())["over"]
     await cell.later(timedelta(minutes=1))
     assert "hết giờ" in (await cell.shown())["end_reason"]
     await cell.later(KEPT)
     assert await cell.everything() == before
+
+
+async def test_rehearsal_warns_before_its_end_and_goes_on_while_in_use(cell: Cell) -> None:
+    await cell.start()
+    await cell.connect((await cell.view())["me"])
+    await cell.later(timedelta(minutes=114))
+    assert (await cell.view(3))["ends_itself_at"] is None
+    await cell.later(timedelta(minutes=1))
+    assert (await cell.view(3))["ends_itself_at"] == (await cell.shown())["ends_at"]
+
+    await cell.give(3, "keep-open")
+    await cell.later(timedelta(minutes=24))
+    assert not (await cell.shown())["over"]
+    assert (await cell.view(3))["ends_itself_at"] is None
+    await cell.later(timedelta(minutes=1))
+    assert (await cell.view(3))["ends_itself_at"]
+    await cell.later(timedelta(minutes=5))
+    assert "hết giờ" in (await cell.shown())["end_reason"]
 
 
 async def test_imminent_real_session_ends_rehearsal_and_blocks_new_one(cell: Cell) -> None:
