@@ -18,6 +18,7 @@ from server.base.confined import runner
 from server.base.gateway_protocol import HangUp, Hearing, Key
 from server.base.model import Model
 from server.base.settings.gateway import PORTS_PER_CALL
+from server.base.sizes import MB
 from server.config import Config
 from server.gateway import app_socket
 from server.gateway.media import messages
@@ -26,7 +27,7 @@ from server.gateway.media.negotiation import Negotiation
 from signaling.shared.files import is_dir
 from signaling.shared.tasks import first_result, spawn
 
-LIMITS = runner.Limits(seconds=24 * 3600, memory=3072 * runner.MB)
+LIMITS = runner.Limits(seconds=24 * 3600, memory=3072 * MB)
 RETRY_INTERVAL = 1.0  # seconds between two attempts to reach the application
 STALLS_AFTER = 10.0  # seconds without a report of the media process
 HANGS_AFTER = 90.0  # seconds without a report of the media process

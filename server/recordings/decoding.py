@@ -9,7 +9,8 @@ from collections.abc import Sequence
 
 from recording.errors import BadSegment
 from server.base.confined.frames import pack, unpack
-from server.base.confined.runner import MB, Job, Limits, decode_blocking
+from server.base.confined.runner import Job, Limits, decode_blocking
+from server.base.sizes import MB
 
 LIMITS = Limits(memory=2048 * MB)  # for a few segments, however long the recording is
 BYTES_PER_SAMPLE = 2

@@ -30,9 +30,9 @@ from server.base.command_errors import DISK_FULL_ERRNOS
 from server.base.confined import confinement, paths
 from server.base.confined.frames import pack
 from server.base.errors import Unavailable
+from server.base.sizes import MB
 from signaling.shared.tasks import shielded, spawn
 
-MB = 1024 * 1024
 MAX_FILES = 20_000  # in the folder
 _TICK = 0.1  # seconds between two checks of the limits
 _FOLDER_CHECK_INTERVAL = 2 * _TICK

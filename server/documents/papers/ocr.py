@@ -3,8 +3,9 @@
 import shutil
 from pathlib import Path
 
-from server.base.confined.runner import MB, Job, LimitExceeded, Limits, run
+from server.base.confined.runner import Job, LimitExceeded, Limits, run
 from server.base.scratch import scratch_folder
+from server.base.sizes import MB
 from server.base.threads import in_thread_pool
 from server.documents.papers.extraction import page_for_ocr
 from server.documents.papers.pdf.page_words import recognised_page

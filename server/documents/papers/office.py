@@ -16,9 +16,10 @@ from pathlib import Path
 import structlog
 from pydantic import ValidationError
 
-from server.base.confined.runner import MB, Job, LimitExceeded, Limits, NoIsolation, run
+from server.base.confined.runner import Job, LimitExceeded, Limits, NoIsolation, run
 from server.base.errors import BadInput, Conflict, Unavailable
 from server.base.scratch import scratch_folder
+from server.base.sizes import MB
 from server.documents.papers import libreoffice, office_subprocess
 from server.documents.papers.extraction import locate_blocks, read_docx, read_pdf
 from server.documents.papers.formatting import unread, with_doubts

@@ -5,7 +5,8 @@ import shutil
 import sys
 from pathlib import Path
 
-from server.base.confined.runner import MB, Job, LimitExceeded, Limits, MachineFault, run
+from server.base.confined.runner import Job, LimitExceeded, Limits, MachineFault, run
+from server.base.sizes import MB
 
 # Limits for one passage. Piper starts a thread for each core, and each reserves address space.
 LIMITS = Limits(seconds=600, waiting=90, memory=8192 * MB)

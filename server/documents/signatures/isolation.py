@@ -20,7 +20,8 @@ import structlog
 from pydantic import AwareDatetime, BaseModel, TypeAdapter
 
 from server.base.confined.frames import answering, pack, unpack
-from server.base.confined.runner import MB, Job, LimitExceeded, Limits, MachineFault, run_blocking
+from server.base.confined.runner import Job, LimitExceeded, Limits, MachineFault, run_blocking
+from server.base.sizes import MB
 from server.base.threads import BoundedThreadPool
 from server.documents.signatures.messages import (
     HELD_CACHE,

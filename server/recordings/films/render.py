@@ -17,8 +17,9 @@ from typing import Any
 import ffmpeg
 import structlog
 
-from server.base.confined.runner import MB, Job, LimitExceeded, Limits, MachineFault, run
+from server.base.confined.runner import Job, LimitExceeded, Limits, MachineFault, run
 from server.base.errors import Conflict, Unavailable
+from server.base.sizes import MB
 from server.base.texts import say
 from server.base.threads import to_thread_uninterrupted
 from server.recordings.films import cards

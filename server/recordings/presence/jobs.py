@@ -14,6 +14,7 @@ from pydantic import TypeAdapter, ValidationError
 from server.base.confined import runner
 from server.base.errors import Conflict
 from server.base.scratch import scratch_folder
+from server.base.sizes import MB
 from server.base.threads import in_thread_pool
 from server.jobs.scheduler import Job
 from server.recordings.committee.evidence_types import Record, segment_basename
@@ -29,7 +30,7 @@ from server.verify.malformed import DATA_ERRORS
 from server.verify.recording.manifest import person_of
 from server.verify.recording.supplement import is_late
 
-LIMITS = runner.Limits(seconds=300, waiting=2400, memory=2048 * runner.MB, output=400 * runner.MB)
+LIMITS = runner.Limits(seconds=300, waiting=2400, memory=2048 * MB, output=400 * MB)
 # While more files may come, a recording is sampled only this long after its latest file.
 SETTLED = timedelta(minutes=5)
 RETRY_DELAY = timedelta(minutes=10)  # the wait for the key, which arrives after the files

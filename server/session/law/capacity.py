@@ -6,12 +6,12 @@ package. A replay does not apply them: a report that arrived was small enough.
 
 from collections.abc import Sequence
 
+from server.base.sizes import MB
 from server.session.law.refusal import Unlawful
 from server.session.log import events
 from server.session.log.events import LoggedEvent
 from server.session.log.usage import Account, Size, Usage, account_of
 
-MB = 1 << 20
 LIMITS = {
     Account.DISCUSSION: Size(log=10 * MB, documents=3 * MB),
     Account.DECISIONS: Size(log=20 * MB, documents=4 * MB),

@@ -20,7 +20,6 @@ from server.accounts.people.lists.places import (
 )
 from server.accounts.people.lists.rows import TableReader, is_person, section_after, with_name
 from server.accounts.people.lists.sheets import (
-    MB,
     Limits,
     Sheet,
     UnreadableSheet,
@@ -31,6 +30,7 @@ from server.accounts.people.lists.table import MAX_TEXT_LENGTH, Row, Table, find
 from server.accounts.people.lists.titles import field_of
 from server.accounts.people.models import MemberBody, MemberKind
 from server.base.names import fold_for_matching
+from server.base.sizes import MB
 from server.base.texts import say
 from server.base.user_text import one_line, shorten
 

@@ -13,8 +13,8 @@ from pydantic import TypeAdapter, ValidationError
 from server.accounts.people.lists import workbook
 from server.accounts.people.lists.decoding import decode, fix_mojibake
 from server.base.confined import runner
+from server.base.sizes import MB
 
-MB = 1024 * 1024
 SAMPLE = 100_000  # characters from which the separator of a large text is chosen
 SEPARATORS = ";\t,|"
 _WORKBOOKS = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")  # XLSX and ODS; XLS
