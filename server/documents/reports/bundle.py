@@ -49,7 +49,7 @@ NAMES = frozenset({LOG, READ, *(f"{kind}.{form}" for kind in KINDS for form in F
 # has about 10 MB.
 MAX_BYTES_BY_FILE = {MANIFEST: 1 << 20, SIGNATURE: 1 << 20, LOG: 48 << 20}
 MAX_OTHER_FILE_BYTES = 24 << 20
-MAX_PACKAGE_BYTES = 64 << 20
+MAX_PACKAGE_BYTES = 128 << 20
 MAX_ZIP_DIRECTORY_BYTES = 16 << 10  # a package has at most 13 files
 _END = struct.Struct("<4s4H2LH")  # APPNOTE.TXT 4.3.16: the end of central directory record
 _LOCATOR = struct.Struct("<4sLQL")  # 4.3.15: the locator before that record in a ZIP64 file

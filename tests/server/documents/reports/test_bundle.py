@@ -131,9 +131,18 @@ def test_file_larger_than_it_declares_is_refused_without_being_unpacked(method: 
 
 
 def test_report_over_total_unpacked_size_is_refused():
-    files = [(f"{kind}.{form}", bytes(7 << 20)) for kind in KINDS for form in FORMS]
+    files = [(f"{kind}.{form}", bytes(10 << 20)) for kind in KINDS for form in FORMS]
     with pytest.raises(PackageUnusable, match="too_large"):
         unpack_report(zipped(*files, ("log.jsonl", bytes(40 << 20))))
+
+
+def test_report_of_a_session_without_limits_on_its_notes_is_unpacked():
+    """The megabytes are about those of 1,260 notes of 4,000 characters, which 0.6.0 accepted."""
+    sizes = {"log.jsonl": 19, "minutes.json": 18, "report.json": 18, "minutes.html": 9}
+    sizes |= {"minutes-read.txt": 9, "minutes.pdf": 7}
+    seal = ("manifest.json", b"{}"), ("signature.json", b'{"key_id": "k", "signature": "s"}')
+    files = [(name, bytes(size << 20)) for name, size in sizes.items()]
+    assert unpack_report(zipped(*seal, *files)).files.keys() == sizes.keys()
 
 
 def test_zip_with_too_many_entries_is_refused_before_parsing():
