@@ -407,7 +407,11 @@ async def metrics(_: CoreServices, _path: Path, principal: Principal, _now: date
 
 
 def leads(principal: Principal, cell_id: str) -> bool:
-    return any((role, cell_id) in principal.roles for role in permissions.LEADERS)
+    return cell_id in cells_led_by(principal)
+
+
+def cells_led_by(principal: Principal) -> frozenset[str]:
+    return frozenset(cell for role, cell in principal.roles if cell and role in permissions.LEADERS)
 
 
 def is_administrator(principal: Principal) -> bool:

@@ -1,11 +1,12 @@
-"""Whose acts each answer of a route shows, and who may see them.
+"""Whose acts each answer of a route and each field of a session's view shows, and who may see them.
 
-An answer is named by its model or, if it is a file or a stream, by its handler.
+An answer is named by its model or, if it is a file or a stream, by its handler. A field is listed
+with all who may see some of it. Chair and minute-taker also count as leaders of their session.
 """
 
 from dataclasses import dataclass
 
-EVERYBODY = "guest member leader administrator officer peer service"
+EVERYBODY = "guest hall member leader administrator officer peer service"
 
 
 @dataclass(frozen=True)
@@ -14,6 +15,7 @@ class Shown:
     readers: str
     answers: str
     own_only: str = ""  # the route admits them too, and its handler leaves out the others' acts
+    pushed: str = ""  # fields of `SessionView`
 
 
 SHOWN = (
@@ -28,6 +30,10 @@ SHOWN = (
         RulesInForce SessionConfirming SsoRedirect StoreChecked TreeChanged UnmatchedBodies
         WordsOffered archive.show_verifier demo.download_copy onboarding.download_template
         ops.healthz ops.metrics ops.readyz ops.readyz_app server.openapi""",
+        pushed="""adjourned_until cell_name chat_allowed closed_at committee ends_itself_at final
+        id kind media_down minutes_agreed minutes_hash mode needs_pairing now opened_at stage
+        starts_at title trouble upper_committee_connected was_server_down witnessed witnessed_seq
+        head wording""",
     ),
     Shown(
         "the caller's own, and what was addressed to them",
@@ -39,11 +45,29 @@ SHOWN = (
         PasskeyQuestion PointReadings Preview PrivacyNotice PrivacyNotices Recoveries RecoveryCodes
         RecoveryProgress RoomPairing RoomSystemCredentials Sessions SignIns SigningQuestion SsoLink
         SsoSignedIn TelephoneAccess TelephoneCode TotpSecret VisitLink privacy.download_own_data""",
+        pushed="""device_certified factor_fresh_until may me my_counter my_keys my_last_ballot
+        my_mutes my_roles next reminded_at""",
     ),
     Shown(
         "names, the floor and the paper that is shown, while a guest or a hall is admitted",
-        "guest member leader administrator officer",
+        "guest hall member leader administrator officer",
         "GuestPage GuestScreen HallPicture PaperText Projection RoomDevice live.relay",
+        pushed="all_muted chair current_item floor recess recorder shown shown_at",
+    ),
+    Shown(
+        "attendance, the agenda, votes and conclusions, as the meeting room's projector shows them",
+        "hall member leader",
+        "",
+        pushed="""chair_asked_until chair_away_since conclusion contributions documents drafts
+        end_reason guest_people guests items leaderless motion motions people planned_secretary
+        queue quorum secretary sites spoke_on_item telephones work""",
+    ),
+    Shown(
+        "the room's code, notes of what was said, and what the minutes still lack",
+        "chair minute-taker",
+        "",
+        own_only="member",
+        pushed="check missed_sound notes room_code unexcused",
     ),
     Shown(
         "papers and signed resolutions, to those for whom they are meant",
@@ -58,6 +82,7 @@ SHOWN = (
         """BoxBallots BoxStatus ChainView DraftTextShown DuesReading MatterOffers MissedWords
         PairedRooms ReviewedTasks SessionView live.live live.show_sheet
         transcription.live_captions""",
+        pushed="chat minutes_draft",
     ),
     Shown(
         "who read a session's record, without the words of searches",
@@ -79,11 +104,12 @@ SHOWN = (
         SentNotices YearReview YearSummary review.download_summary""",
     ),
     Shown(
-        "minutes, reports and transcripts; chair and session secretary count as leaders",
+        "minutes, reports and transcripts",
         "leader officer",
         """IssuedDocuments SessionWords SignedAll exports.read_report issuing.read_issued
         issuing.show_draft transcription.play_utterance_at_the_desk""",
         own_only="member",
+        pushed="delivery",
     ),
     Shown(
         "passages of the records that the caller may read",

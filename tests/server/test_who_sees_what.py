@@ -1,4 +1,4 @@
-"""Who may see whose acts: by every route's permission, and by what every route really answers."""
+"""Who may see whose acts: by every route's permission, and by what is really answered or pushed."""
 
 import html
 import json
@@ -10,18 +10,28 @@ from typing import Any
 import httpx
 import pytest
 
+from server.base.times import to_text
+from server.federation.cell.progress import build_live_status, event_payloads
 from server.http.routing import PEERS, SERVICES, Route, Who
 from server.routes import ROUTES
+from server.session.log import events
+from server.session.view.context import ViewContext, Viewer
+from server.session.view.editions import ViewVersion
+from server.session.view.guest_screen import guest_screen
+from server.session.view.models import SessionView
+from server.session.view.projection import for_audience
+from server.session.view.view import view_of
 from server.store.tables.people import role
 from tests.server.route_walk import fill
-from tests.server.shown_acts import SHOWN
+from tests.server.session.law.scripted import after
+from tests.server.shown_acts import EVERYBODY, SHOWN
 from tests.support.convening import draft_body
 from tests.support.correspondence import OPINION, of_cell, reported
 from tests.support.installations import SESSION, Pair, ok
 from tests.support.log_observer import name_of
 from tests.support.meeting import Meeting
 from tests.support.peers import cell_side, committee, pair
-from tests.support.site import Browser
+from tests.support.site import ORIGIN, Browser
 from tests.support.village import ADMINISTRATOR, DEPUTY, MEMBER, SECRETARY, Village, village
 
 __all__ = ["cell_side", "committee", "pair", "reported", "village"]
@@ -70,19 +80,40 @@ def test_no_route_admits_somebody_who_may_not_see_its_answer() -> None:
 
 
 READ = [route for route in ROUTES if route.method == "GET" and route.path.startswith("/api/")]
+OF_OTHERS = {name for row in SHOWN if row.readers != EVERYBODY for name in row.answers.split()}
+WRITE = [
+    route
+    for route in ROUTES
+    if route.method not in ("GET", "WS") and answer_of(route) in {*OF_OTHERS, "OwnOpinions"}
+]
+FILLERS = {"string": "Lời của một người khác", "integer": 1, "boolean": False, "array": []}
+
+
+def least_body(route: Route) -> dict[str, Any]:
+    """Fills in the required fields of a request. Some routes refuse such values."""
+    schema = route.body.model_json_schema() if route.body else {}
+    fields = {name: schema["properties"][name] for name in schema.get("required", ())}
+    return {
+        name: field["enum"][0] if "enum" in field else FILLERS.get(field.get("type"))
+        for name, field in fields.items()
+    }
 
 
 async def who_sees(
-    words: Mapping[str, str], readers: Mapping[str, httpx.AsyncClient], names: Mapping[str, str]
+    words: Mapping[str, str],
+    readers: Mapping[str, httpx.AsyncClient],
+    names: Mapping[str, str],
+    routes: list[Route],
 ) -> dict[str, set[str]]:
-    """Gets every route as each reader. Returns, for each act, who found its words in an answer."""
+    """Calls the routes as each reader. Returns, for each act, who found its words."""
     seen_by = defaultdict[str, set[str]](set)
     for reader, client in readers.items():
         admitted = {"guest", reader, *(["member"] if reader == "leader" else [])}
-        for route in (route for route in READ if callers_of(route.who) & admitted):
+        for route in (route for route in routes if callers_of(route.who) & admitted):
             if route.path == "/api/openapi.json":  # slow to build, and made of the models alone
                 continue
-            answer = await client.get(fill(route, names))
+            body = None if route.method == "GET" else least_body(route)
+            answer = await client.request(route.method, fill(route, names), json=body)
             assert answer.status_code not in (429, 500), (route.path, answer.text)
             for act in found_in(answer, words):
                 seen_by[act].add(reader)
@@ -109,6 +140,11 @@ IN_THE_CELL = {
     "reason for a reset": ("Quên mật khẩu", {"administrator"}),
     "search": ("kỷ luật Chung", {"administrator"}),
 }
+
+
+def client_of(browser: Browser) -> httpx.AsyncClient:
+    browser.http.headers.update({"origin": ORIGIN, "x-csrf": browser.csrf})
+    return browser.http
 
 
 async def convene(village: Village, secretary: Browser, title: str) -> dict[str, Any]:
@@ -164,10 +200,12 @@ async def test_acts_of_a_member_reach_only_their_readers(village: Village) -> No
         "administrator": ADMINISTRATOR,
         "officer": OFFICER,
     }
-    readers = {reader: (await village.signed_in(phone)).http for reader, phone in phones.items()}
+    readers = {
+        reader: client_of(await village.signed_in(phone)) for reader, phone in phones.items()
+    }
     guest = village.browser()
     names |= {"cell_id": village.cell_id, "member_id": author_id, "year": "now"}
-    seen_by = await who_sees(words, readers | {"guest": guest.http}, names)
+    seen_by = await who_sees(words, readers | {"guest": guest.http}, names, READ)
     invited = {"name": "Mai", "organisation": "Trạm y tế", "kind": "speaker", "place": "remote"}
     link = (await secretary.ok("POST", f"{session}/guests", invited))["link"]
     screen = await guest("POST", "/api/guest", {"key": link.partition("#")[2]})
@@ -175,18 +213,37 @@ async def test_acts_of_a_member_reach_only_their_readers(village: Village) -> No
         seen_by[act].add("guest")
     assert seen_by == {act: allowed for act, (_, allowed) in IN_THE_CELL.items()}
 
+    # These change the cell, so they come last.
+    in_answers = await who_sees(words, readers, names, WRITE)
+    assert [act for act in words if in_answers[act] - seen_by[act]] == []
+    assert "leader" in in_answers["title of the session"]
+
+
+NOTE = "Thiếu danh sách người vắng"
+
+
+def returned(m: Meeting) -> Meeting:
+    """Logs that an officer has returned the report with a note."""
+    review = events.ReportReviewed(
+        m.state.report_sealed, "returned", NOTE, to_text(m.now), "k", "s"
+    )
+    m.append([review], events.UPPER)
+    return m
+
 
 async def test_acts_around_a_reported_session_reach_only_their_readers(
     pair: Pair, reported: Meeting
 ) -> None:
     words = {"opinion in the minutes": OPINION, "search": "duong ong"}
+    words["note in the cell's log"] = NOTE
     cell, above = pair
+    await cell.hold(returned(reported))
     for side in pair:
         side.services.rate_limiter.enforced = False
     names = {"session_id": SESSION, "cell_id": "cell1", "peer_id": "installation1"}
     names |= {"kind": "minutes", "form": "html", "name": "minutes.html"}
     async with (
-        await of_cell(cell, "deputy") as leader,
+        await of_cell(cell, "deputy", "p02") as leader,
         await of_cell(cell, "member", "p04") as member,
         await above.officer() as officer,
         await above.officer("administrator") as administrator,
@@ -196,8 +253,100 @@ async def test_acts_around_a_reported_session_reach_only_their_readers(
         for reader in (leader, officer):
             assert ok(await reader.post("/api/search", json={"text": words["search"]}))["hits"]
         readers = {"member": member, "leader": leader, "officer": officer}
-        seen_by = await who_sees(words, readers | {"administrator": administrator}, names)
+        readers["administrator"] = administrator
+        seen_by = await who_sees(words, readers, names, READ + WRITE)
     assert seen_by == {
         "opinion in the minutes": {"member", "leader", "officer"},  # they are read out to all
         "search": {"administrator"},
+        "note in the cell's log": {"leader"},
     }
+
+
+def test_every_pushed_field_is_classified_once() -> None:
+    classified = sorted(name for row in SHOWN for name in row.pushed.split())
+    assert classified == sorted(SessionView.model_fields)
+
+
+VIEWERS = {
+    "member": Viewer("p04"),
+    "leader": Viewer("p02", led_cells=frozenset({"cell1"})),
+    "minute-taker": Viewer("p03"),
+    "chair": Viewer("p01"),
+}
+PRESIDING = {"chair", "minute-taker"}
+MEMBERS = set(VIEWERS)
+HALL = {*MEMBERS, "hall"}
+WORDS = "Bí-mật"
+CHOICE = '"choice": "abstain"'
+# A session after an act, what the act leaves in a view, and who is sent that. p04 only watches.
+IN_THE_SESSION = {
+    "title of an item": ("report", "Kết quả tháng 11", {*HALL, "guest", "officer"}),
+    "reply to the summons": ("opened", "Đi khám thai", PRESIDING),
+    "room's code": ("report", "424242x", PRESIDING),
+    "recorded absence": (f"agenda, mark-absent p06 with_reason=yes reason={WORDS}", WORDS, MEMBERS),
+    "note": (f"report, p03 note p01 text={WORDS}", WORDS, PRESIDING),
+    "note that was read out": (
+        f"concluded, p03 note p01 item=i1 text={WORDS}, read-minutes",
+        WORDS,
+        MEMBERS,
+    ),
+    "reserved opinion": (f"announced, p03 reserve-opinion text={WORDS}", WORDS, PRESIDING),
+    "chat": (f"report, allow-chat, p02 say text={WORDS}", WORDS, MEMBERS),
+    "petition": (f"report, p03 petition text={WORDS}", WORDS, MEMBERS),
+    "item's conclusion": (f"report, finish-item i1 conclusion={WORDS}", WORDS, HALL),
+    "choice in a running vote": ("vote, cast p03 abstain", CHOICE, PRESIDING),
+    "choice in a closed vote": ("vote, cast p03 abstain, close-vote m1", CHOICE, HALL),
+}
+
+
+def pushed_to_each(m: Meeting, guest: str) -> dict[str, dict[str, Any]]:
+    """Returns what each screen is sent. The members' sockets share one version of the view."""
+    parts = m.parts(ViewContext(excuses={"p05": "Đi khám thai"}, room_code="424242x"))
+    version = ViewVersion(1, parts, lambda _after, _until: [])
+    headers = [{**entry.header(), "hash": entry.hash} for entry in m.entries]
+    others = {
+        "hall": for_audience(view_of(parts, Viewer(None))),
+        "guest": guest_screen(m.state, guest, "Khách"),
+        "officer": build_live_status(m.state, headers, event_payloads(m.entries), 0),
+    }
+    return {
+        reader: json.loads(version.snapshot(VIEWERS[reader], 0, m.now))["view"]
+        for reader in reversed(VIEWERS)  # the chair first, whose view the others must not get
+    } | {reader: model.model_dump(mode="json") for reader, model in others.items()}
+
+
+def readers_of(words: str, m: Meeting) -> set[str]:
+    """Returns who is sent these words, and checks that the table allows each field with them."""
+    readers = set()
+    for reader, screen in pushed_to_each(m, "g1").items():
+        fields = {
+            name for name, value in screen.items() if words in json.dumps(value, ensure_ascii=False)
+        }
+        if fields:
+            readers.add(reader)
+        if reader in HALL:
+            assert fields <= fields_for(reader), reader
+    return readers
+
+
+def fields_for(reader: str) -> set[str]:
+    roles = {reader, "leader"} if reader in PRESIDING else {reader}
+    rows = (row for row in SHOWN if roles & set(row.readers.split()))
+    return {name for row in rows for name in row.pushed.split()}
+
+
+@pytest.mark.parametrize("act", IN_THE_SESSION)
+def test_acts_in_a_session_are_pushed_only_to_their_readers(act: str) -> None:
+    script, words, allowed = IN_THE_SESSION[act]
+    m = after(script)
+    if m.state.current:
+        m.play("let_in g1")
+    assert readers_of(words, m) == allowed
+
+
+@pytest.mark.parametrize("words", [NOTE, "Xin bổ sung"], ids=["note", "addendum"])
+def test_return_of_a_report_is_pushed_only_to_those_who_read_the_report(words: str) -> None:
+    m = after("closed")
+    m.append([events.ReportSealed("a" * 64, (), "key", "signature")], events.SYSTEM)
+    returned(m).give("p01", "correct-report", text="Xin bổ sung")
+    assert readers_of(words, m) == {*PRESIDING, "leader"}

@@ -14,6 +14,7 @@ from server.base.errors import Forbidden, NotFound
 from server.base.keys import Keyring
 from server.base.times import to_text
 from server.config import Config
+from server.http.authorise import cells_led_by
 from server.http.services import Services
 from server.meeting.convening.amendments import carry_over_corrections, log_lost_withdrawals
 from server.meeting.convening.notifications import notify_session_ending
@@ -181,7 +182,7 @@ class SessionService:
     async def viewer(self, session_id: str, caller: Principal) -> Viewer:
         state = await self.log.state(session_id)
         person = state.person_of(caller.member_id) if caller.member_id else None
-        return Viewer(person, caller.sign_in_id, caller.factor_at)
+        return Viewer(person, caller.sign_in_id, caller.factor_at, led_cells=cells_led_by(caller))
 
     # ---- commanding
 

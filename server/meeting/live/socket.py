@@ -13,6 +13,7 @@ from pydantic_core import to_json
 from starlette.websockets import WebSocket
 
 from server.base.model import Model
+from server.http.authorise import cells_led_by
 from server.http.call import Call
 from server.http.language import language_of
 from server.http.rate_limits import SOCKET_MESSAGE_RATE, take_token
@@ -135,7 +136,9 @@ class LiveConnection:
             await self._send_text(to_json(beat).decode())
 
     def _update_principal(self, principal: Principal) -> None:
-        self.viewer = replace(self.viewer, factor_at=principal.factor_at)
+        self.viewer = replace(
+            self.viewer, factor_at=principal.factor_at, led_cells=cells_led_by(principal)
+        )
 
     async def _removal(self) -> int:
         """Waits until the member is removed from the session, and returns the socket's close code.

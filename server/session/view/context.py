@@ -93,3 +93,4 @@ class Viewer:
     sign_in_id: str | None = None
     factor_at: datetime | None = None
     language: Language = "vi"  # of the messages on their socket
+    led_cells: frozenset[str] = frozenset()  # as secretary or deputy

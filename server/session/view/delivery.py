@@ -33,15 +33,17 @@ def _has_report(state: State) -> bool:
 
 def _is_sealed(state: State) -> bool:
     """Whether the newest version of the report is sealed."""
-    corrected = {correction.corrects for correction in state.corrections}
-    return bool(state.report_sealed) and state.report_sealed not in corrected
+    return bool(state.report_sealed) and not _is_corrected(state, state.report_sealed)
 
 
 def _current_receipt(state: State) -> ReportReceived | None:
     """Returns the receipt, unless it is for a version that has been corrected since."""
     receipt = state.report_received
-    corrected = {correction.corrects for correction in state.corrections}
-    return None if receipt is None or receipt.sha256 in corrected else receipt
+    return None if receipt is None or _is_corrected(state, receipt.sha256) else receipt
+
+
+def _is_corrected(state: State, sha256: str) -> bool:
+    return any(correction.corrects == sha256 for correction in state.corrections)
 
 
 def delivery_view(state: State, context: ViewContext, now: datetime) -> models.Delivery:
@@ -82,6 +84,14 @@ def delivery_view(state: State, context: ViewContext, now: datetime) -> models.D
             for c in state.corrections
         ],
     )
+
+
+def without_correspondence(delivery: models.Delivery) -> models.Delivery:
+    """Leaves out the officer's note and the addenda, for a member who may not read the report."""
+    if delivery.review is None and not delivery.corrections:
+        return delivery
+    review = delivery.review and delivery.review.model_copy(update={"note": ""})
+    return delivery.model_copy(update={"review": review, "corrections": []})
 
 
 def _review(state: State) -> Review | None:

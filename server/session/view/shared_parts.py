@@ -115,7 +115,6 @@ class SharedViewParts:
             "minutes_agreed": state.minutes_agreed,
             "conclusion": state.conclusion,
             "final": FINAL_COMMANDS,
-            "delivery": delivery_view(state, context, self.now),
             "head": self.head,
             "witnessed_seq": state.witnessed_seq,
             "witnessed": _countersignature(state),
@@ -124,6 +123,10 @@ class SharedViewParts:
             "media_down": context.media_down,
             "trouble": say(f"refused.{context.trouble}") if context.trouble else "",
         }
+
+    @cached_property
+    def delivery(self) -> models.Delivery:
+        return delivery_view(self.named, self.context, self.now)
 
     def shows_excuses(self, person: str | None) -> bool:
         """Returns whether a viewer's list of people has reasons that the others' lists lack."""

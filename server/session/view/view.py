@@ -11,6 +11,7 @@ from server.session.minutes.minutes import must_read_again, text_hash
 from server.session.view import models
 from server.session.view.agenda_models import Document
 from server.session.view.context import ViewContext, Viewer
+from server.session.view.delivery import without_correspondence
 from server.session.view.evidence_models import DeviceKeyShown
 from server.session.view.motions import (
     current_motion_id,
@@ -35,6 +36,7 @@ def view_of(parts: SharedViewParts, viewer: Viewer) -> models.SessionView:
     view_context = parts.context
     me = viewer.person if viewer.person in state.members else None
     presides = parts.presides(me)
+    reads_report = presides or state.convened.cell_id in viewer.led_cells
     minutes_text = _minutes(parts, presides)
     # From law 4 on, members who share a name are told apart by their roster numbers.
     named_state = parts.named if state.convened.under_law(4) else state
@@ -62,6 +64,7 @@ def view_of(parts: SharedViewParts, viewer: Viewer) -> models.SessionView:
         motions=motion_views,
         notes=[_note(state, n) for n in state.notes if presides or (me and n.person == me)],
         documents=_documents(view_context, state.members[me].line.member_id if me else None),
+        delivery=parts.delivery if reads_report else without_correspondence(parts.delivery),
         room_code=view_context.room_code if presides else None,
         check=parts.check if presides else None,
         unexcused=parts.unexcused if presides else [],
