@@ -44,6 +44,11 @@ def test_files_and_pages_that_are_named_exist(page: Path) -> None:
 
 
 @each_page
+def test_no_merge_conflict_is_left(page: Path) -> None:
+    assert not re.findall(r"^[<>]{7} .*", page.read_text("utf-8"), re.M)
+
+
+@each_page
 def test_links_lead_to_a_heading(page: Path) -> None:
     wrong = []
     for path, anchor in LINK.findall(page.read_text("utf-8")):
