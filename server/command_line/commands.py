@@ -10,7 +10,7 @@ import os
 import platform
 import signal
 import sys
-from contextlib import suppress
+from contextlib import closing, suppress
 
 from server.base.settings.key_folder import with_key_folder
 from server.base.terminal import output_language, show, show_error
@@ -251,7 +251,9 @@ def rotate_key(_options: argparse.Namespace) -> int:
 
     from server.ops.key_rotation import rotate_key as change
 
-    show(change(installed_settings(), datetime.now(UTC)))
+    config = installed_settings()
+    show(change(config, datetime.now(UTC)))
+    _request_backup_of_keys(config)
     return 0
 
 
@@ -260,8 +262,10 @@ def rotate_recording_key(_options: argparse.Namespace) -> int:
     from server.recordings.keys.session_keys import rotate
     from server.store.composition import existing_core
 
-    with existing_core(installed_settings()) as services:
+    config = installed_settings()
+    with existing_core(config) as services:
         show(asyncio.run(rotate(services)))
+    _request_backup_of_keys(config)
     return 0
 
 
@@ -273,6 +277,16 @@ def replace_lost_keys(_options: argparse.Namespace) -> int:
 
     show(replace(installed_settings(), datetime.now(UTC)))
     return 0
+
+
+def _request_backup_of_keys(config: Config) -> None:
+    from datetime import UTC, datetime
+
+    from server.ops.backup.schedule import note_new_keys
+    from server.store.database import Database
+
+    with closing(Database(config.database_url)) as database:
+        database.write_blocking(note_new_keys, datetime.now(UTC))
 
 
 def recording_key(options: argparse.Namespace) -> int:

@@ -37,6 +37,7 @@ MAX_PROBLEM_LENGTH = 300  # characters that are stored from the end of a failed 
 CHANGED = "changed"
 INTERIM = "interim_backup"
 ON_DATA_DISK = "backups_on_data_disk"  # its value is their folder
+KEYS_CHANGED = "keys_changed"
 # An idle server writes to these tables too, when it polls its peers or checks its archive.
 _HOUSEKEEPING = {
     *("outbox", "peer_backoff", "peer_health", "changed_subject"),
@@ -139,6 +140,11 @@ async def note_change(services: CoreServices) -> None:
         await services.database.write(key_values.put, CHANGED, {}, services.clock())
 
 
+def note_new_keys(conn: Connection, now: datetime) -> None:
+    """Records that no backup holds the present keys, so an interim one is due at once."""
+    key_values.put(conn, KEYS_CHANGED, {}, now)
+
+
 def _time_of(conn: Connection, key: str) -> datetime | None:
     _, stored_at = key_values.get(conn, key) or (None, None)
     return stored_at
@@ -168,6 +174,9 @@ def due_backup(
     last_attempt_at = max(
         (attempt_at for attempt_at in _last_attempts(conn) if attempt_at <= now), default=now
     )
+    keys_changed_at = _time_of(conn, KEYS_CHANGED)
+    if keys_changed_at and last_attempt_at < keys_changed_at <= now:
+        return "interim"
     closed_at = None if running else sessions.last_close(conn, now - AFTER_CLOSE)
     return (
         "interim" if interim_due(now, last_attempt_at, _time_of(conn, CHANGED), closed_at) else ""
