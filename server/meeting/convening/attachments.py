@@ -21,6 +21,7 @@ from server.base.threads import in_thread_pool
 from server.base.user_text import distinct_name, one_line
 from server.documents.papers.limits import MAX_PHOTOS
 from server.documents.papers.office_formats import is_office
+from server.documents.papers.page_images import render_attachment
 from server.documents.papers.stored_text import store_text
 from server.documents.papers.visible import visible_part
 from server.http.call import Call
@@ -30,7 +31,6 @@ from server.meeting.convening import previews
 from server.meeting.convening.first_entry import document_line
 from server.meeting.convening.models import DocumentOptions
 from server.meeting.convening.notifications import SessionNotice, notify_summoned
-from server.meeting.convening.page_images import render_attachment
 from server.meeting.convening.preparation import vietnamese_day
 from server.session.law.context import Events
 from server.session.law.convened import add_document, needs_late_reason

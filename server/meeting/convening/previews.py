@@ -19,11 +19,11 @@ from server.documents.papers.extraction import locate_blocks, read_pdf
 from server.documents.papers.limits import MAX_PAGES
 from server.documents.papers.office_formats import is_office, may_be_docx
 from server.documents.papers.omissions import Omission
+from server.documents.papers.page_images import render_attachment
 from server.documents.papers.plain_pdf import plain_pdf
 from server.documents.papers.text import PaperText, UnreadableText
 from server.documents.papers.visible import visible_part
 from server.http.call import Call
-from server.meeting.convening.page_images import render_attachment
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 

@@ -6,9 +6,9 @@ from datetime import timedelta
 from functools import partial
 
 from server.base.errors import BadInput, TooLarge
+from server.documents.papers.page_images import render_attachment
 from server.jobs.scheduler import Job
 from server.meeting.convening.attachments import delete_blobs, store_files
-from server.meeting.convening.page_images import render_attachment
 from server.meeting.convening.previews import Paper
 from server.notebook.notices import queries
 from server.notebook.notices.files import UNSENT_LIFETIME

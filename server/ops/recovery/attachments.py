@@ -7,11 +7,11 @@ from server.base.texts import say
 from server.base.threads import in_thread_pool
 from server.base.times import from_text
 from server.documents.issuing.kinds import fold_history
+from server.documents.papers.page_images import render_attachment
 from server.federation.outbox import RetryLater
 from server.federation.queries import holdings
 from server.federation.replication import LONGEST_RETRY_DELAY, Link, Replica, query
 from server.meeting.convening.attachments import store_files
-from server.meeting.convening.page_images import render_attachment
 from server.meeting.convening.previews import Paper
 from server.ops.recovery.outbox import PATH
 from server.store.archive import disposals

@@ -12,6 +12,7 @@ from typing import Any, NamedTuple
 from recording.manifest import NAME as MANIFEST
 from server.base.texts import say
 from server.base.threads import in_thread_pool
+from server.documents.papers.page_images import render_attachment
 from server.documents.reports.bundle import PackageUnusable, unpack_report
 from server.federation.cell.formats import exchange_formats
 from server.federation.outbox import Kind, Message, Peer, RetryLater
@@ -19,7 +20,6 @@ from server.federation.protocol.client import PeerRefused
 from server.federation.protocol.formats import ACCESS_REVOCATIONS
 from server.federation.queries import holdings
 from server.federation.replication import LONGEST_RETRY_DELAY, Link
-from server.meeting.convening.page_images import render_attachment
 from server.ops.recovery import recordings
 from server.ops.recovery.outbox import PATH
 from server.recordings.cell.key_escrow import deposit

@@ -8,8 +8,8 @@ from server.documents.papers.ocr import recognise
 from server.documents.papers.pdf import pdf_text as reader
 from server.documents.papers.pdf.page_words import recognised_page
 from server.documents.papers.pdf.pdf_text import located, pdf_text
+from server.documents.papers.render_subprocess import open_pdf, render_pages
 from server.documents.papers.text import Doubt, PaperText, TextBlock, TextRun
-from server.meeting.convening.render_subprocess import open_pdf, render_pages
 from tests.server.documents.papers.small_pdfs import drawn, picture, typeset
 
 BEFORE, AFTER = "Kết quả như sau:", "Đề nghị cho ý kiến."

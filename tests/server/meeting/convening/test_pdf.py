@@ -10,12 +10,12 @@ from PIL import Image
 
 from server.base.confined.runner import Limits
 from server.base.errors import BadInput, TooLarge, Unavailable
+from server.documents.papers import page_images as module
+from server.documents.papers import render_subprocess
 from server.documents.papers.limits import MAX_PAGES
+from server.documents.papers.page_images import render_attachment
 from server.documents.papers.pdf.page_pictures import TALLEST, WIDTH
-from server.meeting.convening import page_images as module
-from server.meeting.convening import render_subprocess
-from server.meeting.convening.page_images import render_attachment
-from server.meeting.convening.render_subprocess import (
+from server.documents.papers.render_subprocess import (
     MAX_BYTES,
     PageCompressor,
 )

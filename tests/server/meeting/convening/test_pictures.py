@@ -9,9 +9,9 @@ import pytest
 from PIL import Image, ImageCms, ImageDraw, TiffImagePlugin
 
 from server.base.errors import BadInput
-from server.meeting.convening import pictures
-from server.meeting.convening.page_images import render_attachment
-from server.meeting.convening.pictures import RejectedFile, pictures_to_pdf
+from server.documents.papers import pictures
+from server.documents.papers.page_images import render_attachment
+from server.documents.papers.pictures import RejectedFile, pictures_to_pdf
 
 WHITE, BLACK = (255, 255, 255), (0, 0, 0)
 

@@ -5,7 +5,7 @@ from server.base.confined.runner import Job, Limits, decode
 from server.base.errors import BadInput, TooLarge
 from server.documents.papers.limits import MAX_PAGES, MAX_PDF, MAX_PHOTOS, MAX_PIXELS
 
-RENDERER = "server.meeting.convening.render_subprocess"
+RENDERER = "server.documents.papers.render_subprocess"
 LIMITS = Limits(seconds=240, waiting=600)  # 200 scanned pages take about 70 s
 _REFUSALS = (
     *("paper_office", "papers_mixed", "pdf_locked", "pdf_not", "pdf_too_long", "too_many_photos"),

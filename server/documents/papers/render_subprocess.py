@@ -21,7 +21,7 @@ from server.base.confined.machine_errors import machine_error
 from server.documents.papers.contrast import ON_LIGHT
 from server.documents.papers.limits import MAX_PAGES, MAX_PHOTOS
 from server.documents.papers.pdf.page_pictures import pictures_of
-from server.meeting.convening.pictures import (
+from server.documents.papers.pictures import (
     RejectedFile,
     pictures_to_pdf,
 )
