@@ -11,6 +11,7 @@ import pypdfium2
 from pypdfium2 import raw
 
 from server.documents.papers.omissions import Omission
+from server.documents.papers.pdf.cropping import has_cropped_picture
 from server.documents.papers.pdf.flat_pages import append_flat_page
 from server.documents.papers.pdf.pdf_pages import load_flattened
 from server.documents.papers.pdf.visibility import Letter, PageView
@@ -46,7 +47,7 @@ def inspect_pdf(data: bytes, *, converted: bool) -> Inspection:
         if any(letter.is_unseen for letter in view.letters):
             found.omitted.add("unseen_text")
             found.pages.add(index)
-        if view.has_covered_picture():
+        if view.has_covered_picture() or has_cropped_picture(view.page):
             found.omitted.add("covered_pictures")
             found.pages.add(index)
         if converted:

@@ -6,7 +6,7 @@ export const t = {
   'omitted.deletions': 'text deleted while editing',
   'omitted.hidden_text': 'hidden text',
   'omitted.unseen_text': 'text that is blacked out, covered or in the colour of its background',
-  'omitted.covered_pictures': 'covered parts of images',
+  'omitted.covered_pictures': 'covered or cropped parts of images',
   'omitted.hidden_sheets': 'hidden sheets',
   'omitted.hidden_cells': 'hidden rows and columns',
   'omitted.unprinted_cells': 'cells outside the print area',

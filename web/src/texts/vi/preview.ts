@@ -9,7 +9,7 @@ export const t = texts({
   'omitted.deletions': 'chữ đã xóa khi sửa bản thảo',
   'omitted.hidden_text': 'chữ ẩn',
   'omitted.unseen_text': 'chữ bị bôi đen, bị che hoặc trùng màu nền',
-  'omitted.covered_pictures': 'phần ảnh bị che',
+  'omitted.covered_pictures': 'phần ảnh bị che hoặc đã cắt',
   'omitted.hidden_sheets': 'trang tính ẩn',
   'omitted.hidden_cells': 'hàng, cột ẩn',
   'omitted.unprinted_cells': 'ô ngoài vùng in',
