@@ -32,6 +32,11 @@ async def read_docx(data: bytes, listing: str = "", *, by_colours: bool = False)
     return text
 
 
+async def may_cover_text(docx: bytes) -> bool:
+    """Whether a DOCX has a floating shape or picture that could hide words. True on failure."""
+    return await _ask({"covers": True}, b"", docx) != b"false"
+
+
 async def read_pdf(
     pdf: bytes, docx: bytes | None = None, recognised: Mapping[int, tuple[int, str]] | None = None
 ) -> PaperText:

@@ -20,6 +20,11 @@ def main() -> None:
         text = located(request["text"], pdf)
         text = checked_in_print(text, pdf) if request["original"] else text
         sys.stdout.write(text.model_dump_json(exclude_defaults=True))
+    elif "covers" in request:
+        from server.documents.papers.word.docx import docx_parts
+        from server.documents.papers.word.docx_covers import has_cover
+
+        sys.stdout.write(json.dumps(any(map(has_cover, docx_parts(docx, by_colours=False)))))
     elif pdf:
         from server.documents.papers.pdf.pdf_text import pdf_text
 

@@ -1,6 +1,6 @@
 """Hides the runs of a Word document that have nearly the colour of their background.
 
-This serves a server that cannot draw the pages. It sees no shape that lies over the text.
+This serves a server that cannot draw the pages.
 """
 
 import re

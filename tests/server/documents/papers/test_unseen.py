@@ -7,12 +7,14 @@ from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
 
+import numpy as np
 import pypdfium2
 import pytest
 from PIL import Image
 from pyhanko.pdf_utils.generic import StreamObject
 from pyhanko.pdf_utils.incremental_writer import IncrementalPdfFileWriter
 
+from server.base.errors import Conflict
 from server.documents.papers import office
 from server.documents.papers.pdf.pdf_text import pdf_text
 from server.documents.papers.pdf.visible_copy import inspect_pdf, visible_copy
@@ -100,6 +102,8 @@ SHOWING = {
     "link": (SENTENCE, "/Subtype/Link/Contents(Trang chu)", ""),
     "OCR over a scan": (SCAN + OCR_LAYER, "", SENTENCE),
     "OCR under a scan": (SENTENCE + SCAN, "", SENTENCE),
+    "scan with a blank margin cropped": (f"50 50 500 750 re W n {SCAN}", "", SENTENCE),
+    "scan that a frame only touches": (f"73 600 400 200 re W n {SCAN}", "", SENTENCE),
     "line drawn on a scan": (SCAN + "72 703 200 0.5 re f", "", SENTENCE),
 }
 
@@ -162,6 +166,29 @@ def test_box_on_a_scan_becomes_part_of_its_picture(content: str, annotation: str
     (picture,) = pictures_in(copy)
     name = picture.resize((595, 842)).crop((128, 133, 169, 144))
     assert (omitted, name.getextrema()[1] < 40) == ({"covered_pictures"}, True)
+
+
+FORM = "<</Subtype/Form/BBox[{}]/Length 36>>stream\n" + SCAN + "\nendstream"
+
+
+@pytest.mark.parametrize(
+    ("content", "form_box"),
+    [
+        (f"0 0 595 400 re W n {SCAN}", ""),
+        (f"0 0 m 595 0 l 595 842 l h W n {SCAN}", ""),
+        (f"1 0 0 1 0 300 cm {SCAN}", ""),
+        (f"0 1 -1 0 595 0 cm {SCAN}", ""),
+        ("0.5 0 0 0.5 0 0 cm /Form Do", "0 0 595 400"),
+        ("0 0 595 200 re W n 0.5 0 0 0.5 0 0 cm /Form Do", "0 0 595 842"),
+    ],
+    ids=["rectangle", "triangle", "page edge", "turned", "form", "clipped form"],
+)
+def test_cropped_part_of_a_picture_is_left_out(content: str, form_box: str) -> None:
+    data = pdf(content, scan=SENTENCE, more=[FORM.format(form_box)])
+    copy, omitted = published(data.replace(b"/Scan 6 0 R", b"/Scan 6 0 R/Form 7 0 R"))
+    (picture,) = pictures_in(copy)
+    assert (omitted, copy.count(b"/Subtype/Image")) == ({"covered_pictures"}, 1)
+    assert np.min(picture) > 240
 
 
 def test_covered_scan_does_not_come_along_with_a_page_that_shares_its_resources() -> None:
@@ -250,3 +277,30 @@ async def test_draft_is_read_without_what_its_pages_hide(drawn: bool, tmp_path: 
     text, omitted = await office.read_document(samples.word_file(with_box=drawn), tmp_path)
     check_word_text(text)
     assert omitted == ["unseen_text"]
+
+
+@pytest.mark.needs("soffice")
+@pytest.mark.timeout(600)
+@pytest.mark.slow(slice=13)
+@pytest.mark.parametrize(
+    ("source", "suffix"), [("docx", "docx"), ("docx", "odt"), ("fodp", "pptx"), ("fodp", "odp")]
+)
+async def test_office_picture_is_cropped(source: str, suffix: str, tmp_path: Path) -> None:
+    data = samples.cropped_word_file() if source == "docx" else samples.cropped_slide()
+    output = await office.convert(await saved_as(tmp_path, data, source, suffix), tmp_path, 9)
+    objects = pypdfium2.PdfDocument(output.pdf)[0].get_objects([pypdfium2.raw.FPDF_PAGEOBJ_IMAGE])
+    (picture,) = (np.array(one.get_bitmap().to_pil().convert("RGB"), int) for one in objects)
+    redness = picture[..., 0] - picture[..., 2]
+    assert (redness.min() < -200, (redness > 150).sum()) == (True, 0)
+    assert output.pdf.count(b"/Subtype/Image") == 1
+
+
+@pytest.mark.parametrize("shape", samples.COVERS)
+async def test_word_file_with_a_cover_is_refused_where_no_page_is_drawn(shape: str) -> None:
+    with pytest.raises(Conflict, match="office_shapes"):
+        await office.read_without_pages(samples.word_file_with(samples.COVERS[shape]))
+
+
+async def test_rules_and_outlines_need_no_drawn_page() -> None:
+    text, omitted = await office.read_without_pages(samples.word_file_with(*samples.OUTLINES))
+    assert (words_of(text), omitted) == ("Báo cáo", [])

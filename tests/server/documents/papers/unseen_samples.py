@@ -1,5 +1,6 @@
 """Files that hide words in every ordinary way. Each such word begins with HIDDEN."""
 
+import base64
 import io
 import zlib
 from collections.abc import Sequence
@@ -11,7 +12,8 @@ from docx.enum.dml import MSO_THEME_COLOR
 from docx.enum.style import WD_STYLE_TYPE
 from docx.enum.text import WD_COLOR_INDEX
 from docx.oxml import parse_xml
-from docx.shared import RGBColor
+from docx.shared import Cm, RGBColor
+from PIL import Image, ImageDraw
 
 from tests.server.documents.papers.office_samples import W, flat
 from tests.server.documents.papers.small_pdfs import drawn
@@ -84,6 +86,77 @@ def word_file(*, with_box: bool = True) -> bytes:
     document.add_paragraph("Hết.")
     document.save(file := io.BytesIO())
     return file.getvalue()
+
+
+def _floating(content: str) -> str:
+    return f"<w:drawing><x:anchor><x:graphicData>{content}</x:graphicData></x:anchor></w:drawing>"
+
+
+def _shape(kind: str, look: str = "") -> str:
+    return _floating(f'<x:wsp><x:spPr><x:prstGeom prst="{kind}"/>{look}</x:spPr></x:wsp>')
+
+
+def _old_shape(tag: str, look: str = "") -> str:
+    return f'<w:pict><x:{tag} style="position:absolute" {look}/></w:pict>'
+
+
+COVERS = {
+    "box": _shape("rect"),
+    "thick line": _shape("line", '<x:ln w="152400"/>'),
+    "picture": _floating("<x:pic><x:spPr><x:noFill/></x:spPr></x:pic>"),
+    "chart": _floating("<x:chart/>"),
+    "old box": _old_shape("rect"),
+    "old thick line": _old_shape("line", 'strokeweight="12pt"'),
+}
+OUTLINES = (
+    _shape("straightConnector1", '<x:ln w="9525"/>'),
+    _shape("rect", "<x:noFill/>"),
+    _old_shape("line", 'strokeweight=".5pt"'),
+    _old_shape("rect", 'filled="f"'),
+)
+
+
+def word_file_with(*drawings: str) -> bytes:
+    document = docx.Document()
+    paragraph = document.add_paragraph("Báo cáo")
+    for drawing in drawings:
+        paragraph._p.append(parse_xml(f'<w:r {W} xmlns:x="urn:drawing">{drawing}</w:r>'))
+    document.save(file := io.BytesIO())
+    return file.getvalue()
+
+
+def _halves() -> bytes:
+    """A picture of 4 inches, blue above and with red words below."""
+    image = Image.new("RGB", (384, 384), "white")
+    pen = ImageDraw.Draw(image)
+    pen.rectangle((0, 0, 384, 150), "blue")
+    pen.text((20, 270), NAME, "red", font_size=70)
+    image.save(file := io.BytesIO(), "PNG", dpi=(96, 96))
+    return file.getvalue()
+
+
+def cropped_word_file() -> bytes:
+    document = docx.Document()
+    document.add_paragraph("Báo cáo")
+    shape = document.add_picture(io.BytesIO(_halves()), Cm(10), Cm(5))
+    drawing = "http://schemas.openxmlformats.org/drawingml/2006/main"
+    (source,) = shape._inline.iter(f"{{{drawing}}}blip")
+    source.addnext(parse_xml(f'<srcRect xmlns="{drawing}" b="50000"/>'))
+    document.save(file := io.BytesIO())
+    return file.getvalue()
+
+
+def cropped_slide() -> bytes:
+    style = (
+        '<style:style style:name="crop" style:family="graphic">'
+        '<style:graphic-properties fo:clip="rect(0in, 0in, 2in, 0in)"/></style:style>'
+    )
+    frame = (
+        '<draw:frame draw:style-name="crop" svg:x="2cm" svg:y="2cm" svg:width="10cm"'
+        ' svg:height="5cm"><draw:image><office:binary-data>'
+        f"{base64.b64encode(_halves()).decode()}</office:binary-data></draw:image></draw:frame>"
+    )
+    return flat("presentation", f"<draw:page>{frame}</draw:page>", style)
 
 
 def workbook() -> bytes:
