@@ -10,6 +10,14 @@ def file_blob(document_id: str) -> str:
     return f"document/{document_id}/file.pdf"
 
 
+def visible_blob(document_id: str) -> str:
+    """Returns the blob name of the file's copy without unseen content.
+
+    The blob is empty if nothing is left out, and missing until the file is checked.
+    """
+    return f"document/{document_id}/visible.pdf"
+
+
 def page_blob(document_id: str, page: int) -> str:
     return f"document/{document_id}/{page}.webp"
 

@@ -1,4 +1,4 @@
-"""Background job that extracts and indexes papers' text, using OCR for scanned pages."""
+"""Background job that checks stored papers, and extracts and indexes their text, with OCR."""
 
 from datetime import datetime
 
@@ -9,13 +9,9 @@ from server.base.errors import NotFound
 from server.documents.papers import queries
 from server.documents.papers.extraction import read_pdf
 from server.documents.papers.ocr import find_tesseract, recognise
-from server.documents.papers.stored_text import (
-    current_text,
-    index_text,
-    keep_text,
-    paper_file,
-    paper_text,
-)
+from server.documents.papers.stored_pdf import check_file, published_pdf
+from server.documents.papers.stored_text import current_text, keep_text, paper_text
+from server.documents.papers.text_blobs import index_text
 from server.documents.reports import queries as reports
 from server.jobs.scheduler import Job
 from server.store.core import CoreServices
@@ -36,11 +32,13 @@ class PaperTextJob:
         self._ocr_results: dict[str, dict[int, tuple[int, str]]] = {}
         # Papers whose file is gone are skipped here; the fixity check reports them.
         self._missing_ids: set[str] = set()
+        self._skipped_checks: set[str] = set()
 
     async def run(self) -> datetime | None:
         read = self._services.database.read
         if await read(reports.running):
             return None
+        more_to_check = await self._check_next()
         more_to_index = await self._index_stored()
         waiting_ids = await read(queries.without_text, find_tesseract() is not None)
         self._ocr_results = {
@@ -52,12 +50,24 @@ class PaperTextJob:
             (paper_id for paper_id in waiting_ids if paper_id not in self._missing_ids), None
         )
         if paper_id is None:
-            return self._services.clock() if more_to_index else None
+            return self._services.clock() if more_to_check or more_to_index else None
         try:
             await self._step(paper_id)
         except NotFound:
             self._missing_ids.add(paper_id)
         return self._services.clock()
+
+    async def _check_next(self) -> bool:
+        """Checks one stored file for unseen content. True if more remain."""
+        unchecked_ids = await self._services.database.read(queries.unchecked)
+        waiting_ids = [one for one in unchecked_ids if one not in self._skipped_checks]
+        for paper_id in waiting_ids[:1]:
+            self._ocr_results.pop(paper_id, None)
+            try:
+                await check_file(self._services, paper_id)
+            except NotFound:
+                self._skipped_checks.add(paper_id)
+        return len(waiting_ids) > 1
 
     async def _index_stored(self) -> bool:
         """Indexes texts that came with an upload, a copy or an upgrade. True if more remain."""
@@ -77,7 +87,7 @@ class PaperTextJob:
         text = await current_text(services, paper_id)
         if not text.pending:
             return
-        pdf = await paper_file(services, paper_id)
+        pdf = await published_pdf(services, paper_id)
         ocr_by_page = self._ocr_results.setdefault(paper_id, {})
         unread_pages = [page for page in text.unread if page not in ocr_by_page]
         has_given_up = False

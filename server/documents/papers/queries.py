@@ -3,16 +3,29 @@
 from collections.abc import Callable, Sequence
 from dataclasses import asdict
 
-from sqlalchemy import Connection, Exists, delete, exists, insert, literal, select, union_all
+from sqlalchemy import (
+    ColumnElement,
+    Connection,
+    Exists,
+    delete,
+    exists,
+    insert,
+    literal,
+    select,
+    union_all,
+)
 
-from server.store.attachment_blobs import partial_text_blob, text_blob
+from server.store.archive.stored_files import is_intact
+from server.store.attachment_blobs import partial_text_blob, text_blob, visible_blob
 from server.store.tables.meeting import document
 from server.store.tables.ops import stored_file
 from server.store.tables.papers import PaperPassageRow, notice_file, paper_passage
 
 _LISTED = (
-    select(document.c.id, document.c.uploaded_at),
-    select(notice_file.c.id, notice_file.c.uploaded_at).where(notice_file.c.pages > 0),
+    select(document.c.id, document.c.uploaded_at, document.c.pages, document.c.sha256),
+    select(
+        notice_file.c.id, notice_file.c.uploaded_at, notice_file.c.pages, notice_file.c.sha256
+    ).where(notice_file.c.pages > 0),
 )
 _PAPERS = union_all(*_LISTED).subquery()
 _NEWEST = select(_PAPERS.c.id).order_by(_PAPERS.c.uploaded_at.desc())
@@ -25,6 +38,18 @@ def put_passages(conn: Connection, paper_id: str, passages: Sequence[PaperPassag
     conn.execute(delete(paper_passage).filter_by(paper_id=paper_id))
     conn.execute(insert(paper_passage), [asdict(row) for row in passages])
     return True
+
+
+def pages_and_hash(conn: Connection, paper_id: str) -> tuple[int, str] | None:
+    """Returns a paper's number of pages and its file's hash, or None if it is not listed."""
+    row = conn.execute(select(_PAPERS).where(_PAPERS.c.id == paper_id)).first()
+    return (row.pages, row.sha256) if row else None
+
+
+def unchecked(conn: Connection) -> list[str]:
+    """Returns the ids of the papers not yet checked for unseen content, newest first."""
+    is_checked = _has(visible_blob) & is_intact(_name(visible_blob))
+    return list(conn.scalars(_NEWEST.where(~is_checked)))
 
 
 def without_text(conn: Connection, partial_too: bool) -> list[str]:
@@ -40,5 +65,9 @@ def without_passages(conn: Connection) -> list[str]:
 
 
 def _has(blob: Callable[[str], str]) -> Exists:
+    return exists().where(stored_file.c.name == _name(blob))
+
+
+def _name(blob: Callable[[str], str]) -> ColumnElement[str]:
     before, after = blob("*").split("*")
-    return exists().where(stored_file.c.name == literal(before) + _PAPERS.c.id + after)
+    return literal(before) + _PAPERS.c.id + after

@@ -22,6 +22,7 @@ from server.base.user_text import distinct_name, one_line
 from server.documents.papers.limits import MAX_PHOTOS
 from server.documents.papers.office_formats import is_office
 from server.documents.papers.page_images import render_attachment
+from server.documents.papers.stored_pdf import published_blob
 from server.documents.papers.stored_text import store_text
 from server.documents.papers.visible import visible_part
 from server.http.call import Call
@@ -41,7 +42,7 @@ from server.session.log.state import State
 from server.store.accounts import paper_access
 from server.store.accounts.rulings import rules_of_cell
 from server.store.archive import disposals
-from server.store.attachment_blobs import attachment_folder, file_blob, page_blob
+from server.store.attachment_blobs import attachment_folder, file_blob, page_blob, visible_blob
 from server.store.blobs import BlobMissing, translate_os_errors
 from server.store.core import CoreServices
 from server.store.database import Connection
@@ -222,6 +223,7 @@ async def store_upload(call: Call, upload: Upload, document_id: str) -> tuple[st
     """Renders and stores an upload. Returns its name and the result of `store_files`."""
     async with _one_at_a_time:
         paper = await read_paper(call, upload)
+        await call.services.blobs.put(visible_blob(document_id), b"")  # it is checked
         return paper.name, await store_files(call.services, document_id, paper)
 
 
@@ -311,7 +313,7 @@ async def file_response(call: Call) -> Response:
     """Returns an attachment's PDF as a download, so that it never opens in our origin."""
     assert isinstance(call.request, Request)
     document = await find_paper(call)
-    blob = file_blob(document.id)
+    blob = await published_blob(call.services, document.id)
     headers = download_headers(document.name)
     try:
         return await blob_response(

@@ -10,9 +10,11 @@ from http import HTTPStatus
 from typing import Any, NamedTuple
 
 from recording.manifest import NAME as MANIFEST
+from server.base.errors import NotFound
 from server.base.texts import say
 from server.base.threads import in_thread_pool
 from server.documents.papers.page_images import render_attachment
+from server.documents.papers.stored_pdf import published_pdf
 from server.documents.reports.bundle import PackageUnusable, unpack_report
 from server.federation.cell.formats import exchange_formats
 from server.federation.outbox import Kind, Message, Peer, RetryLater
@@ -28,9 +30,8 @@ from server.recordings.statements import enrolled_key
 from server.store import key_values
 from server.store.archive import retention, stored_files
 from server.store.archive.file_owners import TO_FETCH
-from server.store.attachment_blobs import file_blob
 from server.store.blob_inventory import repair
-from server.store.blobs import BlobMissing, LocalBlobs
+from server.store.blobs import LocalBlobs
 from server.store.database import Connection
 from server.store.federation import restores, subjects
 from signaling.shared.files import exists
@@ -121,8 +122,8 @@ async def _page_images(link: Link, digests: Mapping[str, str]) -> AsyncIterator[
     """Renders the pages of attachments again from the local files."""
     document_ids = {name.split("/")[1] for name in digests if name.endswith(".webp")}
     for document_id in document_ids:
-        with suppress(BlobMissing):
-            attachment = await link.services.blobs.get(file_blob(document_id))
+        with suppress(NotFound):
+            attachment = await published_pdf(link.services, document_id)
             _, pages = await render_attachment([attachment])
             for page in pages:
                 yield page

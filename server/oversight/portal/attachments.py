@@ -11,6 +11,7 @@ from server.base.threads import in_thread_pool
 from server.base.user_text import one_line, shorten_name
 from server.documents.papers.extraction import page_for_screen, read_pdf
 from server.documents.papers.text import PaperText
+from server.documents.papers.visible import visible_part
 from server.federation.committee import dossiers
 from server.federation.committee.chunks import read_upload
 from server.federation.committee.inbox import load_received_package
@@ -89,7 +90,7 @@ async def read_reported_attachment(call: Call) -> Response:
 async def show_reported_text(call: Call) -> PaperText:
     """Returns a reported attachment's text, extracted each time so that only the PDF is kept."""
     _, data = await _open_attachment(call)
-    return await read_pdf(data)
+    return await read_pdf((await visible_part(data)).pdf)
 
 
 async def show_reported_page(call: Call) -> Response:
