@@ -20,21 +20,21 @@ _SENT_BY_PEOPLE = ("invitation", "reset")  # the other links go to a browser or 
 def after_link(conn: Connection, account_id: str, now: datetime) -> None:
     """Ends every request for an account whose owner has used a one-time link."""
     close_resets(conn, account_id, now)
-    for row in recoveries.typed(conn, now, account_id=account_id, state="verified"):
-        recoveries.end(conn, row, now)
+    close_recoveries(conn, account_id, now)
 
 
 def after_sign_in(conn: Connection, account_id: str, now: datetime) -> None:
-    """Closes the requests for a reset of an account whose owner got in without help.
+    """Closes every request for an account whose owner got in without help.
 
     It may be a thief, who must not be able to keep the account. So the requesters are told, and
-    neither a repeated request nor a recovery, which lasts minutes, is closed.
+    a repeated request stays open. Its approver is shown the later sign-in, and decides.
     """
     key = CLOSED_BY_SIGN_IN + account_id
     last_time = key_values.get(conn, key)
     if last_time and now - last_time[1] < REPEATED_WITHIN:
         return
-    if requesters := close_resets(conn, account_id, now):
+    requesters = close_resets(conn, account_id, now) | close_recoveries(conn, account_id, now)
+    if requesters:
         key_values.put(conn, key, {}, now)
         _tell(conn, "reset_closed", requesters, account_id, now)
 
@@ -49,6 +49,14 @@ def close_resets(conn: Connection, account_id: str, now: datetime) -> set[str]:
         approvals.settle(conn, request.id, "replaced", None, now)
         requesters.add(request.asked_by)
     return requesters
+
+
+def close_recoveries(conn: Connection, account_id: str, now: datetime) -> set[str]:
+    """Ends the recoveries that wait for approval. Returns who had started them."""
+    waiting = recoveries.typed(conn, now, account_id=account_id, state="verified")
+    for row in waiting:
+        recoveries.end(conn, row, now)
+    return {row.verifier_id for row in waiting if row.verifier_id}
 
 
 def end_links(conn: Connection, account_id: str, now: datetime) -> None:

@@ -269,6 +269,7 @@ class Reset(Model):
     agreed_by: str | None = None  # the colleague who agreed to a staff account's reset
     approved_by_secretary: str | None  # whoever vouched: the cell's leader, or that colleague
     approved_by_administrator: str | None
+    signed_in_at: datetime | None = None  # the account's latest sign-in after a waiting request
     link: str | None  # once both approved, shown once to the administrator
 
 

@@ -259,5 +259,6 @@ def _reset_view(row: NamedReset) -> models.Reset:
         agreed_by=row.secretary_name if row.staff_requester_id else None,
         approved_by_secretary=row.secretary_name,
         approved_by_administrator=row.administrator_name,
+        signed_in_at=None if row.approved_at else row.signed_in_at,
         link=None,
     )

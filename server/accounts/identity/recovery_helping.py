@@ -28,7 +28,7 @@ from server.base.names import is_generated_number, namesake_labels
 from server.base.texts import say
 from server.http.call import Call
 from server.http.services import Services
-from server.store.accounts import accounts, people
+from server.store.accounts import accounts, people, sign_ins
 from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.meeting.recoveries import account_at, seats_of
@@ -194,8 +194,7 @@ def _start(
     actor = call.actor
     now = call.now
     access_grants.prepare_grant(conn, access_grants.RECOVERY_ASKED, actor, account.id)
-    for earlier in recoveries.typed(conn, now, account_id=account.id, state="verified"):
-        recoveries.end(conn, earlier, now)
+    back_in.close_recoveries(conn, account.id, now)
     verification = {
         "account_id": account.id,
         "verifier_id": actor.account_id,
@@ -248,8 +247,10 @@ def _verifier_has_right(conn: Connection, row: RecoveryRequestRow, day: date) ->
 
 
 def _view(conn: Connection, reader: Actor, row: RecoveryRequestRow) -> models.Recovery:
+    signed_in = sign_ins.latest_since(row.account_id, row.verified_at)
     return models.Recovery.from_row(
         row,
+        signed_in_at=conn.scalar(signed_in),
         member=_facts(conn, reader, row.verifier_id, row.account_id or ""),
         browser=models.WaitingBrowser.from_row(row),
         verifier=accounts.name_of(conn, row.verifier_id),

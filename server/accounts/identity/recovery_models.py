@@ -75,6 +75,7 @@ class Recovery(Model):
     verified_by: Verification
     verified_at: datetime
     expires_at: datetime
+    signed_in_at: datetime | None  # the account's latest sign-in after the request
     own: bool  # the caller verified the member, and so may only withdraw the request
 
 

@@ -9,6 +9,7 @@ from sqlalchemy import CompoundSelect, Connection, delete, func, insert, select,
 
 from server.base.keys import new_id
 from server.store import revocations
+from server.store.accounts import sign_ins
 from server.store.accounts.app_devices import push_notice
 from server.store.rows import fetch_all, fetch_first, fetch_one
 from server.store.tables.accounts import (
@@ -161,6 +162,7 @@ class NamedReset(ResetRow):
     staff_requester_id: str | None
     staff_requester_name: str | None
     staff_requested_at: datetime | None
+    signed_in_at: datetime | None  # the owner's latest sign-in after the request
 
 
 def resets(
@@ -184,6 +186,8 @@ def resets(
         .correlate(reset)
         .scalar_subquery()
     )
+    requested_at = func.coalesce(staff_request.c.asked_at, reset.c.requested_at)
+    signed_in = sign_ins.latest_since(reset.c.account_id, requested_at)
     query = (
         select(
             reset,
@@ -193,6 +197,7 @@ def resets(
             requester.c.id.label("staff_requester_id"),
             requester.c.name.label("staff_requester_name"),
             staff_request.c.asked_at.label("staff_requested_at"),
+            signed_in.scalar_subquery().label("signed_in_at"),
         )
         .select_from(
             reset.join(account, account.c.id == reset.c.account_id)

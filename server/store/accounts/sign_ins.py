@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import datetime, timedelta
 from typing import Any
 
-from sqlalchemy import Connection, delete, func, insert, select, update
+from sqlalchemy import Connection, Select, delete, func, insert, select, update
 
 from server.store.accounts.app_devices import UNUSED, forget_revoked
 from server.store.rows import fetch_all
@@ -36,6 +36,14 @@ def account_awaiting_factor(conn: Connection, sign_in_id: str) -> str | None:
     query = select(sign_in.c.account_id).filter_by(id=sign_in_id, factor_at=None)
     account_id: str | None = conn.scalar(query)
     return account_id
+
+
+def latest_since(account_id: object, since: object) -> Select[datetime]:
+    """Selects when an account last signed in after a time. Each is a value or a column."""
+    completed = sign_in.c.factor_at.is_not(None)
+    later = sign_in.c.created_at > since
+    latest = select(func.max(sign_in.c.created_at))
+    return latest.where(sign_in.c.account_id == account_id, completed, later)
 
 
 def complete(conn: Connection, sign_in_id: str, token_hash: str, now: datetime) -> None:

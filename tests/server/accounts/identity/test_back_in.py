@@ -2,6 +2,7 @@
 
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
+from datetime import datetime
 
 import httpx
 import pytest
@@ -56,6 +57,13 @@ class Case:
     async def ask_recovery(self) -> Approve:
         request = await (await waiting(self.village)).typed_by(self.secretary, self.entry)
         return lambda: self.deputy("POST", request, {"approve": True})
+
+    async def later_sign_ins(self) -> list[str | None]:
+        """Returns the sign-in that the approver is shown with each waiting request."""
+        resets = (await self.administrator.ok("GET", "/api/admin/resets"))["resets"]
+        recoveries = (await self.deputy.ok("GET", "/api/me/recoveries"))["recoveries"]
+        waiting_recoveries = [one for one in recoveries if one["state"] == "verified"]
+        return [one["signed_in_at"] for one in resets + waiting_recoveries]
 
     async def reset_link(self) -> str:
         return str((await (await self.ask_reset())()).json()["link"])
@@ -120,8 +128,11 @@ async def unread(village: Village, phone: str | None = None) -> set[str]:
 
 UNAIDED = (Case.by_sign_in, Case.by_recovery_code)
 PAIRS = [
-    *((MEMBER, Case.ask_reset, way) for way in (Case.by_reset, Case.by_recovery, *UNAIDED)),
-    *((MEMBER, Case.ask_recovery, way) for way in (Case.by_reset, Case.by_recovery)),
+    *(
+        (MEMBER, ask, way)
+        for ask in (Case.ask_reset, Case.ask_recovery)
+        for way in (Case.by_reset, Case.by_recovery, *UNAIDED)
+    ),
     *(
         (OFFICER, ask, way)
         for ask in (Case.ask_colleague, Case.ask_reset)
@@ -150,20 +161,22 @@ async def test_earlier_request_cannot_lock_out_who_is_back_in(
     await owner.ok("GET", "/api/me")
 
 
-@pytest.mark.parametrize("come_in", UNAIDED)
+@pytest.mark.parametrize("ask", [Case.ask_reset, Case.ask_recovery])
 async def test_thief_cannot_keep_an_account_by_signing_in(
-    village: Village, come_in: Callable[[Case], Awaitable[Browser]]
+    village: Village, ask: Callable[[Case], Awaitable[Approve]]
 ) -> None:
     case = await locked_out(village, MEMBER)
-    approve_recovery = await case.ask_recovery()
-    await case.ask_reset()
-    await come_in(case)
+    await ask(case)
+    await case.by_sign_in()
     assert "reset_closed" in await unread(village, SECRETARY)
-    approve_reset = await case.ask_reset()
-    thief = await come_in(case)
-    assert (await approve_reset()).status_code == 200
+    approve = await ask(case)
+    assert await case.later_sign_ins() == [None]
+
+    thief = await case.by_sign_in()
+    (shown,) = await case.later_sign_ins()
+    assert datetime.fromisoformat(shown) == village.clock()
+    assert (await approve()).status_code == 200
     assert (await thief("GET", "/api/me")).status_code == 401
-    assert (await approve_recovery()).status_code == 200
 
 
 async def test_earlier_reset_cannot_end_the_link_of_a_recovery(village: Village) -> None:

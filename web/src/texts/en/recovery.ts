@@ -68,6 +68,8 @@ export const recovery = {
   'warn.dependent': 'This way, {name} can no longer be the second person.',
   'warn.dependent.next':
     'Later recoveries will need an administrator, even during a session. To avoid that, an administrator types the code.',
+  'warn.signedIn': 'Somebody signed in to this account after the request, at {time} on {day}.',
+  'warn.signedIn.next': 'Ask its owner. Approve only if it was somebody else.',
   'warn.inSession': 'A device of this account is in a session now.',
   'warn.inSession.next': 'Ask the member in the session first.',
   'warn.number': '{by} edited this phone number on {day}.',

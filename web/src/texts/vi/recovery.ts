@@ -70,6 +70,8 @@ export const recovery = {
   'warn.dependent': 'Làm cách này, đồng chí {name} không làm người thứ hai được nữa.',
   'warn.dependent.next':
     'Các lần giúp vào lại sau sẽ cần người quản trị, kể cả giữa buổi họp. Để tránh, người quản trị nhập mã.',
+  'warn.signedIn': 'Sau đề nghị, tài khoản này đã được đăng nhập lúc {time} ngày {day}.',
+  'warn.signedIn.next': 'Hỏi lại đồng chí ấy. Chỉ duyệt nếu đó là người khác.',
   'warn.inSession': 'Tài khoản này đang có máy ở trong buổi họp.',
   'warn.inSession.next': 'Hỏi đồng chí ấy ngay trong buổi họp trước đã.',
   'warn.number': 'Đồng chí {by} đã sửa số điện thoại này ngày {day}.',

@@ -15,6 +15,7 @@
   import Loaded from '$lib/ui/Loaded.svelte';
   import { Recoveries } from '../recovery/recoveries.svelte';
   import RecoveryRequests from '../recovery/RecoveryRequests.svelte';
+  import SignedInSince from '../recovery/SignedInSince.svelte';
 
   const t = texts(admin);
   const recoveries = new Recoveries();
@@ -75,6 +76,7 @@
                   {t('resets.approved', { name: reset.approved_by_administrator })}
                 </span>
               {/if}
+              <SignedInSince at={reset.signed_in_at} />
             </div>
             {#if !reset.approved_by_administrator}
               <Button small busy={action.running === reset.id} onclick={() => approve(reset)}>

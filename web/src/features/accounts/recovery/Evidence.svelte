@@ -4,6 +4,7 @@
   import { texts } from '$lib/i18n';
   import { clock } from '$lib/i18n/format';
   import { recovery } from '$texts/vi/recovery';
+  import SignedInSince from './SignedInSince.svelte';
   import Warnings from './Warnings.svelte';
 
   let { request }: { request: Recovery } = $props();
@@ -12,6 +13,7 @@
 </script>
 
 <div>
+  <SignedInSince at={request.signed_in_at} />
   <Warnings {member} />
   <dl>
     <dt class="meta">{t('said', { name: request.verifier })}</dt>
