@@ -15,7 +15,14 @@ from server.demo.people import PEOPLE
 from tests.e2e.screens import ARTEFACTS, DESKTOP, Screen, chromium
 from tests.support.call_signals import share_of, tone
 from tests.support.drive import give, run_session
-from tests.support.sip_session import CALLER, IN_BROWSER, cell_config, sip_session, soon
+from tests.support.sip_session import (
+    CALLER,
+    IN_BROWSER,
+    PROMPT_HERTZ,
+    cell_config,
+    sip_session,
+    soon,
+)
 from tests.support.softphones import HALL_HERTZ, TELEPHONE_HERTZ
 from tests.support.stack import OFFICER
 from tests.support.waiting import until
@@ -74,6 +81,7 @@ async def test_calls_take_part_and_reach_the_committee(site, tmp_path):
             async with chromium(*devices) as browser:
                 await everybody_hears_and_sees(session, browser)
             await hold_silences_the_telephone(session)
+            await recess_silences_both_until_they_press_a_key(session)
             await hall_unmutes_itself(session)
 
         hooks = {
@@ -127,6 +135,38 @@ async def hold_silences_the_telephone(session):
     await give(session.chair, "hold-telephones", held=False)
     await until(lambda: session.telephone.hears(HALL_HERTZ))
     await session.until_call("attending")
+
+
+async def recess_silences_both_until_they_press_a_key(session):
+    hall, telephone = session.hall, session.telephone
+
+    def heard():
+        return {"hall": telephone.hears(HALL_HERTZ), "telephone": hall.hears(TELEPHONE_HERTZ)}
+
+    async def both_stay_silent():
+        for _ in range(15):
+            await asyncio.sleep(0.2)
+            assert heard() == {"hall": False, "telephone": False}
+
+    def press_unmute_keys():
+        hall.command("sndcode", "*")
+        telephone.type("6")
+
+    await until(lambda: all(heard().values()))
+    await give(session.chair, "recess")
+    await until(lambda: not any(heard().values()))
+    press_unmute_keys()
+    await until(lambda: telephone.hears(PROMPT_HERTZ["refused"]))
+    await both_stay_silent()
+
+    assert not telephone.hears(PROMPT_HERTZ["muted"])
+    await give(session.chair, "resume")
+    await until(lambda: telephone.hears(PROMPT_HERTZ["muted"]))
+    await both_stay_silent()
+    (await hall.display()).save(ARTEFACTS / "sip-hall-after-recess.png")
+
+    press_unmute_keys()
+    await until(lambda: all(heard().values()))
 
 
 async def hall_unmutes_itself(session):

@@ -7,10 +7,12 @@ from functools import partial
 
 import httpx
 
+from recording.audio import RATE, wav
 from server.config import Config
 from server.demo.client import acting_as, poll
 from server.demo.headless import HeadlessMember
 from server.demo.people import BY_SLUG, PEOPLE
+from tests.support.call_signals import tone
 from tests.support.drive import give, join_headless
 from tests.support.gateway import gateway_settings, short_prompts
 from tests.support.headless_session import CHAIR, OTHERS, SECRETARY
@@ -18,6 +20,7 @@ from tests.support.softphones import RoomSystem, Telephone
 from tests.support.stack import Stack
 
 CALLER, IN_BROWSER = "Tòng Thị Mai", "Lường Thị Sen"
+PROMPT_HERTZ = {"refused": 1400, "muted": 1700}  # these prompts are tones, and the rest silent
 
 
 async def soon(request, is_ready=bool):
@@ -92,6 +95,8 @@ def cell_config(stack):
 async def sip_session(folder, minutes=10, **site):
     sip = folder / "sip"
     stack = Stack(folder / "data", **gateway_settings(sip), **short_prompts(sip), **site)
+    for code, hertz in PROMPT_HERTZ.items():
+        (sip / f"{code}.wav").write_bytes(wav(tone(hertz, RATE, seconds=0.5).tobytes()))
     stack.program += ("--sip",)
     hall, telephone = RoomSystem(folder / "hall", minutes), Telephone(folder / "phone", minutes)
     async with AsyncExitStack() as leaving:
