@@ -22,6 +22,7 @@ AT_SCHOOL = ["Bạc Cầm Minh", "Hà Thị Mến", "Hoàng Văn Sơn", "Lò Vă
 AT_STATION = [TELLER, "Giàng A Páo", "Cầm Bá Lợi"]
 # With these, the session keeps its quorum of 11 without the school.
 ONLINE = ["Tòng Thị Mai", "Lò Thị Hoan", "Quàng Văn Thịnh"]
+DEVICES_NEVER_OPEN = "navigator.mediaDevices.getUserMedia = () => new Promise(() => {})"
 
 
 @dataclass
@@ -69,6 +70,30 @@ async def test_console_minutes_and_verdict_name_exactly_the_site_that_is_cut_off
         for screen in (console, session.teller, *session.halls.values()):
             assert screen is not None
             assert screen.troubles + screen.complaints == []
+
+
+async def test_hall_obeys_the_chair_while_its_devices_are_still_opening(stack: Stack):
+    async with AsyncExitStack() as leaving:
+        browser = await leaving.enter_async_context(chromium(CALM))
+        chair = await join_headless(stack, CHAIR, leaving)
+        pairing = await chair.account.post(f"{chair.path}/room-pairing")
+        hall = await Screen.open(stack, browser, CHAIR, DESKTOP, "/phong-hop")
+        await hall.page.evaluate(f"() => {{ {DEVICES_NEVER_OPEN}; }}")
+        await hall.page.get_by_label("Mã ghép máy").fill(pairing["code"])
+        await hall.press("Ghép máy này")
+        await hall.sees("Mã điểm danh hiện ở đây")
+        await press_next(chair)
+        microphone = hall.page.get_by_role("button", name="Tiếng", pressed=True)
+        camera = hall.page.get_by_role("button", name="Hình", pressed=True)
+        await expect(microphone).to_be_visible()
+
+        await give(chair, "mute-all")
+        await hall.sees("Chủ trì đã tắt tiếng phòng họp.")
+        await expect(microphone).to_be_hidden()
+        await expect(camera).to_be_visible()
+
+        await give(chair, "mute", person="room", source="camera")
+        await expect(camera).to_be_hidden()
 
 
 async def pair(session: Session, site: str) -> None:

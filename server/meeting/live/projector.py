@@ -11,9 +11,11 @@ from server.documents.papers.text import PaperText
 from server.http.call import Call
 from server.meeting.live.hall import paired_session
 from server.meeting.live.service import session_service
+from server.session.law.context import ROOM
 from server.session.view.context import Viewer
 from server.session.view.models import RoomKeyBody
 from server.session.view.projection import Projection, for_audience
+from server.session.view.shared_parts import mutes_of
 from server.store.attachment_blobs import page_blob
 from server.store.blobs import BlobMissing
 
@@ -60,7 +62,10 @@ async def _projection(call: Call, session_id: str, known: str) -> Projection:
     if known == str(seq):
         return Projection(seq=seq, view=None)
     view = await session.view(session_id, Viewer(None), call.now)
-    return Projection(seq=view.head.seq, view=for_audience(view))
+    # Read after the view, so that no order up to its head is missed.
+    hall_mutes = mutes_of(await session.state(session_id), ROOM)
+    hall_view = for_audience(view).model_copy(update={"my_mutes": hall_mutes})
+    return Projection(seq=view.head.seq, view=hall_view)
 
 
 async def _shown_paper(call: Call[HallPaperBody]) -> str:

@@ -11,7 +11,7 @@ from server.session.log.stages import ENDED, GATHERING, SPEAKING, Stage
 from server.session.log.state import Guest, GuestStage, ItemStage, State
 from server.session.view.agenda_models import Recess, ShownPlace
 from server.session.view.models import MediaToken, MuteOrder, Speaking
-from server.session.view.shared_parts import floor_view, mute_order
+from server.session.view.shared_parts import floor_view, mute_order, mutes_of
 
 KeyFault = Literal["unknown", "expired", "elsewhere"]
 ClosedPart = Literal["private", "over"]
@@ -118,7 +118,7 @@ def _turn(state: State, key: str) -> GuestTurn:
         me=key,
         floor=floor_view(state),
         all_muted=mute_order(state),
-        my_mutes={source: seq for (person, source), seq in state.muted.items() if person == key},
+        my_mutes=mutes_of(state, key),
         stage="recess" if state.stage is Stage.RECESS else "items",
         hand=hand,
     )

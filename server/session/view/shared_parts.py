@@ -328,6 +328,11 @@ def mute_order(state: State) -> models.MuteOrder | None:
     return models.MuteOrder(seq=seq, spared=order.spared)
 
 
+def mutes_of(state: State, person: str | None) -> dict[str, int]:
+    """Returns, by media source, the log entry in which the chair last muted the person."""
+    return {source: seq for (muted, source), seq in state.muted.items() if muted == person}
+
+
 def floor_view(state: State) -> models.Speaking | None:
     if state.floor is None:
         return None

@@ -20,7 +20,7 @@ from server.session.view.motions import (
     with_own_ballot,
 )
 from server.session.view.sequence import step_in_sequence
-from server.session.view.shared_parts import SharedViewParts
+from server.session.view.shared_parts import SharedViewParts, mutes_of
 
 
 def view(
@@ -73,7 +73,7 @@ def view_of(parts: SharedViewParts, viewer: Viewer) -> models.SessionView:
         minutes_hash=text_hash(minutes_text) if minutes_text else "",
         next=step_in_sequence(command_context) if me else no_step,
         may=allowed_commands(command_context) if me else [],
-        my_mutes={source: seq for (person, source), seq in state.muted.items() if person == me},
+        my_mutes=mutes_of(state, me),
         my_counter=_my_counter(state, me),
         my_last_ballot=_my_last_ballot(state, me),
         reminded_at=_reminded_at(state, me, view_context),

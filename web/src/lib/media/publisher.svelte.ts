@@ -201,10 +201,12 @@ export class Publisher {
 
   #dispatch(event: MediaEvent) {
     this.store.dispatch(event);
-    // The hall's notice stays: nobody watches its screen, and all who sit there are now unheard.
-    if (event.type !== 'muted-by-chair' || this.isHallDevice()) return;
+    if (event.type !== 'muted-by-chair') return;
     clearTimeout(this.#silencedTimer);
-    this.#silencedTimer = window.setTimeout(() => this.store.set('silenced', false), SILENCED_MS);
+    this.#silencedTimer = window.setTimeout(() => {
+      // The hall's notice stays: nobody watches its screen, and all who sit there are now unheard.
+      if (!this.isHallDevice()) this.store.set('silenced', false);
+    }, SILENCED_MS);
   }
 
   /** The picture stops at once. It comes back as chosen, but not after a failure. */

@@ -159,7 +159,7 @@
     {#if media}<HallRecess {media} />{/if}
     <KeepAwake />
     <main class={{ working: !/^(convened|waiting|open|roll_call)$/.test(device.screen.stage) }}>
-      {#key session}<HallProjection screen={device.screen} {face} />{/key}
+      {#key session}<HallProjection screen={device.screen} {media} {face} />{/key}
       <section class="code" aria-live="off">
         {#if device.lost && !left}
           <h2>{t('noCode')}</h2>

@@ -3,15 +3,27 @@
   import { untrack, type Snippet } from 'svelte';
   import { post } from '$lib/api/client';
   import type { RoomDevice } from '$lib/api/types';
+  import type { MediaRoom } from '$lib/media/room.svelte';
   import { providePapers } from '$features/documents/papers/source';
   import { projected } from './projected.svelte';
   import Projection from './Projection.svelte';
 
-  let { screen, face }: { screen: RoomDevice; face: Snippet } = $props();
+  interface Props {
+    screen: RoomDevice;
+    /** Obeys the chair's orders to mute, which come with the projection. */
+    media: MediaRoom | null;
+    face: Snippet;
+  }
+
+  let { screen, media, face }: Props = $props();
   const { key, session } = untrack(() => screen);
   const { live } = projected(session, (known) =>
     post('/api/room-device/projection', { key, known }),
   );
+  $effect(() => {
+    const [view, publisher] = [live.view, media?.publisher];
+    if (view) untrack(() => publisher?.obey({ ...view, me: 'room' }));
+  });
   providePapers((_, { id: document, name, pages }) => ({
     name,
     pages,
