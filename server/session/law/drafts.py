@@ -21,7 +21,7 @@ from server.session.log.resolution import EMPTY, ResolutionText, text_hash
 from server.session.log.resolution_nesting import flattened, nested
 from server.session.log.resolution_tree import branch, without_branch
 from server.session.log.state import ItemStage, Motion, State
-from server.session.minutes.phrases import place_at, place_of
+from server.session.minutes.phrases import amendment_place, place_of
 
 MAX_VERSIONS = 200  # of one item's draft
 
@@ -182,7 +182,7 @@ def require_revisable(draft: Draft | None, text: ResolutionText) -> None:
             and _reads_as(change, text)
             and not _reads_as(change, old_text)
         ):
-            raise Unlawful("draft_part_settled", place=place_at(change.position))
+            raise Unlawful("draft_part_settled", place=amendment_place(draft, change))
 
 
 def _meaning(text: ResolutionText, part_id: str) -> object:

@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable
 
 from server.base.texts import say, wording_before
+from server.session.log.drafts import Draft, DraftAmendment
 from server.session.log.resolution import Position, ResolutionText, positions
 from server.session.log.state import State
 from server.session.minutes.origins import TypedText, cite
@@ -75,6 +76,20 @@ def places(text: ResolutionText) -> dict[str, str]:
 def place_of(text: ResolutionText, part_id: str, whole: bool = False) -> str:
     """Returns a part's reference in words, such as "điểm 2 phần II". Raises KeyError."""
     return place_at(positions(text.parts)[part_id], whole)
+
+
+def amendment_place(draft: Draft, amendment: DraftAmendment) -> str:
+    """Names an amendment's part by its present number, or by the version that had it if it is gone.
+
+    A part that is yet to be added gets the number that it would have now.
+    """
+    whole = amendment.new is None
+    is_applicable_wording = not whole and draft.applies(amendment)
+    text = draft.amended(amendment) if is_applicable_wording else draft.current.text
+    if text.part(amendment.part):
+        return place_of(text, amendment.part, whole)
+    place = place_at(amendment.position, whole)
+    return say("drafts.place.former", place=place, version=amendment.version)
 
 
 def listed_name(state: State, person: str) -> str:

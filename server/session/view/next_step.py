@@ -53,7 +53,7 @@ from server.session.log.sites import may_state_own_seat
 from server.session.log.stages import CALLED, COUNTED, ENDED, Stage
 from server.session.log.state import Item, ItemStage, Motion, MotionStage, State
 from server.session.minutes.minutes import must_read_again
-from server.session.minutes.phrases import place_at
+from server.session.minutes.phrases import amendment_place
 from server.session.view.acts import checked_step, make_act, matter_act
 from server.session.view.models import Act, NextStep, Refusal
 from server.session.view.vote_step import (
@@ -458,7 +458,7 @@ def _amendment_offers(state: State, draft: Draft, amendment: DraftAmendment) -> 
     def act(command: str) -> Act:
         params: dict[str, str | int | None] = {
             "name": state.name(amendment.person),
-            "place": place_at(amendment.position, whole=not amendment.new),
+            "place": amendment_place(draft, amendment),
             "count": len(draft.open_amendments),
         }
         body = {"amendment": amendment.id}

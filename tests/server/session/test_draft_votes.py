@@ -30,7 +30,9 @@ from tests.support.drafting import (
     decide,
     edited,
     holds,
+    proposed,
     seen,
+    taken,
     with_task,
     words,
 )
@@ -122,6 +124,27 @@ def test_open_amendments_must_be_settled_before_voting_on_draft() -> None:
         "p03", "set-aside-amendment", amendment="a2"
     )
     assert bar(m) == ["put_draft", "edit_draft"]
+
+
+@pytest.mark.parametrize(
+    ("action", "body", "place"),
+    [
+        ("change", {"text": LABOUR}, "điểm 2"),
+        ("delete", {}, "điểm 2"),
+        ("add", {"text": LABOUR}, "điểm 3"),
+    ],
+)
+def test_bar_and_ballot_give_a_point_its_present_number(
+    action: str, body: dict[str, str], place: str
+) -> None:
+    m = taken(proposed(at_draft(), action, "canal", **body), "delete", "levy", by="p05")
+    assert m.view("p01").next.act.params["place"] == place
+    assert f" {place} " in m.give("p01", "put-amendment", amendment="a1").view("p05").motion.text
+
+
+def test_bar_names_the_version_of_a_point_that_is_gone() -> None:
+    m = taken(amend(at_draft()), "delete", "levy", by="p05")
+    assert m.view("p01").next.act.params["place"] == "điểm 2 của bản số 1"
 
 
 @pytest.mark.parametrize("before", [None, "take-amendment", "set-aside-amendment"])
