@@ -10,7 +10,7 @@ import { settle, stubServer } from './server';
 
 const red = () => [...document.querySelectorAll('.primary')].map((one) => one.textContent.trim());
 
-test.each(['Vẫn đúng', 'Xóa việc 1'])('saving turns red after “%s”', async (answer) => {
+async function openEditor() {
   stubServer();
   const view = amendingView();
   Object.assign(view.drafts![0]!.tasks[0]!, { part: 'p3', text: '', unsettled: true });
@@ -28,9 +28,29 @@ test.each(['Vẫn đúng', 'Xóa việc 1'])('saving turns red after “%s”', 
     vi.unstubAllGlobals();
   });
   await settle();
-  expect(red()).toEqual([]);
+}
+
+async function press(words: string) {
   const buttons = [...document.querySelectorAll('button')];
-  buttons.find((button) => button.textContent.includes(answer))!.click();
+  buttons.find((button) => button.textContent.includes(words))!.click();
+  await settle();
+}
+
+test.each(['Vẫn đúng', 'Xóa việc 1'])('saving turns red after “%s”', async (answer) => {
+  await openEditor();
+  expect(red()).toEqual([]);
+  await press(answer);
+  expect(red()).toEqual(['Lưu bản mới']);
+});
+
+test('changing the person leaves the question about the deadline', async () => {
+  await openEditor();
+  const person = document.querySelector<HTMLSelectElement>('.task select')!;
+  person.selectedIndex = 0;
+  person.dispatchEvent(new Event('change', { bubbles: true }));
   await settle();
   expect(red()).toEqual(['Lưu bản mới']);
+  expect(document.body.textContent).toContain('còn đúng không?');
+  await press('Vẫn đúng');
+  expect(document.body.textContent).not.toContain('còn đúng không?');
 });

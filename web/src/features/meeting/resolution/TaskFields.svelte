@@ -30,9 +30,8 @@
   const statedName = $derived(people.find(({ id }) => id === stated?.person)?.name);
   const isTracked = $derived((stated?.person ?? task.person) && (stated?.due ?? task.due));
 
-  /** Whoever changes a task has looked at it, which settles it. */
   function change(to: Partial<EditedTask>) {
-    onchange({ ...task, ...to, unsettled: null });
+    onchange({ ...task, ...to });
   }
 </script>
 
@@ -74,8 +73,12 @@
   {#if (task.text || task.part) && !isTracked}<p class="meta inset">{t('untracked')}</p>{/if}
   {@render beside?.(task.id)}
   <div class="buttons inset">
-    {#if task.unsettled}<Button small onclick={() => change({})}>{t('settle')}</Button>{/if}
-    <ToolButton onclick={onremove}><Trash size={20} />{t('removeTask', { number })}</ToolButton>
+    {#if task.unsettled}
+      <Button small onclick={() => change({ unsettled: null })}>{t('settle')}</Button>
+    {/if}
+    <div class="remove">
+      <ToolButton onclick={onremove}><Trash size={20} />{t('removeTask', { number })}</ToolButton>
+    </div>
   </div>
 </div>
 
@@ -102,5 +105,9 @@
     flex-wrap: wrap;
     align-items: center;
     gap: 4px;
+  }
+  /* At the far end, so that it never takes the place of the button beside it. */
+  .remove {
+    margin-left: auto;
   }
 </style>
