@@ -126,8 +126,6 @@ export const chairConsole = {
   'unrecorded.hall.more': 'Please connect the hall device, or ask a member there to join.',
   'ended.closed': 'The session has closed',
   'ended.closed.help': 'The log is sealed and sent to the upper committee automatically.',
-  'ended.closed.unpaired':
-    'The log is sealed. To send it, the administrator must pair this server with the committee’s.',
   'ended.open': 'View documents and receipt',
   'ended.sign': 'View and sign documents',
   'ended.making': 'Session documents',

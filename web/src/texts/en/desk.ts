@@ -44,8 +44,6 @@ export const desk = {
   'after.receipt.at': 'Received at',
   'after.receipt.number': 'Receipt number',
   'after.receipt.seal': 'The report’s seal: {hash}',
-  'after.receipt.unpaired':
-    'Not sent yet. The administrator must pair this server with the committee’s.',
   'after.receipt.none':
     'No receipt yet. The system keeps resending until the upper committee receives it.',
   'after.attempts': 'Times sent: {n}.',
@@ -60,7 +58,6 @@ export const desk = {
   'after.step.correct': 'The upper committee returned the report for additions',
   'after.step.correct.line':
     'Write the addendum under “The upper committee returned the report” on this page.',
-  'after.step.retry': 'Could not send to the upper committee yet',
   'after.not_over': 'The session has not ended yet.',
   'after.none': 'The documents are being drafted.',
   'player.title': 'Session recording',

@@ -133,8 +133,6 @@ export const chairConsole = {
   'unrecorded.hall.more': 'Xin nối máy phòng họp, hoặc mời một đồng chí trong phòng vào họp.',
   'ended.closed': 'Buổi họp đã bế mạc',
   'ended.closed.help': 'Nhật ký được niêm phong và gửi cấp trên tự động.',
-  'ended.closed.unpaired':
-    'Nhật ký được niêm phong. Muốn gửi đi, người quản trị cần ghép máy chủ này với cấp trên.',
   'ended.open': 'Xem văn bản và biên nhận',
   'ended.sign': 'Xem và ký văn bản',
   'ended.making': 'Văn bản của buổi họp',

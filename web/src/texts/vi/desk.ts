@@ -46,7 +46,6 @@ export const desk = {
   'after.receipt.at': 'Nhận lúc',
   'after.receipt.number': 'Số biên nhận',
   'after.receipt.seal': 'Mã niêm phong của báo cáo: {hash}',
-  'after.receipt.unpaired': 'Chưa gửi được. Người quản trị cần ghép máy chủ này với cấp trên.',
   'after.receipt.none': 'Chưa có biên nhận. Hệ thống tự gửi lại cho đến khi cấp trên nhận.',
   'after.attempts': 'Đã gửi {n} lần.',
   'after.next_try': 'Lần tới lúc {time}.',
@@ -59,7 +58,6 @@ export const desk = {
   'after.step.done.line': 'Hồ sơ của buổi họp được giữ ở đây và ở cấp trên.',
   'after.step.correct': 'Cấp trên trả lại báo cáo, cần bổ sung',
   'after.step.correct.line': 'Viết phần bổ sung ở mục “Cấp trên trả lại báo cáo” trên trang này.',
-  'after.step.retry': 'Chưa gửi được cho cấp trên',
   'after.not_over': 'Buổi họp chưa kết thúc.',
   'after.none': 'Văn bản đang được soạn.',
 

@@ -15,6 +15,7 @@
   import { t } from '$texts/vi/sign-all';
   import StepUp from '$features/accounts/identity/StepUp.svelte';
   import ConfirmStep from '$features/session/ConfirmStep.svelte';
+  import DeliveryWarning from '$features/session/DeliveryWarning.svelte';
   import DocumentToSign from './DocumentToSign.svelte';
   import Due from './Due.svelte';
   import { named, standing, t as issuing } from './issued';
@@ -45,6 +46,11 @@
   /** A version that replaces one that was read counts as seen only after a press. */
   const toOpen = $derived(waiting.find((each) => !isSeen(each)));
   const first = $derived(waiting[0]);
+
+  /** A former member may not read the session. */
+  const showsDelivery = $derived(!!all.value && !all.value.former && !first);
+  const view = resource(() => (showsDelivery ? get(`/api/sessions/${id}/view`) : null));
+  view.poll(() => showsDelivery && !view.value?.delivery.receipt && 10_000);
 
   const ways = $derived((all.value?.ways ?? []).filter((one): one is Way => one !== 'outside'));
   let way = $state<Way>();
@@ -126,6 +132,7 @@
       {#if action.error && /^(issue_changed|sign_stopped)$/.test(action.code)}
         <Banner urgent title={action.error} />
       {/if}
+      {#if view.value}<DeliveryWarning view={view.value} />{/if}
       {#if value.sealing}<Banner kind="quiet" title={issuing('sealing')} />{/if}
       {#each later as one (one.name)}
         <Banner title={t('later', { title: one.title, name: one.versions[0]?.waits_for ?? '' })}>

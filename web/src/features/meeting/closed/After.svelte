@@ -19,6 +19,7 @@
   import PdfLinks from '$features/documents/issuing/PdfLinks.svelte';
   import KeyChange from '$features/session/KeyChange.svelte';
   import { acquireSession } from '$features/session/protocol/connections.svelte';
+  import { undelivered } from '$features/session/undelivered';
   import { reactiveNow } from '$lib/state/clock.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
@@ -52,6 +53,7 @@
   const shown = $derived(kinds.includes(chosen) ? chosen : (kinds[0] ?? ''));
   const versions = $derived(issued.value?.documents.find(({ name }) => name === shown)?.versions);
   const receipt = $derived(delivery?.receipt ?? null);
+  const warning = $derived(view && undelivered(view));
   const left = $derived.by(() => {
     if (!delivery?.minutes_due_at || receipt) return null;
     reactiveNow();
@@ -218,12 +220,10 @@
             <p>{t('after.receipt.seal', { hash: shortHash(receipt.sha256) })}</p>
           </Technical>
         {:else}
-          {#if delivery.error}
-            <p class="warn">{delivery.error}</p>
+          {#if warning}
+            <p class="warn">{warning.detail}</p>
           {:else}
-            <p class="second">
-              {t(view.needs_pairing ? 'after.receipt.unpaired' : 'after.receipt.none')}
-            </p>
+            <p class="second">{t('after.receipt.none')}</p>
           {/if}
           {#if delivery.attempts}
             <p>
@@ -236,7 +236,7 @@
         {/if}
       </section>
     </main>
-    <AfterStep {id} {delivery} issued={issued.value} unpaired={view.needs_pairing} />
+    <AfterStep {id} {view} issued={issued.value} />
   </div>
 {/if}
 

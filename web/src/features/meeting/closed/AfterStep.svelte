@@ -8,15 +8,16 @@
   import { desk } from '$texts/vi/desk';
   import { roomSheets } from '$texts/vi/room-sheets';
   import { confirmationOf } from '$features/session/confirmation.svelte';
+  import { undelivered } from '$features/session/undelivered';
   import { signingStep } from '$features/documents/issuing/signing-step';
 
   interface Props {
     id: string;
-    delivery: SessionView['delivery'];
+    view: SessionView;
     issued: IssuedDocuments | null;
-    unpaired?: boolean;
   }
-  let { id, delivery, issued, unpaired }: Props = $props();
+  let { id, view, issued }: Props = $props();
+  const delivery = $derived(view.delivery);
   const t = texts(desk);
   const closing = texts(roomSheets);
   const confirmation = confirmationOf(() => id);
@@ -27,15 +28,14 @@
     const plain = (title: string, detail: string) => ({ title, detail, refused: false });
     const due = issued?.due_at;
     if (delivery.review?.asks) return plain(t('after.step.correct'), t('after.step.correct.line'));
-    if (delivery.error && !delivery.receipt)
-      return { title: t('after.step.retry'), detail: delivery.error, refused: true };
+    const warning = undelivered(view);
+    if (warning && delivery.error) return { ...warning, refused: true };
     if (owed && owed.kind !== 'signed')
       return plain(
         t(`after.step.${owed.kind}`, { titles: owed.titles, name: owed.signer }),
         due ? t('after.step.due', { time: clock(due), day: day(due) }) : '',
       );
-    if (!delivery.receipt && unpaired)
-      return { title: t('after.step.retry'), detail: t('after.receipt.unpaired'), refused: true };
+    if (warning) return { ...warning, refused: true };
     if (!delivery.receipt) return plain(t('after.step.wait'), t('after.step.wait.line'));
     if (owed) return plain(t('after.step.signed'), t('after.step.done.line'));
     return plain(t('after.step.done'), t('after.step.done.line'));

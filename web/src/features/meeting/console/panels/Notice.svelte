@@ -5,12 +5,12 @@
   import { t } from '$texts/vi/chair';
   import type { ConsoleController } from '$features/session/console/controller.svelte';
   import Panel from '$features/session/console/Panel.svelte';
+  import DeliveryWarning from '$features/session/DeliveryWarning.svelte';
+  import { undelivered } from '$features/session/undelivered';
 
   let { controller }: { controller: ConsoleController } = $props();
   const stage = $derived(controller.view.stage);
-  const closedHelp = $derived(
-    t(controller.view.needs_pairing ? 'ended.closed.unpaired' : 'ended.closed.help'),
-  );
+  const closedHelp = $derived(undelivered(controller.view) ? '' : t('ended.closed.help'));
   const words = $derived(
     stage === 'adjourned'
       ? { title: t('ended.adjourned'), help: t('ended.adjourned.help') }
@@ -21,7 +21,8 @@
 </script>
 
 <Panel title={words.title}>
-  <p>{words.help}</p>
+  <DeliveryWarning view={controller.view} />
+  {#if words.help}<p>{words.help}</p>{/if}
   {#if controller.view.end_reason}<p>
       {t('ended.reason', { reason: controller.view.end_reason })}
     </p>{/if}
