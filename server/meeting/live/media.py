@@ -270,7 +270,7 @@ class MediaReconciler:
     def apply_entries(self, session_id: str, entries: Iterable[Entry]) -> None:
         """Updates the media room at once if these log entries, such as a mute, affect it."""
         for event in (entry.logged().event for entry in entries if entry.type in _ENGINE_TYPES):
-            if isinstance(event, events.Muted | events.AllMuted):
+            if isinstance(event, events.Muted | events.AllMuted | events.RecessBegun):
                 self._orders.append(_MuteOrder(session_id, event))
             self._reconcile_now.set()
         # The state is examined rather than the entries, since many types of entry can cause a hold.

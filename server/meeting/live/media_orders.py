@@ -1,6 +1,7 @@
 """What the media engine must change about an admitted participant. Pure.
 
-In a recess nothing is taken from a device that carries people who have not switched it on: a
+A recess begins by muting everybody, because a stalled page does not switch itself off.
+During it nothing is taken from a device that carries people who have not switched it on: a
 hall's browser loses the right to publish, and the gateway's calls are muted.
 """
 
@@ -15,7 +16,7 @@ from server.session.log import events
 from server.session.log.stages import Stage
 from server.session.log.state import State
 
-type MuteEvent = events.Muted | events.AllMuted
+type MuteEvent = events.Muted | events.AllMuted | events.RecessBegun
 
 _SOURCES_OF: dict[str, tuple[int, ...]] = {
     "microphone": (api.TrackSource.MICROPHONE, api.TrackSource.SCREEN_SHARE_AUDIO),
@@ -60,6 +61,8 @@ def mutes(
 
 
 def _sources_to_mute(order: MuteEvent, person: str) -> tuple[int, ...]:
+    if isinstance(order, events.RecessBegun):
+        return _SOURCES_OF["microphone"] + _SOURCES_OF["camera"] + _SOURCES_OF["screen"]
     if isinstance(order, events.AllMuted):
         return () if person in order.spared else _SOURCES_OF["microphone"]
     return _SOURCES_OF[order.source] if person == order.person else ()

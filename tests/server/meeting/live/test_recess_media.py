@@ -1,6 +1,6 @@
-"""A recess silences a hall's device, with real clients of both media engines."""
+"""A recess silences devices that ignore it, with real clients of both media engines."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import AsyncExitStack
 from dataclasses import dataclass
 from pathlib import Path
@@ -34,12 +34,24 @@ class Engine:
     def http(self) -> str:
         return self.url.replace("ws", "http", 1)
 
-    async def hall(self) -> tuple[bool, int] | None:
-        """Whether the hall may publish, and how many tracks it has. None if it is not there."""
+    async def participants(self) -> Sequence[api.ParticipantInfo]:
         async with api.LiveKitAPI(self.http, self.key, self.secret, failover=False) as service:
             listed = await service.room.list_participants(api.ListParticipantsRequest(room=SESSION))
-        halls = ((one.permission.can_publish, len(one.tracks)) for one in listed.participants)
+        return listed.participants
+
+    async def hall(self) -> tuple[bool, int] | None:
+        """Whether the hall may publish, and how many tracks it has. None if it is not there."""
+        halls = ((one.permission.can_publish, len(one.tracks)) for one in await self.participants())
         return next(halls, None)
+
+    async def muted_tracks(self) -> list[bool]:
+        return [track.muted for one in await self.participants() for track in one.tracks]
+
+    async def has_tracks(self, muted: list[bool]) -> None:
+        async def is_so() -> bool:
+            return await self.muted_tracks() == muted
+
+        await until(is_so)
 
     async def is_empty(self) -> bool:
         return await self.hall() is None
@@ -78,7 +90,7 @@ async def join_and_speak(engine: Engine, token: str, leaving: AsyncExitStack) ->
     return client
 
 
-async def test_engine_takes_nothing_from_a_hall_during_a_recess(engine: Engine, tmp_path: Path):
+async def test_recess_silences_a_hall_and_a_stalled_page(engine: Engine, tmp_path: Path):
     addresses = {"LIVEKIT_URL": engine.url, "LIVEKIT_INTERNAL_URL": engine.http}
     keys = {"LIVEKIT_API_KEY": engine.key, "LIVEKIT_API_SECRET": engine.secret}
     async with AsyncExitStack() as leaving:
@@ -105,3 +117,9 @@ async def test_engine_takes_nothing_from_a_hall_during_a_recess(engine: Engine, 
 
         await chair.give("resume")
         await engine.has_hall(may_publish=True, tracks=0)
+
+        member = (await people["p03"].post("media-token", {})).raise_for_status().json()
+        await join_and_speak(engine, member["token"], leaving)
+        await engine.has_tracks(muted=[False])
+        await chair.give("recess")
+        await engine.has_tracks(muted=[True])
