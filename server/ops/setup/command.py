@@ -79,9 +79,9 @@ def set_up(options: argparse.Namespace) -> int:
     needs_passphrase = not settings.get(PASSPHRASE_FILE)
     if needs_passphrase:
         settings[PASSPHRASE_FILE] = str(_passphrase_file_of(file))
-    # `chibo serve` exports these too.
+    # Libraries read their settings, such as a bucket's address and keys, from the environment.
     os.environ.update(
-        {name: value for name, value in settings.items() if name.startswith("SSL_CERT_")}
+        {name: value for name, value in settings.items() if not name.startswith("CHIBO_")}
     )
     config = Config.load(settings, at_work=False)
     user = machine.service_user(config.data_dir)
