@@ -24,7 +24,7 @@ def describe_alarm(alarm: Alarm) -> AlarmShown:
 
 def describe_code(code: str) -> str:
     """Describes an alarm from its code alone, with what to do."""
-    todo = say(f"alarm.{code}.todo", problem="")
+    todo = say(f"alarm.{code}.todo", problem="") or say("alarm_code.see_page")
     return join([join([say(f"alarm.{code}.name"), "."], ""), todo])
 
 
