@@ -31,3 +31,8 @@ async def render_attachment(files: list[bytes]) -> tuple[bytes, list[bytes]]:
         code = next((code for code in _REFUSALS if code.encode() == first), "pdf_broken")
         raise BadInput(code, most=_MOST.get(code, MAX_PAGES))
     return first or files[0], pages
+
+
+async def join_pages(pages: list[bytes]) -> bytes:
+    """Returns a PDF of page images. Raises Unavailable."""
+    return await decode(Job(["server.documents.papers.joining_subprocess"], LIMITS, pack(pages)))

@@ -7,17 +7,15 @@ its bytes, and readers get a copy.
 
 import asyncio
 import hashlib
-import io
 from contextlib import suppress
 from weakref import WeakValueDictionary
 
 import structlog
-from PIL import Image
 
 from server.base.errors import BadInput, NotFound, TooLarge
 from server.base.threads import in_thread_pool
 from server.documents.papers import queries
-from server.documents.papers.page_images import render_attachment
+from server.documents.papers.page_images import join_pages, render_attachment
 from server.documents.papers.text import PaperText
 from server.documents.papers.text_blobs import index_text, load_first, write_text
 from server.documents.papers.visible import visible_part
@@ -33,7 +31,6 @@ from server.store.attachment_blobs import (
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 
-PAGE_IMAGE_DPI = 94  # at which a page image is as wide as A4
 _locks: WeakValueDictionary[str, asyncio.Lock] = WeakValueDictionary()
 log = structlog.get_logger()
 
@@ -75,7 +72,7 @@ async def check_file(services: CoreServices, paper_id: str) -> bytes:
         log.warning("paper_not_checkable", paper=paper_id)
         numbers = range(1, page_count + 1)
         pages = [await _get(services, page_blob(paper_id, number)) for number in numbers]
-        copy = await in_thread_pool(_pdf_of_pages, pages)
+        copy = await join_pages(pages)
         text = None
     if copy:
         await _replace_text(services, paper_id, text)
@@ -94,9 +91,9 @@ async def _office_text(services: CoreServices, paper_id: str) -> PaperText | Non
 
 async def _replace_pages(services: CoreServices, paper_id: str, pdf: bytes, count: int) -> None:
     _, pages = await render_attachment([pdf])
-    if len(pages) != count:  # a tall page was cut elsewhere, and the log has the old count
-        return
-    for number, page in enumerate(pages, 1):
+    # A tall page may now be cut elsewhere. The log has the old count, and no old image may stay.
+    pages += pages[-1:] * (count - len(pages))
+    for number, page in enumerate(pages[:count], 1):
         await services.blobs.put(page_blob(paper_id, number), page)
 
 
@@ -109,15 +106,6 @@ async def _replace_text(services: CoreServices, paper_id: str, text: PaperText |
     for name in (partial_text_blob(paper_id), *unchecked_text_blobs(paper_id)):
         await services.blobs.delete(name)
     await index_text(services, paper_id, text or PaperText(source="none"))
-
-
-def _pdf_of_pages(pages: list[bytes]) -> bytes:
-    """Joins chibo's own page images, one at a time to save memory."""
-    file = io.BytesIO()
-    for index, page in enumerate(pages):
-        image = Image.open(io.BytesIO(page)).convert("RGB")
-        image.save(file, "PDF", append=index > 0, resolution=PAGE_IMAGE_DPI)
-    return file.getvalue()
 
 
 async def _get(services: CoreServices, name: str) -> bytes:
