@@ -16,6 +16,7 @@ from tests.support.ports import free_port
 from tests.support.waiting import until, until_blocking
 
 HALL_HERTZ, TELEPHONE_HERTZ = 440, 2200
+CODEC_NOISE = 10  # of 32,768. G.722 decodes silence to about 1, in which any tone has a share
 
 
 class Softphone:
@@ -57,9 +58,8 @@ class Softphone:
         files = sorted(self.folder.glob(self.HEARD))
         if not files or (size := files[-1].stat().st_size) < 4 * rate + 100:
             return 0.0
-        return share_of(
-            hertz, np.fromfile(files[-1], "h", 2 * rate, offset=size - 4 * rate & ~1), rate
-        )
+        samples = np.fromfile(files[-1], "h", 2 * rate, offset=size - 4 * rate & ~1)
+        return share_of(hertz, samples, rate) if samples.std() > CODEC_NOISE else 0.0
 
 
 class RoomSystem(Softphone):
