@@ -5,7 +5,6 @@
 All methods block; one thread at a time calls them. A segment counts once its file and its
 manifest line are synced; until then its journal stays, and `open` finishes what was cut off."""
 
-import contextlib
 import fcntl
 import hashlib
 import logging
@@ -26,6 +25,7 @@ from recording.manifest import Chain, Record
 from recording.timing import with_pauses
 from recording.track import Append, Begin, Close, Effect, Gap
 from recording.webm import decodes, last_unit_ticks, wrap
+from signaling.shared import durable
 from signaling.shared.files import children
 
 log = logging.getLogger(__name__)
@@ -78,10 +78,8 @@ def write_problem(root: Path) -> str:
     """Tries a write in `root`; returns the error message, or "" on success."""
     probe = root / ".probe"
     try:
-        with probe.open("wb") as file:
+        with durable.synced_file(probe, "wb") as file:
             file.write(bytes(4096))
-            file.flush()
-            os.fsync(file.fileno())
         probe.unlink()
     except OSError as error:
         return error.strerror or type(error).__name__
@@ -238,10 +236,8 @@ class SessionDisk:
         """Appends one synced line to the manifest."""
         record = {"type": type, "time_ms": time.time_ns() // 1_000_000, **facts}
         line, chain = self._chain.line(record)
-        with (self.directory / manifest.NAME).open("ab") as file:
+        with durable.synced_file(self.directory / manifest.NAME, "ab") as file:
             file.write(line)
-            file.flush()
-            os.fsync(file.fileno())
         self._chain = chain
         self._totals.add(record)
 
@@ -254,7 +250,7 @@ class SessionDisk:
         path = self._journal(head)
         self._journals[_key(head)] = path.open("xb")
         self._journals[_key(head)].write(journal.head_bytes(head))
-        _sync_directory(path.parent)
+        durable.sync(path.parent)
         if head.kind == "video":
             self._check_picture(head, first)
 
@@ -416,18 +412,6 @@ def start_ns(entry: Journal) -> int:
 
 def _write_synced(path: Path, data: bytes) -> None:
     partial = path.with_name(path.name + ".partial")
-    with partial.open("wb") as file:
+    with durable.synced_file(partial, "wb") as file:
         file.write(data)
-        file.flush()
-        os.fsync(file.fileno())
-    partial.rename(path)
-    _sync_directory(path.parent)
-
-
-def _sync_directory(path: Path) -> None:
-    with contextlib.suppress(OSError):  # some file systems cannot sync a directory
-        descriptor = os.open(path, os.O_RDONLY)
-        try:
-            os.fsync(descriptor)
-        finally:
-            os.close(descriptor)
+    durable.replace(partial, path)

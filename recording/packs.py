@@ -19,6 +19,7 @@ from functools import lru_cache
 from pathlib import Path
 from typing import BinaryIO, NamedTuple
 
+from signaling.shared import durable
 from signaling.shared.files import children
 
 FOLDER = "packs"
@@ -72,7 +73,7 @@ def pack(folder: Path, digests: Mapping[str, str]) -> None:
     packed = _intact(members(folder), digests)
     packed |= _write(folder, {name: digests[name] for name in digests if name not in packed})
     for path in (packs, folder):
-        _sync(path)
+        durable.sync(path)
     for name in packed:
         (folder / name).unlink(missing_ok=True)
 
@@ -103,7 +104,7 @@ def _write(folder: Path, digests: Mapping[str, str]) -> set[str]:
                 data = (folder / name).read_bytes()
                 if hashlib.sha256(data).hexdigest() == digest:
                     archive.writestr(zipfile.ZipInfo(name), data)
-        _sync(partial)
+        durable.sync(partial)
         if written := _intact(_members_of(partial), digests):
             partial.rename(target)
         return written
@@ -117,14 +118,6 @@ def _intact(packed: Mapping[str, Member], digests: Mapping[str, str]) -> set[str
         for name, digest in digests.items()
         if name in packed and hashlib.sha256(packed[name].read()).hexdigest() == digest
     }
-
-
-def _sync(path: Path) -> None:
-    descriptor = os.open(path, os.O_RDONLY)
-    try:
-        os.fsync(descriptor)
-    finally:
-        os.close(descriptor)
 
 
 def _entries(folder: Path) -> list[os.DirEntry[str]]:

@@ -17,6 +17,7 @@ from cryptography.exceptions import InvalidTag
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
 from server.base.texts import say
+from signaling.shared import durable
 from signaling.shared.files import exists
 from voting.errors import KeyUnusable
 from voting.signing import PrivateKey, PublicKey, to_base64url
@@ -183,11 +184,9 @@ def token_hash(token: str) -> str:
 
 def write_secret(path: Path, data: bytes) -> None:
     """Writes a new file readable by the owner only. Raises FileExistsError if it is there."""
-    descriptor = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
-    with os.fdopen(descriptor, "wb") as file:
+    with durable.synced_file(path) as file:
         file.write(data)
-        file.flush()
-        os.fsync(file.fileno())
+    durable.sync(path.parent)
 
 
 def ensure_secret(path: Path) -> str:

@@ -29,6 +29,7 @@ from recording import packs
 from server.base.errors import Unavailable
 from server.store.bucket_versions import VersionsKept, VersionsUnlisted, delete_old_versions
 from server.store.core import Blobs, BlobStream
+from signaling.shared import durable
 from signaling.shared.files import exists, files_below
 from signaling.shared.tasks import spawn
 
@@ -172,21 +173,15 @@ def _write(path: Path, data: bytes, anew: bool = True) -> None:
     path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
     part = path.with_name(f".{path.name}.{secrets.token_hex(4)}")
     try:
-        with part.open("wb") as file:
+        with durable.synced_file(part) as file:
             file.write(data)
-            file.flush()
-            os.fsync(file.fileno())
         if anew:
             part.replace(path)
         else:
             _link_if_absent(part, path)
     finally:
         part.unlink(missing_ok=True)
-    folder = os.open(path.parent, os.O_RDONLY)
-    try:
-        os.fsync(folder)
-    finally:
-        os.close(folder)
+    durable.sync(path.parent)
 
 
 def _link_if_absent(part: Path, path: Path) -> None:

@@ -14,7 +14,6 @@ import gzip
 import hashlib
 import io
 import json
-import os
 import shutil
 import tarfile
 from collections.abc import Callable, Container, Iterator, Mapping
@@ -73,6 +72,7 @@ from server.store.database import Database
 from server.store.federation import restores
 from server.store.installation_keys import registered_id
 from server.store.schema import head
+from signaling.shared import durable
 from signaling.shared.files import children, exists, is_dir, is_file, is_symlink
 from voting.translatable import join
 
@@ -112,10 +112,10 @@ def make_backup(
                     digests[KEYS] = _add_keys(archive, config, key, passphrase_file)
                 pool_name = pool.folder.relative_to(target.parent).as_posix() if pool else ""
                 _add_list(archive, digests, pool_name, config)
-        _sync(part)
+        durable.sync(part)
         if check:
             check(part)
-        part.replace(target)
+        durable.replace(part, target)
     finally:
         part.unlink(missing_ok=True)
     code = "with_keys" if passphrase_file else "without_keys"
@@ -479,8 +479,3 @@ def _add_keys(
     ciphertext = encrypt_keys(keys, read_passphrase(passphrase_file))
     _add_bytes(archive, KEYS, ciphertext)
     return hashlib.sha256(ciphertext).hexdigest()
-
-
-def _sync(path: Path) -> None:
-    with path.open("rb") as file:
-        os.fsync(file.fileno())

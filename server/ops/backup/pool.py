@@ -15,6 +15,7 @@ from pathlib import Path
 from typing import IO
 
 from server.ops.backup.encryption import BackupKey, decrypted_size
+from signaling.shared import durable
 
 CHUNK = 1 << 20  # bytes
 REREAD_BYTES = 2 * 1024**3  # of old files in one night, while that takes at most MAX_NIGHTS
@@ -63,13 +64,11 @@ class BackupPool:
             self.folder.mkdir(parents=True, exist_ok=True, mode=0o700)
             part = self.folder / f"{secrets.token_hex(8)}.part"
             try:
-                with part.open("wb") as copy:
+                with durable.synced_file(part) as copy:
                     digest = write_copy(source, copy, self._key)
-                    copy.flush()
-                    os.fsync(copy.fileno())
                 os.utime(part, ns=(stat.st_atime_ns, stat.st_mtime_ns))
                 self.path(digest).parent.mkdir(exist_ok=True, mode=0o700)
-                part.replace(self.path(digest))
+                durable.replace(part, self.path(digest))
             finally:
                 part.unlink(missing_ok=True)
         self._written.add(digest)

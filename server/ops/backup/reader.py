@@ -2,7 +2,6 @@
 
 import gzip
 import json
-import os
 import re
 import shutil
 import tarfile
@@ -21,6 +20,7 @@ from server.gateway.sip.proxy_config import PROXY_FOLDER
 from server.ops.backup.encryption import BackupKey, Undecryptable
 from server.ops.backup.pool import CHUNK, BackupPool, HashingWriter
 from server.store.schema import head
+from signaling.shared import durable
 from signaling.shared.files import children, exists, is_dir, is_symlink
 from voting.translatable import join
 
@@ -220,10 +220,8 @@ def member(archive: tarfile.TarFile, name: str | tarfile.TarInfo) -> IO[bytes]:
 def new_file(path: Path) -> Iterator[IO[bytes]]:
     """Creates a private file, and syncs it to disk after the block."""
     path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
-    with os.fdopen(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb") as file:
+    with durable.synced_file(path) as file:
         yield file
-        file.flush()
-        os.fsync(file.fileno())
 
 
 def is_empty(folder: Path) -> bool:

@@ -152,11 +152,6 @@ def _copy_and_verify(source: Connection, target: Connection, place: str, report:
 
 def _write_marker(marker: Path, *lines: str) -> None:
     save(marker, "\n".join(lines) + "\n", pwd.getpwuid(os.geteuid()).pw_name)
-    folder = os.open(marker.parent, os.O_RDONLY)
-    try:
-        os.fsync(folder)
-    finally:
-        os.close(folder)
 
 
 def _switch_settings(env: Mapping[str, str], file: Path | None, address: str, user: str) -> str:

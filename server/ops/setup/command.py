@@ -50,6 +50,7 @@ from server.ops.setup.stored_state import (
     read_unrestored_warning,
 )
 from signaling.config import default_workers
+from signaling.shared import durable
 from signaling.shared.files import exists, is_file
 from voting.translatable import join
 
@@ -200,13 +201,10 @@ def save(file: Path, text: str, user: str) -> None:
     make_folder(file.parent, user, readable=True)
     draft = file.with_name(f".{file.name}.new")
     draft.unlink(missing_ok=True)
-    descriptor = os.open(draft, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
-    with open(descriptor, "w", encoding="utf-8") as stream:
-        stream.write(text)
-        stream.flush()
-        os.fsync(stream.fileno())
+    with durable.synced_file(draft) as stream:
+        stream.write(text.encode())
     _share(draft, user, 0o640)
-    draft.replace(file)
+    durable.replace(draft, file)
 
 
 def _share(path: Path, user: str, mode: int) -> None:

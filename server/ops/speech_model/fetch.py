@@ -5,7 +5,6 @@ Each revision has a folder of its own. The link `current` leads to the one in us
 
 import fcntl
 import json
-import os
 import re
 import shutil
 import sys
@@ -28,6 +27,7 @@ from server.base.texts import say
 from server.config import Config
 from server.ops.speech_model.hub import FetchFailed, Hub, HubFile
 from server.recordings.recogniser.transducer import trial_error
+from signaling.shared import durable
 from signaling.shared.files import is_dir
 
 DEFAULT_MODEL = "csukuangfj/sherpa-onnx-zipformer-vi-int8-2025-04-20"
@@ -118,12 +118,11 @@ def _activate(link: Path, folder: Path, record: ModelRecord) -> None:
     """Switches the link in one step, and deletes the other revisions."""
     (folder / MODEL_RECORD).write_text(json.dumps(asdict(record)), "utf-8")
     for file in folder.iterdir():
-        with file.open("rb") as data:
-            os.fsync(data.fileno())
+        durable.sync(file)
     new_link = link.with_suffix(".new")
     new_link.unlink(missing_ok=True)
     new_link.symlink_to(folder.name)
-    new_link.replace(link)
+    durable.replace(new_link, link)
     for path in link.parent.iterdir():
         if is_dir(path) and path not in (link, folder):
             shutil.rmtree(path, ignore_errors=True)

@@ -5,7 +5,6 @@ decrypt the recordings, even a backup older than they are. Later keys are stored
 `archive.age`, newest first.
 """
 
-import os
 from contextlib import suppress
 from pathlib import Path
 
@@ -14,6 +13,7 @@ from pyrage import IdentityError, x25519
 from server.base.keys import Keyring, KeysUnusable, mac, read_master, write_secret
 from server.config import Config
 from server.store.core import CoreServices
+from signaling.shared import durable
 from signaling.shared.files import exists
 
 FILE = "archive.age"
@@ -52,12 +52,7 @@ def rotate_archive_key(folder: Path, *also: str) -> None:
     written = folder / f"{FILE}.new"
     written.unlink(missing_ok=True)
     write_secret(written, "".join(f"{line}\n" for line in lines).encode())
-    os.replace(written, folder / FILE)
-    descriptor = os.open(folder, os.O_RDONLY)
-    try:
-        os.fsync(descriptor)  # before anything is wrapped to it
-    finally:
-        os.close(descriptor)
+    durable.replace(written, folder / FILE)  # before anything is wrapped to it
 
 
 def preserve_derived_key(folder: Path) -> None:
