@@ -36,6 +36,7 @@ from server.store.federation import outbox as store
 from server.store.federation import peer_keys, peers
 from server.store.meeting import sessions
 from server.store.tables.federation import OutboxRow, PeerBackoffRow, PeerRow
+from signaling.shared.backoff import Backoff
 
 FIRST_DELAY = 1.0  # seconds
 LONGEST_DELAY = 300.0  # seconds
@@ -115,7 +116,7 @@ def backoff_delay(attempts: int, random: float) -> float:
     It doubles from one second to five minutes. Jitter of a quarter either way keeps cells
     from all retrying at once when their committee comes back.
     """
-    steady = min(LONGEST_DELAY, FIRST_DELAY * 2.0 ** min(attempts, 20))
+    steady = Backoff(FIRST_DELAY, LONGEST_DELAY).after(attempts + 1)
     return steady * (0.75 + 0.5 * random)
 
 

@@ -13,14 +13,14 @@ from server.base.settings.transcription import voice_in
 from server.base.texts import catalogue, say
 from server.config import Config
 from server.documents.papers.voice import VoiceFailed, piper_program, synthesise, synthesise_plainly
+from signaling.shared.backoff import Backoff
 from signaling.shared.files import is_file
 
 TABLE = "telephone_prompt."
 FOLDER = "telephone-prompts"  # in the data folder
 STAMP = ".sources"  # in that folder: a hash of what the prompts were made from
 MAX_SECONDS = 30  # of one recording
-FIRST_BACKOFF = 5.0  # seconds
-MAX_BACKOFF = 300.0  # seconds
+BACKOFF = Backoff(5.0, 300.0)
 log = structlog.get_logger()
 
 
@@ -54,16 +54,17 @@ def voice_fault(config: Config) -> str | None:
 async def prepare_prompts(config: Config) -> Path:
     """Makes the prompts' folder unless it is up to date, trying until it succeeds."""
     folder = prompts_folder(config)
-    pause = FIRST_BACKOFF
+    failures = 0
     while True:
         try:
             await _prepare(config, folder)
         except (VoiceFailed, OSError) as error:
+            failures += 1
+            pause = BACKOFF.after(failures)
             log.error("telephone_prompts_failed", reason=str(error), again_in=pause)
         else:
             return folder
         await asyncio.sleep(pause)
-        pause = min(pause * 2, MAX_BACKOFF)
 
 
 async def _prepare(config: Config, folder: Path) -> None:

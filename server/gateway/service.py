@@ -21,11 +21,12 @@ from server.gateway.app_socket import connect
 from server.gateway.prompts import prepare_prompts, prompts_folder
 from server.gateway.sip.calls import Calls
 from server.gateway.sip.proxy import Proxy
+from signaling.shared.backoff import Backoff
 from signaling.shared.tasks import first_result, spawn
 
 log = structlog.get_logger()
-FIRST_BACKOFF = 0.2  # seconds
-MAX_BACKOFF = 3.0  # seconds
+BACKOFF = Backoff(0.2, 3.0)
+QUIET_FAILURES = 4  # a quick restart of the application is not logged
 
 
 async def serve(config: Config) -> None:
@@ -61,21 +62,21 @@ class _Control:
         self._dialling: set[asyncio.Task[None]] = set()
 
     async def run(self, stop: asyncio.Event) -> None:
-        pause = 0.0
+        failures = 0
         while not stop.is_set():
             try:
                 async with connect(self._config, CONTROL_PATH) as socket:
                     self._handle(socket, await socket.recv())  # the directory
                     log.info("application_connected")
-                    pause = 0.0
+                    failures = 0
                     await first_result(self._receive(socket), self._send_status(socket))
             except* (OSError, WebSocketException) as errors:
-                if pause < MAX_BACKOFF <= pause * 2:  # once, and not for a quick restart
+                if failures == QUIET_FAILURES:
                     log.warning("application_away", reason=str(errors.exceptions[0]))
             finally:
                 self._calls.systems = None
-            pause = min(max(pause * 2, FIRST_BACKOFF), MAX_BACKOFF)
-            await asyncio.sleep(pause)
+            failures += 1
+            await asyncio.sleep(BACKOFF.after(failures))
 
     async def _receive(self, socket: ClientConnection) -> None:
         async for text in socket:

@@ -16,11 +16,10 @@ from server.store import changes, notifications
 from server.store.changes import Change
 from server.store.core import CoreServices
 from server.store.tables.ops import JobStatus
+from signaling.shared.backoff import Backoff
 from signaling.shared.tasks import spawn
 
-FIRST_BACKOFF = 0.5  # seconds; doubled by each failure in a row
-MAX_BACKOFF = 30.0  # seconds
-_MAX_DOUBLINGS = 16  # keeps the power from overflowing after very many failures
+BACKOFF = Backoff(0.5, 30.0)
 SAVE_INTERVAL = 60.0  # seconds; a failure or a recovery is saved at once
 SAVE_DELAY = 1.0  # seconds, so that jobs that end together are saved together
 FALLBACK_POLL_INTERVAL = 0.5  # seconds, while change notifications do not work
@@ -63,11 +62,6 @@ class _Outcome(NamedTuple):
     never_succeeded: bool
     is_failing: bool
     last_error: str
-
-
-def retry_backoff(failures: int) -> float:
-    """Returns the seconds until the next attempt after this many failures in a row."""
-    return min(MAX_BACKOFF, FIRST_BACKOFF * 2.0 ** min(failures - 1, _MAX_DOUBLINGS))
 
 
 class Scheduler:
@@ -178,7 +172,7 @@ class Scheduler:
             old_status = self._statuses[job.name]
             new_status = replace(old_status, last_error_at=now, last_error=_error_name(error))
             failures = runs[part].failures + 1 if part in runs else 1
-            delay = retry_backoff(failures)
+            delay = BACKOFF.after(failures)
         else:
             now = self._clock()
             old_status = self._statuses[job.name]

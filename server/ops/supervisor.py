@@ -26,13 +26,13 @@ import structlog
 from server.base.child_processes import child_command
 from server.ops.forking import ForkedProcess, Forker
 from signaling.endpoint import open_port
+from signaling.shared.backoff import Backoff
 from signaling.shared.tasks import spawn
 
 log = structlog.get_logger()
 
 STOP_SECONDS = 4.0  # from SIGTERM to SIGKILL; all are signalled at once
-FIRST_BACKOFF = 0.1  # seconds before a restart; doubled while it keeps dying
-MAX_BACKOFF = 10.0  # seconds
+BACKOFF = Backoff(0.1, 10.0)  # before restarting a child that keeps dying
 STEADY_SECONDS = 10.0  # a child that lived this long is restarted without any delay
 PROBE_EVERY = 0.1  # seconds; rarer as a start takes longer
 PROBE_AT_LEAST_EVERY = 2.0  # seconds
@@ -173,14 +173,15 @@ class Supervisor:
         await asyncio.gather(*tasks, return_exceptions=True)
 
     async def _keep_running(self, child: Child) -> None:
-        pause = 0.0
+        failures = 0
         while not self._stopping:
             child.started_at = time.monotonic()
             code = await self._run_once(child)
             if self._is_stopping():
                 return
             lifetime = time.monotonic() - child.started_at
-            pause = restart_backoff(lifetime, pause)
+            failures = early_exits(lifetime, failures)
+            pause = BACKOFF.after(failures)
             child.restarts += 1
             log.error("ended", child=child.program.name, status=code, again_in=round(pause, 1))
             child.process = None
@@ -298,11 +299,9 @@ async def _watch(child: Child) -> None:
             failed_probes = 0
 
 
-def restart_backoff(lifetime: float, previous_delay: float) -> float:
-    """The restart delay in seconds, from the child's lifetime and the previous delay."""
-    if lifetime > STEADY_SECONDS:
-        return 0.0
-    return min(MAX_BACKOFF, max(FIRST_BACKOFF, previous_delay * 2))
+def early_exits(lifetime: float, before: int) -> int:
+    """Counts a child's early exits in a row, once it has ended after `lifetime` seconds."""
+    return 0 if lifetime > STEADY_SECONDS else before + 1
 
 
 def _send_signal(child: Child, number: signal.Signals) -> None:

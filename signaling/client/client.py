@@ -15,12 +15,12 @@ from signaling.client.localhost import is_local
 from signaling.client.negotiation import SENT
 from signaling.client.publication import Publication
 from signaling.client.transport import now_ns
+from signaling.shared.backoff import Backoff
 from signaling.shared.tasks import spawn
 
 log = logging.getLogger(__name__)
 
-FIRST_RETRY = 0.1  # a killed engine is back within a second; the client must not be slower
-LAST_RETRY = 0.5
+BACKOFF = Backoff(0.1, 0.5)  # a killed engine is back within a second
 
 
 Token = str | Callable[[], str | Awaitable[str]]
@@ -151,7 +151,7 @@ class HeadlessClient:
         return publication
 
     async def _reconnect_loop(self) -> None:
-        delay = FIRST_RETRY
+        failures = 0
         while True:
             connection = self._connection = Connection(
                 self._handler,
@@ -173,11 +173,11 @@ class HeadlessClient:
                 reason = "internal error"
             self._connection = None
             if connection.joined:
-                delay = FIRST_RETRY
+                failures = 0
                 self._handler.on_closed(reason, False)
             self.failure = reason
-            await asyncio.sleep(delay)
-            delay = min(delay * 1.5, LAST_RETRY)
+            failures += 1
+            await asyncio.sleep(BACKOFF.after(failures))
 
     async def _fresh_token(self) -> str:
         if isinstance(self._token, str):

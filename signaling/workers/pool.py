@@ -13,6 +13,7 @@ from collections.abc import Collection
 from dataclasses import dataclass, field
 
 from signaling.errors import LocalError
+from signaling.shared.backoff import Backoff
 from signaling.shared.tasks import spawn
 from signaling.workers.fork_server import ForkServer
 from signaling.workers.room_store import RoomStore
@@ -27,8 +28,7 @@ STOP_SECONDS = 2.5  # for the workers to disconnect their clients
 SETTLED = 5.0  # a room placed this recently may not exist yet, so it does not count as ended
 ROOM_ALLOWANCE = 0.1  # of a core, until a new room's own load shows
 STARTS_WITHIN = 5.0  # a new worker gets rooms for this long before it is ready; requests wait
-FIRST_BACKOFF = 0.1  # seconds before forking a worker that keeps dying
-MAX_BACKOFF = 10.0  # seconds
+BACKOFF = Backoff(0.1, 10.0)  # before forking a worker that keeps dying
 STEADY = 10.0  # a worker that lived this long is forked again at once
 
 
@@ -199,9 +199,7 @@ class WorkerSlot:
     @property
     def backoff(self) -> float:
         """The seconds to wait before restarting this worker, doubling with repeated crashes."""
-        if self.failures <= 1:
-            return 0.0
-        return float(min(MAX_BACKOFF, FIRST_BACKOFF * 2 ** (self.failures - 2)))
+        return BACKOFF.after(max(self.failures - 1, 0))
 
     def expected(self, now: float) -> float:
         self.fresh = [at for at in self.fresh if now - at < 2 * SETTLED]

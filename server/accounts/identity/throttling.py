@@ -11,6 +11,7 @@ from server.accounts.identity.queries import throttle
 from server.base.errors import TooMany
 from server.base.keys import Keyring
 from server.store.database import Connection
+from signaling.shared.backoff import Backoff
 
 FORGET_AFTER = timedelta(hours=1)
 LONGEST = timedelta(minutes=15)
@@ -56,11 +57,8 @@ def count_attempt(conn: Connection, keys: list[Key], now: datetime) -> None:
     for key, row in rows:
         count = 1 if now - row.last_at > FORGET_AFTER else row.failures + 1
         excess_failures = count - key.limit.free
-        retry_at = (
-            now + min(LONGEST, key.limit.first * 2 ** min(excess_failures, 10))
-            if excess_failures > 0
-            else None
-        )
+        backoff = Backoff(2 * key.limit.first, LONGEST)
+        retry_at = now + backoff.after(excess_failures) if excess_failures > 0 else None
         throttle.record(conn, key.hash, count, now, retry_at)
 
 

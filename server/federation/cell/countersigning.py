@@ -38,10 +38,11 @@ from server.store.database import Connection
 from server.store.federation import outbox, restores, routing
 from server.store.meeting import events as event_store
 from server.store.tables.federation import PeerRow
+from signaling.shared.backoff import Backoff
 from voting.signing import PublicKey, from_base64url
 
 SEND_INTERVAL = timedelta(seconds=10)
-FIRST_RETRY_DELAY = timedelta(seconds=1)  # after a failure; twice as long after each further one
+FIRST_RETRY_DELAY = timedelta(seconds=1)
 ENDED_LATELY = timedelta(days=7)  # the end of an older session is no longer sent
 # Few requests at once to a committee, over connections that stay open: an overloaded server accepts
 # new ones slowly, and cannot tell those that wait to slow down.
@@ -75,11 +76,8 @@ class CountersignProgress:
     def schedule_next(self, now: datetime, failed: bool) -> None:
         """Schedules the next send. Retries start quickly, since a restart is soon over."""
         self.failures = self.failures + 1 if failed else 0
-        pause = (
-            min(SEND_INTERVAL, FIRST_RETRY_DELAY * 2 ** min(self.failures - 1, 8))
-            if failed
-            else SEND_INTERVAL
-        )
+        backoff = Backoff(FIRST_RETRY_DELAY, SEND_INTERVAL)
+        pause = backoff.after(self.failures) if failed else SEND_INTERVAL
         self.due_at = now + pause
 
     async def read_new_entries(self, services: CoreServices) -> None:

@@ -18,11 +18,12 @@ from server.base.gateway_protocol import RefusalCause
 from server.config import Config
 from server.gateway.sip.proxy_config import PROXY_FOLDER, proxy_command, write_proxy_config
 from server.gateway.sip.stack import Stack
+from signaling.shared.backoff import Backoff
 from signaling.shared.tasks import first_result
 
 log = structlog.get_logger()
 PROBE_EVERY = 2.0  # seconds
-MAX_BACKOFF = 30.0  # seconds
+BACKOFF = Backoff(0.5, 30.0)
 MAX_LINE = 1000  # bytes of Kamailio's output
 # The first match counts. A failed handshake shows only in the output, in OpenSSL's words.
 _REFUSAL_LINES: dict[RefusalCause, re.Pattern[bytes]] = {
@@ -42,14 +43,15 @@ class Proxy:
 
     async def run(self) -> None:
         """Starts Kamailio, and restarts it when it exits or hangs, until cancelled."""
-        pause = 0.5
+        failures = 0
         while True:
             # With asyncio's own pipe, waiting for Kamailio would also wait for its workers.
             ours, theirs = socket.socketpair()
             with ours, theirs:
                 status = await self._run_once(ours, theirs)
             self._on_exit()
-            pause = 0.5 if self.ready.is_set() else min(pause * 2, MAX_BACKOFF)
+            failures = 1 if self.ready.is_set() else failures + 1
+            pause = BACKOFF.after(failures)
             self.ready.clear()
             log.error("kamailio_ended", status=status, again_in=pause)
             await asyncio.sleep(pause)

@@ -41,11 +41,11 @@ from server.store.federation import handovers, peers
 from server.verify.recording.destruction import PURPOSE, Certificate, certificate_fault
 from server.verify.recording.manifest import Manifest, read_manifest
 from server.verify.source import lines_of
+from signaling.shared.backoff import Backoff
 from signaling.shared.files import children
 from voting.signing import to_base64url
 
-FIRST_RETRY_DELAY = 10.0  # seconds before the first try
-MAX_RETRY_DELAY = 3600.0  # seconds before later tries; each reads all files
+BACKOFF = Backoff(10.0, 3600.0)  # each try reads all files
 _COMMITTEE_REFUSALS = (
     "recording_held",
     "recording_not_due",
@@ -77,10 +77,10 @@ def mark_destroyed(conn: Connection, certificate: Certificate) -> None:
 
 
 class _Retry(NamedTuple):
-    """When a destruction was last attempted, and the seconds to wait before the next attempt."""
+    """When a destruction was last attempted, and how many attempts there were."""
 
     attempted_at: float = 0.0
-    pause: float = 0.0
+    attempts: int = 0
 
 
 class RecordingDestroyer:
@@ -99,10 +99,9 @@ class RecordingDestroyer:
             assert row.approved is not None
             approval = session_id, row.approved["time"]
             retry = self._retries.get(approval, _Retry())
-            if time.monotonic() < retry.attempted_at + retry.pause:
+            if time.monotonic() < retry.attempted_at + BACKOFF.after(retry.attempts):
                 continue
-            next_pause = min(max(FIRST_RETRY_DELAY, 2 * retry.pause), MAX_RETRY_DELAY)
-            self._retries[approval] = _Retry(time.monotonic(), next_pause)
+            self._retries[approval] = _Retry(time.monotonic(), retry.attempts + 1)
             try:
                 await self.services.database.read(gate.require_open)
                 if not row.certificate:

@@ -10,6 +10,7 @@ from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, rule, run_state_machine_as_test
 
 from server.recordings.retention import destruction
+from signaling.shared.backoff import Backoff
 from tests.server.communes.model import Session
 from tests.server.communes.province import Province
 from tests.server.communes.rules import Communes, draw_step
@@ -89,7 +90,7 @@ def province(tmp_path_factory: pytest.TempPathFactory) -> Province:
 @pytest.fixture(autouse=True)
 def destruction_retries_at_once(monkeypatch: pytest.MonkeyPatch) -> None:
     """Removes the destruction job's retry delay, which would count in real time."""
-    monkeypatch.setattr(destruction, "FIRST_RETRY_DELAY", 0)
+    monkeypatch.setattr(destruction, "BACKOFF", Backoff(0.0, 0.0))
 
 
 @pytest.mark.timeout(240 * (EXAMPLES + 1))

@@ -9,6 +9,7 @@ from server.config import Config
 from server.gateway import prompts
 from server.gateway.media.codecs import MIX_RATE, read_sound
 from server.gateway.prompts import prepare_prompts, prompt_texts, prompts_folder, voice_fault
+from signaling.shared.backoff import Backoff
 from tests.support.call_signals import share_of, tone
 from tests.support.settings import GATEWAY_ON, settings
 
@@ -37,7 +38,7 @@ async def test_a_replaced_recording_is_played(config, tmp_path):
 async def test_a_truncated_recording_is_named_and_telephones_stay_off_until_it_is_replaced(
     config, tmp_path, length, monkeypatch
 ):
-    monkeypatch.setattr(prompts, "FIRST_BACKOFF", 0.01)
+    monkeypatch.setattr(prompts, "BACKOFF", Backoff(0.01, 1.0))
     (tmp_path / f"{FIRST}.wav").write_bytes(recording(700)[:length])
     assert f"{FIRST}.wav" in voice_fault(config)
     preparing = asyncio.create_task(prepare_prompts(config))

@@ -16,13 +16,14 @@ from server.base.keys import new_id
 from server.config import Config
 from server.jobs import queries as queries_jobs
 from server.jobs import scheduler
-from server.jobs.scheduler import Job, Scheduler, retry_backoff
+from server.jobs.scheduler import BACKOFF, Job, Scheduler
 from server.store import changes, key_values, notifications
 from server.store.composition import build_core
 from server.store.core import CoreServices
 from server.store.database import Connection, Database
 from server.store.tables.ops import JobStatus
 from server.store.tables.people import cell
+from signaling.shared.backoff import Backoff
 from tests.support.waiting import until
 
 QUIET = 0.4  # seconds in which a needless run would have happened
@@ -165,7 +166,7 @@ async def test_job_reruns_at_requested_time_or_maximum_interval(services: CoreSe
 async def test_failing_job_backs_off_alone_and_error_is_persisted(
     services: CoreServices, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(scheduler, "FIRST_BACKOFF", 0.05)
+    monkeypatch.setattr(scheduler, "BACKOFF", Backoff(0.05, 30.0))
     attempts, others = Runs(), Runs()
 
     async def fail() -> None:
@@ -190,7 +191,7 @@ async def test_failing_job_backs_off_alone_and_error_is_persisted(
 
 
 def test_job_backoff_doubles_up_to_thirty_seconds() -> None:
-    assert [retry_backoff(n) for n in (1, 2, 3, 7, 10**6)] == [0.5, 1, 2, 30, 30]
+    assert [BACKOFF.after(n) for n in (0, 1, 2, 3, 7, 10**6)] == [0, 0.5, 1, 2, 30, 30]
 
 
 async def test_job_status_is_not_rewritten_on_every_run(services: CoreServices) -> None:

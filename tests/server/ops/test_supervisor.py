@@ -16,12 +16,13 @@ import pytest
 
 from server.ops import process_probes
 from server.ops.supervisor import (
+    BACKOFF,
     STOP_SECONDS,
     NotHealthy,
     Program,
     Supervisor,
     bind_errno,
-    restart_backoff,
+    early_exits,
 )
 from tests.support.ports import free_port
 from tests.support.waiting import until_blocking
@@ -131,12 +132,9 @@ async def test_supervisor_gives_up_at_once_on_missing_executable(
 
 
 def test_restart_backoff_grows_only_for_crash_looping_child() -> None:
-    assert restart_backoff(lifetime=60, previous_delay=5) == 0
-    pauses = [0.0]
-    for _ in range(9):
-        pauses.append(restart_backoff(lifetime=1, previous_delay=pauses[-1]))
-    assert pauses[1:4] == [0.1, 0.2, 0.4]
-    assert pauses[-1] == 10
+    assert BACKOFF.after(early_exits(lifetime=60, before=5)) == 0
+    pauses = [BACKOFF.after(early_exits(lifetime=1, before=count)) for count in (0, 1, 2, 8)]
+    assert pauses == [0.1, 0.2, 0.4, 10]
 
 
 async def test_connections_wait_while_child_process_restarts(tmp_path: Path) -> None:
