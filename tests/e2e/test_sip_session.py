@@ -152,6 +152,7 @@ async def recess_silences_both_until_they_press_a_key(session):
         hall.command("sndcode", "*")
         telephone.type("6")
 
+    telephone.type("6")  # a hold leaves the caller muted
     await until(lambda: all(heard().values()))
     await give(session.chair, "recess")
     await until(lambda: not any(heard().values()))
