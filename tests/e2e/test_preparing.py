@@ -119,7 +119,7 @@ async def a_newcomer_gets_in(stack: Stack, browser: Browser, chung: Screen) -> N
     await phone.page.goto("about:blank")
     await phone.page.goto(link)
     await phone.sees("Chào đồng chí Mùa Thị Dợ")
-    await phone.look("25-one-time-link")
+    await phone.look("25-one-time-link/sign-in")
     await choose_password(phone.page, PASSWORD)
     await with_a_new_authenticator(phone)
     no_complaints(phone)

@@ -140,7 +140,7 @@ SHOWN = (
     Shown(
         "the roster, invitations and ways back in",
         "leader administrator",
-        """CsvPreview Invitation LatestList Member MemberEffects Members Recovery RecoveryFacts
+        """Invitation LatestList Member MemberEffects Members Recovery RecoveryFacts
         Reset WaitingBrowser onboarding.download_findings""",
     ),
     Shown(
@@ -151,7 +151,7 @@ SHOWN = (
     Shown(
         "sign-ins, changes of access, and the words of searches",
         "administrator",
-        """Audit BodyDetail FirstSteps Followers InvitationProgress InvitationsMade Keepings
+        """BodyDetail FirstSteps Followers InvitationProgress InvitationsMade Keepings
         ReaderRecord Resets RestoreReview SecurityLogPage SecurityLogStatus Staff StaffAdded
         onboarding.download_absent onboarding.download_cards security_log.export""",
     ),

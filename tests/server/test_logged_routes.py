@@ -45,7 +45,7 @@ notices: mark_seen open_notice receive_report remind send upload_file withdraw
 onboarding: remind_of_test upload_list
 opinions: answer ask_for_link open_opinion send
 peers: exchange_formats receive_address set_peer_contact
-people: change_cell create_authorisation create_cell delete_cell preview_csv
+people: change_cell create_authorisation create_cell delete_cell
 portal: board_socket check_again continue_verification explain receive_attachment
     receive_recording_file receive_recording_offer request_full_recording review take_issued
 privacy: mark_notice_shown show_guest_notice

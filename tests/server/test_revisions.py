@@ -27,7 +27,7 @@ ALONE = {
 # Requests and commands that add an entry, ask a question or perform an act. None is a form
 # that was filled from a stored record. A new one extends `Edit` or is listed here.
 NOT_EDITS = """
-    AdviceBody AskBody AuthorisationBody CopyBody CsvBody DecisionBody DeviceKeyBody
+    AdviceBody AskBody AuthorisationBody CopyBody DecisionBody DeviceKeyBody
     DispatchAnswerBody DisposalBody EnrolBody FilingBody KeepingBody NewKeyBody PurposeBody ReadBody
     ReasonBody RemarkBody ReminderBody RemovalBody ReplyBody ResendBody ResetBody ReviewBody
     MemberChange PastedDraftBody PaperReceivedBody DeviceTestResult TypedDraftBody

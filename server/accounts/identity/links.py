@@ -23,7 +23,6 @@ from server.accounts.identity.recovery import HOST_RESET
 from server.base import passkey_checks
 from server.base.errors import BadInput, Conflict, Forbidden, Refused
 from server.base.keys import new_id, token_hash
-from server.base.model import Done
 from server.base.names import normalise_name, normalise_phone
 from server.base.times import vietnam_day
 from server.http.call import Call
@@ -89,20 +88,6 @@ def _preview(conn: Connection, call: Call[models.LinkToken]) -> models.LinkPrevi
     )
 
 
-async def use_one_time_link(call: Call[models.OneTimeLinkBody]) -> Done:
-    """Sets the password of the account the link is for, or makes the first administrator."""
-    database = call.services.database
-    tries = [throttling.key(call.services.keys, throttling.LINK, client_address(call.request))]
-    await database.write(throttling.count_attempt, tries, call.now)
-    link = await database.read(_usable_link, call.body.token, call.now)
-    chosen_credentials = await _read_credentials(call, link, call.body)
-    # This route cannot take a card's code, so an invitation's card stays as the second factor.
-    keeps_card = link.purpose == INVITATION
-    account_id = await database.write(_spend, call, call.body.token, chosen_credentials, keeps_card)
-    await _after_use(call, link, account_id, tries)
-    return Done()
-
-
 async def sign_in_by_link(
     call: Call[models.LinkSignInBody],
 ) -> Annotated[Response, models.LinkSignIn]:
@@ -145,7 +130,7 @@ async def sign_in_by_link(
         return account_id, None
 
     account_id, step = await database.write(write)
-    await _after_use(call, link, account_id, [])
+    await _after_use(call, link, account_id)
     return with_cookie(call, models.LinkSignIn(step=step), cookie)
 
 
@@ -186,7 +171,7 @@ def _new_passkey(
 
 
 async def _read_credentials(
-    call: Call, link: OneTimeLinkRow, body: models.OneTimeLinkBody | models.LinkSignInBody
+    call: Call, link: OneTimeLinkRow, body: models.LinkSignInBody
 ) -> _Chosen:
     name = normalise_name(body.name or "") or ""
     phone = normalise_phone(body.phone or "") or ""
@@ -264,9 +249,7 @@ def _take_factor(
     return "passkey"
 
 
-async def _after_use(
-    call: Call, link: OneTimeLinkRow, account_id: str, tries: list[throttling.Key]
-) -> None:
+async def _after_use(call: Call, link: OneTimeLinkRow, account_id: str) -> None:
     """Also forgets the owner's failed attempts with the credentials that they had lost."""
     if link.purpose == HOST_RESET:  # a command cannot write to a session's log
         await revoke_device_keys(call.services, account_id, "reset", call.now)
@@ -279,4 +262,4 @@ async def _after_use(
         throttling.key(keys, throttling.SOURCE_ACCOUNT, source, account_id),
         throttling.key(keys, throttling.FACTOR, account_id),
     ]
-    await call.services.database.write(throttling.record_success, tries + throttle_keys, call.now)
+    await call.services.database.write(throttling.record_success, throttle_keys, call.now)

@@ -207,15 +207,6 @@ class NewPasswordBody(Model):
     new_password: str
 
 
-class OneTimeLinkBody(Model):
-    """First administrator, or a person whose reset two people approved."""
-
-    token: str
-    new_password: str
-    name: str | None = None
-    phone: str | None = None
-
-
 class LinkToken(Model):
     token: str = Field(repr=False)
 

@@ -46,7 +46,6 @@ ROUTES = [
     Route("POST", "/api/me/password", Who.SIGNED_IN, api.change_password, logs="password.change", when_locked="refused"),
     Route("GET", "/api/me/sign-ins", Who.SIGNED_IN, api.list_sign_ins, when_locked="refused"),
     Route("DELETE", "/api/me/sign-ins/{sign_in_id}", Who.SIGNED_IN, api.revoke_sign_in, logs="sign_in.revoke", when_locked="refused"),
-    Route("POST", "/api/one-time-link", Who.ANYONE, links.use_one_time_link, logs="link.*"),
     Route("POST", "/api/one-time-link/preview", Who.ANYONE, links.preview_link),
     Route("POST", "/api/one-time-link/sign-in", Who.ANYONE, links.sign_in_by_link, logs="link.*"),
     Route("POST", "/api/members/{member_id}/invitation", Who.INVITER_OF_MEMBER, recovery.invite, logs="invite"),

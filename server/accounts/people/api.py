@@ -10,7 +10,6 @@ from server.accounts.identity import consent
 from server.accounts.people import members, models
 from server.accounts.people.approvals import write_or_ask
 from server.accounts.people.cited_documents import validate_document
-from server.accounts.people.member_import import import_members
 from server.accounts.people.party_dates import probation_ends
 from server.accounts.people.roster import eligibility_view, in_roster_order
 from server.base.errors import BadInput, Conflict, NotFound
@@ -31,8 +30,6 @@ from server.store.database import Connection
 from server.store.federation import permits
 from server.store.meeting import convening
 from server.store.tables.people import AuthorisationRow, RoleRow
-
-AUDIT_LINES = 500
 
 
 async def list_cells(call: Call) -> models.Cells:
@@ -171,14 +168,6 @@ async def change_roles(call: Call[models.RolesBody]) -> models.Member:
     return (await _member_view(call, member_id)).model_copy(update={"roles_waiting": waiting})
 
 
-async def preview_csv(call: Call[models.CsvBody]) -> models.CsvPreview:
-    return await _import(call, keep=False)
-
-
-async def import_csv(call: Call[models.CsvBody]) -> models.CsvPreview:
-    return await _import(call, keep=True)
-
-
 async def list_authorisations(call: Call) -> models.Authorisations:
     def read(conn: Connection) -> models.Authorisations:
         authorisations = []
@@ -227,23 +216,8 @@ async def show_eligibility(call: Call) -> models.EligibilityView:
     return eligibility_view(current, rules, _today(call))
 
 
-async def show_audit(call: Call) -> models.Audit:
-    rows = await call.services.database.read(store.audit_lines, AUDIT_LINES)
-    return models.Audit(
-        lines=[
-            models.AuditLine(at=row.at, who=row.name or "", action=row.action, subject=row.subject)
-            for row in rows
-        ]
-    )
-
-
 def _today(call: Call) -> date:
     return call.now.astimezone(VIETNAM).date()
-
-
-async def _import(call: Call[models.CsvBody], *, keep: bool) -> models.CsvPreview:
-    cell_id = call.path["cell_id"]
-    return await import_members(call.services.database, call.actor, cell_id, call.body, keep=keep)
 
 
 def _cell(row: CountedCell, body_id: str, root: str) -> models.Cell:

@@ -125,37 +125,6 @@ class RolesBody(Edit):
     roles: list[Role]
 
 
-class CsvBody(Model):
-    """A list of people: pasted, or the bytes of a file of any usual kind in base64."""
-
-    text: str = ""
-    file: str = ""
-    kind: MemberKind | None = None  # default for people whose kind the list does not give
-    # Whether the client shows `notes` before importing. If not, warnings become errors.
-    notes_shown: bool = False
-    without_wrong: bool = False  # import the valid lines and skip the others
-    only_cell: str = ""  # one of the preview's `cells`: take only its rows
-
-
-class CsvLine(Model):
-    line: int
-    name: str
-    phone: str
-    kind: InterfaceText
-    errors: list[InterfaceText]
-    notes: list[InterfaceText]  # warnings about how this line will be imported
-
-
-class CsvPreview(Model):
-    lines: list[CsvLine]
-    errors: int
-    written: int
-    notes: list[InterfaceText]  # how the file was interpreted, and what was ignored
-    guesses: list[InterfaceText]  # what must be reviewed first, such as names in another font
-    asks_kind: bool  # the list does not say who is official: `kind` does
-    cells: list[str]  # the cells named in the list, unless it names only this one
-
-
 class Authorisation(Model):
     """The upper committee's permission to meet online."""
 
@@ -203,17 +172,6 @@ class EligibilityView(Model):
     rule_version: str
     share: InterfaceText  # that gives `needed`, as display text
     source: InterfaceText  # the documents that set the test
-
-
-class AuditLine(Model):
-    at: datetime
-    who: str
-    action: str
-    subject: str
-
-
-class Audit(Model):
-    lines: list[AuditLine]
 
 
 class RuleChoice(Model):

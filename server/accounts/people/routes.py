@@ -1,7 +1,6 @@
 """Routes for cells, members and rulings."""
 
 from server.accounts.people import api, approvals, rules_api
-from server.http.rate_limits import IMPORT_RATE, PREVIEW_RATE
 from server.http.routing import Route, StepUp, Who
 
 ROUTES = [
@@ -17,8 +16,6 @@ ROUTES = [
     Route("POST", "/api/members/{member_id}/account-request", Who.KEEPER_OF_MEMBER, api.request_account, logs="approval.ask"),
     Route("DELETE", "/api/members/{member_id}", Who.KEEPER_OF_MEMBER, api.delete_member, logs="member.delete"),
     Route("PUT", "/api/members/{member_id}/roles", Who.ADMINISTRATOR_OF_MEMBER, api.change_roles, StepUp.RECENT, logs="role.* approval.ask"),
-    Route("POST", "/api/cells/{cell_id}/members/csv/preview", Who.CELL_KEEPER, api.preview_csv, max_body=8 * 1024 * 1024, rate=PREVIEW_RATE),
-    Route("POST", "/api/cells/{cell_id}/members/csv", Who.CELL_KEEPER, api.import_csv, max_body=8 * 1024 * 1024, rate=IMPORT_RATE, logs="member.import"),
     Route("GET", "/api/cells/{cell_id}/authorisations", Who.CELL_LEADER, api.list_authorisations),
     Route("POST", "/api/cells/{cell_id}/authorisations", Who.CELL_LEADER, api.create_authorisation),
     Route("GET", "/api/cells/{cell_id}/eligibility", Who.CELL_LEADER, api.show_eligibility),
@@ -28,5 +25,4 @@ ROUTES = [
     Route("GET", "/api/admin/bodies/{body_id}/rules", Who.ADMINISTRATOR_OF_BODY, rules_api.show_rules),
     Route("POST", "/api/admin/bodies/{body_id}/rulings", Who.ADMINISTRATOR_OF_BODY, rules_api.rule_on, StepUp.RECENT, logs="rule.decide"),
     Route("POST", "/api/admin/bodies/{body_id}/rulings/{ruling_id}/withdraw", Who.ADMINISTRATOR_OF_BODY, rules_api.withdraw_ruling, StepUp.RECENT, logs="rule.withdraw"),
-    Route("GET", "/api/admin/audit", Who.ADMINISTRATOR, api.show_audit),
 ]  # fmt: skip

@@ -3,7 +3,6 @@
 from server.accounts.people.lists.organisation import Organisation, Person, Source
 from server.accounts.people.lists.party_cells import key_of
 from server.accounts.people.lists.places import Place, normalise_code
-from server.accounts.people.lists.rows import MAX_LINES
 from server.accounts.people.members import is_leader, locked_cell
 from server.accounts.people.models import MemberBody
 from server.accounts.people.roster_writer import RosterWriter
@@ -14,6 +13,7 @@ from server.ops.onboarding.outcome import Outcome
 from server.store.caller import Actor
 from server.store.database import Connection
 
+MAX_LINES = 300  # three times the largest cells; all are one transaction, of about a second
 _COUNT_BY_EFFECT = {"added": "members", "changed": "corrected", "unchanged": "unchanged"}
 
 

@@ -11,12 +11,10 @@ from sqlalchemy import Connection, case, delete, exists, func, insert, select, u
 from server.base.names import stored_phone_forms
 from server.store import key_values, revocations
 from server.store.accounts import member_periods
-from server.store.accounts.security_log import FAILED, SIGN_IN
 from server.store.columns import tables_tagged
 from server.store.rows import Values, fetch_all, fetch_first, is_referenced
 from server.store.tables.accounts import (
     AccountRow,
-    AuditRow,
     account,
     audit,
     factor,
@@ -281,20 +279,3 @@ def authorisations(conn: Connection, cell_id: str) -> Sequence[AuthorisationRow]
 
 def create_authorisation(conn: Connection, row: AuthorisationRow) -> None:
     conn.execute(insert(authorisation).values(**asdict(row)))
-
-
-@dataclass(frozen=True, slots=True)
-class NamedAuditEntry(AuditRow):
-    name: str | None  # of the account that acted
-
-
-def audit_lines(conn: Connection, limit: int) -> Sequence[NamedAuditEntry]:
-    """Returns the newest changes in the security log, each with the actor's name."""
-    query = (
-        select(audit, account.c.name)
-        .select_from(audit.outerjoin(account, account.c.id == audit.c.account_id))
-        .where(*(~audit.c.action.startswith(prefix) for prefix in (SIGN_IN, FAILED)))
-        .order_by(audit.c.n.desc())
-        .limit(limit)
-    )
-    return fetch_all(conn, NamedAuditEntry, query)

@@ -58,7 +58,7 @@ class Browser:
     def use_link(self, link: str, phone: str, password: str) -> Login | None:
         """Redeems a one-time link with a new password and authenticator; None if refused."""
         body = {"token": link.rpartition("#")[2], "new_password": password}
-        if not accepted(self.send("POST", "/one-time-link", body)):
+        if not accepted(self.send("POST", "/one-time-link/sign-in", body)):
             return None
         ok(self._give_password(Login(phone, password)))
         secret = self.post("/sign-in/totp")["secret"]

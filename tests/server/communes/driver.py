@@ -112,9 +112,7 @@ class Driver:
                 accepted(self.official("administrator", "cells").send("POST", path, body))
             case "cell's list":
                 text = f"Họ và tên,Số điện thoại\n{body['name']},{body['phone']}"
-                secretary.post(
-                    f"{path}/csv", {"text": text, "kind": "official", "notes_shown": True}
-                )
+                self._upload(secretary, f"/cells/{self.records.ids[cell]}/list", text)
 
     def import_list(self, person: str, cell: str) -> None:
         """Imports a province-wide member list that places the person in that cell."""
@@ -128,14 +126,19 @@ class Driver:
             f"{row['name']},{row['phone']}"
             for row, home in rows
         ]
-        upload = {"files": {"file": ("list.csv", "\n".join(lines))}, "data": {"kind": "official"}}
-        list_id = administrator.post("/admin/list", **upload)["latest"]["id"]
+        is_imported = self._upload(administrator, "/admin/list", "\n".join(lines))
+        assert is_imported, administrator.get("/admin/list")
+
+    def _upload(self, browser: Browser, path: str, text: str) -> bool:
+        """Uploads a list and confirms it. Returns whether it passed the check."""
+        upload = {"files": {"file": ("list.csv", text)}, "data": {"kind": "official"}}
+        list_id = browser.post(path, **upload)["latest"]["id"]
         # The job would start a process for each of these two calls.
-        services = administrator.server.services
+        services = browser.server.services
         handle_list(services.database, services.keys, list_id, self.clock())
-        answer = administrator.send("POST", "/admin/list/import", {"id": list_id})
-        assert answer.is_success, administrator.get("/admin/list")
+        is_confirmed = accepted(browser.send("POST", f"{path}/import", {"id": list_id}))
         handle_list(services.database, services.keys, list_id, self.clock())
+        return is_confirmed
 
     def leave(self, person: str, cell: str, reason: str) -> None:
         body = member_body(person, PHONES[person]) | {"left_at": self.today, "left_reason": reason}

@@ -12,7 +12,6 @@ from structlog.testing import capture_logs
 from server.base.errors import BadInput, Refused
 from server.base.keys import Keyring, fingerprint
 from server.federation.peers import pairing
-from server.store.accounts import people
 from server.store.federation import peers as store
 from server.verify import findings
 from tests.support.authority import Authority
@@ -28,6 +27,7 @@ from tests.support.installations import (
     signed_post,
 )
 from tests.support.meeting import START
+from tests.support.security_log import audit_lines
 from tests.support.waiting import until
 from voting.signing import PrivateKey, PublicKey, to_base64url
 
@@ -53,7 +53,9 @@ async def test_peer_requests_are_refused_until_pairing_is_confirmed(
         assert known.json()["code"] == "bad_fields"
         [line] = [
             line
-            for line in ok(await upper_admin.get("/api/admin/audit"))["lines"]
+            for line in ok(await upper_admin.post("/api/admin/security-log/search", json={}))[
+                "lines"
+            ]
             if line["action"] == "peer.confirm"
         ]
         assert listed[0]["fingerprint"] in line["subject"]
@@ -114,7 +116,7 @@ async def test_report_is_delivered_after_committee_address_is_updated(
         moved = ok(await administrator.post(path, json={"url": committee.url + "/"}))
         assert (moved["url"], moved["key_id"]) == (committee.url, upper.seal.key_id)
         await until(lambda: cell_side.events("report-received"))
-    (line, *_) = await database.read(people.audit_lines, 1)
+    (line, *_) = await database.read(audit_lines, 1)
     assert (line.action, line.subject) == (
         "peer.move",
         f"Đảng ủy xã Thử: http://127.0.0.1:9 → {committee.url}",

@@ -139,7 +139,11 @@ class Person:
 
     async def use_link(self, link: str, **more: str) -> None:
         token = link.partition("#")[2]
-        ok(await self("POST", "one-time-link", token=token, new_password=NEW_PASSWORD, **more))
+        ok(
+            await self(
+                "POST", "one-time-link/sign-in", token=token, new_password=NEW_PASSWORD, **more
+            )
+        )
 
     async def change_password(self) -> None:
         ok(await self("POST", "me/password", old_password=PASSWORD, new_password=NEW_PASSWORD))
@@ -626,7 +630,9 @@ async def test_restore_at_any_step_of_a_recovery_keeps_the_old_phone_out(
     assert (await member("GET", "me")).status_code == 401
     assert await member.sign_in() == "wrong_password"
     assert ok(await cell.admin("POST", "recovery/progress", secret=secret))["state"] == "ended"
-    reused = await cell.admin("POST", "one-time-link", token=token, new_password=NEW_PASSWORD)
+    reused = await cell.admin(
+        "POST", "one-time-link/sign-in", token=token, new_password=NEW_PASSWORD
+    )
     assert reused.json()["code"] == "link_unknown"
     stated = await cell.site.services.database.read(recoveries.since, SESSION, began)
     assert all(row.verifier_name for row in stated), "a lock is no recovery by the host's command"

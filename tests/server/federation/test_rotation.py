@@ -20,7 +20,6 @@ from server.http.peer_signatures import signed_headers
 from server.ops.key_rotation import RotationRefused, rotate_key
 from server.ops.queries import heartbeats
 from server.oversight.exports.cell import write_export
-from server.store.accounts import people
 from server.store.database import Database
 from server.store.federation import peer_keys
 from server.store.federation import peers as store
@@ -29,6 +28,7 @@ from tests.server.federation.rotation import keys, new_unsigned_key, tell
 from tests.server.federation.worker_process import START_SECONDS, ended, started
 from tests.support.installations import SESSION, Installation, introduce, ok, signed_post
 from tests.support.meeting import Meeting, convened
+from tests.support.security_log import audit_lines
 from tests.support.waiting import until
 from voting.signing import PrivateKey, statement_hash, to_base64url
 from voting.succession import Rotation, successors
@@ -62,7 +62,7 @@ async def everything(side: Installation) -> Any:
 
 async def actions(side: Installation) -> list[str]:
     assert side.services
-    return [line.action for line in await side.services.database.read(people.audit_lines, 50)]
+    return [line.action for line in await side.services.database.read(audit_lines, 50)]
 
 
 @pytest.mark.logs("peers.receive_key_rotation")

@@ -241,7 +241,10 @@ async def test_commune_without_chosen_committee_raises_alarm_and_sends_nothing(u
         for reader in (secretary, administrator):
             (notice,) = ok(await reader.get("/api/me/notices"))["notices"]
             assert "Đảng ủy xã Thung" in notice["text"]
-        assert "peer.choose" in (await administrator.get("/api/admin/audit")).text
+        assert (
+            "peer.choose"
+            in (await administrator.post("/api/admin/security-log/search", json={})).text
+        )
         witness = ok(await secretary.get("/api/me"))["installation"]["witness"]
         assert witness["key_id"] == unchosen.valley.services.keys.seal.key_id
         assert (await unchosen.choose("valley", None)).json()["code"] == "committee_needed"

@@ -35,6 +35,7 @@ from tests.support.installations import (
     signed_post,
 )
 from tests.support.restoring import backed_up, restored
+from tests.support.security_log import audit_lines
 
 pytestmark = pytest.mark.slow(slice=11)
 
@@ -173,7 +174,7 @@ async def test_binding_province_ruling_reaches_cell_through_commune(
     assert (await pass_down())["value"] == "100"
     ok(await top.post(top.root, f"rulings/{received['id']}/withdraw", reason="Ghi nhầm"))
     assert (await pass_down())["value"] == "60"
-    assert "Ghi nhầm" in (await cells.read(people.audit_lines, 1))[0].subject
+    assert "Ghi nhầm" in (await cells.read(audit_lines, 1))[0].subject
 
 
 async def test_first_sync_places_cells_by_body_code_or_name_then_committee_decides(

@@ -71,7 +71,11 @@ def test_backward_clock_or_overfull_bucket_grants_no_extra_tokens() -> None:
 
 
 def test_rate_limit_allows_ten_roster_import_previews_in_a_row() -> None:
-    (look,) = (route.rate for route in ROUTES if route.path.endswith("/members/csv/preview"))
+    (look,) = (
+        route.rate
+        for route in ROUTES
+        if (route.method, route.path) == ("POST", "/api/cells/{cell_id}/list")
+    )
     rates = RateLimiter(lambda: 0.0)
     for _ in range(10):
         rates.require("secretary", look)

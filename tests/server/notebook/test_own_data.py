@@ -10,7 +10,6 @@ from sqlalchemy import Column, Connection, Table
 
 from server.notebook.privacy.download_tables import COPIED, DERIVED, LEFT_OUT, NAMES_NOBODY
 from server.oversight.desk.indexing import Indexer
-from server.store.accounts import people
 from server.store.caller import Principal
 from server.store.columns import UtcDateTime, whole_schema
 from server.store.rows import insert_if_absent
@@ -18,6 +17,7 @@ from tests.server.notebook.assigned_tasks import with_tasks
 from tests.support import convening
 from tests.support.convening import Cell
 from tests.support.desk import NOW, Desk
+from tests.support.security_log import audit_lines
 from tests.support.site import PASSWORD, Site
 
 cell = convening.cell
@@ -182,7 +182,7 @@ async def test_download_is_logged_limited_and_needs_a_fresh_factor(tmp_path: Pat
         assert [answer.status_code for answer in answers] == [200] * 5 + [429]
         assert answers[0].headers["content-disposition"].startswith("attachment")
         assert "10.1.2.3" in answers[0].text
-        logged = await site.services.database.read(people.audit_lines, 100)
+        logged = await site.services.database.read(audit_lines, 100)
         by = [row.account_id for row in logged if row.action == "account.data_downloaded"]
         assert by == [account_id] * 5
         site.clock.forward(minutes=11)

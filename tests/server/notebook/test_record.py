@@ -15,6 +15,7 @@ from tests.support import convening, hall
 from tests.support.convening import Cell
 from tests.support.desk import Desk
 from tests.support.live_session import SESSION, enter
+from tests.support.security_log import audit_lines
 
 cell = convening.cell
 RECORD = "/api/members/{member_id}/record"
@@ -62,14 +63,14 @@ async def test_former_member_sees_own_attendance_but_no_tasks_or_session_titles(
 
 async def test_member_sees_who_read_their_record_but_audit_log_omits_it(cell: Cell) -> None:
     desk, sen = cell.desk, cell.members[3].id
-    audit = await desk.services.database.read(people.audit_lines, 100)
+    audit = await desk.services.database.read(audit_lines, 100)
     for leader in (0, 0, 1):
         cell.become(leader)
         assert (await desk("GET", RECORD, member_id=sen)).readers == []
     await desk("POST", f"{RECORD}/entries", BADGE, member_id=sen)
     readers = {(row.name, row.own, row.times) for row in (await own(cell, 3)).readers}
     assert readers == {("Lò Văn A", False, 2), ("Lò Văn B", False, 1), ("Lò Văn D", True, 1)}
-    assert await desk.services.database.read(people.audit_lines, 100) == audit
+    assert await desk.services.database.read(audit_lines, 100) == audit
     await desk.administer()
     assert (await desk("GET", "/api/me/record")).records == []
 

@@ -94,7 +94,7 @@ async def test_command_line_pairs_installations_and_reports_their_health(
         await send_once(site.services, "formats", "health")
     async with await province.officer("administrator") as administrator:
         first, second = ok(await administrator.get("/api/admin/peers/health"))["installations"]
-        audit = ok(await administrator.get("/api/admin/audit"))["lines"]
+        audit = ok(await administrator.post("/api/admin/security-log/search", json={}))["lines"]
     assert (
         sum(row["action"] == "peer.confirm" and "dòng lệnh" in row["subject"] for row in audit) == 2
     )

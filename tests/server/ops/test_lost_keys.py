@@ -46,7 +46,7 @@ async def test_replacing_lost_keys_keeps_installation_id_and_resets_credentials(
         assert link
         chosen = {"token": link.partition("#")[2], "new_password": NEW_PASSWORD}
         who = {"name": "Đinh Thị Vân", "phone": ADMINISTRATOR}
-        await browser.ok("POST", "/api/one-time-link", chosen | who)
+        await browser.ok("POST", "/api/one-time-link/sign-in", chosen | who)
         assert len(await after.services.database.read(accounts.administrator_ids)) == 1
         signing_in = {"phone": ADMINISTRATOR, "password": NEW_PASSWORD}
         assert (await browser.ok("POST", "/api/sign-in/password", signing_in))["enrol"]

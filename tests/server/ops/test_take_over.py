@@ -49,7 +49,7 @@ async def test_take_over_revokes_cookies_and_links_and_notifies_leaders(
 
     async def use(invitation: dict[str, str]) -> int:
         body = {"token": invitation["link"].partition("#")[2], "new_password": PASSWORD}
-        return (await village.browser()("POST", "/api/one-time-link", body)).status_code
+        return (await village.browser()("POST", "/api/one-time-link/sign-in", body)).status_code
 
     old, backup_at = await leader.ok("POST", f"{invite}/invitation"), village.clock()
     await village.services.database.write(mark_copy, backup_at)

@@ -135,7 +135,7 @@ def _tables(sheets: list[Sheet]) -> tuple[list[Table], list[str]]:
     tables = []
     unread_sheets = []
     for sheet in sheets:
-        table = find_table(sheet, organisation=True)
+        table = find_table(sheet)
         if table is not None:
             tables.append(table)
         elif sheet.rows and sheet.name:
@@ -182,7 +182,7 @@ class _Reading:
             text = say("csv.column_twice", column=shorten(table.twice, 40))
             listing.findings.append(Finding("error", Source(sheet), text))
             return
-        reader = TableReader(table, [], self._today, self._kind)
+        reader = TableReader(table, self._today, self._kind)
         section: MemberKind | None = None
         for row in map(with_name, table.rows):
             source = Source(sheet, row.line, shorten(row.cells["name"], 80))
@@ -299,11 +299,10 @@ class _Reading:
         self, reader: TableReader, row: Row, source: Source, kind: MemberKind | None
     ) -> MemberBody | None:
         """Parses a person's row and records its errors and notes. Returns None if it is invalid."""
-        parsed_line = reader.line(row, kind, {})
+        parsed_line = reader.line(row, kind)
         errors = [say("csv.letters_lost")] if is_lossy([source.name]) else parsed_line.errors
-        notes = (*parsed_line.notes, *parsed_line.told)
         self.listing.findings += [Finding("error", source, text) for text in errors]
-        self.listing.findings += [Finding("note", source, text) for text in notes]
+        self.listing.findings += [Finding("note", source, text) for text in parsed_line.notes]
         return parsed_line.member
 
     def _highest_office(self, offices: Collection[str]) -> Office:

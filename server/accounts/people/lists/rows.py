@@ -1,44 +1,32 @@
-"""Lenient parser of member lists: each line with its errors, and what was skipped."""
+"""Parses the rows of a member table: who is a person, their fields, and what was ignored."""
 
 import re
-from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, field, replace
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
 from datetime import date
 from itertools import islice
 
 from server.accounts.people.lists import cells as lists_cells
 from server.accounts.people.lists import party_cells
-from server.accounts.people.lists.decoding import is_lossy
-from server.accounts.people.lists.sheets import (
-    Sheet,
-    UnreadableSheet,
-    opening_texts,
-    sheets_of_file,
-    sheets_of_text,
-)
 from server.accounts.people.lists.standing import (
     MemberKindResolver,
     month_first_date,
     party_dates,
     serial_date,
 )
-from server.accounts.people.lists.table import MAX_COLUMNS, Row, Table, find_table
+from server.accounts.people.lists.table import Row, Table
 from server.accounts.people.lists.titles import field_of
-from server.accounts.people.models import CsvLine, MemberBody, MemberKind
+from server.accounts.people.models import MemberBody, MemberKind
 from server.base.names import (
     fold_for_matching,
     normalise_name,
-    normalized,
     pasted_mail_address,
-    same_name,
 )
 from server.base.settings.messages import mail_address
 from server.base.texts import say
 from server.base.user_text import shorten
 
-MAX_LINES = 300  # three times the largest cells; all are one transaction, of about a second
 SHOWN = 3  # examples quoted in one message
-NAMED_CELLS = 12  # cells named in one message
 SELDOM = ("exempt", "suspended", "temporary", "circumstance")  # what few lists have a column for
 _SUM = re.compile(r"\s*(tổng (cộng|số)|cộng)\b", re.I)
 _SECTION = re.compile(
@@ -59,141 +47,9 @@ class ParsedLine:
     The member's phone is empty if the list gives none.
     """
 
-    line: int
-    cells: Mapping[str, str]
-    errors: tuple[str, ...] = ()
-    member: MemberBody | None = None
-    notes: tuple[str, ...] = ()
-    told: tuple[str, ...] = ()  # notes on the member's standing, as the list gives it
-    shares_with: int | None = None  # the line above that has the same telephone
-
-    def to_csv_line(self, more: tuple[str, ...] = (), notes: tuple[str, ...] = ()) -> CsvLine:
-        return CsvLine(
-            line=self.line,
-            name=shorten(self.cells.get("name", ""), 80),
-            phone=shorten(self.cells.get("phone", ""), 30),
-            kind=shorten(self.cells.get("kind", ""), 30),
-            errors=[*self.errors, *more],
-            notes=[*self.notes, *self.told, *notes],
-        )
-
-
-@dataclass(frozen=True, slots=True)
-class ParsedList:
-    """A parsed member list. `guesses` describes what a person must review before the import."""
-
-    lines: list[ParsedLine]
-    notes: list[str] = field(default_factory=list)
-    guesses: list[str] = field(default_factory=list)
-    asks_kind: bool = False  # the list does not say who is official
-    party_cells: list[str] = field(default_factory=list)  # to choose from, if not the open one
-
-
-def read_list(
-    source: str | bytes,
-    today: date,
-    kind: MemberKind | None = None,
-    open_cell: str = "",
-    only_cell: str = "",
-) -> ParsedList:
-    """Parses a member list. An error in the file as a whole becomes a line without a name.
-
-    `kind` applies to people whom the list calls neither official nor probationary. A list naming
-    several cells, or one other than `open_cell`, is refused unless `only_cell` chooses one.
-    """
-    try:
-        sheets = sheets_of_text(source) if isinstance(source, str) else sheets_of_file(source)
-    except UnreadableSheet as error:
-        return _refusal(1, str(error))
-    if not any(sheet.rows for sheet in sheets):
-        return _refusal(1, "empty")
-    tables = [table for sheet in sheets if (table := find_table(sheet)) is not None]
-    if not tables:
-        return _refusal_without_table(sheets)
-    tables_by_cell = _split_by_cell(tables, open_cell)
-    names = list(tables_by_cell)
-    open_cell_key = party_cells.key_of(open_cell)
-    names_other_cell = bool(open_cell) and any(
-        name and party_cells.key_of(name) != open_cell_key for name in names
-    )
-    if len(names) < 2 and not names_other_cell:
-        return _read_largest(tables, today, kind)
-    choices = {name or say("csv.no_cell"): parts for name, parts in tables_by_cell.items()}
-    if only_cell in choices:
-        reading = _read_largest(choices[only_cell], today, kind)
-        reading.notes.insert(0, say("csv.only_cell", cell=only_cell, open=open_cell))
-    else:
-        cell_names = ", ".join(f"“{name}”" for name in list(choices)[:NAMED_CELLS])
-        cell_names += "…" * (len(names) > NAMED_CELLS)
-        code = "several_cells" if len(names) > 1 else "other_cell"
-        reading = _refusal(1, code, n=len(names), cells=cell_names, open=open_cell)
-    return replace(reading, party_cells=list(choices))
-
-
-def _refusal_without_table(sheets: list[Sheet]) -> ParsedList:
-    """Explains why no header was found in sheets of which at least one has rows."""
-    line, first_row = next(sheet.rows[0] for sheet in sheets if sheet.rows)
-    if is_lossy(opening_texts(sheets)):
-        return _refusal(line, "letters_lost")
-    if len(first_row) > MAX_COLUMNS:
-        return _refusal(line, "too_many_columns", most=MAX_COLUMNS)
-    return _refusal(line, "no_header")
-
-
-def _read_largest(tables: list[Table], today: date, kind: MemberKind | None) -> ParsedList:
-    table = max(tables, key=lambda candidate: (len(candidate.fields), len(candidate.rows)))
-    other_tables = [other for other in tables if other is not table and other.rows]
-    return TableReader(table, other_tables, today, kind).read()
-
-
-def _split_by_cell(tables: list[Table], open_cell: str) -> dict[str, list[Table]]:
-    """Splits the tables by Party cell name. Rows without a cell go under ""."""
-    open_cell_key = party_cells.key_of(open_cell)
-    sheets_are_cells = sum(party_cells.may_name_a_cell(table.sheet) for table in tables) > 1
-    names: dict[str, str] = {}  # as first written, by key
-    tables_by_cell: dict[str, list[Table]] = {}
-    for table in tables:
-        cell_name = party_cells.named_in(table.sheet) or table.party_cell
-        if not cell_name and sheets_are_cells and party_cells.may_name_a_cell(table.sheet):
-            cell_name = table.sheet
-        for name, rows in _rows_by_cell(table, cell_name, names).items():
-            tables_by_cell.setdefault(name, []).append(replace(table, rows=rows))
-    if open_cell_key and tables_by_cell.keys() == {"", names.get(open_cell_key)}:
-        return {"": tables}  # nobody is said to be of another cell
-    return tables_by_cell
-
-
-def _rows_by_cell(table: Table, cell_name: str, names: dict[str, str]) -> dict[str, list[Row]]:
-    """Groups rows by Party cell. A heading or merged cell applies until the next one."""
-    rows_by_cell: dict[str, list[Row]] = {}
-    pending_rows: list[Row] = []
-    for row in table.rows:
-        pending_rows.append(row)
-        cell_text = row.cells.get("party_cell", "")
-        if is_person(with_name(row), table):
-            # "nt" (như trên) means "as above".
-            if not (lists_cells.has_no_phone(cell_text) or cell_text == "nt"):
-                cell_name = cell_text
-            cell_name = " ".join(normalized("NFC", cell_name).split())[:120]
-            name = names.setdefault(party_cells.key_of(cell_name), cell_name)
-            rows_by_cell.setdefault(name, []).extend(pending_rows)
-            pending_rows = []
-        else:
-            cell_name = _cell_named_by_heading(row) or cell_name
-    return rows_by_cell
-
-
-def _cell_named_by_heading(row: Row) -> str:
-    """Returns the Party cell that a heading row names, or an empty string if it names none.
-
-    The text in the Party cell column is taken as a name if the row holds no other text.
-    """
-    texts = (*row.cells.values(), *row.others)
-    if cell_name := party_cells.last_named_in(texts):
-        return cell_name
-    cell_text = row.cells.get("party_cell", "")
-    has_other_text = any(text for text in texts if text != cell_text)
-    return "" if has_other_text else cell_text
+    member: MemberBody | None
+    errors: tuple[str, ...]
+    notes: tuple[str, ...]
 
 
 def _read_standings(row: Row, cells: dict[str, str], notes: list[str], hints: list[str]) -> None:
@@ -245,54 +101,19 @@ def _is_header(row: Row) -> bool:
 
 
 class TableReader:
-    def __init__(
-        self, table: Table, others: list[Table], today: date, kind: MemberKind | None
-    ) -> None:
+    def __init__(self, table: Table, today: date, kind: MemberKind | None) -> None:
         self._table = table
-        self._other_tables = others  # lists on other sheets of the file
         self._standing = MemberKindResolver(table, today, kind)
         self._today = today
         self._month_first = month_first_date(table)
         self._undated: list[str] = []
-        self._former_members: list[str] = []
-        self._skipped_rows: list[str] = []
-
-    def read(self) -> ParsedList:
-        table = self._table
-        if table.twice:
-            return _refusal(1, "column_twice", column=shorten(" ".join(table.twice.split()), 40))
-        people = list(self._people())
-        if not people:
-            return _refusal(1, "empty")
-        if len(people) > MAX_LINES:
-            return _refusal(1, "too_many_lines", most=MAX_LINES)
-        if is_lossy(row.cells.get("name", "") for row, _ in people):
-            return _refusal(people[0][0].line, "letters_lost")
-        first_lines: dict[str, tuple[int, str]] = {}
-        lines = [self.line(row, section, first_lines) for row, section in people]
-        return ParsedList(lines, self._notes(lines), self.guesses(), self.asks_kind)
 
     @property
     def asks_kind(self) -> bool:
         return self._standing.asked
 
-    def _people(self) -> Iterator[tuple[Row, MemberKind | None]]:
-        """Yields each current member's row, with the membership kind from its section heading."""
-        section: MemberKind | None = None
-        for row in map(with_name, self._table.rows):
-            if not is_person(row, self._table):
-                text = " ".join((*row.cells.values(), *row.others)).strip()
-                self._skipped_rows.append(shorten(" ".join(text.split()), 60))
-                section = section_after(row, section)
-            elif not lists_cells.has_no_phone(row.cells.get("left", "")):
-                self._former_members.append(shorten(row.cells["name"], 60))
-            else:
-                yield row, section
-
-    def line(
-        self, row: Row, section: MemberKind | None, first_lines: dict[str, tuple[int, str]]
-    ) -> ParsedLine:
-        """Parses one person's row. Adds its phone to `first_lines`, which detects duplicates."""
+    def line(self, row: Row, section: MemberKind | None) -> ParsedLine:
+        """Parses one person's row. `section` is the membership kind that its heading gives."""
         errors: list[str] = []
         notes: list[str] = []
         hints: list[str] = []
@@ -325,30 +146,16 @@ class TableReader:
                 "bad_circumstance", "circumstance", lists_cells.CIRCUMSTANCES
             ),
         }
-        shares_with = _line_sharing_phone(row.line, name, phone, first_lines, errors)
-        display_values = {
-            "name": name or cells.get("name", ""),
-            "phone": phone or cells.get("phone", ""),
-            "kind": say(f"kind.{kind}") if kind else cells.get("kind", ""),
-        }
         if errors:
-            return ParsedLine(row.line, display_values, tuple(errors), None, tuple(notes))
+            return ParsedLine(None, tuple(errors), tuple(notes))
         stated_values = {
             field: value for field, value in values.items() if self._tells(field, cells)
         }
         dates = {} if self._month_first else party_dates(row, self._today)
         if dates is None:
-            self._undated.append(display_values["name"])
+            self._undated.append(str(name))
         member = MemberBody.model_validate(stated_values | (dates or {}))
-        return ParsedLine(
-            line=row.line,
-            cells=display_values,
-            errors=(),
-            member=member,
-            notes=tuple(notes),
-            told=tuple(hints),
-            shares_with=shares_with,
-        )
+        return ParsedLine(member, (), (*notes, *hints))
 
     def _tells(self, field: str, cells: Mapping[str, str]) -> bool:
         """Returns whether the list gives a value for the field, even as an empty cell."""
@@ -368,23 +175,6 @@ class TableReader:
         if len(phones) > 1:
             notes.append(say("csv.phone_first", others=shorten(", ".join(phones[1:]), 60)))
         return phones[0]
-
-    def _notes(self, lines: list[ParsedLine]) -> list[str]:
-        table = self._table
-        sheet_note = say("csv.in_sheet", sheet=shorten(table.sheet, 40)) if table.sheet else ""
-        notes = [say("csv.found", people=len(lines), where=sheet_note, first=lines[0].line)]
-        notes += [
-            say("csv.other_sheet", sheet=shorten(tab.sheet, 40)) for tab in self._other_tables[:10]
-        ]
-        if self._standing.by_date:
-            notes.append(say("csv.kind_by_date"))
-        notes += self.passed_over()
-        if self._former_members:
-            notes.append(say("csv.left_passed", names=", ".join(self._former_members[:30])))
-        if self._skipped_rows:
-            rows = ", ".join(f"“{text}”" for text in self._skipped_rows[:10])
-            notes.append(say("csv.rows_passed", n=len(self._skipped_rows), rows=rows))
-        return notes
 
     def passed_over(self) -> list[str]:
         """Returns notes on the columns and values that were ignored so far."""
@@ -426,29 +216,6 @@ class TableReader:
         return guesses
 
 
-def _line_sharing_phone(
-    line: int,
-    name: str | None,
-    phone: str,
-    first_lines: dict[str, tuple[int, str]],
-    errors: list[str],
-) -> int | None:
-    """Returns the earlier line on which a person of another name has the same phone, if any.
-
-    `first_lines` maps each phone to the line and name with which it first occurred, and a new
-    phone is added to it. A phone that recurs with the same name or no valid name is an error.
-    """
-    if not phone:
-        return None
-    first_line, owner_name = first_lines.setdefault(phone, (line, name or ""))
-    if first_line == line:
-        return None
-    if name is None or same_name(owner_name, name):
-        errors.append(say("csv.phone_twice", line=first_line))
-        return None
-    return first_line
-
-
 def with_name(row: Row) -> Row:
     """Returns the row with a single name value, joining family and given name if separate."""
     family = row.cells.get("family", "")
@@ -473,7 +240,3 @@ def section_after(row: Row, section: MemberKind | None) -> MemberKind | None:
         return lists_cells.KINDS[heading["kind"]]
     is_unclear = _names_standing(text) and not _SUM.match(text) and not _is_header(row)
     return None if is_unclear else section
-
-
-def _refusal(line: int, code: str, **params: int | str) -> ParsedList:
-    return ParsedList([ParsedLine(line, {}, (say(f"csv.{code}", **params),))])

@@ -75,35 +75,28 @@ class Table:
     twice: str = ""  # the name column's title if two columns have it, otherwise empty
     font: Font | None = None
     samples: list[tuple[str, str]] = field(default_factory=list)  # (original, converted) names
-    party_cell: str = ""  # the Party cell named in the titles above the header
     titles_above: tuple[str, ...] = ()
     merged: frozenset[Field] = frozenset()  # columns whose merged cells were written into each row
 
 
-def find_table(sheet: Sheet, *, organisation: bool = False) -> Table | None:
-    """Finds the table of people in a sheet by its header row. Returns None if there is none.
-
-    With `organisation`, the columns of bodies, codes and offices are read too.
-    """
+def find_table(sheet: Sheet) -> Table | None:
+    """Finds the table of people in a sheet by its header row. Returns None if there is none."""
     rows = sheet.rows
     for index in range(min(HEADER_SEARCH_ROWS, len(rows))):
         for font in (None, *CONVERT):
-            header = _header_at(rows, index, font, organisation)
+            header = _header_at(rows, index, font)
             if header is None:
                 continue
             titles_above = tuple(
                 _decode_text(text, font) for _, row in rows[:index] for text in row[:MAX_COLUMNS]
             )
             data_rows = rows[header.first_data_index :]
-            table = _read_table(sheet, header.titles, data_rows, font, organisation)
-            party_cell = party_cells.last_named_in(titles_above)
-            return replace(table, party_cell=party_cell, titles_above=titles_above)
+            table = _read_table(sheet, header.titles, data_rows, font)
+            return replace(table, titles_above=titles_above)
     return None
 
 
-def _header_at(
-    rows: NumberedRows, index: int, font: Font | None, organisation: bool
-) -> _Header | None:
+def _header_at(rows: NumberedRows, index: int, font: Font | None) -> _Header | None:
     """Returns the header that begins in the row at `index`, or None if none begins there."""
     titles = [_decode_text(title, font) for title in rows[index][1][:MAX_COLUMNS]]
     if not any(titles):
@@ -117,7 +110,7 @@ def _header_at(
             break
         titles = _join_header_rows(titles, lower_titles)
         next_index = next_index + 1
-    fields = {_field_of(title, organisation) for title in titles} - {None}
+    fields = {_field_of(title) for title in titles} - {None}
     has_name = "name" in fields or "given" in fields
     if not has_name or len(fields) < 2:
         return None
@@ -135,8 +128,8 @@ def _without_repeated_titles(titles: list[str], lower_titles: list[str]) -> list
     ]
 
 
-def _field_of(title: str, organisation: bool) -> Field | None:
-    return (organisation_field_of(title) if organisation else None) or field_of(title)
+def _field_of(title: str) -> Field | None:
+    return organisation_field_of(title) or field_of(title)
 
 
 def _decode_text(text: str, font: Font | None) -> str:
@@ -203,7 +196,6 @@ def _read_table(
     titles: list[str],
     rows: NumberedRows,
     font: Font | None,
-    organisation: bool,
 ) -> Table:
     while rows and _numbers_the_columns(rows[0]):
         rows = rows[1:]
@@ -211,8 +203,8 @@ def _read_table(
         (line, [_decode_text(text, font) for text in row[:MAX_COLUMNS]]) for line, row in rows
     )
     other_rows = [(line, row) for line, row in rows if line not in remark_lines]
-    fields, repeated_title = _fields(titles, other_rows, font, organisation)
-    merged_fields = _fill_merged(sheet, fields, rows) if organisation else frozenset()
+    fields, repeated_title = _fields(titles, other_rows, font)
+    merged_fields = _fill_merged(sheet, fields, rows)
     ignored_titles = [
         " ".join(title.split())
         for title, column in zip(titles, fields, strict=True)
@@ -296,13 +288,13 @@ def _copy_top_value(spanned_rows: NumberedRows, column: int, first_line: int) ->
 
 
 def _fields(
-    titles: list[str], rows: NumberedRows, font: Font | None, organisation: bool
+    titles: list[str], rows: NumberedRows, font: Font | None
 ) -> tuple[list[Field | None], str]:
     """Maps a member list's columns to fields, by their titles and the values beneath them.
 
     Also returns the name column's title if it occurs twice, and otherwise an empty string.
     """
-    fields = [_field_of(title, organisation) for title in titles]
+    fields = [_field_of(title) for title in titles]
     _correct_by_values(fields, titles, rows, font)
     repeated_title = _drop_duplicate_columns(fields, titles, rows, font)
     return _settle_name_columns(fields, titles, rows), repeated_title

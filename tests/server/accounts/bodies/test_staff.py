@@ -26,7 +26,9 @@ async def staff_by_name(browser: Browser) -> dict[str, Any]:
 
 async def enter(province: Province, link: str, phone: str) -> None:
     browser = province.browser()
-    await browser.ok("POST", "/api/one-time-link", {"token": token_of(link), "new_password": NEW})
+    await browser.ok(
+        "POST", "/api/one-time-link/sign-in", {"token": token_of(link), "new_password": NEW}
+    )
     await browser.ok("POST", "/api/sign-in/password", {"phone": phone, "password": NEW})
 
 
@@ -43,7 +45,10 @@ async def test_officer_is_added_invited_has_password_reset_by_two_and_loses_role
     corrected = {"name": QUYET["name"], "phone": "0900000149"}
     await admin.ok("PUT", path, corrected)
     used = {"token": token_of(misdirected), "new_password": NEW}
-    assert await refusal(province.browser(), "POST", "/api/one-time-link", used) == "link_unknown"
+    assert (
+        await refusal(province.browser(), "POST", "/api/one-time-link/sign-in", used)
+        == "link_unknown"
+    )
     await enter(province, (await admin.ok("POST", f"{path}/invitation"))["link"], "0900000149")
     assert await refusal(admin, "POST", f"{path}/invitation") == "has_password"
 
@@ -262,7 +267,7 @@ async def test_party_body_administrator_manages_only_own_subtree(province: Provi
         ("account_elsewhere", "PUT", superior, renumbered),
         *(
             ("forbidden", "GET", f"/api/admin/{page}", None)
-            for page in ("audit", "peers", "alarms")
+            for page in ("security-log", "peers", "alarms")
         ),
     ):
         assert await refusal(local, method, path, body) == code, path

@@ -19,7 +19,7 @@ def token_of(link: str) -> str:
 
 async def use(village: Village, link: str, **more: str) -> int:
     body = {"token": token_of(link), "new_password": NEW, **more}
-    return (await village.browser()("POST", "/api/one-time-link", body)).status_code
+    return (await village.browser()("POST", "/api/one-time-link/sign-in", body)).status_code
 
 
 async def enrol_app(village: Village, phone: str, password: str = NEW) -> tuple[Browser, list[str]]:

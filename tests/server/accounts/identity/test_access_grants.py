@@ -154,7 +154,7 @@ class Hands(Village):
         for link in to.links:
             browser = self.browser(f"10.1.{next(self.numbers) % 250}.9")
             body = {"token": token_of(link), "new_password": NEW}
-            if (await browser("POST", "/api/one-time-link", body)).status_code == 200:
+            if (await browser("POST", "/api/one-time-link/sign-in", body)).status_code == 200:
                 return True
         return False
 

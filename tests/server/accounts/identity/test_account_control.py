@@ -9,6 +9,7 @@ from server.accounts.identity import access_grants as grants
 from tests.server.accounts.bodies.province import BODIES, refusal
 from tests.server.accounts.identity.communes import LOST, SEN, Cell, Communes, communes, decide
 from tests.server.accounts.identity.links import use
+from tests.support.member_lists import upload
 from tests.support.site import Browser
 
 __all__ = ["communes"]
@@ -192,7 +193,7 @@ async def test_transfer_revokes_unused_links_and_code_cards(communes: Communes) 
     "identity.invite",
     "identity.issue_card",
     "identity.request_reset",
-    "identity.use_one_time_link",
+    "identity.sign_in_by_link",
     "people.change_member",
     "people.create_member",
     "people.decide",
@@ -243,13 +244,11 @@ async def test_new_cell_can_issue_card_for_admin_added_member_once_old_cell_is_l
     assert (await c.card()).status_code == 200
 
 
-@pytest.mark.logs("people.import_csv")
 async def test_csv_import_of_existing_account_needs_consent(communes: Communes) -> None:
     sen, a = await communes.enrolled_in(communes.b), communes.a
-    pasted = {"text": f"Họ và tên;Số điện thoại;Loại\n{SEN['name']};{SEN['phone']};CT"}
-    for written in (1, 0):
-        done = await a.secretary.ok("POST", f"/api/cells/{a.id}/members/csv", pasted)
-        assert (done["written"], done["errors"]) == (written, 0)
+    pasted = f"Họ và tên;Số điện thoại;Loại\n{SEN['name']};{SEN['phone']};CT"
+    for effect in ("members", "unchanged"):
+        assert await upload(communes, a.secretary, a.id, pasted) == {effect: 1}
     assert len((await sen.ok("GET", "/api/me/record"))["records"]) == 1
     await decide(sen, approve=False)
 

@@ -101,17 +101,6 @@ async def test_card_survives_only_if_its_code_is_given(
     assert [choice["kind"] for choice in step["factors"]] == ([factor] if factor else [])
 
 
-@pytest.mark.parametrize(("purpose", "kinds"), [("invitation", ["card"]), ("recovery", [])])
-async def test_route_that_only_sets_a_password_keeps_an_invitations_card(
-    village: Village, purpose: str, kinds: list[str]
-) -> None:
-    token, _ = await invite(village, purpose)
-    browser = village.browser()
-    await browser.ok("POST", "/api/one-time-link", {"token": token, "new_password": NEW})
-    step = await browser.ok("POST", "/api/sign-in/password", {"phone": MEMBER, "password": NEW})
-    assert [choice["kind"] for choice in step["factors"]] == kinds
-
-
 async def test_refusal_leaves_link_and_card_usable(village: Village) -> None:
     token, codes = await invite(village)
     browser = village.browser()

@@ -13,7 +13,7 @@ async def test_invited_member_sets_password_and_adds_authenticator(village: Vill
     assert await use(village, invitation["link"]) == 200
     assert await use(village, invitation["link"]) == 400
     again = {"token": token_of(invitation["link"]), "new_password": NEW}
-    refusal = (await village.browser()("POST", "/api/one-time-link", again)).json()
+    refusal = (await village.browser()("POST", "/api/one-time-link/sign-in", again)).json()
     assert "đăng nhập" in refusal["message"]
     browser, codes = await enrol_app(village, MEMBER)
     assert len(set(codes)) == 8
@@ -28,7 +28,7 @@ async def test_password_containing_phone_is_refused_and_link_stays_valid(village
     token = token_of((await secretary.ok("POST", path))["link"])
     for password, expected in ((f"so {MEMBER}", 400), ("mười-cây-số-đường-đèo", 200)):
         body = {"token": token, "new_password": password}
-        answer = await village.browser()("POST", "/api/one-time-link", body)
+        answer = await village.browser()("POST", "/api/one-time-link/sign-in", body)
         assert answer.status_code == expected, answer.json()
 
 

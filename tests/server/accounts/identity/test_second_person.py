@@ -64,7 +64,7 @@ async def decide(by: Browser, approve: bool, asker: Browser | None = None) -> An
 
 async def use(village: Village, invitation: dict[str, Any]) -> Any:
     body = {"token": invitation["link"].split("#")[1], "new_password": "mat khau cua toi 2"}
-    return (await village.browser()("POST", "/api/one-time-link", body)).json()
+    return (await village.browser()("POST", "/api/one-time-link/sign-in", body)).json()
 
 
 async def test_administrator_needs_leader_consent_to_become_deputy(

@@ -33,7 +33,7 @@ async def test_reset_and_later_use_are_logged_without_any_secret(village: Villag
         codes = (await secretary.ok("POST", f"{path}/card"))["codes"]
         phone, link = village.browser(HOME), {"token": token_of(reset["link"]), "new_password": NEW}
         for _ in range(2):
-            await phone("POST", "/api/one-time-link", link)
+            await phone("POST", "/api/one-time-link/sign-in", link)
         for number, password in ((UNKNOWN, WRONG), (WRONG, WRONG), (MEMBER, WRONG), (MEMBER, NEW)):
             await phone("POST", SIGN_IN, {"phone": number, "password": password})
         for code in ("marker", codes[0]):
@@ -48,6 +48,7 @@ async def test_reset_and_later_use_are_logged_without_any_secret(village: Villag
     assert about == ["reset.request", "reset.approve", "factor.card"]
     assert [(row.action, row.account_id or row.about_id) for row in own] == [
         ("link.reset", member),
+        ("sign_in.password", member),
         ("failed.link", None),
         *[("failed.password", None)] * 2,
         ("failed.password", member),

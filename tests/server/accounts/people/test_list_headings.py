@@ -4,17 +4,22 @@ from datetime import date
 
 import pytest
 
-from server.accounts.people.lists.rows import ParsedList, read_list
+from server.accounts.people.lists.organisation import Organisation
+from tests.support import member_lists
 
 
-def read(rows: str) -> ParsedList:
+def read(rows: str) -> Organisation:
     text = rows.replace("|", "\n").format(a="Cà Văn Pánh", b="Vừ Thị Mỷ")
-    return read_list(text, date(2026, 11, 1))
+    return member_lists.read(text, today=date(2026, 11, 1))
 
 
-def kinds(listed: ParsedList) -> list[str | None]:
-    assert [line.cells["name"] for line in listed.lines] == ["Cà Văn Pánh", "Vừ Thị Mỷ"]
-    return [line.member.kind if line.member else None for line in listed.lines]
+def kinds(listed: Organisation) -> list[object]:
+    """Returns the standings of the list's two people; None for one who is refused."""
+    by_name = {row.source.name: None for row in listed.findings if row.severity == "error"} | {
+        person.name: person.details["kind"] for person in listed.people
+    }
+    assert by_name.keys() == {"Cà Văn Pánh", "Vừ Thị Mỷ"}
+    return [by_name["Cà Văn Pánh"], by_name["Vừ Thị Mỷ"]]
 
 
 @pytest.mark.parametrize(
@@ -29,7 +34,7 @@ def kinds(listed: ParsedList) -> list[str | None]:
 def test_lower_header_rows_give_both_dates(header: str) -> None:
     listed = read(header + "|1;{a};19/05/2001;19/05/2002;;x|2;{b};26/03/2026;;x;")
     assert kinds(listed) == ["official", "probationary"]
-    assert [(m.admitted_on, m.official_on) for line in listed.lines if (m := line.member)] == [
+    assert [(p.details["admitted_on"], p.details.get("official_on")) for p in listed.people] == [
         (date(2001, 5, 19), date(2002, 5, 19)),
         (date(2026, 3, 26), None),
     ]
@@ -70,7 +75,7 @@ def test_other_mention_of_a_standing_ends_the_section_and_asks(between: str) -> 
 def test_contradictory_standing_is_refused(rows: str) -> None:
     listed = read(rows)
     assert kinds(listed) == ["official", None]
-    assert "có chỗ dự bị" in listed.lines[1].errors[0]
+    assert "có chỗ dự bị" in member_lists.findings(listed)[0]
 
 
 @pytest.mark.parametrize("subtitles", ["Chính thức;Dự bị", "CT;DB", "C.thức;D.bị"])
@@ -88,7 +93,7 @@ def test_two_marked_columns_under_one_heading_give_the_standing(
 def test_person_with_neither_of_two_marks_is_asked_for() -> None:
     rows = "TT;Họ tên;Đảng viên;|;;CT;DB|1;{a};x;|2;{b};;x|3;Lò Văn An;;"
     listed = read(rows)
-    assert (listed.asks_kind, listed.lines[2].member) == (True, None)
+    assert (listed.asks_kind, len(listed.people)) == (True, 2)
 
 
 @pytest.mark.parametrize(
@@ -104,7 +109,7 @@ def test_person_with_neither_of_two_marks_is_asked_for() -> None:
 def test_remark_below_the_table_is_neither_a_person_nor_a_cell(remark: str) -> None:
     listed = read("Chi bộ;Họ tên;Loại|Nà Lầu;{a};CT|Nà Lầu;{b};DB|;;|" + remark)
     assert kinds(listed) == ["official", "probationary"]
-    assert listed.party_cells == []
+    assert len(listed.places) == 1
 
 
 def test_person_below_a_remark_is_still_read() -> None:

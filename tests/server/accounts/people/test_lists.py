@@ -1,6 +1,5 @@
 """Importing member lists in real-world layouts, file formats and encodings."""
 
-import base64
 import csv
 import io
 import time
@@ -11,9 +10,10 @@ from typing import Any
 import pytest
 
 from server.accounts.people.lists.legacy_fonts import from_tcvn3, from_vni
-from server.accounts.people.lists.rows import ParsedList, read_list
-from server.accounts.people.lists.sheets import UnreadableSheet, sheets_of_file
-from tests.support.desk import NOW, Desk
+from server.accounts.people.lists.organisation import Organisation
+from server.store.accounts.people import grant_role
+from tests.support.desk import Desk
+from tests.support.member_lists import findings, load, read
 
 PEOPLE = [
     ("Lường Văn Hòa", "0900000401", "official"),
@@ -95,14 +95,14 @@ def zipped(sheet: str, name: str = "Danh sách") -> bytes:
     return out.getvalue()
 
 
-def read(source: str | bytes, **more: Any) -> ParsedList:
-    return read_list(source, NOW.date(), **more)
+def people(reading: Organisation) -> list[tuple[str, str, object]]:
+    assert findings(reading) == []
+    current = [person for person in reading.people if not person.has_left]
+    return [(person.name, person.phone, person.details["kind"]) for person in current]
 
 
-def people(reading: ParsedList) -> list[tuple[str, str, str]]:
-    assert [line.errors for line in reading.lines if line.errors] == []
-    members = [line.member for line in reading.lines if line.member is not None]
-    return [(member.name, member.phone, member.kind) for member in members]
+def guesses(reading: Organisation) -> list[str]:
+    return [note for note in reading.notes if "xem kỹ" in note]
 
 
 TITLED = [
@@ -155,7 +155,7 @@ MISREAD = written(form()).encode().decode("latin-1")  # as a program shows UTF-8
 def test_common_list_formats_parse_to_same_members(source: str | bytes) -> None:
     reading = read(source)
     assert people(reading) == PEOPLE
-    assert reading.guesses == []
+    assert guesses(reading) == []
 
 
 def windows_1258(text: str) -> bytes:
@@ -191,7 +191,7 @@ def windows_1258(text: str) -> bytes:
 def test_legacy_encoding_is_converted_with_warning(source: str | bytes, shown: str) -> None:
     reading = read(source)
     assert people(reading) == PEOPLE
-    (guess,) = reading.guesses
+    (guess,) = guesses(reading)
     assert shown in guess
 
 
@@ -218,7 +218,7 @@ def test_vni_and_tcvn3_conversion_covers_all_vietnamese_letters() -> None:
 def test_unicode_names_are_not_mistaken_for_legacy_encoding(name: str) -> None:
     reading = read(written([FORM, [name, "0900000401", "ct"]]))
     assert people(reading) == [(name, "0900000401", "official")]
-    assert reading.guesses == []
+    assert guesses(reading) == []
 
 
 def test_only_legacy_encoded_names_are_converted_in_mixed_list() -> None:
@@ -240,7 +240,7 @@ def test_import_infers_official_or_probationary_from_dates_and_skips_departed() 
     ]
     reading = read(written(rows))
     assert people(reading) == [("Lường Văn Hòa", "", "official"), ("Vừ A Sùng", "", "probationary")]
-    assert any("Hà Thị Mến, Cầm Văn Ơn" in note for note in reading.notes)
+    assert [row.name for row in reading.people if row.has_left] == ["Hà Thị Mến", "Cầm Văn Ơn"]
 
 
 # A cell in the last row and column of all: a table of 17 thousand million.
@@ -258,11 +258,11 @@ FAR = '<row r="1"><c r="A1"><v>1</v></c></row><row r="1048576"><c r="XFD1048576"
         (zipped(f"<sheetData>{FAR}</sheetData>"), "quá lớn"),
     ],
 )
-def test_unreadable_file_fails_quickly_with_one_error(source: str | bytes, message: str) -> None:
+def test_unreadable_file_fails_quickly_with_its_cause(source: str | bytes, message: str) -> None:
     began = time.monotonic()
-    (line,) = read(source).lines
-    (error,) = line.errors
-    assert message in error
+    reading = read(source)
+    assert findings(reading)
+    assert all(message in error for error in findings(reading))
     assert time.monotonic() - began < 20
 
 
@@ -279,16 +279,16 @@ def test_unreadable_file_fails_quickly_with_one_error(source: str | bytes, messa
 def test_import_takes_first_of_two_phones_and_gives_error_for_corrupted_phone(
     cell: str, phone: str | None, message: str
 ) -> None:
-    (line,) = read(written([FORM, ["Lò Văn An", cell, "ct"]])).lines
-    assert (line.member.phone if line.member else None) == phone
-    assert message in " ".join((*line.errors, *line.notes))
+    reading = read(written([FORM, ["Lò Văn An", cell, "ct"]]))
+    assert next((person.phone for person in reading.people), None) == phone
+    assert message in " ".join(finding.text for finding in reading.findings)
 
 
 def test_member_admitted_long_ago_without_full_membership_date_is_import_error() -> None:
     rows = [USUAL, ["1", "Lò Văn An", "1950", "03/02/1975", "", "0912000001"], *usual()[1:]]
-    first = read(written(rows)).lines[0]
-    assert first.member is None
-    assert "03/02/1975" in first.errors[0]
+    reading = read(written(rows))
+    assert "Lò Văn An" not in [person.name for person in reading.people]
+    assert "03/02/1975" in findings(reading)[0]
 
 
 def test_import_without_membership_column_asks_if_official_or_probationary() -> None:
@@ -297,71 +297,50 @@ def test_import_without_membership_column_asks_if_official_or_probationary() -> 
     assert {kind for _, _, kind in people(read(written(rows), kind="official"))} == {"official"}
 
 
-async def load(desk: Desk, cell_id: str, rows: Any, *, preview: bool = False, **more: Any) -> Any:
-    path = "/api/cells/{cell_id}/members/csv" + ("/preview" if preview else "")
-    source = rows if isinstance(rows, bytes) else written(rows).encode()
-    body = {"file": base64.b64encode(source).decode(), "notes_shown": True, **more}
-    return await desk("POST", path, body, cell_id=cell_id)
-
-
-async def roster(desk: Desk, cell_id: str) -> dict[str, Any]:
-    shown = await desk("GET", "/api/cells/{cell_id}/members", cell_id=cell_id)
+async def roster(desk: Desk, own_cell: str) -> dict[str, Any]:
+    shown = await desk("GET", "/api/cells/{cell_id}/members", cell_id=own_cell)
     return {member.name: member for member in shown.members}
 
 
-async def test_reimport_with_variant_name_spelling_changes_nothing(desk: Desk, cell_id: str):
-    assert (await load(desk, cell_id, workbook(usual()))).written == 7
+async def test_reimport_with_variant_name_spelling_changes_nothing(desk: Desk, own_cell: str):
+    assert (await load(desk, own_cell, workbook(usual()))).counts["members"] == 7
     other = ["Lường Văn Hoà", "Cà Thị Thuý", "Quàng Văn Ðức", *(n for n, _, _ in PEOPLE[3:])]
-    again = await load(desk, cell_id, form(other))
-    assert (again.errors, again.written) == (0, 0)
-    assert set(await roster(desk, cell_id)) == {name for name, _, _ in PEOPLE}
+    again = await load(desk, own_cell, written(form(other)))
+    assert +again.counts == {"unchanged": 7}
+    assert set(await roster(desk, own_cell)) == {name for name, _, _ in PEOPLE}
 
 
-async def test_import_skips_invalid_lines_only_on_request(desk: Desk, cell_id: str) -> None:
-    rows = [*form(), ["Lò Văn 3", "0912000009", "ct"]]
-    assert (await load(desk, cell_id, rows)).written == 0
-    shown = await load(desk, cell_id, rows, without_wrong=True)
-    assert (shown.errors, shown.written) == (1, 7)
-    assert len(await roster(desk, cell_id)) == 7
-
-
-async def test_members_with_shared_or_no_phone_get_sign_in_numbers(desk: Desk, cell_id: str):
+async def test_members_with_shared_or_no_phone_get_sign_in_numbers(desk: Desk, own_cell: str):
     couple = [
         ["Hoàng Văn Thử", "0900000421", "ct"],
         ["Lò Thị Nghiệm", "0900000421", "ct"],
         ["Bạc Cầm Khải", "không có", "ct"],
     ]
-    shown = await load(desk, cell_id, [FORM, *couple], preview=True)
-    assert [bool(line.notes) for line in shown.lines] == [False, True, True]
-    assert (await load(desk, cell_id, [FORM, *couple])).written == 3
-    members = await roster(desk, cell_id)
+    shown = await load(desk, own_cell, written([FORM, *couple]), preview=True)
+    assert [row.source.line for row in shown.findings if row.severity == "note"] == [3, 4]
+    assert (await load(desk, own_cell, written([FORM, *couple]))).counts["members"] == 3
+    members = await roster(desk, own_cell)
     assert members["Hoàng Văn Thử"].phone == "0900000421"
     numbers = {members[name].phone for name in ("Lò Thị Nghiệm", "Bạc Cầm Khải")}
     assert len(numbers) == 2
     assert all(len(number) == 6 and number.isdigit() for number in numbers)
-    # The same list in another order is about the same people.
-    assert (await load(desk, cell_id, [FORM, *reversed(couple)])).written == 0
-    assert await roster(desk, cell_id) == members
+    assert (await load(desk, own_cell, written([FORM, *couple]))).counts["unchanged"] == 3
+    # In another order, the number would pass to the other person.
+    (error,) = findings(await load(desk, own_cell, written([FORM, *reversed(couple)])))
+    assert "Hoàng Văn Thử" in error
+    assert await roster(desk, own_cell) == members
 
 
-async def test_reimport_adds_phone_to_member_without_one(desk: Desk, cell_id: str) -> None:
-    await load(desk, cell_id, [FORM, ["Bạc Cầm Khải", "", "ct"]])
-    before = (await roster(desk, cell_id))["Bạc Cầm Khải"]
-    await desk.administer()
-    shown = await load(desk, cell_id, [FORM, ["Bạc Cầm Khải", "0900000431", "ct"]])
-    assert "đã có trong danh sách" in shown.lines[0].notes[0]
-    after = (await roster(desk, cell_id))["Bạc Cầm Khải"]
+async def test_reimport_adds_phone_to_member_without_one(desk: Desk, own_cell: str) -> None:
+    await load(desk, own_cell, written([FORM, ["Bạc Cầm Khải", "", "ct"]]))
+    before = (await roster(desk, own_cell))["Bạc Cầm Khải"]
+    # A secretary who is no administrator needs a second person to change a number.
+    role = {"id": "role", "account_id": "secretary", "role": "administrator", "cell_id": None}
+    await desk.services.database.write(grant_role, {**role, "granted_at": desk.now})
+    shown = await load(desk, own_cell, written([FORM, ["Bạc Cầm Khải", "0900000431", "ct"]]))
+    assert "đã có trong danh sách" in findings(shown, "note")[0]
+    after = (await roster(desk, own_cell))["Bạc Cầm Khải"]
     assert (after.id, after.phone) == (before.id, "0900000431")
-
-
-async def test_import_warnings_are_errors_unless_client_declares_it_shows_them(
-    desk: Desk, cell_id: str
-) -> None:
-    path = "/api/cells/{cell_id}/members/csv"
-    for rows in (form(VNI), [FORM, ["Bạc Cầm Khải", "", "ct"]]):
-        shown = await desk("POST", path, {"text": written(rows)}, cell_id=cell_id)
-        assert (shown.errors, shown.written) == (len(rows) - 1, 0)
-    assert await roster(desk, cell_id) == {}
 
 
 def test_import_adds_note_to_lines_that_mention_exemption_or_death() -> None:
@@ -372,14 +351,13 @@ def test_import_adds_note_to_lines_that_mention_exemption_or_death() -> None:
         "Hà Văn Cường;0912000003;ct;;Đã mất 10/2026\n"
         "Lò Thị Dung;0912000004;ct;;thích hát\n"
     )
-    an, binh, cuong, dung = (line.to_csv_line().notes for line in read(text).lines)
-    assert "miễn công tác và sinh hoạt" in an[0]
-    assert "“Miễn SHĐ từ 01/2026”" in binh[0]
-    assert "“Đã mất 10/2026”" in cuong[0]
-    assert dung == []
+    an, binh, cuong = findings(read(text), "note")
+    assert "miễn công tác và sinh hoạt" in an
+    assert "“Miễn SHĐ từ 01/2026”" in binh
+    assert "“Đã mất 10/2026”" in cuong
 
 
-def test_import_warns_about_unread_second_sheet() -> None:
+def test_every_sheet_with_a_list_is_read() -> None:
     both = io.BytesIO(workbook(form(), "Chính thức"))
     with zipfile.ZipFile(both) as file:
         parts = {name: file.read(name).decode() for name in file.namelist()}
@@ -394,13 +372,12 @@ def test_import_warns_about_unread_second_sheet() -> None:
     with zipfile.ZipFile(both, "w") as file:
         for name, text in parts.items():
             file.writestr(name, text)
-    notes = read(both.getvalue()).notes
-    assert any("Trang “Dự bị” cũng có danh sách, chưa đọc." in note for note in notes), notes
+    sheets = [person.source.sheet for person in read(both.getvalue()).people]
+    assert sheets == ["Chính thức"] * 7 + ["Dự bị"] * 6
 
 
-def test_workbook_that_declares_a_gigabyte_is_refused() -> None:
+def test_workbook_that_declares_gigabytes_is_refused() -> None:
     with zipfile.ZipFile(data := io.BytesIO(workbook(form(), "A")), "a") as file:
         file.writestr("large", "x")
-        file.getinfo("large").file_size = 1 << 30
-    with pytest.raises(UnreadableSheet, match="too_large"):
-        sheets_of_file(data.getvalue())
+        file.getinfo("large").file_size = 3 << 30
+    assert "quá lớn" in findings(read(data.getvalue()))[0]

@@ -27,7 +27,7 @@ async def change(desk: Desk, member_id: str, body: dict[str, Any]) -> Any:
 
 
 async def audit(desk: Desk) -> list[tuple[str, str]]:
-    lines = (await desk("GET", "/api/admin/audit")).lines
+    lines = (await desk("POST", "/api/admin/security-log/search", {})).lines
     return [(line.action, line.subject) for line in lines]
 
 

@@ -52,7 +52,7 @@ async def test_ruling_confirms_uncertain_rule_and_cites_document(desk: Desk, peo
     await desk("POST", RULINGS, ruling(UNSURE, before.value))
     shown = await listed(desk, UNSURE)
     assert (shown.value, shown.confidence, shown.source) == (before.value, "decided", CITED)
-    [line, *_] = (await desk("GET", "/api/admin/audit")).lines
+    [line, *_] = (await desk("POST", "/api/admin/security-log/search", {})).lines
     assert line.action == "rule.decide"
     assert CITED in line.subject
     assert await told(desk, people[1]) == []  # the value has not changed
@@ -88,7 +88,7 @@ async def test_withdrawn_ruling_restores_value_and_stays_in_audit_log(
     await desk("POST", path, body, ruling_id=mistaken.id)
     shown = await listed(desk, FLOOR)
     assert (shown.value, shown.confidence, shown.rulings) == ("300", "default", [])
-    lines = (await desk("GET", "/api/admin/audit")).lines
+    lines = (await desk("POST", "/api/admin/security-log/search", {})).lines
     assert [line.action for line in lines[:2]] == ["rule.withdraw", "rule.decide"]
     assert "Ghi nhầm số" in lines[0].subject
     assert await told(desk, people[1]) == ["rule_changed", "rule_restored"]

@@ -6,18 +6,17 @@ import httpx
 
 from tests.support.site import ORIGIN, Browser, Site
 
-HEADER = "họ tên;điện thoại;loại;hoàn cảnh\n"
 NAMES = ("Lò Văn An", "Vi Thị Bình", "Hà Văn Cường", "Tòng Thị Dung", "Quàng Văn Giang")
 
 
 async def a_cell(site: Site, administrator: Browser) -> tuple[str, Browser, Browser]:
-    """Imports a cell of five; returns its id and browsers of its secretary and a member."""
+    """Creates a cell of five; returns its id and browsers of its secretary and a member."""
     body = {"name": "Chi bộ bản Phiêng Lót", "committee": "Đảng ủy xã Mường Tha"}
     cell = await administrator.ok("POST", "/api/cells", body)
-    rows = [f"{name};091200000{n};chính thức;lam xa\n" for n, name in enumerate(NAMES)]
     path = f"/api/cells/{cell['id']}/members"
-    loaded = await administrator.ok("POST", path + "/csv", {"text": HEADER + "".join(rows)})
-    assert loaded["written"] == 5
+    for n, name in enumerate(NAMES):
+        member = {"name": name, "phone": f"091200000{n}", "kind": "official"}
+        await administrator.ok("POST", path, member | {"circumstance": "work_far_from_home"})
     members = (await administrator.ok("GET", path))["members"]
     ids = {member["name"]: member["id"] for member in members}
     roles = f"/api/members/{ids['Lò Văn An']}/roles"

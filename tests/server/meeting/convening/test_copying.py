@@ -7,10 +7,10 @@ from typing import Any
 import pytest
 
 from server.base.errors import BadInput, Conflict, NotFound
-from server.store.accounts import people
 from server.store.attachment_blobs import file_blob, page_blob
 from tests.support.convening import SESSION, STARTS, Cell
 from tests.support.desk import NOW
+from tests.support.security_log import audit_lines
 
 LATER = STARTS + timedelta(days=7)
 Make = Callable[..., bytes]
@@ -61,7 +61,7 @@ async def test_copied_session_keeps_agenda_and_attachments(cell: Cell, pdf: Make
     assert len(convened.summons) == 7
     [line] = [
         entry
-        for entry in await cell.desk.services.database.read(people.audit_lines, 20)
+        for entry in await cell.desk.services.database.read(audit_lines, 20)
         if entry.action == "session.copy"
     ]
     assert line.subject == old.title

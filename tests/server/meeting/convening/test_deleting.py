@@ -19,7 +19,7 @@ def desk_url(database_url: str) -> str:
 
 
 async def last_audited(cell: Cell) -> str:
-    return str((await cell.desk("GET", "/api/admin/audit")).lines[0].action)
+    return str((await cell.desk("POST", "/api/admin/security-log/search", {})).lines[0].action)
 
 
 async def test_deleting_draft_session_removes_its_files_but_convened_one_is_refused(

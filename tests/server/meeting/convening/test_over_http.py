@@ -8,7 +8,8 @@ from typing import Any
 import httpx
 import pytest
 
-from tests.server.meeting.convening.over_http import HEADER, NAMES, a_cell, a_draft, send
+from tests.server.meeting.convening.over_http import NAMES, a_cell, a_draft, send
+from tests.support.member_lists import upload
 from tests.support.site import ORIGIN, Browser, Site
 
 
@@ -115,17 +116,19 @@ async def test_member_gets_403_on_roster_and_secretary_gets_403_on_admin_actions
 ) -> None:
     cell_id, secretary, member = await a_cell(site, administrator)
     path = f"/api/cells/{cell_id}"
-    text = {"text": HEADER + "Cà Văn Hặc;0913000000;ct;\n"}
-    assert (await member("POST", f"{path}/members/csv", text)).status_code == 403
+    text = "họ tên;điện thoại;loại\nCà Văn Hặc;0913000000;ct"
+    assert (await member("POST", f"{path}/list", files={"file": text.encode()})).status_code == 403
     assert (await member("GET", f"{path}/members")).status_code == 403
     assert (await secretary("PUT", path, {"name": "Khác", "committee": "Khác"})).status_code == 403
     roles = {"roles": ["administrator"]}
     row = (await secretary.ok("GET", f"{path}/members"))["members"][0]
     assert (await secretary("PUT", f"/api/members/{row['id']}/roles", roles)).status_code == 403
-    assert (await secretary.ok("POST", f"{path}/members/csv", text))["written"] == 1
-    assert (await secretary("GET", "/api/admin/audit")).status_code == 403
-    lines = (await administrator.ok("GET", "/api/admin/audit"))["lines"]
-    assert (lines[0]["who"], lines[0]["action"]) == (NAMES[0], "member.import")
+    assert await upload(site, secretary, cell_id, text) == {"members": 1}
+    assert (await secretary("POST", "/api/admin/security-log/search", {})).status_code == 403
+    lines = (await administrator.ok("POST", "/api/admin/security-log/search", {}))["lines"]
+    assert [line["actor"]["name"] for line in lines if line["action"] == "list.import"] == [
+        NAMES[0]
+    ]
 
 
 async def test_access_to_recording_needs_recently_entered_second_factor(

@@ -9,6 +9,7 @@ from server.notebook.checklist.api import needs_attention
 from server.notebook.roster.reminders import remind_of_probations
 from server.store.tables.messages import notice
 from tests.server.notebook.roster.cell import Cell
+from tests.support.member_lists import load
 
 DATES = {"admitted_on": date(1996, 2, 29), "official_on": date(1997, 2, 28)}
 
@@ -24,7 +25,7 @@ async def test_administrator_can_neither_see_nor_change_party_membership_dates(c
     # A refusal would tell on which side of the stored day a guess lies.
     await cell.save(3, **left, official_on="1995-01-01")
     await cell.save(3, **left, admitted_on="1998-01-01")
-    logged = str(await cell.desk("GET", "/api/admin/audit"))
+    logged = str(await cell.desk("POST", "/api/admin/security-log/search", {}))
     assert not any(word in logged for word in ("1996", "1997", "bản Mới"))
     await cell.sign_in(2)
     stored = await cell.member(3)
@@ -48,8 +49,8 @@ async def test_csv_import_takes_only_complete_past_dates_and_erases_none(cell: C
         "Lò Văn Sen;0912000005;19/05/98;19/05/1999\n"
         "Lò Văn Ban;0912000010;03/02/2026;03/02/2027\n"
     )
-    done = await cell("POST", "members/csv", {"text": text, "notes_shown": True})
-    assert done.written == 2
+    done = await load(cell.desk, "cell1", text)
+    assert done.counts["corrected"] == 2
     assert any("Chưa lấy ngày" in note and "Hoan, Lò Văn Sen" in note for note in done.notes)
     assert (await cell.member(3)).official_on == date(1999, 5, 19)
     assert (await cell.member(4)).admitted_on == DATES["admitted_on"]
@@ -63,7 +64,7 @@ async def test_import_skips_month_first_dates_with_note(cell: Cell) -> None:
         "Lò Văn Quý;0912000003;2/3/1995;2/3/1996\n"
         "Lò Văn Hoan;0912000004;5/19/2001;5/19/2002\n"
     )
-    done = await cell("POST", "members/csv", {"text": text, "notes_shown": True})
+    done = await load(cell.desk, "cell1", text)
     assert (await cell.member(3)).admitted_on is None
     assert any("tháng trước ngày: 5/19/2001" in note for note in done.notes)
 

@@ -18,6 +18,8 @@ from server.store.caller import Actor
 from server.store.database import Database
 from server.store.tables.people import member_period
 from tests.server.notebook.roster.cell import Cell
+from tests.support.member_lists import load
+from tests.support.security_log import audit_lines
 
 MEMBER = "/api/members/{member_id}"
 NEW = {"name": "Cà Văn Bình", "phone": "0912000077", "kind": "probationary"}
@@ -54,7 +56,7 @@ async def correct(cell: Cell, n: int, field: str, before: str | None, day: str |
 
 
 async def last_audit(cell: Cell) -> str:
-    return (await cell.desk.services.database.read(people.audit_lines, 1))[0].subject
+    return (await cell.desk.services.database.read(audit_lines, 1))[0].subject
 
 
 @pytest.mark.parametrize("away", [{"temporary": "elsewhere"}, {"left_at": "2027-04-01"}])
@@ -159,7 +161,7 @@ async def random_change(cell: Cell, random: Random, today: date) -> None:
         await cell("POST", "members", NEW | {"phone": phone, "admitted_on": admitted})
     elif way == "list":
         text = f"Họ và tên;Số điện thoại;Loại\n{row.name};{row.phone};Chính thức"
-        await cell("POST", "members/csv", {"text": text, "notes_shown": True})
+        await load(cell.desk, "cell1", text)
         assert (await services.database.read(people.member_by_id, row.id)).kind == "official"
     elif way == "leave" and not row.left_at:
         actor = Actor("account1", cell.desk.now, services.new_id)

@@ -55,5 +55,5 @@ def token_for(office: PostOffice, name: str) -> str:
 
 async def use(province: Province, token: str) -> str:
     body = {"token": token, "new_password": NEW}
-    answer = await province.browser()("POST", "/api/one-time-link", body)
+    answer = await province.browser()("POST", "/api/one-time-link/sign-in", body)
     return str(answer.json().get("code", "ok"))

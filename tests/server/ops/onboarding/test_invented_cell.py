@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from tests.server.accounts.bodies.province import refusal
-from tests.server.ops.onboarding.province import AN, CUC, EM, LIST, NAMES, Province
+from tests.server.ops.onboarding.province import AN, CUC, EM, HEAD, LIST, NAMES, Province
 from tests.support.site import Browser
 
 MEMBER = {"name": NAMES[CUC], "phone": CUC, "kind": "official"}
@@ -61,8 +61,9 @@ async def test_readmitting_account_reset_elsewhere_needs_cell_approval(
     person = MEMBER | {"phone": number}
     await admin.ok("PUT", entry, person | LEFT)
 
-    pasted = {"text": f"Họ và tên;Số điện thoại;Loại\n{NAMES[CUC]};{number};CT"}
-    assert (await admin.ok("POST", f"{cells.real}/csv", pasted))["errors"] == 1
+    await province.imported(f"{HEAD}\nXã Mường Tha;Chi bộ 1;{NAMES[CUC]};{number};;;CT")
+    assert NAMES[CUC] not in await names_in(province, cells.real)
+    assert len(await province.decide(AN, approve=False)) == 1
     assert await refusal(admin, "PUT", cells.entries[CUC], person) == "return_waits"
     assert len(await province.decide(AN, approve=False)) == 1
     assert await refusal(admin, "POST", cells.real, person) == "return_waits"

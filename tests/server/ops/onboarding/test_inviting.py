@@ -187,7 +187,7 @@ async def test_import_and_invite_commands_are_dry_runs_without_apply(
     assert await run(*cards, "--apply") == 0
     assert len(list((tmp_path / "cards").glob("*.pdf"))) == 1
     assert await stages(province) == {"in": 1, "handed": 5, "uninvited": 4}
-    audit = (await province.administrator.ok("GET", "/api/admin/audit"))["lines"]
+    audit = (await province.administrator.ok("POST", "/api/admin/security-log/search", {}))["lines"]
     assert {"list.import", "invite.list"} <= {line["action"] for line in audit}
 
     officer = {"name": "Điêu Chính Quyết", "phone": "0900000141", "role": "officer"}

@@ -57,8 +57,6 @@ async def test_filters_and_paging(
     ):
         assert "".join(line.subject for line in await found(desk, **body)) == expected, body
     assert await found(desk, before=999) == []
-    released = await desk("GET", "/api/admin/audit")
-    assert "".join(line.subject for line in released.lines) == "ecba"
     with pytest.raises(BadInput, match="log_period"):
         await found(desk, first_day="2026-11-03", last_day="2026-11-02")
     for person in ("%", "Không Có Ai", "0912000009"):

@@ -167,7 +167,7 @@ async def test_assigned_officer_grants_colleague_time_limited_dossier_access(
         assert ok(await follower.post(end))["grants"][0]["state"] == "ended"
         assert (await other.get(OFFICER)).json()["code"] == "dossier_of_others"
         assert (await follower.post(end)).json()["code"] == "grant_not_running"
-        audit = ok(await administrator.get("/api/admin/audit"))["lines"]
+        audit = ok(await administrator.post("/api/admin/security-log/search", json={}))["lines"]
         assert {"followers.assign", "grant.ask", "grant.give"} <= {row["action"] for row in audit}
 
 
