@@ -3,7 +3,7 @@
 AT_ONCE = 3  # pages, so that one is drawn while others wait
 # Each a path, then what is pressed there.
 SCREENS = {
-    "xac-nhan": ("/xac-nhan/ma",),
+    "xac-nhan": ("/xac-nhan#ma",),
     "phien": ("/phien/dang-vien-hop",),
     "cho": ("/phien/dang-vien-cho/phong",),
     "diem-danh": ("/phien/dang-vien-diem-danh/phong",),

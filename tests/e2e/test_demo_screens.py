@@ -31,12 +31,12 @@ MEMBER_LIST = """Chi bộ,Họ và tên,Số điện thoại,Loại,Chức vụ,
 Chi bộ bản Nà Lầu,Lò Văn Hặc,0900000201,Chính thức,Bí thư liên thôn,Thái
 Chi bộ bản Nà Lầu,Cà Thị Ban,0900000202,Dự bị,,Thái
 """
-# Each released address below /cap-tren, the place that it marks, and a text of its content.
-RELEASED_ADDRESSES = {
+# Each address below /cap-tren, the place that it marks, and a text of its content.
+OFFICER_ADDRESSES = {
     "": ("Tháng này", "chi bộ đã báo cáo"),
     "/lich": ("Tháng này", "Lịch sinh hoạt"),
-    "/so-dang-ky": ("Chi bộ", "Chi bộ bản Nà Lúa"),
-    "/so-dang-ky/{cell}": ("Chi bộ", "do chi bộ khai"),
+    "/chi-bo": ("Chi bộ", "Chi bộ bản Nà Lúa"),
+    "/chi-bo/{cell}?phan=dang-vien": ("Chi bộ", "do chi bộ khai"),
     "/chi-bo/{cell}": ("Chi bộ", "Sinh hoạt thường kỳ"),
     "/so-lieu?ky={year}": ("Báo cáo", "Tải bảng Excel"),
     "/tong-hop?thang={month}": ("Báo cáo", "Tháng {month_shown}"),
@@ -182,12 +182,12 @@ async def test_every_screen_fits_and_every_button_can_be_pressed(demo: Stack) ->
     assert not problems, "\n".join(problems)
 
 
-async def test_officers_released_addresses_lead_to_their_place(demo: Stack) -> None:
+async def test_officers_addresses_lead_to_their_place(demo: Stack) -> None:
     values = await path_values(demo)
     async with chromium() as browser, page_of(browser, demo, OFFICER) as page:
         await page.set_viewport_size(DESKTOP)
         marked = page.get_by_role("banner").locator("a[aria-current]")
-        for address, (place, text) in RELEASED_ADDRESSES.items():
+        for address, (place, text) in OFFICER_ADDRESSES.items():
             await page.goto(f"/cap-tren{address.format_map(values)}")
             await expect(marked).to_contain_text(place)
             await expect(page.get_by_text(text.format_map(values)).first).to_be_visible()

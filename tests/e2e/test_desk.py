@@ -42,7 +42,7 @@ async def test_officers_finding_reaches_cell_and_reply_reaches_officer(
         secretary = await of_cell(pair[0], "secretary")
         await exchange(pair[0])
         leader = await seated(browser, secretary, PHONE)
-        await leader.page.locator("a[href$='phan=above']").click()
+        await leader.page.locator("a[href^='/thong-bao/cap-tren?']").click()
         await leader.sees("Dự họp 4/6 = 66,66%")
         await write(leader, "Giải trình", "Do mưa lũ.")
         await leader.look("desk-answer")

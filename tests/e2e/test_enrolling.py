@@ -25,7 +25,7 @@ async def test_members_enrol_devices_by_qr_code_and_printed_card(pair: Pair) -> 
     page = f"{above.url.replace('127.0.0.1', 'localhost')}/dang-ky"
     async with chromium() as browser, await above.officer() as client:
         officer = await seated(browser, client, DESKTOP)
-        await officer.page.goto("/cap-tren/so-dang-ky/installation1/cell1")
+        await officer.page.goto("/cap-tren/chi-bo/installation1/cell1?phan=dang-vien")
         await officer.page.get_by_role("link", name="Đăng ký máy của đảng viên").click()
         await officer.sees("0 xong, 0 máy chờ xem, 5 chưa đăng ký")
         await officer.page.get_by_role("button", name=NAMES[0], exact=True).click()

@@ -1,4 +1,4 @@
-"""Browser tests of each role's navigation, session URLs and redirects from old URLs."""
+"""Browser tests of each role's navigation, session URLs and redirects."""
 
 from collections.abc import AsyncIterator
 
@@ -14,13 +14,11 @@ pytestmark = [pytest.mark.browser, pytest.mark.slow(slice=9)]
 LEADER = ["Tháng này", "Buổi họp", "Đảng viên", "Văn bản", "Công việc"]
 MEMBER = ["Tháng này", "Buổi họp", "Văn bản", "Công việc"]
 OFFICER = ["Tháng này", "Chi bộ", "Báo cáo"]
-OLD_ADDRESSES = {
+REDIRECTS = {
     "/phien/da-trieu-tap/chuan-bi": "/phien/da-trieu-tap",
     "/phien/da-trieu-tap/sau-hop": "/phien/da-trieu-tap",
     "/phien/da-be-mac/sau-hop": "/phien/da-be-mac",
-    "/chi-bo/c1?phan=permit": "/buoi-hop/truc-tuyen",
     "/quan-tri?phan=health": "/quan-tri/may-chu?phan=health",
-    "/chi-bo/c1/nhap": "/dang-vien/nhap",
 }
 
 
@@ -67,10 +65,19 @@ async def test_navigation_links_depend_on_selected_role_and_cell(page: Page) -> 
     await expect(places(page)).to_have_text(OFFICER)
 
 
-async def test_session_url_shows_current_stage_and_old_urls_redirect(page: Page) -> None:
-    for old, new in OLD_ADDRESSES.items():
-        await page.goto(old)
-        await expect(page).to_have_url(new)
+async def test_notice_of_a_dispatch_opens_the_cell_that_it_names(page: Page) -> None:
+    await with_roles(page, {"role": "deputy", "cell_id": "c2", "cell_name": "Chi bộ bản Pú Nhung"})
+    await page.goto("/thong-bao/cap-tren?chi-bo=c2")
+    await expect(page.get_by_role("banner")).to_contain_text("Chi bộ bản Pú Nhung")
+    await expect(page.locator("main [aria-current]")).to_have_attribute(
+        "href", "/thong-bao/cap-tren"
+    )
+
+
+async def test_session_url_shows_current_stage(page: Page) -> None:
+    for asked, shown in REDIRECTS.items():
+        await page.goto(asked)
+        await expect(page).to_have_url(shown)
     await page.goto("/phien/soan-thao")
     await expect(page.get_by_label("Địa điểm")).to_be_editable()
     await page.goto("/phien/dang-vien-cho/chuan-bi")

@@ -14,8 +14,6 @@ const roster = () => import('$features/notebook/roster/Roster.svelte');
 const importing = () => import('$features/ops/onboarding/LeadersList.svelte');
 const admin = () => import('$features/ops/Admin.svelte');
 const bodies = () => import('$features/accounts/bodies/Bodies.svelte');
-const moved = () => import('./frame/Moved.svelte');
-const movedRegister = officer('moved');
 const notices = () => import('$features/notebook/notices/Notices.svelte');
 const overview = officer('overview');
 const summary = { place: 'summary', guide: 'can-bo#bao-cao-thang' } as const;
@@ -97,9 +95,6 @@ export const laterPages: readonly Page[] = [
     guide: 'bi-thu#danh-sach-dang-vien',
   },
   { path: '/quan-tri/chi-bo/:cell', load: roster, place: 'accounts' },
-  { path: '/quan-tri/chi-bo/:cell/:part', load: moved, place: 'any' },
-  { path: '/chi-bo/:cell', load: moved, place: 'any' },
-  { path: '/chi-bo/:cell/:part', load: moved, place: 'any' },
   { path: '/phien/:id', load: session, place: 'sessions' },
   ...Object.values(SECTIONS).map((word): Page => ({
     path: `/phien/:id/${word}`,
@@ -159,8 +154,6 @@ export const laterPages: readonly Page[] = [
     load: officer('period'),
     place: 'summary',
   },
-  { path: '/cap-tren/so-dang-ky', load: movedRegister, place: 'cells' },
-  { path: '/cap-tren/so-dang-ky/:peer/:cell', load: movedRegister, place: 'cells' },
   {
     path: '/cap-tren/chi-bo',
     load: officer('cells'),
@@ -254,12 +247,6 @@ export const laterPages: readonly Page[] = [
   {
     path: '/xac-nhan',
     load: () => import('$features/oversight/confirmations/ConfirmLink.svelte'),
-    open: true,
-  },
-  // The form of the links that releases up to 0.5.0 sent.
-  {
-    path: '/xac-nhan/:token',
-    load: () => import('$features/oversight/confirmations/Confirm.svelte'),
     open: true,
   },
   { path: '/du-hop', load: () => import('$features/meeting/guest/Guest.svelte'), open: true },

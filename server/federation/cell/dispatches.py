@@ -173,7 +173,7 @@ def _accept_and_notify(conn: Connection, services: CoreServices, envelope: Envel
     is_new = accept_dispatch(conn, services.keys, envelope, now)
     # The chair learns of a visit during the session; leaders get a notice as members.
     if is_new and dispatch.kind != "visit" and not dispatch.is_for_members():
-        params = {"title": dispatch.title, "link": f"/chi-bo/{dispatch.cell_id}?phan=above"}
+        params = {"title": dispatch.title, "link": f"/thong-bao/cap-tren?chi-bo={dispatch.cell_id}"}
         notice = {"code": f"dispatch_{dispatch.kind}", "params": params, "created_at": now}
         leaders = accounts.leaders_of(conn, dispatch.cell_id)
         new_id = services.new_id

@@ -291,3 +291,20 @@ async def test_migration_closes_resets_that_a_recovery_overtook(bare_database: D
     await bare_database.write(fill_resets)
     upgrade(bare_database)
     assert await bare_database.read(closed) == [["earlier"], ["earlier"]]
+
+
+async def test_migration_leads_notices_of_dispatches_to_their_page(bare_database: Database) -> None:
+    def fill_notices(conn: Connection) -> None:
+        put(conn, "account", id="a", phone="0900000101", disabled=False, created_at=NOW)
+        for code, link in (("dispatch_permit", "/chi-bo/c1?phan=above"), ("to_sign", "/phien/s")):
+            params = {"title": "Số 12", "link": link}
+            put(conn, "notice", id=code, account_id="a", code=code, params=params, created_at=NOW)
+
+    upgrade(bare_database, "0088")
+    await bare_database.write(fill_notices)
+    upgrade(bare_database)
+    query = select(*whole_schema().tables["notice"].c["id", "params"])
+    assert await bare_database.read(lambda conn: dict(map(tuple, conn.execute(query)))) == {
+        "dispatch_permit": {"title": "Số 12", "link": "/thong-bao/cap-tren?chi-bo=c1"},
+        "to_sign": {"title": "Số 12", "link": "/phien/s"},
+    }

@@ -1,6 +1,5 @@
 /** Loads an officer's pages. Each import lists its styles, which members need not download. */
 export const officerPages = {
-  moved: () => import('./register/Moved.svelte'),
   overview: () => import('./monthly_summaries/Overview.svelte'),
   period: () => import('./desk/Period.svelte'),
   cells: () => import('./register/Cells.svelte'),

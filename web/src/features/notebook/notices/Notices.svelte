@@ -1,5 +1,6 @@
 <!-- A member's notices. Leaders also have those they sent, and the committee's dispatches. -->
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { cell } from '$lib/state/cell.svelte';
   import { texts } from '$lib/i18n';
   import { router } from '$lib/browser/router.svelte';
@@ -18,6 +19,12 @@
   const sections = $derived(
     PARTS.map(([name, href]) => ({ href, label: t(name), current: name === (part || 'received') })),
   );
+
+  // The notice of a dispatch names its cell, because a person may belong to several.
+  $effect.pre(() => {
+    const named = new URLSearchParams(router.search).get('chi-bo');
+    if (named) untrack(() => cell.choose(named));
+  });
 </script>
 
 <svelte:head><title>{t('title')}</title></svelte:head>
