@@ -183,9 +183,6 @@ class Rejected:
     code: Refusal
 
 
-Refused = Rejected  # its name in release 0.1.0
-
-
 def accept(
     signed: SignedBallot, ledger: Ledger, motion: Motion, key: DeviceKey | None, now: datetime
 ) -> Accepted | Rejected:

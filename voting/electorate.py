@@ -201,12 +201,9 @@ def _in_order(members: Iterable[MemberStanding]) -> list[MemberStanding]:
     return sorted_members
 
 
-def official_members(members: Iterable[MemberStanding], rules: RuleSet | None = None) -> int:
-    """Counts the cell's own official members; barred ones count only if the rules say so.
-
-    Without `rules`, those who may not take part are counted, as in release 0.1.0.
-    """
-    counts_barred = rules is None or rules.flag("cell.min_counts_barred")
+def official_members(members: Iterable[MemberStanding], rules: RuleSet) -> int:
+    """Counts the cell's own official members; barred ones count only if the rules say so."""
+    counts_barred = rules.flag("cell.min_counts_barred")
     return sum(
         member.official
         and not member.temporary_here

@@ -80,30 +80,24 @@ class Eligibility:
         )
 
 
-def eligibility(
-    members: Iterable[MemberCircumstance], rules: RuleSet, day: date | None = None
-) -> Eligibility:
+def eligibility(members: Iterable[MemberCircumstance], rules: RuleSet, day: date) -> Eligibility:
     """Checks whether a cell may meet online: enough of its members must be unable to gather.
 
-    Without `day`, a student's summer break counts in any month, as in release 0.1.0.
     Raises ValueError when a member is named twice.
     """
     roster = sorted(members, key=lambda entry: entry.standing.member)
     if len({entry.standing.member for entry in roster}) != len(roster):
         raise ValueError("a member is named twice")
-    accepted = {
-        *rules.names("eligibility.special_nature"),
-        *rules.names("eligibility.special_circumstances"),
-    }
-    if day and str(day.month) not in rules.names("eligibility.student_break_months"):
-        accepted.discard(Circumstance.STUDENT_SUMMER_BREAK)
+    is_summer_break = str(day.month) in rules.names("eligibility.student_break_months")
     excluded: list[tuple[str, NotCounted]] = []
     cannot_meet: list[str] = []
     for entry in roster:
         reason = _not_counted(entry.standing, rules)
         if reason is not None:
             excluded.append((entry.standing.member, reason))
-        elif entry.circumstance.value in accepted:
+        elif is_hindered(entry, rules) and (
+            is_summer_break or entry.circumstance is not Circumstance.STUDENT_SUMMER_BREAK
+        ):
             cannot_meet.append(entry.standing.member)
     threshold = parse_share(rules.text("eligibility.threshold"))
     return Eligibility(
@@ -112,6 +106,15 @@ def eligibility(
         cannot_meet_members=tuple(cannot_meet),
         arithmetic=threshold.compare(len(cannot_meet), len(roster) - len(excluded)),
     )
+
+
+def is_hindered(member: MemberCircumstance, rules: RuleSet) -> bool:
+    """Whether a counted member has a circumstance that the rules accept, whatever the month."""
+    accepted = {
+        *rules.names("eligibility.special_nature"),
+        *rules.names("eligibility.special_circumstances"),
+    }
+    return member.circumstance.value in accepted and _not_counted(member.standing, rules) is None
 
 
 def _not_counted(member: MemberStanding, rules: RuleSet) -> NotCounted | None:

@@ -87,8 +87,6 @@ class Findings:
             return phrase("terms.partly_unchecked")
         return phrase("terms.partly_erased")
 
-    lacking = incomplete_reason  # its name in earlier releases
-
     @property
     def first_break(self) -> Finding | None:
         return next((f for f in self.found if f.level == "broken"), None)

@@ -12,7 +12,6 @@ from voting.ballot import (
     Choice,
     DeviceKey,
     Refusal,
-    Refused,
     Rejected,
     SignedBallot,
 )
@@ -273,12 +272,6 @@ def test_ballot_statement_round_trips_and_requires_every_field(room: Room) -> No
     del statement["previous"]
     with pytest.raises(MalformedStatement):
         Ballot.from_statement(statement)
-
-
-def test_rejected_ballot_verdict_also_matches_refused_class_alias(room: Room) -> None:
-    verdict = room.send(room.ballot("stranger"))
-    assert isinstance(verdict, Refused)
-    assert verdict == Refused(Refusal.NOT_IN_BASE)
 
 
 def test_ballot_may_reach_the_limits_of_its_fields(room: Room) -> None:

@@ -232,10 +232,10 @@ def test_exempt_non_voter_stays_in_base_unless_ruled_otherwise(rules: RuleSet):
     assert tally(voting_base(cell, ["old"], local), votes, Threshold.MORE_THAN_HALF).base == 5
 
 
-def test_official_member_count_includes_suspended_only_if_no_rules_are_passed(rules: RuleSet):
+def test_official_member_count_leaves_out_suspended_and_temporary_members(rules: RuleSet):
     others = [MemberStanding("s", suspended=True), MemberStanding("g", temporary_here=True)]
     members = [*officials(3), *others]
-    assert (official_members(members), official_members(members, rules)) == (4, 3)
+    assert official_members(members, rules) == 3
 
 
 @pytest.mark.parametrize("standing", ["suspended", "prosecuted"])

@@ -6,7 +6,13 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from voting.electorate import Category, MemberStanding
-from voting.eligibility import Circumstance, MemberCircumstance, NotCounted, eligibility
+from voting.eligibility import (
+    Circumstance,
+    MemberCircumstance,
+    NotCounted,
+    eligibility,
+    is_hindered,
+)
 from voting.rules import RuleSet
 
 JULY = date(2026, 7, 3)
@@ -84,11 +90,11 @@ def test_empty_roster_may_not_meet_online(rules: RuleSet) -> None:
     assert not eligibility([], rules, JULY).eligible
 
 
-def test_summer_break_counts_when_no_date_is_given(rules: RuleSet) -> None:
-    roster = [MemberCircumstance(MemberStanding("student"), Circumstance.STUDENT_SUMMER_BREAK)]
-    assert eligibility(roster, rules) == eligibility(roster, rules, JULY)
-    assert eligibility(roster, rules).eligible
-    assert not eligibility(roster, rules, date(2026, 12, 3)).eligible
+def test_hindered_member_is_counted_and_has_an_accepted_circumstance(rules: RuleSet) -> None:
+    student = MemberCircumstance(MemberStanding("student"), Circumstance.STUDENT_SUMMER_BREAK)
+    assert is_hindered(student, rules)
+    assert not is_hindered(replace(student, circumstance=Circumstance.NONE), rules)
+    assert not is_hindered(replace(student, standing=MemberStanding("old", exempt=True)), rules)
 
 
 @pytest.mark.parametrize(("counted", "excluded"), [(True, []), (False, ["guest", "new"])])
@@ -102,9 +108,10 @@ def test_rules_say_whether_guests_and_probationers_count(
         MemberCircumstance(MemberStanding("guest", temporary_here=True)),
         MemberCircumstance(MemberStanding("new", Category.PROBATIONARY)),
     ]
-    assert list(dict(eligibility(roster, other.completed(rules.entries)).excluded)) == excluded
+    result = eligibility(roster, other.completed(rules.entries), JULY)
+    assert list(dict(result.excluded)) == excluded
 
 
 def test_member_listed_twice_raises_error(rules: RuleSet) -> None:
     with pytest.raises(ValueError, match="twice"):
-        eligibility(cell(1, 0) * 2, rules)
+        eligibility(cell(1, 0) * 2, rules, JULY)

@@ -18,7 +18,7 @@ from server.verify.values import parse_log_time
 from server.verify.verdict.media import media_grounds
 from server.verify.verdict.telephone import telephone_grounds
 from voting.electorate import voting_base
-from voting.eligibility import Circumstance, MemberCircumstance, eligibility
+from voting.eligibility import Circumstance, MemberCircumstance, is_hindered
 from voting.kinds import ONE_ROOM, held_under, least_minutes
 from voting.rules import RuleSet, rules_of_log
 
@@ -110,7 +110,7 @@ def _eligibility_ground(history: History, rules: RuleSet) -> Ground:
         MemberCircumstance(history.roll.convened[row["id"]], Circumstance(row["circumstance"]))
         for row in history.terms["roster"]
     )
-    hindered_members = eligibility(roster, rules).cannot_meet_members
+    hindered_members = {entry.standing.member for entry in roster if is_hindered(entry, rules)}
     # Sitting at another site does not show that a member could have come to the meeting room.
     unlisted = (person for person in hindered_members if history.roll.sites.of(person) == MAIN)
     in_room_count = sum(_sat_in_room(history, person) for person in unlisted)
