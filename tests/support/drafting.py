@@ -6,6 +6,7 @@ from typing import Any
 from server.session.law.context import CommentFact
 from server.session.law.drafts import circulate
 from server.session.log.resolution import DraftTask, Part, ResolutionText, with_part
+from server.session.log.resolution_tree import with_addition
 from tests.support.hall import Hall
 from tests.support.meeting import Meeting, convened, meeting
 
@@ -64,7 +65,12 @@ def seen(m: Meeting) -> dict[str, Any]:
 
 def edited(m: Meeting, part: str, words: str) -> dict[str, Any]:
     """Returns the arguments of an `edit-draft` command that sets one point's text."""
-    return {**seen(m), "text": asdict(with_part(current(m), Part(part, "point", words)))}
+    text = current(m)
+    if old_part := text.part(part):
+        text = with_part(text, replace(old_part, text=words))
+    else:
+        text = with_addition(text, Part(part, "point", words), None)
+    return {**seen(m), "text": asdict(text)}
 
 
 def with_task(m: Meeting, **change: Any) -> dict[str, Any]:

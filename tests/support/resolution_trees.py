@@ -1,7 +1,5 @@
 """Resolutions written as indented outlines."""
 
-from dataclasses import replace
-
 from server.session.log.resolution import DraftCell, Part, PartKind, ResolutionText, table_part
 from server.session.log.resolution_labels import split_label
 
@@ -28,10 +26,6 @@ def tree(outline: str) -> ResolutionText:
         part = Part(name, "section" if words.isupper() else kind, words, path[-2], label)
         parts.append(table_part(name, TARGETS, path[-2]) if name == "table" else part)
     return ResolutionText("Nghị quyết về việc bản", tuple(parts))
-
-
-def as_released_editor_sends(text: ResolutionText) -> ResolutionText:
-    return replace(text, parts=tuple(Part(part.id, part.kind, part.text) for part in text.parts))
 
 
 VILLAGE = tree("""

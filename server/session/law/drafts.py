@@ -55,14 +55,14 @@ def _in_form_of_law(state: State, draft: Draft | None, text: ResolutionText) -> 
         return next_text(before, text, draft_tasks.reader_of(state))
     text = draft_tasks.with_copies(text)
     draft_text.require_fit_size(text)
-    return nested(text, before) if state.convened.under_law(3) else flattened(text)
+    return nested(text) if state.convened.under_law(3) else flattened(text)
 
 
 def next_text(before: ResolutionText, typed: ResolutionText, reader: Reader) -> ResolutionText:
     """Returns an edited text as a tree whose tasks follow its points. Raises Unlawful."""
     text = draft_tasks.joined(typed, before)
     draft_text.require_fit_size(text)
-    return draft_tasks.followed([before], nested(text, before), reader)
+    return draft_tasks.followed([before], nested(text), reader)
 
 
 def edit_draft(context: CommandContext[EditDraft]) -> Events:

@@ -7,7 +7,7 @@ Later items move by one, so gaps in the author's numbering stay: removing 2 from
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
-from server.session.log.resolution import Part, counted_labels
+from server.session.log.resolution import Part
 from server.session.log.resolution_labels import Label, follows, parse_label, readings
 
 NumberedList = dict[str, Label]  # by part id, in reading order
@@ -126,35 +126,6 @@ def insert_numbered(
         for part_id, item_label in later_items.items()
     }
     return _apply_labels(result, new_labels | {part.id: Label(style, number, label.outer)})
-
-
-def renumbered(parts: Sequence[Part], old_parts: Sequence[Part]) -> tuple[Part, ...]:
-    """Numbers the author's lists again after an edit by an editor that knows no labels."""
-    old_parts_by_id = {part.id: part for part in old_parts}
-    automatic_labels = counted_labels(old_parts)
-    new_labels: dict[str, Label] = {}
-    for items in {id(items): items for items in numbered_lists(old_parts).values()}.values():
-        if all(old_parts_by_id[part_id].label == automatic_labels[part_id] for part_id in items):
-            continue  # such an editor counts these itself
-        places = {
-            (old_parts_by_id[part_id].parent, old_parts_by_id[part_id].kind) for part_id in items
-        }
-        first_label = next(iter(items.values()))
-        current_ids = [
-            part.id
-            for part in parts
-            if (part.parent, part.kind) in places and part.id not in new_labels
-            if part.id in items
-            or part.id not in old_parts_by_id
-            or old_parts_by_id[part.id].parent != part.parent
-            if part.kind != "paragraph" or first_label.style.level in _levels(part)
-        ]
-        consecutive_labels = {
-            part_id: replace(first_label, number=n)
-            for n, part_id in enumerate(current_ids, first_label.number)
-        }
-        new_labels |= items if current_ids == list(items) else consecutive_labels
-    return follow_parents(_apply_labels(parts, new_labels), old_parts)
 
 
 def _apply_labels(parts: Sequence[Part], new_labels: Mapping[str, Label]) -> tuple[Part, ...]:

@@ -15,7 +15,6 @@ from server.session.log.resolution import (
     labels,
     table_part,
     text_data,
-    with_cell,
     with_part,
 )
 from server.session.log.resolution_labels import parse_label, split_label
@@ -35,7 +34,7 @@ from tests.support.drafting import (
     taken,
 )
 from tests.support.meeting import Meeting
-from tests.support.resolution_trees import VILLAGE, as_released_editor_sends, tree
+from tests.support.resolution_trees import VILLAGE, tree
 from tests.support.sealed import resolution_text
 
 FORBIDDEN = (
@@ -162,36 +161,6 @@ def test_session_under_law_2_stays_flat() -> None:
         "text": "a) Đốt nương[1].",
     }
     holds(m)
-
-
-def test_released_editor_keeps_labels_parents_and_tables() -> None:
-    for text in (VILLAGE, without_branch(VILLAGE, "bridge")):
-        assert nested(as_released_editor_sends(text), VILLAGE) == text
-
-
-def test_released_editor_keeps_bare_labels_and_the_authors_numbering() -> None:
-    text = tree("a: Điều 1. X\n  b: 1. Thu:\n    c: a) Gạo.\n    d: b) Ngô.\n  e: 2. Chi.")
-    text = with_part(text, replace(text.parts[0], text=""))
-    added = with_addition(text, Part("new", "point", "Giữ quỹ."), "b")
-    for meant in (text, added, without_branch(text, "b"), without_branch(text, "c")):
-        m, sent = at_draft(text), text_data(as_released_editor_sends(meant))
-        assert current(m.give("p03", "edit-draft", **seen(m), text=sent)) == meant
-
-
-def test_released_editor_changes_a_cell_and_loses_no_added_row() -> None:
-    table = VILLAGE.parts[-3]
-    longer = replace(table, text=f"{table.text}\nTrâu | 1", rows=None)
-    for part in (with_cell(table, (2, 3), "15"), longer):
-        meant = with_part(VILLAGE, part)
-        assert nested(as_released_editor_sends(meant), VILLAGE) == meant
-
-
-@pytest.mark.parametrize("order", ["may burn", "may burn not", "not new burn"])
-def test_released_editor_cannot_leave_sub_items_under_another_point(order: str) -> None:
-    m = at_draft(VILLAGE)
-    parts = tuple(VILLAGE.part(name) or Part(name, "point", "Nên:") for name in order.split())
-    text = text_data(as_released_editor_sends(replace(VILLAGE, parts=parts)))
-    assert "Đốt nương" in m.refused("p03", "edit-draft", **seen(m), text=text).reason
 
 
 def test_flat_articles_and_closing_words_do_not_fall_under_a_point() -> None:
