@@ -1,13 +1,12 @@
-"""Answers a cell that asks what the committee holds, and what must not be destroyed."""
+"""Answers a cell that asks what must not be destroyed."""
 
 from server.archive.ballot_periods import required_periods
-from server.federation.committee import restores
 from server.federation.protocol.models import Holdings
 from server.http.call import Call
-from server.secret_ballots.queries import ballots, committee_boxes
 from server.store.accounts.rulings import rules_of_session
-from server.store.archive import disposals
+from server.store.archive import disposals, gate
 from server.store.database import Connection
+from server.store.federation.peer_releases import UpgradeRequired
 
 # A query parameter, with which a cell says that it destroys ballots only after an approval.
 APPROVES_BALLOTS = "approves_ballots"
@@ -16,37 +15,26 @@ BALLOTS_OF = "ballots_of"
 
 
 async def show_holdings(call: Call) -> Holdings:
-    """Lists the caller's reports and documents that are stored here, and its sessions on hold.
+    """Lists the caller's sessions on hold.
 
-    A cell up to release 0.5.0 destroys all ballots unasked unless their session is on hold. Without
-    `?approves_ballots=1`, sessions with ballots to keep therefore count as on hold.
-    `?ballots_of=` adds the periods that the rules here set for that session's ballots.
+    `?ballots_of=` adds the periods that the rules here set for that session's ballots. A cell
+    without `?approves_ballots=1` would destroy ballots unasked, and is refused, which stops it.
     """
-    holdings = await restores.list_holdings(call)
-    read = call.services.database.read
+    query = call.request.query_params
+    if query.get(APPROVES_BALLOTS) != "1":
+        raise UpgradeRequired
     peer_id = call.peer_id
-    if session_id := call.request.query_params.get(BALLOTS_OF):
-        rules = await read(rules_of_session, session_id, call.actor.today, peer_id)
-        holdings = holdings.model_copy(update={"ballot_periods": required_periods(rules)})
-    if call.request.query_params.get(APPROVES_BALLOTS) == "1":
-        return holdings
-    with_ballots = await read(_sessions_with_ballots_to_keep, peer_id)
-    on_hold = tuple(sorted({*holdings.on_hold, *with_ballots}))
-    return holdings.model_copy(update={"on_hold": on_hold})
 
+    def read(conn: Connection) -> Holdings:
+        periods = {}
+        if session_id := query.get(BALLOTS_OF):
+            periods = required_periods(
+                rules_of_session(conn, session_id, call.actor.today, peer_id)
+            )
+        return Holdings(
+            on_hold=tuple(disposals.on_hold(conn, peer_id)),
+            restore_unreviewed=bool(gate.reasons(conn)),
+            ballot_periods=periods,
+        )
 
-def _sessions_with_ballots_to_keep(conn: Connection, peer_id: str) -> set[str]:
-    """Returns the sessions whose ballots the peer must not destroy unasked.
-
-    Ballots that need an approval count even when the copy here is gone: the peer's is the last.
-    """
-    needing_approval = (
-        box.session_id
-        for box in committee_boxes.counted(conn, peer_id)
-        if box.read_slip().form != ballots.EXPIRING_FORM
-    )
-    return {
-        *needing_approval,
-        *ballots.reported_with_counted(conn, peer_id),
-        *disposals.sessions_without(conn, peer_id, "ballots"),
-    }
+    return await call.services.database.read(read)

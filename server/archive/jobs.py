@@ -130,7 +130,6 @@ async def require_no_committee_hold(
 ) -> Mapping[str, int] | None:
     """Returns the committee's periods for the session's ballots, or None without a committee.
 
-    A committee up to release 0.5.0 states no periods, which gives an empty mapping.
     Raises Conflict if the committee has barred destroying the session's records, or
     PeerUnavailable if it cannot be asked.
     """
@@ -142,8 +141,6 @@ async def require_no_committee_hold(
     try:
         holdings = await client.get(PeerAddress(committee.id, committee.url), path, Holdings)
     except PeerRefused as refusal:
-        if refusal.status == 404:
-            return {}  # the committee's release does not support holds
         raise PeerUnavailable(refusal.code) from None
     if holdings.restore_unreviewed:
         raise Conflict("committee_paused")

@@ -185,6 +185,6 @@ def _replica(name: str, items: Collection[str]) -> Replica:
 
 
 DESTRUCTIONS = _replica("destruction", ITEMS.keys() - BALLOT_ITEMS)
-# A peer up to release 0.5.0 refuses an item that it does not know, but ignores a whole replica.
+# Release 0.6.0 compares these under a name of their own.
 BALLOT_DESTRUCTIONS = _replica("ballot_destruction", BALLOT_ITEMS)
 REPLICAS = [DESTRUCTIONS, BALLOT_DESTRUCTIONS]

@@ -58,7 +58,6 @@ OutboxError = Annotated[
         "submission.error.",
         "submission.handover.",
         "issuing.sending.",
-        "signers.committee_older",
         "monthly.receipt_invalid",
         "vault.waits.",
         "recovery.",

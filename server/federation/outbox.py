@@ -19,6 +19,7 @@ from typing import Any
 import structlog
 
 from server.base.connection_failures import CERTIFICATE_FAILURES
+from server.base.release import OLDEST_PEER
 from server.base.texts import say
 from server.federation.protocol.bandwidth import limited
 from server.federation.protocol.client import (
@@ -33,7 +34,7 @@ from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import outbox as store
-from server.store.federation import peer_keys, peers
+from server.store.federation import peer_keys, peer_releases, peers
 from server.store.meeting import sessions
 from server.store.tables.federation import OutboxRow, PeerBackoffRow, PeerRow
 from signaling.shared.backoff import Backoff
@@ -41,6 +42,7 @@ from signaling.shared.backoff import Backoff
 FIRST_DELAY = 1.0  # seconds
 LONGEST_DELAY = 300.0  # seconds
 BULK_TIME_SLICE = timedelta(seconds=30)  # after it, the lane's other kinds have their turn
+UPGRADE_CHECK_INTERVAL = timedelta(seconds=10)  # of a poll that waits for a peer's upgrade
 log = structlog.get_logger()
 
 Peer = PeerRow
@@ -93,6 +95,7 @@ class Kind[T]:
     every: timedelta | None = None  # a poll stays pending, and is repeated at this interval
     bulk: bool = False  # gets limited bandwidth while a session runs
     longest_delay: timedelta = timedelta(seconds=LONGEST_DELAY)  # that `RetryLater` asks for
+    to_any_release: bool = False  # needed to learn that a peer which was too old has upgraded
 
 
 def poll(
@@ -104,6 +107,12 @@ def poll(
         return [Message(comparisons.last_restart(conn, peer.id), None)]
 
     return Kind(name, pending, lambda to, _: send(to), every=every, bulk=bulk)
+
+
+async def require_supported_committee(services: CoreServices, peer: Peer) -> None:
+    """Raises RetryLater if the peer's release is too old to exchange records with."""
+    if await services.database.read(peer_releases.is_too_old, peer.id):
+        raise RetryLater(say("outbox.error.too_old", release=OLDEST_PEER))
 
 
 def address(peer: Peer) -> PeerAddress:
@@ -257,6 +266,13 @@ class Outbox:
                 reason = kind.explain(PeerUnavailable("backoff"))
                 await write(self._record_failure, kind, entry, reason, retry_at)
             return retry_at
+        try:
+            if not kind.to_any_release:
+                await require_supported_committee(self.services, entry.peer)
+        except RetryLater as too_old:
+            if kind.every:  # the exchange of formats shows the reason for all polls
+                return clock() + min(kind.every, UPGRADE_CHECK_INTERVAL)
+            return await self._failed(kind, entry, too_old)
         try:
             with limited(self._bulk_rate if kind.bulk else None):
                 await kind.send(entry.peer, entry.message.data)

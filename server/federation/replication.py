@@ -85,26 +85,6 @@ Copy = Callable[[Link, str, str], Awaitable[object]]  # takes subject and item; 
 
 
 @dataclass(frozen=True, slots=True)
-class OlderPeers:
-    """Fallbacks that list a committee's records if its release (up to 0.3.0) cannot compare.
-
-    Only the subjects that are keys of the returned inventory are compared.
-    """
-
-    poll: Callable[[Link], Awaitable[Inventory]] | None = None
-    every: timedelta = timedelta(minutes=15)
-    after_change: Callable[[Link, Collection[str]], Awaitable[Inventory]] | None = None
-
-
-async def _assume_missing(_link: Link, changed: Collection[str]) -> Inventory:
-    return dict.fromkeys(changed, ())
-
-
-NOT_COPIED = OlderPeers()
-SENT_AFTER_EACH_CHANGE = OlderPeers(after_change=_assume_missing)  # they cannot list it
-
-
-@dataclass(frozen=True, slots=True)
 class Replica:
     """Declares a kind of record synced with the committee: how to list it and how to copy it.
 
@@ -124,7 +104,6 @@ class Replica:
     prerequisite: bool = False  # while a subject differs in this, later replicas wait
     # Items whose receipt a screen is waiting for. They are sent without a comparison.
     without_receipt: Callable[[Connection, str], Held] | None = None
-    older: OlderPeers = NOT_COPIED
     bulk: bool = False
     explain: Callable[[PeerError], str] = explain_error
     receivers: Callable[[Connection], Sequence[Peer]] = peers.committees

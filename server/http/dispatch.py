@@ -30,7 +30,11 @@ from server.http.call import Call
 from server.http.client_addresses import client_address
 from server.http.compression import accepts_encoding
 from server.http.language import language_of
-from server.http.peer_signatures import authenticate_peer, require_signed_body
+from server.http.peer_signatures import (
+    authenticate_peer,
+    require_signed_body,
+    require_supported_release,
+)
 from server.http.problems import problem_response
 from server.http.rate_limits import ANONYMOUS_RATE, WAITING_RATE, require_capacity
 from server.http.route_index import RouteIndex
@@ -115,6 +119,8 @@ class HttpEndpoint:
             request.scope["chibo.authorised"] = True
             if route.who in PEERS:
                 await require_signed_body(request)
+            if principal.peer_id:
+                await require_supported_release(services, route, principal.peer_id)
             body = validate_body(route.body, await request.body()) if route.body else None
             reply = await route.handler(
                 Call(

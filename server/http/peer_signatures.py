@@ -13,9 +13,10 @@ from starlette.requests import Request
 from server.base.errors import NotSignedIn
 from server.base.keys import Keyring
 from server.http.rate_limits import RateLimit, RateLimiter
+from server.http.routing import Route, Who
 from server.store.caller import Principal
 from server.store.core import CoreServices
-from server.store.federation import peer_keys, peers
+from server.store.federation import peer_keys, peer_releases, peers
 from voting.errors import VotingError
 from voting.signing import PublicKey
 
@@ -79,6 +80,17 @@ async def authenticate_peer(
     if not first:
         raise NotSignedIn("peer_replayed")
     return Principal("peer", peer_id=row.id, peer_kind=row.kind)
+
+
+async def require_supported_release(core: CoreServices, route: Route, peer_id: str) -> None:
+    """Raises UpgradeRequired for an installation below that is too old.
+
+    Its running sessions are still served, because a countersignature cannot be added later.
+    """
+    if route.urgent or route.who is Who.OWN_COMMITTEE:
+        return
+    if await core.database.read(peer_releases.is_too_old, peer_id):
+        raise peer_releases.UpgradeRequired
 
 
 async def forget_old_nonces(core: CoreServices) -> None:

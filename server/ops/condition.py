@@ -79,6 +79,7 @@ class HealthStatus:
     unclear_cells: int = 0  # that report to none of the paired committees
     older_committees: tuple[str, ...] = ()  # too old to verify all of this release's data
     newer_cells: tuple[str, ...] = ()  # their data is too new for this release to verify
+    older_cells: tuple[str, ...] = ()  # too old to exchange records with
     silent_peers: tuple[str, ...] = ()  # that report here, and have not called for long
     moved_peers: tuple[str, ...] = ()  # whose new address awaits an administrator
     unsent: Mapping[str, datetime] = field(default_factory=dict)  # undelivered alerts, by receiver
@@ -225,6 +226,9 @@ def _peer_alarms(health: HealthStatus) -> list[Alarm]:
         )
     if health.newer_cells:
         alarms.append(Alarm("cell_newer", params={"names": ", ".join(health.newer_cells)}))
+    if health.older_cells:
+        names = shorten_list(health.older_cells, NAMED_PEERS)
+        alarms.append(Alarm("cell_older", params={"names": names}))
     if silent_peers := health.silent_peers:
         names = shorten_list(silent_peers, NAMED_PEERS)
         alarms.append(Alarm("peers_silent", params={"count": len(silent_peers), "names": names}))

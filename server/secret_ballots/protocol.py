@@ -1,6 +1,7 @@
 """Messages between a cell and its upper committee's server as trustee of a secret vote."""
 
 from collections.abc import Iterable, Iterator
+from datetime import UTC, datetime
 from typing import Annotated
 
 from pydantic import AwareDatetime, Field
@@ -82,12 +83,13 @@ class BoxCount(Model):
 
 
 class TrusteeStatus(Model):
-    """What the committee allows today, and which of the cell's ballots it holds."""
+    """What the committee allows today."""
 
     allowed: list[Name]  # kinds of decision
     allowed_by_cell: dict[Identifier, list[Name]] = Field(default={})  # where its body differs
-    ballots: dict[Identifier, int]  # how many, for each session whose report it has
-    wanted_since: AwareDatetime  # older ones are near the end of their term, or past it
+    # These two never change. Release 0.6.0 requires them, and resends no ballots from before then.
+    ballots: dict[Identifier, int] = Field(default={})
+    wanted_since: AwareDatetime = datetime(2000, 1, 1, tzinfo=UTC)
 
 
 def allowed_kinds(rules: RuleSet) -> list[str]:

@@ -10,10 +10,10 @@ from server.base.model import Done
 from server.base.times import vietnam_day
 from server.federation.cell.tree import sync_tree
 from server.federation.outbox import Kind, Peer, address, poll
-from server.federation.protocol.client import PeerClient, PeerRefused
+from server.federation.protocol.client import PeerClient
 from server.federation.queries import holdings
 from server.federation.queries.holdings import Held
-from server.federation.replication import Inventory, Link, OlderPeers, Replica, Scope, query
+from server.federation.replication import Link, Replica, Scope, query
 from server.secret_ballots import protocol
 from server.secret_ballots.queries import ballots
 from server.store import key_values
@@ -24,7 +24,7 @@ from server.store.database import Connection
 from server.store.federation import routing
 
 PATH = "/api/peer/boxes"
-RULES_PATH = f"{PATH}?ballots=0"
+RULES_PATH = f"{PATH}?ballots=0"  # or release 0.6.0 counts all ballots
 INTERVAL = timedelta(minutes=15)
 RULING_MISSING = "ruling_missing"  # the flag, and the alarm that it raises
 
@@ -36,13 +36,9 @@ def box_status_kind(services: CoreServices, client: PeerClient) -> Kind[None]:
         database = services.database
         now = services.clock()
         local = await database.read(_allowed_kinds_by_cell, to.id, vietnam_day(now))
-        remote = protocol.TrusteeStatus(allowed=[], ballots={}, wanted_since=now)
-        try:
-            if local:
-                remote = await client.get(address(to), RULES_PATH, protocol.TrusteeStatus)
-        except PeerRefused as refusal:
-            if not refusal.is_unknown_route:
-                raise
+        remote = protocol.TrusteeStatus(allowed=[])
+        if local:
+            remote = await client.get(address(to), RULES_PATH, protocol.TrusteeStatus)
         if _is_lacking(local, remote):  # it may have withdrawn a binding ruling a moment ago
             await sync_tree(services, client, to)
             local = await database.read(_allowed_kinds_by_cell, to.id, vietnam_day(now))
@@ -69,26 +65,9 @@ def _is_lacking(local: dict[str, set[str]], remote: protocol.TrusteeStatus) -> b
 
 
 async def _send_ballots(link: Link, session_id: str, _count: str) -> None:
-    """Resends a session's ballots, unless the committee wants none as old.
-
-    A committee up to release 0.5.0 wants none after `archive.ballots_months`.
-    """
-    read = link.services.database.read
-    voted_at = await read(ballots.last_counted_at, session_id)
-    if voted_at and voted_at > (await link.get(RULES_PATH, protocol.TrusteeStatus)).wanted_since:
-        for batch in protocol.batches((await read(ballots.of_session, session_id)).values()):
-            await link.post(PATH, protocol.SentBallots(session_id=session_id, ballots=batch), Done)
-
-
-async def _list_older(link: Link) -> Inventory:
-    if not (voted := await link.services.database.read(ballots.sessions)):
-        return {}
-    status = await link.get(PATH, protocol.TrusteeStatus)
-    return {
-        session_id: [f"{count:09}"]
-        for session_id, count in status.ballots.items()
-        if session_id in voted and voted[session_id] > status.wanted_since
-    }
+    stored = await link.services.database.read(ballots.of_session, session_id)
+    for batch in protocol.batches(stored.values()):
+        await link.post(PATH, protocol.SentBallots(session_id=session_id, ballots=batch), Done)
 
 
 def _held_by_committee(conn: Connection, scope: Scope) -> Held:
@@ -104,6 +83,5 @@ LOST_BALLOTS = Replica(
     _held_by_committee,
     send=_send_ballots,
     versioned=True,
-    older=OlderPeers(_list_older),
 )
 REPLICAS = [LOST_BALLOTS]

@@ -61,11 +61,6 @@ def test_document_sentences_change_only_with_new_wording_version(version: int) -
         assert current.keys() == recorded.keys(), "record new sentences with wording.py"
 
 
-def test_wording_version_above_1_requires_law_version_above_1() -> None:
-    """Release 0.2.0 reads only `law`. With law 1 it would call reworded minutes forged."""
-    assert WORDING == 1 or LAW > 1
-
-
 def test_release_0_2_0_convening_event_round_trips_unchanged() -> None:
     log = unpack_report((HERE / "0.2.0/report.zip").read_bytes()).files[LOG]
     first = parse_log_entries(log)[0]

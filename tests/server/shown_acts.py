@@ -162,8 +162,8 @@ SHOWN = (
         """BallotsHeld BoxCount ComparisonAnswer Countersignature Departures Deposited
         DestructionCertificate DestructionRecord DispatchesThere EnrolledMembers FirstAnswers
         HeldRecording HeldSinceBackup Holdings MonthsRevocations NewAccessHeads OfficesHeld
-        PapersHeld PeerRecording PiecesHeld RecordingsWanted ReportReceipt ReportStatus
-        ReviewsListed RevocationDigests RosterHeld RostersHeld SecurityLogHeads SummariesHeld
+        PeerRecording PiecesHeld RecordingsWanted ReportReceipt ReportStatus
+        RevocationDigests RosterHeld RostersHeld SecurityLogHeads
         SummaryReceipt TreeAnswer TrusteeSignature TrusteeStatus WantedFiles committee.return_file
         committee.return_recording_file recordings.peer_evidence recordings.peer_recording_file""",
     ),

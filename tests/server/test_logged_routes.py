@@ -17,7 +17,7 @@ archive: decide_disposal_as_admin dispose receive_record record_filing request_f
 bodies: create_body delete_body rename_body
 cell: answer_finding cast_ballot report_part send_key_round send_share
 checklist: answer_absences enter_reply prepare_month remind
-committee: compare_dispatches compare_tree count exchange_heads list_reviews make_key
+committee: receive_cell_names compare_tree count exchange_heads make_key
     receive_ballots receive_chunk receive_live_status receive_offices receive_reply receive_report
     receive_restores receive_roster receive_schedule restore_ballots restore_dispatch
     restore_signed_statements sign_election void

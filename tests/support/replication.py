@@ -1,26 +1,15 @@
-"""Runs an installation's whole outbox, with or without the comparison of replicas."""
+"""Runs an installation's whole outbox."""
 
-from collections.abc import Iterator
-from contextlib import contextmanager
 from datetime import UTC, datetime
-from unittest.mock import patch
 
 from sqlalchemy import select
 
-from server.federation.cell import comparison
 from server.federation.cell.app_client import AppClient
 from server.federation.cell.reports import ReportPreparer
 from server.store.database import Connection
 from server.store.tables.federation import changed_subject, outbox
 from server.store.tables.recordings import handover
 from tests.support.installations import Installation, outbox_of
-
-
-@contextmanager
-def without_comparison() -> Iterator[None]:
-    """Disables replica comparison, so that only the listing routes of release 0.3.0 are used."""
-    with patch.object(comparison, "PATH", "/api/peer/unknown"):
-        yield
 
 
 def _waiting(conn: Connection) -> list[object]:

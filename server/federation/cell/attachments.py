@@ -1,32 +1,26 @@
 """Replicates a session's attachments to the committee, after the report so as not to delay it."""
 
 import hashlib
-from collections.abc import Collection
 
 from server.base.model import Done
 from server.base.threads import in_thread_pool
 from server.base.times import VIETNAM
 from server.federation.outbox import RetryLater, explain_error
 from server.federation.protocol.client import PeerRefused
-from server.federation.protocol.models import PapersHeld
 from server.federation.queries import attachments, holdings
 from server.federation.queries.attachments import ReportedAttachment
 from server.federation.queries.holdings import Held
 from server.federation.replication import (
     LONGEST_RETRY_DELAY,
-    Inventory,
     Link,
-    OlderPeers,
     Replica,
     Scope,
-    inventory,
     query,
 )
 from server.store.accounts.rulings import RuleBook
 from server.store.attachment_blobs import file_blob
 from server.store.blobs import BlobMissing
 from server.store.database import Connection
-from server.store.federation import subjects
 from voting.decision import DecisionKind
 
 PATH = "/api/peer/papers"
@@ -69,17 +63,11 @@ async def _send(link: Link, session_id: str, sha256: str) -> None:
         raise RetryLater(explain_error(refusal), LONGEST_RETRY_DELAY) from refusal
 
 
-async def _list_older(link: Link, _changed: Collection[str] = ()) -> Inventory:
-    sessions = await link.services.database.read(subjects.reported_sessions, link.peer.id)
-    return inventory((await link.get(PATH, PapersHeld)).papers, sessions) if sessions else {}
-
-
 ATTACHMENTS = Replica(
     "attachment",
     "documents",
     _forwardable,
     query(holdings.received_attachments),
     send=_send,
-    older=OlderPeers(_list_older, after_change=_list_older),
     bulk=True,
 )

@@ -14,7 +14,6 @@ from typing import Any
 import structlog
 
 from server.federation.outbox import Kind, Message, Peer
-from server.federation.protocol.client import PeerRefused
 from server.federation.protocol.comparison import PAGE, PATH, ComparisonAnswer, ComparisonRequest
 from server.federation.replication import Inventory, Link, Replica, Scope, inventory, queue
 from server.store import comparisons as store
@@ -37,7 +36,7 @@ class Comparison:
         self.replicas = replicas
         self.link_to = link_to
         self._to_acknowledge: dict[str, dict[str, int]] = {}  # by peer: its changes, compared
-        self._last_run: dict[tuple[str, str], datetime] = {}  # by peer and periodic step
+        self._archive_compared_at: dict[str, datetime] = {}  # by peer
 
     def kinds(self) -> list[Kind[Any]]:
         """Returns two outbox tasks that compare records with committees: periodic and on change."""
@@ -56,14 +55,9 @@ class Comparison:
         link = self.link_to(peer)
         database = link.services.database
         progress = await database.read(store.progress, peer.id)
-        try:
-            if progress is None or not await self._compare_page(link, progress):
-                log.info("comparing_everything", peer=peer.id)
-                await self._compare_page(link, await database.write(self._restart, link))
-        except PeerRefused as refusal:
-            if not refusal.is_unknown_route:
-                raise
-            await self._compare_with_older(link)
+        if progress is None or not await self._compare_page(link, progress):
+            log.info("comparing_everything", peer=peer.id)
+            await self._compare_page(link, await database.write(self._restart, link))
 
     def _restart(self, conn: Connection, link: Link) -> Progress:
         for subject_source in {replica.subjects for replica in self.replicas}:
@@ -79,7 +73,7 @@ class Comparison:
         peer_id = link.peer.id
         local_changes = await database.read(store.changed, peer_id, PAGE)
         page = list[str]()
-        if archive_is_due := self._is_due(link, "archive", ARCHIVE_INTERVAL):
+        if archive_is_due := self._is_archive_due(link):
             sources = {replica.subjects for replica in self.replicas}
             queries = [source.below(peer_id) for source in sources]
             page = await database.read(subjects.page_after, queries, progress.cursor, PAGE)
@@ -103,47 +97,9 @@ class Comparison:
             progress = replace(progress, sequence=answer.sequence)
             await database.write(store.put_progress, peer_id, progress, link.services.clock())
         if archive_is_due:
-            self._last_run[peer_id, "archive"] = link.services.clock()
+            self._archive_compared_at[peer_id] = link.services.clock()
         self._to_acknowledge[peer_id] = answer.changed
         return True
-
-    async def _compare_with_older(self, link: Link) -> None:
-        """Compares records with a committee whose release lacks the comparison endpoint.
-
-        It lists each kind of record separately, and raises a refusal only after trying them all.
-        """
-        database = link.services.database
-        peer_id = link.peer.id
-        local_changes = await database.read(store.changed, peer_id, PAGE)
-        remote_inventories: dict[str, Inventory] = {}
-        failure: PeerRefused | None = None
-        for replica in await database.read(self._replicas_for, link.peer):
-            fallback = replica.older
-            subject_query = replica.subjects.below(peer_id)
-            try:
-                if fallback.poll and self._is_due(link, replica.name, fallback.every):
-                    remote_inventories[replica.name] = await fallback.poll(link)
-                elif fallback.after_change and (
-                    changed_subjects := await database.read(
-                        subjects.among, subject_query, local_changes
-                    )
-                ):
-                    remote_inventories[replica.name] = await fallback.after_change(
-                        link, changed_subjects
-                    )
-            except PeerRefused as refusal:
-                if refusal.is_unknown_route:
-                    remote_inventories[replica.name] = {}
-                else:
-                    failure = refusal
-        for name, listing in remote_inventories.items():
-            if listing:  # one at a time, or items behind a prerequisite would wait a round
-                await self._queue(link, {name: listing}, {})
-        if local_changes:
-            await database.write(store.forget_changes, peer_id, local_changes)
-        self._last_run |= {(peer_id, name): link.services.clock() for name in remote_inventories}
-        if failure:
-            raise failure
 
     async def _queue(
         self, link: Link, remote: Mapping[str, Inventory], changed: Mapping[str, int]
@@ -171,9 +127,9 @@ class Comparison:
         is_receiver = cache(lambda receivers: peer.id in {row.id for row in receivers(conn)})
         return [replica for replica in self.replicas if is_receiver(replica.receivers)]
 
-    def _is_due(self, link: Link, step: str, interval: timedelta) -> bool:
-        last_run = self._last_run.get((link.peer.id, step))
-        return last_run is None or not last_run <= link.services.clock() < last_run + interval
+    def _is_archive_due(self, link: Link) -> bool:
+        last = self._archive_compared_at.get(link.peer.id)
+        return last is None or not last <= link.services.clock() < last + ARCHIVE_INTERVAL
 
 
 def _queue_differences(

@@ -4,7 +4,7 @@ Also has the HTTP handlers with which a cell's leaders read and answer them.
 """
 
 import hashlib
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Sequence
 from datetime import date, datetime, timedelta
 from functools import partial
 from typing import get_args
@@ -18,11 +18,10 @@ from server.base.model import Done
 from server.base.texts import say
 from server.base.times import VIETNAM, vietnam_day
 from server.federation.outbox import Kind, Message, Peer, RetryLater, address
-from server.federation.peers.dispatch_digest import dispatch_digest, require_reply_quota
+from server.federation.peers.reply_quota import require_reply_quota
 from server.federation.protocol.client import PeerClient
 from server.federation.queries import holdings
-from server.federation.queries.holdings import PRESENT
-from server.federation.replication import Inventory, Link, OlderPeers, Replica, inventory, query
+from server.federation.replication import Link, Replica, query
 from server.http.call import Call
 from server.store import comparisons
 from server.store.accounts import accounts, people
@@ -46,7 +45,6 @@ from server.store.tables.messages import CellNoticeRow
 from server.store.tables.people import AuthorisationRow
 
 PATH = "/api/peer/dispatches"
-OLDER_POLL_INTERVAL = timedelta(seconds=10)
 NAMES_INTERVAL = timedelta(minutes=15)
 OTHERS_CELL_DELAY = timedelta(hours=1)
 
@@ -69,7 +67,6 @@ def dispatch_replica(
         fetch=partial(_fetch, accept),
         subjects=subjects.DISPATCHES,
         prerequisite=True,
-        older=OlderPeers(_list_older, OLDER_POLL_INTERVAL, _list_older),
         receivers=receivers,
     )
 
@@ -87,27 +84,6 @@ def cell_names_kind(services: CoreServices, client: PeerClient) -> Kind[dict[str
         await client.post_model(address(to), f"{PATH}?list=0", request, DispatchesThere)
 
     return Kind("cell_names", pending, send, every=NAMES_INTERVAL)
-
-
-async def _list_older(link: Link, _changed: Collection[str] = ()) -> Inventory:
-    """Lists the signed messages to fetch from, or replies to send to, an old-release committee.
-
-    Such a committee cannot take back messages of its own that it has lost.
-    """
-    services = link.services
-    peer = link.peer
-    read = services.database.read
-    today = vietnam_day(services.clock())
-    cells = await read(routing.cell_names, peer.id, today) if peer.witness else {}
-    request = DispatchesHere(cells=cells, digest=await dispatch_digest(services, peer.id))
-    remote = await link.post(PATH, request, DispatchesThere)
-    if remote.same:
-        return {}
-    local = await read(store.kinds, peer.id)
-    replies = set(remote.replies)
-    unsent = [name for name, kind in local.items() if kind in REPLIES and name not in replies]
-    new = [(name, PRESENT) for name in (*remote.sent, *remote.replies) if name not in local]
-    return inventory(new, unsent)
 
 
 async def _send(link: Link, dispatch_id: str, _item: str) -> None:

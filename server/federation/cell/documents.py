@@ -5,20 +5,14 @@ from server.base.texts import say
 from server.documents.issuing.kinds import DISPOSABLE_DOCUMENTS
 from server.documents.issuing.queries import issuing
 from server.documents.issuing.record import Record
-from server.federation.cell.formats import require_document_formats
-from server.federation.cell.lost_reports import HOLDINGS_PATH
 from server.federation.outbox import PeerError
 from server.federation.protocol.client import PeerRefused, PeerUnavailable
-from server.federation.protocol.models import Holdings
 from server.federation.queries import holdings
 from server.federation.queries.holdings import Held
 from server.federation.replication import (
-    Inventory,
     Link,
-    OlderPeers,
     Replica,
     Scope,
-    inventory,
     query,
 )
 from server.store.database import Connection
@@ -39,32 +33,16 @@ async def _send(link: Link, session_id: str, sha256: str) -> None:
     for row in await services.database.read(issuing.versions, issuing.OURS, session_id):
         if row.sha256 == sha256:
             record = Record.from_signed_json(row.sealed)
-            await require_document_formats(services, link.client, link.peer, record)
             pdf = await services.blobs.get(record.blob_name())
             await link.upload(PATH, row.sealed.encode() + b"\n" + pdf, Done)
             sent = {"send_at": None, "received_at": row.received_at or services.clock()}
             await services.database.write(issuing.put, row, sent)
 
 
-async def _list_older(link: Link) -> Inventory:
-    delivered = await link.services.database.read(issuing.delivered, issuing.OURS, link.peer.id)
-    remote = await link.get(HOLDINGS_PATH, Holdings)
-    hashes = set(remote.documents)
-    disposed = set(remote.disposed)
-    unwanted = (
-        (row.session_id, row.sha256)
-        for row in delivered
-        if row.sha256 in hashes or (row.name in DISPOSABLE_DOCUMENTS and row.session_id in disposed)
-    )
-    return inventory(unwanted, (row.session_id for row in delivered))
-
-
 def _explain(error: PeerError) -> str:
     match error:
         case PeerUnavailable() | PeerRefused(code="issued_before_report"):
             return say("issuing.sending.away")
-        case PeerRefused(status=404 | 405):
-            return say("issuing.sending.old")
         case PeerRefused(code="issued_differs" | "peer_removed"):
             return say(f"refused.{error.code}")
         case _:
@@ -78,6 +56,5 @@ DOCUMENTS = Replica(
     query(holdings.received_documents),
     send=_send,
     without_receipt=_without_receipt,
-    older=OlderPeers(_list_older),
     explain=_explain,
 )

@@ -8,20 +8,19 @@ import structlog
 
 from server.base.model import Done
 from server.base.texts import say
-from server.federation.cell.formats import require_supported_formats, supported_schedule
+from server.federation.cell.formats import require_supported_formats
 from server.federation.cell.report_delivery import PATH as REPORTS
 from server.federation.cell.tree import sync_tree
 from server.federation.outbox import RetryLater
 from server.federation.protocol.client import PeerRefused
 from server.federation.protocol.models import (
-    Holdings,
     OwnWords,
     ReportReceipt,
     ReportStatus,
     ScheduleBody,
 )
 from server.federation.queries import holdings
-from server.federation.replication import Inventory, Link, OlderPeers, Replica, inventory, query
+from server.federation.replication import Link, Replica, query
 from server.store.federation import subjects
 from server.store.tables.federation import SentReport
 
@@ -69,20 +68,10 @@ async def _has_report(link: Link, session_id: str, sha256: str) -> bool:
         return False
 
 
-async def _list_older(link: Link) -> Inventory:
-    read = link.services.database.read
-    sessions = await read(subjects.reported_sessions, link.peer.id)
-    sent = await read(holdings.sent_reports, link.peer.id, sessions)
-    received = (await link.get(HOLDINGS_PATH, Holdings)).reports
-    return inventory((report for report in sent if report[1] in received), sessions)
-
-
 async def _send_schedule(link: Link, session_id: str, _seq: str) -> None:
     last = await link.services.database.read(holdings.last_schedules, link.peer.id, [session_id])
     await sync_tree(link.services, link.client, link.peer)
-    stored = ScheduleBody(**last[session_id])
-    body = await supported_schedule(link.services, link.client, link.peer, stored)
-    await link.post("/api/peer/schedule", body, Done)
+    await link.post("/api/peer/schedule", ScheduleBody(**last[session_id]), Done)
 
 
 LOST_REPORTS = Replica(
@@ -92,7 +81,6 @@ LOST_REPORTS = Replica(
     query(holdings.received_reports),
     send=_send_report,
     prerequisite=True,
-    older=OlderPeers(_list_older),
 )
 LOST_SCHEDULES = Replica(
     "lost_schedule",

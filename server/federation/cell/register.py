@@ -12,18 +12,9 @@ from server.accounts.people import queries as roster_queries
 from server.accounts.people.offices import cited
 from server.base.model import Done
 from server.base.times import vietnam_day
-from server.federation.cell.formats import exchange_formats
 from server.federation.cell.tree import claim_first, sync_tree
 from server.federation.outbox import Kind, Message, Peer, address, poll
-from server.federation.peers.formats import has_announced
 from server.federation.protocol.client import PeerClient
-from server.federation.protocol.formats import (
-    ACCESS_REVOCATIONS,
-    EXACT_DEPARTURES,
-    OFFICES,
-    REGISTER,
-    Formats,
-)
 from server.federation.protocol.register import (
     CellOffices,
     CellRoster,
@@ -40,7 +31,7 @@ from server.store import key_values
 from server.store.accounts import accounts, people
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import restore_waits, restores
+from server.store.federation import restore_waits
 from server.store.federation.routing import is_cell_of
 from server.store.tables.people import MemberRow
 
@@ -60,24 +51,8 @@ def register_kinds(services: CoreServices, client: PeerClient) -> list[Kind[Any]
     ]
 
 
-def _waits_after_restore(conn: Connection, peer_id: str) -> bool:
-    """Returns whether members and leaders must not reach this committee yet.
-
-    The restored backup may be the wrong one, and lack members whom the right one has. Where the
-    right one would then take them for departed, nothing is sent before the restore is reviewed.
-    """
-    if restore_waits.rosters_wait(conn, peer_id):
-        return True
-    if not restore_waits.review_pending(conn) or has_announced(conn, peer_id, EXACT_DEPARTURES):
-        return False
-    holds_records = has_announced(conn, peer_id, ACCESS_REVOCATIONS)
-    return not (holds_records and restores.backup_records_departures(conn))
-
-
 class _RecordSender[Record: (CellRoster, CellOffices)](ABC):
     """Base class that sends a cell's members or leaders when the committee's copy differs."""
-
-    needs: Formats
 
     def __init__(self, services: CoreServices, client: PeerClient) -> None:
         self.services = services
@@ -104,13 +79,10 @@ class _RecordSender[Record: (CellRoster, CellOffices)](ABC):
         return [poll(poll_name, self._poll, POLL_INTERVAL), Kind(name, self._differing, self._send)]
 
     async def _poll(self, to: Peer) -> None:
-        if (await exchange_formats(self.services, self.client, to)).lacks(self.needs):
-            self._held.pop(to.id, None)
-        else:
-            self._held[to.id] = await self.digests(to)
+        self._held[to.id] = await self.digests(to)
 
     def _differing(self, conn: Connection, to: Peer) -> Sequence[Message[str]]:
-        if (remote := self._held.get(to.id)) is None or _waits_after_restore(conn, to.id):
+        if (remote := self._held.get(to.id)) is None or restore_waits.rosters_wait(conn, to.id):
             return []
         messages = []
         for cell_id, stamp in self.stamps(conn, to.id, vietnam_day(self.services.clock())).items():
@@ -137,8 +109,6 @@ class _RecordSender[Record: (CellRoster, CellOffices)](ABC):
 
 
 class _Rosters(_RecordSender[CellRoster]):
-    needs = REGISTER
-
     def stamps(self, conn: Connection, peer_id: str, day: date) -> dict[str, bytes]:
         return roster_stamps.of_rosters(conn, peer_id, day)
 
@@ -182,8 +152,6 @@ def _roster_member(row: MemberRow) -> RosterMember:
 
 
 class _Offices(_RecordSender[CellOffices]):
-    needs = OFFICES
-
     def stamps(self, conn: Connection, peer_id: str, day: date) -> dict[str, bytes]:
         return roster_stamps.of_offices(conn, peer_id, day)
 

@@ -4,7 +4,7 @@ from collections.abc import Awaitable, Callable, Sequence
 
 from server.base.model import Done
 from server.base.texts import say
-from server.federation.cell.formats import require_supported_formats, supported_schedule
+from server.federation.cell.formats import require_supported_formats
 from server.federation.cell.tree import claim_first
 from server.federation.outbox import (
     Kind,
@@ -36,8 +36,7 @@ PATH = "/api/peer/reports"
 def report_kinds(services: CoreServices, client: PeerClient) -> list[Kind[OutboxRow]]:
     async def send_schedule(to: Peer, row: OutboxRow) -> None:
         assert row.body is not None
-        stored = ScheduleBody.model_validate_json(row.body)
-        body = await supported_schedule(services, client, to, stored)
+        body = ScheduleBody.model_validate_json(row.body)
         await client.post_model(address(to), "/api/peer/schedule", body, Done)
         await services.database.write(store.acknowledge, row.id)
 

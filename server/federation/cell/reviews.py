@@ -5,8 +5,7 @@ report.
 """
 
 from collections.abc import Collection
-from contextlib import suppress
-from datetime import datetime, timedelta
+from datetime import datetime
 
 import structlog
 
@@ -15,29 +14,25 @@ from server.base.times import to_text
 from server.documents.reports import queries as reports
 from server.federation.cell.app_client import AppUnavailable
 from server.federation.cell.lost_reports import (
-    HOLDINGS_PATH,
     known_review,
     return_signed_statements,
 )
 from server.federation.outbox import RetryLater
 from server.federation.protocol import statements
 from server.federation.protocol.client import PeerRefused
-from server.federation.protocol.models import Holdings, ReportStatus
-from server.federation.protocol.reviews import MAX_SESSIONS, ReviewsAsked, ReviewsListed
+from server.federation.protocol.models import ReportStatus
 from server.federation.queries import holdings
 from server.federation.queries.holdings import Held
-from server.federation.replication import Inventory, Link, OlderPeers, Replica, Scope
+from server.federation.replication import Link, Replica, Scope
 from server.session.log.events import ReportReviewed
 from server.store.accounts import accounts
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import peers, subjects
+from server.store.federation import peers
 from server.store.meeting.convening import session_by_id
 from server.store.tables.federation import SentReport
 from voting.signing import PublicKey
 
-LIST = "/api/peer/reviews"
-OLDER_POLL_INTERVAL = timedelta(seconds=30)
 log = structlog.get_logger()
 
 
@@ -95,43 +90,6 @@ async def _return_decision(link: Link, session_id: str, _item: str) -> None:
         except PeerRefused as refusal:
             if refusal.status != 404:  # with 404, a correction has replaced that report
                 raise
-
-
-def _all_reports(conn: Connection, peer_id: str) -> list[SentReport]:
-    return _newest_reports(conn, peer_id, subjects.reported_sessions(conn, peer_id))
-
-
-async def _list_open_at_older(link: Link, _changed: Collection[str] = ()) -> Inventory:
-    """Asks an old-release committee for the review status of our reports not yet accepted.
-
-    A release before 0.3.0 cannot list them, so every status is "unknown".
-    """
-    rows = await link.services.database.read(_all_reports, link.peer.id)
-    hashes = {
-        row.session_id: row.sha256
-        for row in rows
-        if (review := known_review(row)) is None or review.state != "accepted"
-    }
-    listed = {session_id: ["unknown"] for session_id in hashes}
-    sessions = list(hashes)
-    with suppress(PeerRefused):
-        for first in range(0, len(sessions), MAX_SESSIONS):
-            request = ReviewsAsked(sessions=sessions[first : first + MAX_SESSIONS])
-            for report in (await link.post(LIST, request, ReviewsListed)).reports:
-                if sha256 := hashes.get(report.session_id):
-                    listed[report.session_id] = [_item(sha256, report.state, report.reviewed_at)]
-    return listed
-
-
-async def _list_lost_at_older(link: Link) -> Inventory:
-    rows = await link.services.database.read(_all_reports, link.peer.id)
-    states = (await link.get(HOLDINGS_PATH, Holdings)).reports
-    return {
-        row.session_id: []
-        for row in rows
-        if (review := known_review(row))
-        and states.get(row.sha256) not in (None, review.state, "accepted")
-    }
 
 
 def _supersedes(status: ReportStatus, before: ReportStatus) -> bool:
@@ -202,7 +160,6 @@ REVIEWS = Replica(
     _known,
     _given,
     fetch=_fetch,
-    older=OlderPeers(_list_open_at_older, OLDER_POLL_INTERVAL, _list_open_at_older),
 )
 LOST_REVIEWS = Replica(
     "lost_review",
@@ -210,5 +167,4 @@ LOST_REVIEWS = Replica(
     _known_decisions,
     _given,
     send=_return_decision,
-    older=OlderPeers(_list_lost_at_older),
 )

@@ -16,13 +16,10 @@ from server.accounts.people.ruling_notices import RuleNotice, notify_of_document
 from server.base.texts import say
 from server.base.threads import in_thread_pool
 from server.base.times import vietnam_day
-from server.federation.cell.formats import exchange_formats
 from server.federation.cell.tree_mirror import OwnClaim, TreeMirror, build_claim
 from server.federation.outbox import Kind, Message, Peer, address
-from server.federation.peers.formats import announced_formats
 from server.federation.protocol import tree as tree_protocol
-from server.federation.protocol.client import PeerClient, PeerRefused, PeerUnavailable
-from server.federation.protocol.formats import TREE
+from server.federation.protocol.client import PeerClient, PeerUnavailable
 from server.federation.protocol.tree import BindingRuling
 from server.store import key_values
 from server.store.accounts import rulings
@@ -47,8 +44,6 @@ def tree_kind(services: CoreServices, client: PeerClient) -> Kind[OwnClaim]:
     """Returns the outbox task that syncs the Party hierarchy, periodically and on each change."""
 
     def pending(conn: Connection, committee: Peer) -> Sequence[Message[OwnClaim]]:
-        if (formats := announced_formats(conn, committee.id)) and formats.lacks(TREE):
-            return []
         own_claim = build_claim(conn, committee, vietnam_day(services.clock()))
         return [Message(own_claim.claim.digest(), own_claim)]
 
@@ -84,16 +79,11 @@ def _is_unclaimed(conn: Connection, committee: Peer, cell_id: str, today: date) 
 async def sync_tree(
     services: CoreServices, client: PeerClient, committee: Peer, own_claim: OwnClaim | None = None
 ) -> None:
-    """Syncs our hierarchy of Party bodies with the committee, if its release supports that.
+    """Syncs our hierarchy of Party bodies with the committee.
 
     Raises PeerUnavailable or PeerRefused.
     """
     read = services.database.read
-    formats = await read(announced_formats, committee.id) or await exchange_formats(
-        services, client, committee
-    )
-    if formats.lacks(TREE):
-        return
     if own_claim is None:
         own_claim = await read(build_claim, committee, vietnam_day(services.clock()))
     claim = own_claim.claim
@@ -110,19 +100,12 @@ async def sync_tree(
             address(committee), tree_protocol.PATH, question, tree_protocol.TreeAnswer
         )
 
-    try:
-        if version_entry and not needs_names:
-            # A question without the claim only asks if our copy is still current.
-            answer = await ask(query)
-            if answer.same:
-                return
-        answer = await ask(query.model_copy(update={"claim": claim}))
-    except PeerRefused as refusal:
-        if refusal.is_unknown_route and (await exchange_formats(services, client, committee)).lacks(
-            TREE
-        ):
-            return  # the committee has gone back to a release without this route
-        raise
+    if version_entry and not needs_names:
+        # A question without the claim only asks if our copy is still current.
+        answer = await ask(query)
+        if answer.same:
+            return
+    answer = await ask(query.model_copy(update={"claim": claim}))
     tree = await in_thread_pool(
         _verify_answer, answer, committee, services.keys.installation_id, query.nonce
     )

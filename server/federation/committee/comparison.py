@@ -6,12 +6,11 @@ from dataclasses import replace
 from functools import cache
 
 from server.federation.protocol.comparison import PAGE, ComparisonAnswer, ComparisonRequest
-from server.federation.protocol.reviews import ReviewListed, ReviewsAsked, ReviewsListed
 from server.federation.replication import Replica, Scope, inventory
 from server.http.call import Call
 from server.store import comparisons as store
 from server.store.database import Connection
-from server.store.federation import peer_keys, peers, subjects
+from server.store.federation import peer_keys, subjects
 
 SEQUENCE_BITS = 48  # of the random number at which a new sequence starts
 
@@ -80,9 +79,3 @@ def _list_records(
         replica.name: inventory(replica.above(conn, scope)) if scope.subjects else {}
         for replica, scope in scopes.items()
     }
-
-
-async def list_reviews(call: Call[ReviewsAsked]) -> ReviewsListed:
-    sender = call.peer_id
-    rows = await call.services.database.read(peers.inbox_rows, sender, call.body.sessions)
-    return ReviewsListed(reports=[ReviewListed.from_row(row) for row in rows])

@@ -1,4 +1,4 @@
-"""HTTP handlers with which cells list, fetch and reply to the committee's signed messages."""
+"""HTTP handlers with which cells fetch and reply to the committee's signed messages."""
 
 import hashlib
 from contextlib import suppress
@@ -12,9 +12,7 @@ from server.base.errors import BadInput, NotFound, Unavailable
 from server.base.model import Done
 from server.base.times import vietnam_day
 from server.federation.committee.chunks import read_upload
-from server.federation.peers.dispatch_digest import dispatch_digest, require_reply_quota
-from server.federation.peers.formats import has_announced
-from server.federation.protocol.formats import MEMBER_NOTICES, REVOCATION
+from server.federation.peers.reply_quota import require_reply_quota
 from server.http.call import Call
 from server.http.files import file_response
 from server.store.blobs import BlobMissing
@@ -29,43 +27,21 @@ from server.store.federation.dispatch_models import (
     DispatchesThere,
     Envelope,
 )
+from server.store.federation.peer_releases import UpgradeRequired
 
 CELLS_REPLIES = ("receipt", "answer", "explanation")
-LATER_KINDS = {
-    "revocation": REVOCATION,
-    "notice_reminder": MEMBER_NOTICES,
-    "notice_withdrawal": MEMBER_NOTICES,
-}
 
 
-async def compare_dispatches(call: Call[DispatchesHere]) -> DispatchesThere:
-    """Stores the caller's cell names, and lists the ids of the messages exchanged with it.
-
-    The list, which releases up to 0.3.0 need, is omitted with `?list=0` or if the caller's digest
-    matches.
-    """
+async def receive_cell_names(call: Call[DispatchesHere]) -> DispatchesThere:
+    """Stores the names of the caller's cells."""
+    if call.request.query_params.get("list") != "0":
+        raise UpgradeRequired  # it would take the answer for an empty list of dispatches
     database = call.services.database
     peer_id = call.peer_id
     cells = call.body.cells if call.principal.peer_kind == "cell" else {}
     if await database.read(store.reported_cells, peer_id) != cells:
         await database.write(store.put_cells, peer_id, cells)
-    if call.request.query_params.get("list") == "0":
-        return DispatchesThere(same=True)
-    unknown = await database.read(_unknown_kinds, peer_id)
-    if await dispatch_digest(call.services, peer_id, unknown) == call.body.digest:
-        return DispatchesThere(same=True)
-    stored = await database.read(store.kinds, peer_id)
-    kinds = {name: kind for name, kind in stored.items() if kind not in unknown}
-    return DispatchesThere(
-        same=False,
-        sent=[name for name in kinds if kinds[name] not in REPLIES],
-        replies=[name for name in kinds if kinds[name] in REPLIES],
-    )
-
-
-def _unknown_kinds(conn: Connection, peer_id: str) -> set[str]:
-    """Returns the kinds of committee message that the peer's release is too old to accept."""
-    return {kind for kind, needs in LATER_KINDS.items() if not has_announced(conn, peer_id, needs)}
+    return DispatchesThere(same=True)
 
 
 async def download(call: Call) -> Response:

@@ -17,7 +17,7 @@ from server.documents.issuing.queries import issuing
 from server.documents.issuing.record import Record
 from server.federation.committee.decisions import sign_decision
 from server.federation.protocol import statements
-from server.federation.protocol.models import Holdings, OwnWords
+from server.federation.protocol.models import OwnWords
 from server.federation.protocol.recovery_models import (
     HeldSession,
     HeldSinceBackup,
@@ -26,7 +26,7 @@ from server.federation.protocol.recovery_models import (
 )
 from server.federation.queries import attachments, holdings, receipts
 from server.http.call import Call
-from server.store.archive import disposals, gate
+from server.store.archive import disposals
 from server.store.blobs import BlobMissing
 from server.store.database import Connection
 from server.store.federation import peer_keys, peers, verdicts
@@ -151,22 +151,6 @@ async def return_file(call: Call) -> Response:
     return Response(
         signed_record.encode() + b"\n" + data if signed_record else data,
         media_type="application/octet-stream",
-    )
-
-
-async def list_holdings(call: Call) -> Holdings:
-    read = call.services.database.read
-    peer_id = call.peer_id
-    documents = [row.sha256 for row in await read(issuing.delivered, peer_id)]
-    pause_reasons, on_hold = await read(
-        lambda conn: (gate.reasons(conn), disposals.on_hold(conn, peer_id))
-    )
-    return Holdings(
-        reports=await read(holdings.report_states, peer_id),
-        documents=documents,
-        on_hold=tuple(on_hold),
-        restore_unreviewed=bool(pause_reasons),
-        disposed=tuple(await read(disposals.sessions_without, peer_id, "documents")),
     )
 
 

@@ -12,7 +12,7 @@ from server.base.errors import BadInput, NotFound
 from server.base.model import Done
 from server.federation.outbox import Kind, Peer, address, poll
 from server.federation.peers.pairing import validate_peer_url
-from server.federation.protocol.client import PeerClient, PeerRefused
+from server.federation.protocol.client import PeerClient
 from server.federation.protocol.models import OwnAddress
 from server.store import key_values
 from server.store.caller import Actor
@@ -29,11 +29,7 @@ def address_kind(services: CoreServices, client: PeerClient) -> Kind[None]:
     async def send(committee: Peer) -> None:
         with suppress(BadInput):  # no peer would accept this address
             own = OwnAddress(url=validate_peer_url(services.config.public_url))
-            try:
-                await client.post_model(address(committee), PATH, own, Done)
-            except PeerRefused as refusal:
-                if not refusal.is_unknown_route:  # release 0.5.0 or earlier
-                    raise
+            await client.post_model(address(committee), PATH, own, Done)
 
     return replace(poll("address", send, INTERVAL), receivers=peers.committees_above)
 

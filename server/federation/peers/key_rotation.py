@@ -190,4 +190,10 @@ def key_rotation_kind(services: CoreServices, client: PeerClient) -> Kind[None]:
         await client.announce_key_rotation(address(to), body)
         await services.database.write(peer_keys.mark_key_delivered, to.id, keys.seal.key_id)
 
-    return Kind("key_rotation", lambda _conn, _to: [Message("", None)], send, receivers=receivers)
+    return Kind(
+        "key_rotation",
+        lambda _conn, _to: [Message("", None)],
+        send,
+        receivers=receivers,
+        to_any_release=True,
+    )

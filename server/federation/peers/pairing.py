@@ -171,8 +171,8 @@ async def request_pairing(services: CoreServices, url: str, code: str, now: date
 async def _present_code(services: CoreServices, url: str, code: str) -> PeerCard:
     """Sends the pairing code to the other installation and returns its signed identity.
 
-    A committee first tries to pair as a subordinate committee. A cells' installation refuses that,
-    as do releases before 0.3.0, without using up the code; ordinary pairing follows.
+    A committee first tries to pair as a subordinate committee. A cells' installation refuses that
+    without using up the code; ordinary pairing follows.
     """
     hello = build_hello(services, code)
     if hello.kind == "committee":

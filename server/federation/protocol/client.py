@@ -301,13 +301,9 @@ async def upload_resumable[M: Model](
     """
     digest = hashlib.sha256(data).hexdigest()
     upload_path = f"/api/peer/parcels/{digest}"
-    received = (
-        await _received_chunks(client, to, upload_path)
-        if again and len(data) > CHUNK_BYTES
-        else None
-    )
-    if received is None:
+    if not again or len(data) <= CHUNK_BYTES:
         return await client.post(to, path, data, KIND, answer)
+    received = set((await client.get(to, upload_path, PiecesHeld)).places)
     for index, begin in enumerate(range(0, len(data), CHUNK_BYTES)):
         if index not in received:
             await client.push(to, f"{upload_path}/{index}", data[begin : begin + CHUNK_BYTES])
@@ -316,19 +312,4 @@ async def upload_resumable[M: Model](
     except PeerRefused as refusal:
         if refusal.code == "parcel_broken":
             raise PeerUnavailable(refusal.code) from None
-        raise
-
-
-async def has_chunked_upload(client: PeerClient, to: PeerAddress) -> bool:
-    """Returns whether the peer accepts chunked uploads, as all releases after 0.1.0 do."""
-    return await _received_chunks(client, to, f"/api/peer/parcels/{'0' * 64}") is not None
-
-
-async def _received_chunks(client: PeerClient, to: PeerAddress, parcel: str) -> set[int] | None:
-    """Returns the indexes of the chunks that the peer has, or None if it lacks chunked upload."""
-    try:
-        return set((await client.get(to, parcel, PiecesHeld)).places)
-    except PeerRefused as refusal:
-        if refusal.status == 404:
-            return None
         raise

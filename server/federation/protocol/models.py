@@ -214,7 +214,7 @@ class ScheduleBody(Model):
     starts_at: datetime
     stage: LoggedStage
     seq: int = 1  # the log entry that states it: a later one wins
-    # The month that it is for, if not that of `starts_at`. Needs the format SESSION_MONTH.
+    # The month that it is for, if not that of `starts_at`.
     month: Annotated[str | None, OMITTED_IF_NONE] = None
 
 
@@ -253,21 +253,15 @@ class PiecesHeld(Model):
 
 
 class Holdings(Model):
-    """What the committee holds of the caller, by SHA-256; reports come with their state."""
+    """What the committee forbids the caller to destroy."""
 
-    reports: dict[str, str]
-    documents: list[str]
+    # These two are always empty. Release 0.6.0 requires them.
+    reports: dict[str, str] = Field(default_factory=dict)
+    documents: tuple[str, ...] = ()
     on_hold: tuple[str, ...] = ()  # sessions of which nothing is to be destroyed
-    disposed: tuple[str, ...] = ()  # sessions whose lesser documents it has destroyed
     restore_unreviewed: bool = False  # it consents to no destruction now, as after a restore
     # By rule, its periods for the ballots of the session that the caller named
     ballot_periods: dict[str, Annotated[int, Field(ge=0)]] = Field(default_factory=dict)
-
-
-class PapersHeld(Model):
-    """Attachments that the caller need not send, each as session id and SHA-256."""
-
-    papers: list[tuple[str, str]]
 
 
 class OwnWords(Model):

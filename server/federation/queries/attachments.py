@@ -49,9 +49,3 @@ def received(conn: Connection, peer_id: str, session_id: str) -> dict[str, str]:
     """Returns the blob names of the attachments received for a session, by SHA-256."""
     query = select(received_paper).filter_by(peer_id=peer_id, session_id=session_id)
     return {row.sha256: row.blob for row in conn.execute(query)}
-
-
-def intact_attachments(conn: Connection, peer_id: str) -> list[tuple[str, str]]:
-    """Returns (session id, SHA-256) of a peer's undamaged attachments, which need no resending."""
-    query = select(received_paper).filter_by(peer_id=peer_id).where(INTACT)
-    return [(row.session_id, row.sha256) for row in conn.execute(query)]

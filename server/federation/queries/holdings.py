@@ -63,14 +63,6 @@ def acknowledged(conn: Connection, peer_id: str, sessions: Ids) -> Sequence[Sent
     return sorted(fetch_all(conn, SentReport, query), key=lambda row: row.created_at)
 
 
-def report_states(conn: Connection, peer_id: str) -> dict[str, str]:
-    """Returns the state of each of the peer's reports, by its SHA-256."""
-    former_hashes = conn.execute(select(inbox_former.c.sha256).filter_by(peer_id=peer_id)).scalars()
-    former_states = dict.fromkeys(former_hashes, "returned")
-    newest_rows = conn.execute(select(inbox.c.sha256, inbox.c.state).filter_by(peer_id=peer_id))
-    return former_states | {row.sha256: row.state for row in newest_rows}
-
-
 def restore(conn: Connection, row: InboxRow, values: Mapping[str, Any]) -> None:
     conn.execute(
         update(inbox)

@@ -10,8 +10,6 @@ from datetime import timedelta
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound
 from server.base.model import Done
 from server.base.names import name_order, title_order
-from server.federation.peers.formats import has_announced
-from server.federation.protocol.formats import MEMBER_NOTICES, NOTICE_FILES
 from server.http.call import Call
 from server.notebook.notices import models, queries
 from server.notebook.notices.models import NoticeReader, NoticeReport, keep_readings
@@ -146,9 +144,6 @@ def _at_cell(
     return models.NoticeAtCell(
         name=name,
         received=copy.received,
-        older=report is None and not has_announced(conn, copy.peer_id, MEMBER_NOTICES),
-        without_file=bool(_dispatch(conn, copy).file)
-        and not has_announced(conn, copy.peer_id, NOTICE_FILES),
         reported_at=report.reported_at if report else None,
         recipients=sorted(readers, key=lambda reader: name_order(reader.name)),
     )

@@ -121,8 +121,6 @@ class NoticeAtCell(Model):
 
     name: str
     received: bool
-    older: bool  # its release shows the notice to its leaders only
-    without_file: bool = False  # its release shows the file to its leaders only
     reported_at: datetime | None
     recipients: list[NoticeReader]
 

@@ -7,7 +7,7 @@ from server.accounts.messages.queries import notices
 from server.base.model import Done
 from server.base.times import to_text
 from server.federation.queries.holdings import Held
-from server.federation.replication import SENT_AFTER_EACH_CHANGE, Link, Replica, Scope
+from server.federation.replication import Link, Replica, Scope
 from server.notebook.notices import queries
 from server.notebook.notices.models import NoticeReader, NoticeReport
 from server.store.database import Connection
@@ -46,6 +46,5 @@ NOTICE_READERS = Replica(
     send=_send_readers,
     subjects=subjects.DISPATCHES,
     versioned=True,
-    older=SENT_AFTER_EACH_CHANGE,
 )
 REPLICAS = [NOTICE_READERS]

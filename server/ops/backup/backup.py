@@ -331,7 +331,6 @@ def _record_restore(config: Config, archive: BackupArchive) -> None:
         database.write_blocking(record_outcome, "", made_at, archive.is_encrypted)
         database.write_blocking(receipts.begin_series, made_at, restore.restored_at)
         database.write_blocking(restores.record_own, restore, config.installation_kind == "cell")
-        database.write_blocking(restores.record_backup_schema, archive.schema, restore.restored_at)
 
 
 def check_backup(

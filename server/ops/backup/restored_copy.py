@@ -14,8 +14,7 @@ from server.base.texts import say
 from server.base.times import VIETNAM, hour_vi
 from server.config import Config
 from server.documents.issuing.queries import register
-from server.federation.peers.formats import has_announced
-from server.federation.protocol.formats import ACCESS_REVOCATIONS
+from server.federation.peers.formats import announced_formats
 from server.ops.alarm_texts import describe_gate
 from server.ops.backup import queries
 from server.ops.backup.contents import warn_of_other_backups
@@ -26,7 +25,7 @@ from server.store.accounts.rulings import RuleBook
 from server.store.accounts.security_log import write_audit
 from server.store.archive import gate
 from server.store.database import Connection, Database
-from server.store.federation import peers, restore_waits, restores
+from server.store.federation import peer_releases, peers, restore_waits, restores
 from server.store.installation_keys import require_keys
 from server.store.meeting import sessions
 from server.store.schema import require_current
@@ -159,10 +158,9 @@ def _take_over(conn: Connection, config: Config, now: datetime) -> str:
     key_values.forget(conn, "copy")
     write_audit(conn, now, None, "copy.take_over", "", command=True)
     queries.end_outstanding(conn, now)
-    holders = [
-        peer.id for peer in peers.peers(conn) if has_announced(conn, peer.id, ACCESS_REVOCATIONS)
-    ]
+    holders = [peer.id for peer in peers.peers(conn) if announced_formats(conn, peer.id)]
     restore_waits.begin(conn, holders, now)
+    peer_releases.forget_too_old(conn)
     revocations.begin_epoch(conn, now)
     outcomes.begin(conn, now)
     # A copy that was restored before 0.3.0 has recorded only when its backup ended.

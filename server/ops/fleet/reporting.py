@@ -1,6 +1,5 @@
 """The outbox message kind that reports this installation's health to its committee."""
 
-from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 
@@ -8,15 +7,12 @@ from server.base.model import Done
 from server.base.probe_state import ProbeState
 from server.base.release import VERSION
 from server.federation.cell.app_client import AppClient
-from server.federation.outbox import Kind, Message, Peer, address
-from server.federation.peers.formats import has_announced
+from server.federation.outbox import Kind, Peer, address, poll
 from server.federation.protocol.client import PeerClient
-from server.federation.protocol.formats import HEALTH
 from server.federation.protocol.health import HealthReport
 from server.ops.condition import HealthStatus, evaluate_alarms
 from server.ops.monitoring.health_checks import check_health
 from server.store.core import CoreServices
-from server.store.database import Connection
 from server.store.federation import peers
 
 PATH = "/api/peer/health"
@@ -39,13 +35,10 @@ def build_report(health: HealthStatus, now: datetime) -> HealthReport:
 def health_kind(services: CoreServices, client: PeerClient, app: AppClient) -> Kind[None]:
     probes = ProbeState()
 
-    def pending(conn: Connection, to: Peer) -> Sequence[Message[None]]:
-        return [Message("", None)] if has_announced(conn, to.id, HEALTH) else []
-
-    async def send(to: Peer, _: None) -> None:
+    async def send(to: Peer) -> None:
         health = await check_health(services, probes, services.clock())
         if not await app.is_healthy():
             health = replace(health, app="away")
         await client.post_model(address(to), PATH, build_report(health, services.clock()), Done)
 
-    return Kind("health", pending, send, receivers=peers.committees_above, every=INTERVAL)
+    return replace(poll("health", send, INTERVAL), receivers=peers.committees_above)

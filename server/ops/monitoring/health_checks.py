@@ -109,6 +109,7 @@ async def check_health(services: CoreServices, probes: ProbeState, now: datetime
         ruling_missing=stored_health.ruling_missing,
         unclear_cells=stored_health.unclear_cells,
         older_committees=stored_health.formats.older_committees,
+        older_cells=stored_health.formats.older_cells,
         newer_cells=stored_health.formats.newer_cells,
         silent_peers=stored_health.silent_peers
         if now - probes.listening_since > PEERS_RETURN

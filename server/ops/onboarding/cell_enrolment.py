@@ -15,7 +15,7 @@ from server.store.federation import routing
 
 
 async def show_enrolment(call: Call) -> CellEnrolment:
-    """Asks the cell's committee. One that is away, or runs release 0.5.0, gives no answer."""
+    """Asks the cell's committee. One that is away gives no answer."""
     services = call.services
     cell_id = call.path["cell_id"]
     committee = await services.database.read(routing.committee_of_cell, cell_id, call.actor.today)

@@ -13,7 +13,6 @@ from server.federation.peers.formats import announced_formats
 from server.http.call import Call
 from server.ops.backup.schedule import backup_status, folder_on_data_disk
 from server.ops.onboarding.models import FirstLeader, FirstSteps, FirstStepsState
-from server.ops.queries import health
 from server.store.accounts import accounts, people
 from server.store.bodies import received
 from server.store.bodies.tree import own_body, tree_on
@@ -57,10 +56,7 @@ def _state(conn: Connection, actor: Actor, config: Config) -> FirstStepsState | 
 
 def _has_confirmed_us(conn: Connection, peer_id: str) -> bool:
     """Returns whether a signed request was accepted, for which both sides must have confirmed."""
-    if announced_formats(conn, peer_id) is not None:
-        return True
-    # Releases before 0.3.0 exchange no formats.
-    return any(contact.id == peer_id and contact.seen_at for contact in health.contacts(conn))
+    return announced_formats(conn, peer_id) is not None
 
 
 def _has_committee_name(conn: Connection, config: Config) -> bool:

@@ -4,7 +4,6 @@ Until the committee has answered, the cell numbers no documents.
 """
 
 from collections.abc import Sequence
-from datetime import datetime
 from typing import Any
 
 import structlog
@@ -13,12 +12,9 @@ from server.base.keys import Keyring
 from server.base.texts import say
 from server.base.times import to_text, vietnam_day
 from server.base.user_text import shorten
-from server.documents.issuing.queries import issuing
-from server.federation.cell.lost_reports import HOLDINGS_PATH
-from server.federation.outbox import Kind, Message, Peer, PeerError, RetryLater, address
+from server.federation.outbox import Kind, Message, Peer, PeerError, address
 from server.federation.outbox import explain_error as explain_peer_error
 from server.federation.protocol.client import PeerClient, PeerRefused
-from server.federation.protocol.models import Holdings
 from server.federation.protocol.recovery_models import (
     MAX_RESTORES,
     HeldSession,
@@ -26,7 +22,6 @@ from server.federation.protocol.recovery_models import (
     Restores,
     SignedRestore,
 )
-from server.federation.queries import holdings
 from server.federation.queries.holdings import Held
 from server.federation.replication import Link, Replica, Scope
 from server.ops.recovery import notices
@@ -51,7 +46,6 @@ class Recovery:
     def __init__(self, services: CoreServices, client: PeerClient) -> None:
         self.services = services
         self.client = client
-        self._compared_peer_ids: set[str] = set()
 
     def kind(self) -> Kind[list[Restore]]:
         return Kind("restore", _pending_messages, self._recover, _explain)
@@ -63,13 +57,7 @@ class Recovery:
         oldest, *later_restores = restores
         declared_restores = [oldest, *later_restores[-(MAX_RESTORES - 1) :]]
         body = Restores(restores=[_sign(services.keys, restore) for restore in declared_restores])
-        try:
-            reply = await self.client.post_model(address(committee), PATH, body, HeldSinceBackup)
-        except PeerRefused as refusal:
-            if not refusal.is_unknown_route:
-                raise
-            await self._compare_with_older(committee)
-            raise RetryLater(say("recovery.older")) from None
+        reply = await self.client.post_model(address(committee), PATH, body, HeldSinceBackup)
         failed_titles = [
             row.title for row in reply.sessions if not await self._fetch(committee, row)
         ]
@@ -107,43 +95,11 @@ class Recovery:
             return False
         return True
 
-    async def _compare_with_older(self, committee: Peer) -> None:
-        """Checks if a restore lost data, when the committee's release is too old to return it."""
-        database = self.services.database
-        now = self.services.clock()
-        if committee.id in self._compared_peer_ids or not await database.read(store.numbers_wait):
-            return
-        try:
-            remote_holdings = await self.client.get(address(committee), HOLDINGS_PATH, Holdings)
-        except PeerRefused as refusal:
-            if not refusal.is_unknown_route:
-                raise
-            remote_holdings = None
-        await database.write(_record_comparison, now, committee, remote_holdings)
-        self._compared_peer_ids.add(committee.id)
-
 
 def _sign(keys: Keyring, restore: Restore) -> SignedRestore:
     times = {"backup": to_text(restore.backup_at), "restored": to_text(restore.restored_at)}
     statement = SignedRestore(**times, signature="").statement(keys.installation_id)
     return SignedRestore(**times, signature=keys.seal.sign(statement))
-
-
-def _record_comparison(
-    conn: Connection, now: datetime, committee: Peer, remote_holdings: Holdings | None
-) -> None:
-    sessions = subjects.reported_sessions(conn, committee.id)
-    local_hashes = {row.sha256 for row in holdings.acknowledged(conn, committee.id, sessions)}
-    local_hashes |= {row.sha256 for row in issuing.delivered(conn, issuing.OURS, committee.id)}
-    cells = routing.cells_of_committee(conn, committee.id, vietnam_day(now))
-    if (
-        remote_holdings is not None
-        and {*remote_holdings.reports, *remote_holdings.documents} <= local_hashes
-    ):
-        store.record_answer(conn, committee.id, RestoreAnswer(complete=False), now)
-        notices.tell(conn, now, [say("recovery.nothing_missing")], cells)
-    else:
-        notices.tell_waiting(conn, now, "older", cells)
 
 
 def _pending_messages(conn: Connection, committee: Peer) -> Sequence[Message[list[Restore]]]:

@@ -11,15 +11,12 @@ from typing import Any, NamedTuple
 
 from recording.manifest import NAME as MANIFEST
 from server.base.errors import NotFound
-from server.base.texts import say
 from server.base.threads import in_thread_pool
 from server.documents.papers.page_images import render_attachment
 from server.documents.papers.stored_pdf import published_pdf
 from server.documents.reports.bundle import PackageUnusable, unpack_report
-from server.federation.cell.formats import exchange_formats
-from server.federation.outbox import Kind, Message, Peer, RetryLater
+from server.federation.outbox import Kind, Message, Peer
 from server.federation.protocol.client import PeerRefused
-from server.federation.protocol.formats import ACCESS_REVOCATIONS
 from server.federation.queries import holdings
 from server.federation.replication import LONGEST_RETRY_DELAY, Link
 from server.ops.recovery import recordings
@@ -137,9 +134,6 @@ async def _fetch_recording(link: Link, session_id: str) -> None:
     if not await database.read(retention.destroyed, session_id):
         with _ignore_if_gone():
             await deposit(services, link.client, link.peer, session_id)  # which returns the key
-    # The route below came in the same release as that format.
-    if (await exchange_formats(services, link.client, link.peer)).lacks(ACCESS_REVOCATIONS):
-        raise RetryLater(say("recovery.recording_needs_upgrade"))
     recording = await link.get(f"{recordings.PATH}/{session_id}", HeldRecording)
     folder = LocalBlobs(services.config.recording_dir)
     manifest = f"{session_id}/{MANIFEST}"

@@ -15,15 +15,8 @@ from pydantic import TypeAdapter, ValidationError
 from server.base.keys import Keyring, KeysUnusable
 from server.base.texts import say
 from server.base.times import vietnam_day
-from server.federation.cell.formats import exchange_formats
 from server.federation.cell.register import ROSTERS_PATH, build_roster, last_entries
 from server.federation.outbox import Kind, Message, Peer, RetryLater
-from server.federation.protocol.formats import (
-    ACCESS_REVOCATIONS,
-    EXACT_DEPARTURES,
-    REGISTER,
-    Formats,
-)
 from server.federation.protocol.register import RostersHeld
 from server.federation.protocol.revocations import (
     BATCH,
@@ -51,7 +44,6 @@ SHORT_RECORD_BYTES = 256
 LONG_RECORD_BYTES = 960
 _JSON = TypeAdapter(RevocationRow)
 CHECKED = "access_checked/"  # key prefix of a peer id; the value names the preceding comparison
-MAX_GUESSES = 5000  # rosters: any 3 departures from 30 members, or 2 from 99
 MAX_SUSPENSION_GUESSES = 500  # any 2 of 30 members
 
 
@@ -196,29 +188,25 @@ def _pending_checks(conn: Connection, peer: Peer) -> Sequence[Message[str]]:
 async def _check(link: Link, restart: str) -> None:
     services = link.services
     peer_id = link.peer.id
-    formats = await exchange_formats(services, link.client, link.peer)
-    is_current = not formats.lacks(ACCESS_REVOCATIONS)
     # The first exchange may find differences and repair them. The second must then find none.
-    if is_current and not (await exchange_all(link) or await exchange_all(link)):
+    if not (await exchange_all(link) or await exchange_all(link)):
         raise RetryLater(say("recovery.revocations_differ"))
-    rosters_are_waiting = await services.database.read(restore_waits.rosters_wait, peer_id)
-    if rosters_are_waiting and not formats.lacks(REGISTER):
-        await _follow_register(link, formats)
+    if await services.database.read(restore_waits.rosters_wait, peer_id):
+        await _follow_register(link)
 
     def finish(conn: Connection) -> None:
         restore_waits.record_answer(conn, peer_id, services.clock())
-        if is_current:
-            outcomes.record_answer(conn, peer_id)
+        outcomes.record_answer(conn, peer_id)
         restore_waits.release_rosters(conn, peer_id)
         key_values.put(conn, CHECKED + peer_id, restart, services.clock())
 
     await services.database.write(finish)
 
 
-async def _follow_register(link: Link, formats: Formats) -> None:
+async def _follow_register(link: Link) -> None:
     """After a restore, takes departures and suspensions from the committee's roster.
 
-    Older releases recorded neither.
+    A backup of an older release has records of neither.
     """
     database = link.services.database
     now = link.services.clock()
@@ -228,24 +216,10 @@ async def _follow_register(link: Link, formats: Formats) -> None:
         entry_counts = await database.read(last_entries, link.peer.id, cell_id)
         if roster is None or roster.entries <= entry_counts.get(link.peer.id, 0):
             continue
-        departures = await _departures(link, formats, cell_id, roster.digest)
-        await database.write(_depart, cell_id, departures, now)
+        departures = await link.get(f"{ROSTERS_PATH}/{cell_id}/departures", Departures)
+        await database.write(_depart, cell_id, departures.members, now)
         if suspended_ids := await database.read(_guess_suspensions, cell_id, roster.digest):
             await database.write(_suspend, suspended_ids, now)
-
-
-async def _departures(link: Link, formats: Formats, cell_id: str, digest: str) -> dict[str, date]:
-    """Returns the members who have left according to the committee's register, with the day."""
-    database = link.services.database
-    if formats.lacks(ACCESS_REVOCATIONS):
-        departed_ids = await database.read(_guess_departures, cell_id, digest)
-        return dict.fromkeys(departed_ids, vietnam_day(link.services.clock()))
-    has_records = await database.read(restores.backup_records_departures)
-    if has_records and formats.lacks(EXACT_DEPARTURES):
-        # The list also names those whom an older backup lacked. Real departures have records.
-        return {}
-    answer = await link.get(f"{ROSTERS_PATH}/{cell_id}/departures", Departures)
-    return answer.members
 
 
 def _members_in_backup(conn: Connection, cell_id: str) -> set[str]:
@@ -255,21 +229,6 @@ def _members_in_backup(conn: Connection, cell_id: str) -> set[str]:
     if not own_restores:
         return {row.id for row in members}
     return {row.id for row in members if row.created_at < own_restores[-1].restored_at}
-
-
-def _guess_departures(conn: Connection, cell_id: str, digest: str) -> Sequence[str]:
-    """Finds who has left a cell, by omitting members until the roster's hash equals `digest`.
-
-    A committee on release 0.3.0 reveals only that hash.
-    """
-    roster = build_roster(conn, cell_id)
-    ids = _members_in_backup(conn, cell_id)
-    guesses = (guess for count in range(len(ids)) for guess in combinations(sorted(ids), count))
-    for guess in islice(guesses, MAX_GUESSES):
-        remaining_members = [row for row in roster.members if row.id in ids and row.id not in guess]
-        if roster.model_copy(update={"members": remaining_members}).digest == digest:
-            return guess
-    return ()
 
 
 def _guess_suspensions(conn: Connection, cell_id: str, digest: str) -> Sequence[str]:

@@ -14,7 +14,7 @@ from server.base.texts import say
 from server.base.times import from_text, hour_vi
 from server.federation.committee.access_heads import is_own_head, sign_head
 from server.federation.outbox import Kind, Peer, address, poll
-from server.federation.protocol.client import PeerClient, PeerRefused
+from server.federation.protocol.client import PeerClient
 from server.federation.protocol.recovery_models import AccessHead
 from server.http.call import Call
 from server.ops.security_log import chain, queries
@@ -43,12 +43,7 @@ async def _exchange(services: CoreServices, client: PeerClient, peer: Peer) -> N
     """
     request = SecurityLogHeads(held=await services.database.read(_stored_peer_head, peer.id))
     for _ in range(2):
-        try:
-            response = await client.post_model(address(peer), PATH, request, SecurityLogHeads)
-        except PeerRefused as refusal:
-            if refusal.is_unknown_route:
-                return
-            raise
+        response = await client.post_model(address(peer), PATH, request, SecurityLogHeads)
         request = await services.database.write(
             answer, services.keys, peer.id, response, services.clock()
         )

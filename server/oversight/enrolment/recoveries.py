@@ -11,9 +11,7 @@ from server.accounts.identity.queries import recoveries
 from server.base.model import Done
 from server.base.times import vietnam_day
 from server.federation.outbox import Kind, Message, Peer, address
-from server.federation.peers.formats import has_announced
 from server.federation.protocol.client import PeerClient
-from server.federation.protocol.formats import RECOVERIES
 from server.federation.protocol.register import CellRecoveries
 from server.federation.queries import register
 from server.http.call import Call
@@ -46,7 +44,7 @@ def recoveries_kind(services: CoreServices, client: PeerClient) -> Kind[_Untold]
 
 def _pending(conn: Connection, peer_id: str, now: datetime) -> Sequence[Message[_Untold]]:
     latest = recoveries.latest_by_cell(conn)
-    if not latest or not has_announced(conn, peer_id, RECOVERIES):
+    if not latest:
         return []
     told = _told(conn, peer_id)
     restart = comparisons.last_restart(conn, peer_id)

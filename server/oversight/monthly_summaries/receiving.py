@@ -17,7 +17,6 @@ from server.oversight.monthly_summaries import files, queries
 from server.oversight.monthly_summaries.figures import count, first_day, midnight
 from server.oversight.monthly_summaries.record import (
     MAX_VERSIONS,
-    SummariesHeld,
     SummaryReceipt,
     SummaryRecord,
     id_of,
@@ -36,12 +35,6 @@ from voting.signing import from_base64url
 MAX_SUMMARY_BYTES = 32 << 20
 MAX_SESSIONS = 40_000
 CLOCK_TOLERANCE = timedelta(days=1)
-
-
-async def list_held(call: Call) -> SummariesHeld:
-    sender = call.peer_id
-    rows = await call.services.database.read(lambda conn: queries.find(conn, peer_id=sender))
-    return SummariesHeld(ids=[row.id for row in rows])
 
 
 async def receive_summary(call: Call) -> SummaryReceipt:

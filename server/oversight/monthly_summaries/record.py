@@ -72,12 +72,6 @@ class SummaryReceipt(Model):
     signature: str = Field(max_length=400)
 
 
-class SummariesHeld(Model):
-    """The ids of the sender's summaries that the committee above has."""
-
-    ids: list[Sha256]
-
-
 def sha256_of(data: bytes) -> str:
     return hashlib.sha256(data).hexdigest()
 

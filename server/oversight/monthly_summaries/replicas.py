@@ -1,16 +1,13 @@
 """Replicates a committee's signed monthly summaries to the committee above."""
 
 from server.base.texts import say
-from server.federation.cell.formats import exchange_formats
 from server.federation.outbox import PeerError, RetryLater, explain_error
 from server.federation.protocol.client import PeerRefused
-from server.federation.protocol.formats import MONTHLY_SUMMARY, SESSION_MONTH
 from server.federation.queries.holdings import Held
-from server.federation.replication import Inventory, Link, OlderPeers, Replica, Scope, inventory
+from server.federation.replication import Link, Replica, Scope
 from server.oversight.monthly_summaries import queries
 from server.oversight.monthly_summaries.queries import StoredSummary
 from server.oversight.monthly_summaries.record import (
-    SummariesHeld,
     SummaryReceipt,
     blob_name,
     is_signed_by,
@@ -27,10 +24,6 @@ OUTBOX_KIND = "summary"
 async def _send(link: Link, summary_id: str, _item: str) -> None:
     services = link.services
     peer = link.peer
-    formats = await exchange_formats(services, link.client, peer)
-    spans_months = await services.database.read(_spans_months, summary_id)
-    if formats.lacks(MONTHLY_SUMMARY) or (spans_months and formats.lacks(SESSION_MONTH)):
-        raise RetryLater(say("outbox.error.old"))
     files = [await services.blobs.get(blob_name(summary_id, form)) for form in ("json", "pdf")]
     receipt = await link.upload(PATH, b"\n".join(files), SummaryReceipt)
     keys = await services.database.read(peer_keys.keys_of, peer.id)
@@ -39,14 +32,6 @@ async def _send(link: Link, summary_id: str, _item: str) -> None:
         raise RetryLater(say("monthly.receipt_invalid"))
     signed = receipt.model_dump_json()
     await services.database.write(queries.put_receipt, summary_id, peer.id, at, signed)
-
-
-def _spans_months(conn: Connection, summary_id: str) -> bool:
-    """Whether a session met outside the summary's month, which earlier releases refuse."""
-    summary = queries.get(conn, summary_id)
-    cells = queries.cells_of(conn, summary_id)
-    days = (row["day"] for cell in cells for row in cell["sessions"])
-    return summary is not None and not all(day.startswith(summary.month) for day in days)
 
 
 def _root_summaries(conn: Connection) -> list[StoredSummary]:
@@ -63,12 +48,6 @@ def _without_receipt(conn: Connection, peer_id: str) -> Held:
     return [(row.id, row.id) for row in _root_summaries(conn) if row.received_by != peer_id]
 
 
-async def _list_older(link: Link) -> Inventory:
-    local = [row.id for row in await link.services.database.read(_root_summaries)]
-    remote = (await link.get(PATH, SummariesHeld)).ids if local else []
-    return inventory(zip(remote, remote, strict=True), local)
-
-
 def _explain(error: PeerError) -> str:
     if isinstance(error, PeerRefused) and error.code == "summary_unusable":
         return say("refused.summary_unusable")
@@ -83,7 +62,6 @@ SUMMARIES = Replica(
     send=_send,
     subjects=queries.SUBJECTS,
     without_receipt=_without_receipt,
-    older=OlderPeers(_list_older),
     explain=_explain,
     receivers=peers.higher_committees,
 )

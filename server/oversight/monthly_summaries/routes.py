@@ -1,7 +1,7 @@
 """Routes for monthly summaries."""
 
 from server.documents.signatures.messages import MAX_SIGNED_BYTES
-from server.http.rate_limits import HEAVY_RATE, PEER_RATE, PREVIEW_RATE
+from server.http.rate_limits import HEAVY_RATE, PREVIEW_RATE
 from server.http.routing import Route, StepUp, Who
 from server.oversight.monthly_summaries import api, receiving
 from server.oversight.monthly_summaries.receiving import MAX_SUMMARY_BYTES
@@ -20,6 +20,5 @@ ROUTES = [
     Route("GET", "/api/officer/bodies/{body_id}/summaries/{summary_id}.{form}", Who.BODY_OVERSEER, api.read_summary, rate=HEAVY_RATE),
     Route("GET", "/api/officer/sessions/{session_id}/topics", Who.READER, api.list_topics),
     Route("POST", "/api/officer/sessions/{session_id}/topics", Who.READER_IN_BODY, api.choose_topic),
-    Route("GET", "/api/peer/summaries", Who.LOWER_COMMITTEE, receiving.list_held, rate=PEER_RATE),
     Route("POST", "/api/peer/summaries", Who.LOWER_COMMITTEE, receiving.receive_summary, max_body=MAX_SUMMARY_BYTES, rate=HEAVY_RATE),
 ]  # fmt: skip

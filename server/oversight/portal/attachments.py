@@ -15,7 +15,6 @@ from server.documents.papers.visible import visible_part
 from server.federation.committee import dossiers
 from server.federation.committee.chunks import read_upload
 from server.federation.committee.inbox import load_received_package
-from server.federation.protocol.models import PapersHeld
 from server.federation.queries import attachments, chunks
 from server.http.call import Call
 from server.meeting.convening.attachments import MAX_DOCUMENTS, download_headers
@@ -41,12 +40,6 @@ class ReportedPaper(Model):
 class ReportedPapers(Model):
     papers: list[ReportedPaper]
     is_complete: bool = True  # false if the log cannot be read to its end
-
-
-async def list_stored_attachments(call: Call) -> PapersHeld:
-    return PapersHeld(
-        papers=await call.services.database.read(attachments.intact_attachments, call.peer_id)
-    )
 
 
 async def receive_attachment(call: Call) -> Done:

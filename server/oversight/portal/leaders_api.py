@@ -12,10 +12,8 @@ from server.base.errors import BadInput, Conflict, NotFound
 from server.base.interface_text import Interface
 from server.base.model import Model
 from server.federation.outbox import address
-from server.federation.peers.dispatch_digest import require_reply_quota
-from server.federation.peers.formats import announced_formats
+from server.federation.peers.reply_quota import require_reply_quota
 from server.federation.protocol.client import PeerClient, PeerRefused, PeerUnavailable
-from server.federation.protocol.formats import EXPLANATIONS
 from server.http.call import Call
 from server.oversight.portal.received_answers import translatable_answer
 from server.recordings.cell.integrity import verify_stored_session
@@ -119,7 +117,4 @@ def _receiver(conn: Connection, session_id: str, today: date) -> str:
     committee = routing.bind_session(conn, session_id, today)
     if committee is None:
         raise Conflict("explanation_unpaired")
-    formats = announced_formats(conn, committee.id)
-    if formats and formats.lacks(EXPLANATIONS):
-        raise Conflict("explanation_older", release=formats.release)
     return committee.id

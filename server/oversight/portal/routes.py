@@ -21,7 +21,6 @@ ROUTES = [
     Route("POST", "/api/sessions/{session_id}/explanations", Who.SESSION_LEADER, leaders_api.explain, rate=HEAVY_RATE),
     Route("GET", "/api/sessions/{session_id}/round", Who.SESSION_LEADER, round_api.show_own_round, rate=HEAVY_RATE),
     Route("GET", "/api/officer/sessions/{session_id}/round", Who.READER, round_api.show_reported_round, rate=HEAVY_RATE),
-    Route("GET", "/api/peer/papers", Who.PEER, attachments.list_stored_attachments, rate=PEER_RATE),
     Route("POST", "/api/peer/papers/{session_id}", Who.PEER, attachments.receive_attachment, max_body=MAX_PDF, rate=PEER_RATE),
     Route("GET", "/api/officer/sessions/{session_id}/papers", Who.READER, attachments.list_reported_attachments, rate=HEAVY_RATE),
     Route("GET", "/api/officer/sessions/{session_id}/papers/{name}", Who.READER, attachments.read_reported_attachment, rate=HEAVY_RATE),

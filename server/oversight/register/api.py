@@ -10,8 +10,6 @@ from server.base.names import title_order
 from server.base.texts import say
 from server.federation.committee import register_history as history
 from server.federation.committee.register_history import Step
-from server.federation.peers.formats import has_announced
-from server.federation.protocol.formats import REVOCATION
 from server.federation.protocol.register import CellOffices, RosterMember
 from server.federation.queries import register
 from server.federation.tables import RegisteredCell, RegisteredMember
@@ -95,7 +93,6 @@ def _cell_register(conn: Connection, call: Call) -> models.CellRegister:
         ],
         offices=_offices(conn, cell),
         can_revoke=sender.scope.assigned_to(cell),
-        can_be_told=has_announced(conn, cell[0], REVOCATION),
     )
 
 

@@ -12,8 +12,6 @@ from server.base.names import fold_for_matching
 from server.base.threads import in_thread_pool
 from server.base.times import stamp_vi, vietnam_day
 from server.federation.committee import register_history as history
-from server.federation.peers.formats import has_announced
-from server.federation.protocol.formats import REVOCATION
 from server.federation.queries import register
 from server.oversight.register.roster_grounds import (
     contact_grounds,
@@ -100,7 +98,7 @@ def _compare(
     grounds += _cell_grounds(conn, row, cell, session.cell_name)
     grounds += ruling_grounds(session.rules, rules)
     cell_permits = permits.permits_of(conn, *cell)
-    grounds += permit_grounds(session, cell_permits, has_announced(conn, row.peer_id, REVOCATION))
+    grounds += permit_grounds(session, cell_permits)
     if steps:
         grounds += contact_grounds(session, steps, recent_period)
     grounds += length_grounds(session, rules)
@@ -155,15 +153,13 @@ def length_grounds(session: SessionClaims, rules: RuleSet) -> Iterator[Ground]:
         )
 
 
-def permit_grounds(
-    session: SessionClaims, permits: Sequence[Permit], can_be_told: bool
-) -> Iterator[Ground]:
+def permit_grounds(session: SessionClaims, permits: Sequence[Permit]) -> Iterator[Ground]:
     """Yields verdict notes if a session's cited online permit is unknown or was revoked."""
     if not session.online:
         return
     cited_permits = [row for row in permits if same_number(row.issued.number, session.permit)]
     if cited_permits:
-        yield from _revocation_grounds(session, cited_permits[0], can_be_told)
+        yield from _revocation_grounds(session, cited_permits[0])
         return
     revocations = [
         row.revoked for row in permits if row.revoked and row.revoked.at < session.opened_at
@@ -178,17 +174,14 @@ def permit_grounds(
         yield ground("committee_register.permit_unchecked", number=session.permit)
 
 
-def _revocation_grounds(
-    session: SessionClaims, permit: Permit, can_be_told: bool
-) -> Iterator[Ground]:
+def _revocation_grounds(session: SessionClaims, permit: Permit) -> Iterator[Ground]:
     if (revocation := permit.revoked) is None:
         return
     params = {"number": revocation.number, "at": stamp_vi(revocation.at)}
     if revocation.at >= session.opened_at:
         yield ground("committee_register.permit_revoked_later", **params)
     elif permit.told_at is None:
-        code = "permit_revoked_untold" if can_be_told else "permit_revoked_older"
-        yield ground(f"committee_register.{code}", **params)
+        yield ground("committee_register.permit_revoked_untold", **params)
     elif permit.told_at + SAME_MOMENT < session.opened_at:
         yield ground("committee_register.permit_revoked", **params, told=stamp_vi(permit.told_at))
     else:

@@ -76,7 +76,6 @@ class CellRegister(Model):
     permits: list[RegisterPermit]  # likewise
     offices: list[RegisterOffices]  # likewise
     can_revoke: bool  # this officer is assigned to the cell
-    can_be_told: bool  # the cell's release understands a revocation
 
 
 class RevocationBody(Model):

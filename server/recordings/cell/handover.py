@@ -7,8 +7,7 @@ twice. While a session runs, the outbox limits the bandwidth.
 
 import asyncio
 import gzip
-from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import timedelta
 from typing import Any
@@ -35,7 +34,6 @@ from server.federation.protocol.models import RecordingsWanted, WantedFiles
 from server.federation.queries import holdings
 from server.federation.replication import (
     LONGEST_RETRY_DELAY,
-    SENT_AFTER_EACH_CHANGE,
     Link,
     Replica,
     query,
@@ -51,7 +49,6 @@ PATH = "/api/peer/recordings"
 SUPPLEMENT_PATH = "/api/peer/supplements"
 POLL_INTERVAL = timedelta(minutes=1)  # between polls for recordings that officers requested
 SUPPLEMENT_RETRY_DELAY = timedelta(hours=1)
-UNSUPPORTED_STATUSES = (404, 405)  # the answers of a committee whose release lacks the route
 log = structlog.get_logger()
 
 
@@ -71,8 +68,7 @@ class RecordingSender:
 
     async def _poll_requests(self, committee: Peer) -> None:
         """Asks whether the committee wants more of a recording, or an older one."""
-        with _unless_unsupported():
-            request = await self.client.get(address(committee), PATH, RecordingsWanted)
+        request = await self.client.get(address(committee), PATH, RecordingsWanted)
         if request.sessions:
             now = self.services.clock()
             await self.services.database.write(
@@ -85,10 +81,9 @@ class RecordingSender:
         path = f"{PATH}/{session_id}"
         supplement = await read_supplement_list(self.services, session_id)
         supplement_refusal = await self._offer_supplement(committee, session_id, supplement)
-        with _unless_unsupported():
-            request = await self.client.post(
-                address(committee), path, b"", "application/json", WantedFiles
-            )
+        request = await self.client.post(
+            address(committee), path, b"", "application/json", WantedFiles
+        )
         # A refused supplement is reported only after the recording's own files have been sent.
         if supplement_refusal and not request.files:
             raise supplement_refusal
@@ -121,23 +116,12 @@ class RecordingSender:
                 await self.client.push(address(committee), f"{SUPPLEMENT_PATH}/{session_id}", lines)
         except PeerRefused as refusal:
             log.warning("supplement_refused", session=session_id, reason=refusal.code)
-            code = "late_old" if refusal.status in UNSUPPORTED_STATUSES else "late_refused"
-            return RetryLater(say(f"submission.handover.{code}"), SUPPLEMENT_RETRY_DELAY)
+            return RetryLater(say("submission.handover.late_refused"), SUPPLEMENT_RETRY_DELAY)
         return None
 
 
 def _pending_messages(conn: Connection, committee: Peer) -> Sequence[Message[str]]:
     return [Message(id_, id_, id_) for id_ in store.to_send(conn, committee.id)]
-
-
-@contextmanager
-def _unless_unsupported() -> Iterator[None]:
-    try:
-        yield
-    except PeerRefused as refusal:
-        if refusal.status in UNSUPPORTED_STATUSES:
-            raise RetryLater(say("submission.handover.old"), LONGEST_RETRY_DELAY) from refusal
-        raise
 
 
 async def _read_for_upload(services: CoreServices, session_id: str, name: str) -> bytes:
@@ -170,5 +154,4 @@ RECORDING_OFFERS = Replica(
     query(holdings.finished_recordings),
     query(holdings.received_recordings),
     send=_offer,
-    older=SENT_AFTER_EACH_CHANGE,
 )

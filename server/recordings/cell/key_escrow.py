@@ -18,7 +18,7 @@ from server.federation.outbox import Kind, Peer, address, poll
 from server.federation.protocol.client import PeerClient, PeerUnavailable
 from server.federation.queries import holdings
 from server.federation.queries.holdings import Held
-from server.federation.replication import SENT_AFTER_EACH_CHANGE, Link, Replica, Scope
+from server.federation.replication import Link, Replica, Scope
 from server.recordings.committee.key_escrow import (
     audit_statement,
     deposit_statement,
@@ -153,6 +153,5 @@ SESSION_KEYS = Replica(
     _keys_below,
     _keys_above,
     send=_send,
-    older=SENT_AFTER_EACH_CHANGE,
     bulk=True,
 )

@@ -287,8 +287,6 @@ def _failure_reason(error: Refused | PeerUnavailable | PeerRefused) -> str:
             return say("vault.waits.away")
         case PeerRefused(code=code) if code in gate.REASONS:
             return say("refused.committee_paused")
-        case PeerRefused(status=404 | 405):
-            return say("vault.waits.old")
         case _:
             return say(
                 f"vault.waits.{error.code if error.code in _COMMITTEE_REFUSALS else 'refused'}"

@@ -9,7 +9,6 @@ from server.federation.outbox import RetryLater, explain_error
 from server.federation.protocol.client import PeerRefused
 from server.federation.replication import (
     LONGEST_RETRY_DELAY,
-    SENT_AFTER_EACH_CHANGE,
     Link,
     Replica,
     query,
@@ -49,7 +48,6 @@ TRANSCRIPTS = Replica(
     query(transcripts.finished_transcripts),
     send=_send,
     versioned=True,
-    older=SENT_AFTER_EACH_CHANGE,
     bulk=True,
 )
 

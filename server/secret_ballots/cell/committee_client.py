@@ -6,7 +6,6 @@ from collections.abc import Callable, Collection, Sequence
 from server.base.model import Done, Model
 from server.base.texts import UnknownText, say
 from server.base.threads import in_thread_pool
-from server.federation.cell.formats import exchange_formats
 from server.federation.cell.progress import (
     build_live_status,
     committee_for,
@@ -15,7 +14,6 @@ from server.federation.cell.progress import (
 )
 from server.federation.outbox import Peer, address
 from server.federation.protocol.client import PeerClient, PeerRefused, PeerUnavailable
-from server.federation.protocol.formats import SECRET_BALLOT
 from server.federation.protocol.models import Countersignature, KeyPayload
 from server.secret_ballots import protocol
 from server.secret_ballots.queries import ballots
@@ -54,12 +52,6 @@ class CommitteeTrustee:
 
     async def key(self) -> str:
         """Requests the committee's public key for this ballot box."""
-        try:
-            formats = await exchange_formats(self.services, self.client, await self._committee())
-        except PeerRefused as refusal:
-            raise _refusal_error(refusal) from None
-        if formats.lacks(SECRET_BALLOT):
-            raise _own_refusal("committee_older", release=formats.release)
         return (
             await self._with_entries("key", protocol.KEY_ENTRIES, self._entries, protocol.BoxKey)
         ).key
@@ -112,8 +104,7 @@ class CommitteeTrustee:
         try:
             await self._post("void", protocol.BoxRequest(session_id=self.session), Done)
         except PeerRefused as refusal:
-            if not refusal.is_unknown_route:  # such a committee has no part
-                raise _refusal_error(refusal) from None
+            raise _refusal_error(refusal) from None
 
     async def require_same_log(self) -> None:
         """Raises BoxRefused if the committee countersigned a different log, as after a restore."""

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 from dataclasses import dataclass
-from datetime import UTC, datetime
+from datetime import datetime
 
 from server.base.errors import BadInput, NotFound
 from server.base.model import Done
@@ -13,7 +13,7 @@ from server.federation.committee.document_check import entries_of
 from server.federation.committee.inbox import load_received_package
 from server.http.call import Call
 from server.secret_ballots import protocol
-from server.secret_ballots.queries import ballots, committee_boxes
+from server.secret_ballots.queries import ballots
 from server.secret_ballots.retention import has_expired
 from server.session.log.events import BoxClosed, BoxRequested
 from server.store.accounts.rulings import RuleBook
@@ -26,9 +26,6 @@ from server.verify.files.box_proofs import EXPIRING_FORM
 from server.verify.malformed import DATA_ERRORS
 from voting import belenios
 
-# Ballots of any age are wanted, since most kinds stay until their destruction is approved.
-WANTED_SINCE = datetime(2000, 1, 1, tzinfo=UTC)
-
 
 @dataclass(frozen=True, slots=True)
 class _ClosedBox:
@@ -38,15 +35,12 @@ class _ClosedBox:
 
 
 async def show_status(call: Call) -> protocol.TrusteeStatus:
-    """Returns which secret votes are allowed and, unless `?ballots=0`, stored ballot counts."""
+    """Returns which secret votes are allowed."""
     peer_id = call.peer_id
-    with_counts = call.request.query_params.get("ballots") != "0"
-    return await call.services.database.read(_status, peer_id, call.now, with_counts)
+    return await call.services.database.read(_status, peer_id, call.now)
 
 
-def _status(
-    conn: Connection, peer_id: str, now: datetime, with_counts: bool
-) -> protocol.TrusteeStatus:
+def _status(conn: Connection, peer_id: str, now: datetime) -> protocol.TrusteeStatus:
     book = RuleBook(conn)
     today = now.astimezone(VIETNAM).date()
     periods = cell_periods(conn, peer_id).items()
@@ -66,8 +60,6 @@ def _status(
             for cell_id, body_id in body_by_cell.items()
             if kinds_by_body[body_id] != kinds_by_body[default_body]
         },
-        ballots=committee_boxes.ballots_by_report(conn, peer_id) if with_counts else {},
-        wanted_since=WANTED_SINCE,
     )
 
 

@@ -12,7 +12,6 @@ from server.store.archive import disposals
 from server.store.rows import insert_if_absent, one_of
 from server.store.tables.accounts import audit
 from server.store.tables.meeting import cell_box
-from server.store.tables.oversight import inbox
 from server.verify.files.box_proofs import EXPIRING_FORM as EXPIRING_FORM
 from server.verify.files.box_proofs import BallotDestruction
 
@@ -44,12 +43,6 @@ def of_session(conn: Connection, session_id: str) -> dict[str, str]:
     return _texts(conn, c.session_id == session_id, c.counted)
 
 
-def last_counted_at(conn: Connection, session_id: str) -> datetime | None:
-    query = select(func.max(c.received_at)).where(c.session_id == session_id, c.counted)
-    last: datetime | None = conn.scalar(query)
-    return last
-
-
 def hashes(conn: Connection, box: str) -> set[str]:
     return set(conn.scalars(select(c.hash).where(c.box == box)))
 
@@ -72,12 +65,6 @@ def drop_uncounted(conn: Connection, before: datetime) -> None:
     conn.execute(delete(box_ballot).where(~c.counted, c.received_at < before, is_finished))
 
 
-def sessions(conn: Connection) -> dict[str, datetime]:
-    """Returns the sessions that have counted ballots, each with the time of its last one."""
-    query = select(c.session_id, _LAST_RECEIVED).where(c.counted).group_by(c.session_id)
-    return {row.session_id: row.last_at for row in conn.execute(query)}
-
-
 def expiring_sessions(conn: Connection) -> dict[str, datetime]:
     """Returns the sessions that have ballots of a classification, with the time of the last."""
     query = select(c.session_id, _LAST_RECEIVED).where(_EXPIRING).group_by(c.session_id)
@@ -96,13 +83,6 @@ def kept_forms(conn: Connection, session_id: str) -> set[str]:
     return set(
         conn.scalars(select(c.form).where(c.session_id == session_id, _NEEDS_APPROVAL).distinct())
     )
-
-
-def reported_with_counted(conn: Connection, peer_id: str) -> list[str]:
-    """Returns the peer's reported sessions of which counted ballots are stored here."""
-    reported_sessions = select(inbox.c.session_id).filter_by(peer_id=peer_id)
-    query = select(c.session_id).where(c.counted, c.session_id.in_(reported_sessions))
-    return list(conn.scalars(query.distinct()))
 
 
 def drop_session(conn: Connection, session_id: str) -> int:

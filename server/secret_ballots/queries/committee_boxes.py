@@ -4,11 +4,11 @@ from collections.abc import Collection
 from dataclasses import asdict
 from datetime import datetime
 
-from sqlalchemy import Connection, exists, func, select, update
+from sqlalchemy import Connection, exists, select, update
 
 from server.secret_ballots.tables import CommitteeBox, box_ballot, committee_box
 from server.store.rows import fetch_all, fetch_first, insert_if_absent
-from server.store.tables.oversight import followed, followed_header, inbox
+from server.store.tables.oversight import followed, followed_header
 
 c = committee_box.c
 WITH_PART = ("keying", "signed")
@@ -32,11 +32,6 @@ def of_session(conn: Connection, peer_id: str, session_id: str) -> list[Committe
     return fetch_all(conn, CommitteeBox, query.order_by(c.created_at))
 
 
-def counted(conn: Connection, peer_id: str) -> list[CommitteeBox]:
-    query = select(committee_box).filter_by(peer_id=peer_id, stage="counted")
-    return fetch_all(conn, CommitteeBox, query)
-
-
 def uncounted(conn: Connection) -> dict[tuple[str, str], bool]:
     """Maps each (peer, session) with a signed, uncounted box to whether it has any ballot."""
     has_ballot = exists().where(box_ballot.c.box == c.id).label("has_ballot")
@@ -51,18 +46,6 @@ def abandoned(conn: Connection, ended: Collection[str], before: datetime) -> lis
     query = select(c.id).select_from(committee_box.join(followed, session))
     over = followed.c.stage.in_(ended) | (c.created_at < before)
     return list(conn.scalars(query.where(c.stage.in_(WITH_PART), over)))
-
-
-def ballots_by_report(conn: Connection, peer_id: str) -> dict[str, int]:
-    """Returns how many counted ballots there are of each session that this peer has reported."""
-    counted = (box_ballot.c.session_id == inbox.c.session_id) & box_ballot.c.counted
-    query = (
-        select(inbox.c.session_id, func.count(box_ballot.c.hash).label("held"))
-        .select_from(inbox.outerjoin(box_ballot, counted))
-        .where(inbox.c.peer_id == peer_id)
-        .group_by(inbox.c.session_id)
-    )
-    return {row.session_id: row.held for row in conn.execute(query)}
 
 
 def countersigned_headers(conn: Connection, peer_id: str, session_id: str) -> list[str]:

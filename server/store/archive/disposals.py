@@ -65,13 +65,6 @@ def on_hold(conn: Connection, peer_id: str) -> list[str]:
     return [*conn.scalars(files.union(recordings)), *holds.without_report(conn, peer_id)]
 
 
-def sessions_without(conn: Connection, peer_id: str, kind: DisposalKind) -> list[str]:
-    """Returns the peer's sessions whose records of this kind were destroyed here."""
-    of_peer = disposal.c.session_id.in_(select(inbox.c.session_id).filter_by(peer_id=peer_id))
-    query = select(disposal.c.session_id).filter_by(kind=kind)
-    return list(conn.execute(query.where(of_peer, disposal.c.destroyed.is_not(None))).scalars())
-
-
 def is_held(conn: Connection, session_id: str) -> bool:
     holds = (
         select(table.c.session_id).filter_by(session_id=session_id).where(table.c.hold.is_not(None))

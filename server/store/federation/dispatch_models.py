@@ -80,18 +80,14 @@ class Envelope(Model):
 
 
 class DispatchesHere(Model):
-    """The cells that an installation serves, and a digest of the dispatches that it has."""
+    """The cells that an installation serves."""
 
     cells: dict[Ident, Annotated[OneLine, Field(max_length=500)]] = Field(max_length=5000)
-    digest: Digest
+    digest: Digest  # unused; release 0.6.0 requires it
 
 
 class DispatchesThere(Model):
-    """The committee's dispatches and the replies that it has; none if both have the `same`."""
-
-    same: bool
-    sent: list[DispatchId] = Field(default=[])
-    replies: list[DispatchId] = Field(default=[])
+    same: bool  # always true; release 0.6.0 requires it
 
 
 class DispatchShown(Dispatch):

@@ -56,16 +56,6 @@ def find(conn: Connection, /, **column_values: str) -> list[Envelope]:
     return [Envelope(**row) for row in conn.execute(query.order_by(dispatch.c.kept_at)).mappings()]
 
 
-def kinds(conn: Connection, peer_id: str) -> dict[str, str]:
-    """Maps the id of each signed message exchanged with a peer to its kind, oldest first."""
-    query = select(dispatch.c.id, dispatch.c.kind).filter_by(peer_id=peer_id)
-    return {row.id: row.kind for row in conn.execute(query.order_by(dispatch.c.kept_at))}
-
-
-def count(conn: Connection, peer_id: str) -> int:
-    return conn.execute(select(func.count()).where(dispatch.c.peer_id == peer_id)).scalar_one()
-
-
 def reported_cells(conn: Connection, peer_id: str) -> dict[str, str]:
     rows = conn.execute(select(told_cell).filter_by(peer_id=peer_id))
     return {row.cell_id: row.name for row in rows}

@@ -31,10 +31,7 @@ UNSETTLED = "restore_unsettled"  # restores after which a cell still has session
 NUMBERS_WAIT = "numbers_wait"
 # This prefix, followed by a committee's id, is the key of that committee's `RestoreAnswer`.
 ANSWER = "restore_answer/"
-# This flag is set if the release that made the backup did not record departures.
-UNRECORDED_DEPARTURES = "restore_unrecorded_departures"
 
-FIRST_SCHEMA_WITH_REVOCATIONS = "0062"
 # A session's log and recording can still grow for this long after the session has closed.
 GROWTH_AFTER_CLOSE = timedelta(minutes=10)
 
@@ -54,7 +51,7 @@ class Restore:
 class RestoreAnswer:
     """The outcome of recovering sessions from a committee after a restore."""
 
-    # False if the committee runs an older release and only showed that it has nothing newer.
+    # False only in answers stored by earlier releases. That committee is asked again.
     complete: bool
     recovered: int = 0  # the number of sessions
     failed: Sequence[str] = ()  # titles of the sessions that could not be recovered
@@ -84,16 +81,6 @@ def record_own(conn: Connection, restore: Restore, is_cell: bool) -> None:
         key_values.forget(conn, ANSWER + peer_id)
     comparisons.forget_progress(conn)
     key_values.set_flag(conn, NUMBERS_WAIT, is_cell, restore.restored_at)
-
-
-def record_backup_schema(conn: Connection, schema: str, now: datetime) -> None:
-    is_too_old = schema < FIRST_SCHEMA_WITH_REVOCATIONS
-    key_values.set_flag(conn, UNRECORDED_DEPARTURES, is_too_old, now)
-
-
-def backup_records_departures(conn: Connection) -> bool:
-    """Returns whether the release that made the restored backup sent departures to its peers."""
-    return key_values.get(conn, UNRECORDED_DEPARTURES) is None
 
 
 def own(conn: Connection, name: str = RESTORES) -> list[Restore]:

@@ -55,10 +55,6 @@ def among(conn: Connection, ids: Ids, candidates: Collection[str]) -> set[str]:
     return set(conn.scalars(ids.where(one_of(ids.selected_columns[0], candidates))))
 
 
-def reported_sessions(conn: Connection, peer_id: str) -> Sequence[str]:
-    return conn.scalars(REPORTED_SESSIONS.below(peer_id)).all()
-
-
 def page_after(conn: Connection, queries: Sequence[Ids], cursor: str, size: int) -> list[str]:
     """Returns the next page of ids after `cursor` from the union of the queries."""
 

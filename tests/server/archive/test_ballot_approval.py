@@ -6,12 +6,9 @@ from typing import Any
 
 import pytest
 
-from server.archive import committee_holds, replicas
+from server.archive import committee_holds
 from server.archive.ballot_periods import ballot_retention, considerations
-from server.archive.jobs import HOLDS_PATH, destroy_old_ballots
-from server.federation.protocol.client import PeerAddress
-from server.federation.protocol.models import Holdings
-from server.federation.replication import Scope
+from server.archive.jobs import destroy_old_ballots
 from server.http.language import COOKIE
 from server.secret_ballots.queries import ballots
 from server.secret_ballots.tables import box_ballot
@@ -180,36 +177,6 @@ async def test_cell_keeps_ballots_until_its_committee_can_state_its_periods(
     assert "Ask its administrator to upgrade" in (await shown_disposal(cell, "en"))["sentences"][-1]
     await run_jobs(pair)
     assert await files(cell, "ballots") == []
-
-
-async def test_earlier_cell_is_told_of_a_hold_on_ballots_that_an_earlier_committee_destroyed(
-    pair: Pair,
-):
-    cell, committee = pair
-    await election(pair)
-    await committee.services.database.write(ballots.drop_session, SESSION)
-    to = PeerAddress(committee.services.keys.installation_id, committee.url)
-    async with peer_client(cell) as client:
-        assert (await client.get(to, "/api/peer/holdings", Holdings)).on_hold == (SESSION,)
-
-
-async def test_cell_of_an_earlier_release_is_told_of_a_hold_and_of_no_new_item(pair: Pair):
-    cell, committee = pair
-    await election(pair)
-    to = PeerAddress(committee.services.keys.installation_id, committee.url)
-    async with peer_client(cell) as client:
-        assert (await client.get(to, "/api/peer/holdings", Holdings)).on_hold == (SESSION,)
-        await approve_destruction(pair, committee, "ballots")
-        await run_jobs(pair)
-        assert await files(committee, "ballots") == []
-        assert (await client.get(to, "/api/peer/holdings", Holdings)).on_hold == (SESSION,)
-        assert (await client.get(to, HOLDS_PATH, Holdings)).on_hold == ()
-    for site in pair:
-        scope = Scope(site.services, "", [SESSION])
-        known_to_earlier = site.services.database.write_blocking(
-            lambda conn, scope=scope: list(replicas.DESTRUCTIONS.above(conn, scope))
-        )
-        assert known_to_earlier == []
 
 
 async def test_cell_returns_old_ballots_that_an_earlier_committee_destroyed(pair: Pair):

@@ -59,7 +59,6 @@ async def test_damaged_session_is_rechecked_sooner_and_repeat_filing_keeps_first
             disposals.change(conn, "s", "papers", values)
         assert [row.asked for row in disposals.pending(conn)] == [{"name": "Chung"}]
         assert disposals.on_hold(conn, "peer") == []
-        assert disposals.sessions_without(conn, "peer", "documents") == []
         issuing.put_owed(conn, "s", {"minutes": 1}, NOW)
         update_signature_summary(conn, "peer", "s")
         assert issuing.owed(conn, "s").signatures == "missing"

@@ -49,7 +49,6 @@ class Case:
     create: Callable[[Pair], Awaitable[object]]
     above: Observe | None = None
     below: Observe | None = None
-    from_older: bool = True  # a committee of 0.3.0 gets it back, or returns it, too
     between_committees: bool = False
 
 
@@ -234,38 +233,38 @@ async def revocations(side: Installation) -> object:
     return await own(side), await held(side)
 
 
-REVOCATIONS = Case(changed_passwords, revocations, revocations, from_older=False)
+REVOCATIONS = Case(changed_passwords, revocations, revocations)
 REPORTS = Case(
     report, rows("inbox", "sha256", "receipt"), rows("outbox", "kind", "sha256", "receipt")
 )
 RECORDINGS = Case(retention.reported, sound)
-SCHEDULES = Case(schedule, rows("followed", "title", "starts_at"), from_older=False)
+SCHEDULES = Case(schedule, rows("followed", "title", "starts_at"))
 DISPATCHES = rows("dispatch", "id", "body", "body_id")
 
 CASES = {
     "report": REPORTS,
     "lost_report": REPORTS,
     "restore": REPORTS,
-    "restore_statement": Case(
-        restore_below, rows("restore_statement", "restored"), from_older=False
-    ),
+    "restore_statement": Case(restore_below, rows("restore_statement", "restored")),
     "schedule": SCHEDULES,
     "lost_schedule": SCHEDULES,
     "review": Case(decision, below=logged_decisions),
     "lost_review": Case(decision, rows("inbox", "state", "review_note")),
-    "access_heads": Case(decision, below=access_heads, from_older=False),
+    "access_heads": Case(decision, below=access_heads),
     "document": Case(document, signed_notices, signed_notices),
     "attachment": Case(attachment, attached_files),
-    "lost_attachment": Case(attachment, below=attached_files, from_older=False),
+    "lost_attachment": Case(attachment, below=attached_files),
     "session_key": RECORDINGS,
     "recording_offer": RECORDINGS,
     "recording": RECORDINGS,
-    "lost_recording": Case(retention.reported, below=sound, from_older=False),
+    "lost_recording": Case(retention.reported, below=sound),
     "transcript": Case(transcript, transcribed),
-    "lost_ballots": Case(secret_vote, rows("box_ballot", "hash", "text"), from_older=False),
-    "dispatch": Case(permit, DISPATCHES, from_older=False),
-    "higher_dispatch": Case(paper_from_province, DISPATCHES, rows("dispatch", "id"), False, True),
-    "notice_readers": Case(read_notice, rows("notice_report", "recipients"), from_older=False),
+    "lost_ballots": Case(secret_vote, rows("box_ballot", "hash", "text")),
+    "dispatch": Case(permit, DISPATCHES),
+    "higher_dispatch": Case(
+        paper_from_province, DISPATCHES, rows("dispatch", "id"), between_committees=True
+    ),
+    "notice_readers": Case(read_notice, rows("notice_report", "recipients")),
     "summary": Case(summary, rows("monthly_summary", "id"), between_committees=True),
     "cell_names": Case(leaders, rows("told_cell", "name")),
     "roster": Case(leaders, rows("registered_member", "name")),

@@ -2,7 +2,6 @@
 
 import json
 import shutil
-from contextlib import nullcontext
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
@@ -34,7 +33,7 @@ from tests.support.installations import (
     signed_post,
 )
 from tests.support.recorded_report import anew
-from tests.support.replication import settle, without_comparison
+from tests.support.replication import settle
 from tests.support.restoring import backed_up, restored
 
 
@@ -125,12 +124,10 @@ async def test_worker_syncs_changes_in_both_directions_at_next_poll(pair: Pair):
     assert await replicated.logged_decisions(cell) == [("accepted", "")]
 
 
-@pytest.mark.parametrize("older", [False, True])
-async def test_review_decision_reaches_cell_years_after_report(pair: Pair, older: bool):
+async def test_review_decision_reaches_cell_years_after_report(pair: Pair):
     await replicated.decision(pair)
     years_later = replace(pair[0].services, clock=lambda: datetime.now(UTC) + timedelta(days=900))
-    with without_comparison() if older else nullcontext():
-        await send_once(years_later, "review")
+    await send_once(years_later, "review")
     assert await replicated.logged_decisions(pair[0]) == [("returned", "Thiếu phần giao việc")]
 
 

@@ -4,14 +4,12 @@ import tarfile
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
-from unittest.mock import patch
 
 import pytest
 
 from server.archive import queries
 from server.archive.fixity import SessionFixityCheck
 from server.archive.fixity_job import run_due_fixity_checks
-from server.federation.cell import formats
 from server.ops.backup.unrestored_list import update_list
 from server.ops.recovery import review
 from server.recordings.committee import received
@@ -150,17 +148,3 @@ async def test_segment_that_committee_never_had_stays_a_fault(pair: Pair):
     (fault,) = await faults(pair[0])
     assert "TR_cam5" in fault
     assert await is_alarmed(pair[0])
-
-
-@pytest.mark.slow(slice=11)
-async def test_recording_is_asked_for_until_an_older_committee_is_upgraded(pair: Pair):
-    await retention.reported(pair)
-    await settle(pair[0])
-    heard = await sound(pair[0])
-    await restore_damaged(pair[0], "TR_mic")
-    older = patch.object(formats, "PATH", "/api/peer/unknown")
-    with older, pytest.raises(AssertionError, match="damaged_files"):
-        await settle(pair[0])
-    await settle(pair[0])
-    await pair[1].stop()
-    assert await sound(pair[0]) == heard != []

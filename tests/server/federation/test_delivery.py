@@ -19,12 +19,11 @@ from server.base.errors import Unavailable
 from server.base.texts import say
 from server.base.times import to_text
 from server.documents.reports.bundle import unpack_report
-from server.federation.cell import formats, report_delivery
+from server.federation.cell import report_delivery
 from server.federation.cell.countersigning import SEND_INTERVAL
 from server.federation.cell.report_delivery import is_receipt_for
 from server.federation.committee.inbox import store_schedule
 from server.federation.protocol import statements
-from server.federation.protocol.formats import Formats
 from server.federation.protocol.models import ReportReceipt, ScheduleBody
 from server.oversight.desk.indexing import Indexer
 from server.session.law.leaderless import leaderless_timeout_events
@@ -340,19 +339,15 @@ async def test_schedule_message_with_highest_sequence_wins(pair: Pair):
     assert await receive(seq=9, starts_at=now) == (later, "items")
 
 
-@pytest.mark.parametrize(("law", "month"), [(4, "2025-12"), (3, None)])
-async def test_schedule_names_its_month_only_to_a_committee_that_accepts_it(
-    pair: Pair, monkeypatch: pytest.MonkeyPatch, law: int, month: str | None
+@pytest.mark.parametrize("month", ["2025-12", None])
+async def test_schedule_counts_for_its_named_month_or_that_of_its_start(
+    pair: Pair, month: str | None
 ):
     cell, committee = (side.services for side in pair)
-    announced = Formats(release="0.3.0", versions={"law": law}, entry_types=[])
-    monkeypatch.setattr(formats, "exchange_formats", AsyncMock(return_value=announced))
     names = dict.fromkeys(("session_id", "cell_id", "cell_name", "title"), SESSION)
-    when = {"starts_at": "2026-01-02T12:30Z", "month": "2025-12", "stage": "convened"}
+    when = {"starts_at": "2026-01-02T12:30Z", "month": month, "stage": "convened"}
     body = ScheduleBody.model_validate(names | when)
-    sent = await formats.supported_schedule(cell, AsyncMock(), AsyncMock(), body)
-    assert ('"month"' in sent.model_dump_json()) is bool(month)
-    await store_schedule(committee, cell.keys.installation_id, sent, body.starts_at)
+    await store_schedule(committee, cell.keys.installation_id, body, body.starts_at)
     row = await committee.database.read(store.followed_row, cell.keys.installation_id, SESSION)
     assert row is not None
     assert row.month == (month or "2026-01")

@@ -11,12 +11,11 @@ from sqlalchemy import Engine, event
 from server.federation.cell.dispatches import cell_names_kind
 from server.federation.cell.register import register_kinds
 from server.federation.outbox import Outbox
-from server.federation.peers import dispatch_digest
 from server.federation.protocol.client import PeerClient
 from server.federation.queries import register
 from server.store.accounts import people
 from server.store.database import Connection
-from server.store.federation import dispatch_envelopes, dispatches
+from server.store.federation import dispatches
 from server.store.tables.people import cell, member
 from tests.support.installations import Installation, Pair
 
@@ -70,25 +69,6 @@ async def test_worker_skips_unchanged_rosters_and_sends_each_member_change(
         await outbox.send_due()
         stored = await above.database.read(register.cell, "installation1", f"{7:032}")
         assert stored.entries == entries, values
-
-
-async def test_cached_hash_of_dispatch_ids_is_recomputed_after_new_dispatch(
-    committee: Installation, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(dispatch_digest, "STORED_FROM", 1)
-    services, ids = committee.services, []
-    for kind in ("paper", "revocation"):
-        fields = {"kind": kind, "receiver": "below", "cell_id": "c", "issuer": "Đảng ủy", "by": ""}
-        envelope = dispatch_envelopes.sign_dispatch(services.keys, services.clock(), **fields)
-        await services.database.write(dispatches.put, "below", envelope, services.clock())
-        ids.append(dispatch_envelopes.parse_dispatch(envelope).id)
-        for _ in range(2):
-            with statements_of(committee) as statements:
-                digest = await dispatch_digest.dispatch_digest(services, "below")
-            assert digest == dispatch_envelopes.digest(ids)
-        assert not any("dispatch.id" in sql for sql in statements)
-    older = await dispatch_digest.dispatch_digest(services, "below", {"revocation"})
-    assert older == dispatch_envelopes.digest(ids[:1])
 
 
 @pytest.mark.slow(slice=11)

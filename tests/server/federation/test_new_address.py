@@ -7,7 +7,6 @@ import pytest
 from server.config import Config
 from server.ops.condition import evaluate_alarms
 from server.ops.monitoring.health_checks import check_health
-from server.store.federation import outbox
 from tests.support.installations import Installation, Pair, ok, send_once, signed_post
 from tests.support.peers import cell_side, committee, pair
 
@@ -82,12 +81,3 @@ async def test_unusable_address_is_refused(pair: Pair, url: str) -> None:
     body = f'{{"url": "{url}"}}'.encode()
     assert (await signed_post(cell, above, "/api/peer/address", body)).status_code == 400
     assert await addresses(above) == (cell.url, None, False)
-
-
-async def test_committee_of_an_earlier_release_is_no_failure(
-    pair: Pair, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    cell, _ = pair
-    monkeypatch.setattr("server.federation.peers.addresses.PATH", "/api/peer/unknown-there")
-    await send_once(cell.services, "address")
-    assert not await cell.services.database.read(outbox.failing)

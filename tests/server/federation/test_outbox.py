@@ -10,6 +10,7 @@ from typing import Any
 import httpx
 import pytest
 
+from server.archive.jobs import HOLDS_PATH
 from server.base.texts import catalogue
 from server.federation.cell.app_client import AppClient
 from server.federation.cell.countersigning import LogHeadSender
@@ -56,7 +57,7 @@ class Rig:
         self.tried.append(name)
         if name in self.errors:
             raise self.errors[name]
-        await self.client.get(address(to), "/api/peer/holdings", Holdings)
+        await self.client.get(address(to), HOLDS_PATH, Holdings)
         self.pending.remove(name)
 
     def outbox(self, *kinds: Kind[Any]) -> Outbox:
@@ -212,7 +213,7 @@ async def test_clock_set_back_does_not_stall_polls_or_peer_backoff(rig: Rig, pai
     polls: list[datetime] = []
 
     async def ask(to: Peer) -> None:
-        await rig.client.get(address(to), "/api/peer/holdings", Holdings)
+        await rig.client.get(address(to), HOLDS_PATH, Holdings)
         polls.append(rig.now)
 
     outbox = rig.outbox(poll("holdings", ask, timedelta(seconds=10)))

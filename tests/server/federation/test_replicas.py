@@ -1,28 +1,19 @@
 """Whichever side is restored, it gets back every kind of data that the other side holds."""
 
-from contextlib import nullcontext
-
 import pytest
 
 from server.archive.fixity import SessionFixityCheck
 from server.store.attachment_blobs import file_blob
 from tests.server.federation.replicated import CASES, COPY_NOTHING_DURABLE, TESTED_ELSEWHERE, Case
 from tests.support.installations import SESSION, Pair, outbox_of, pair_committees
-from tests.support.replication import settle, without_comparison
+from tests.support.replication import settle
 from tests.support.restoring import backed_up, restored
 
 RESTORES = [
-    pytest.param(
-        case,
-        side,
-        older,
-        id=f"{name}-{side}{'-older' * older}",
-        marks=pytest.mark.slow(slice=16) if older else (),
-    )
+    pytest.param(case, side, id=f"{name}-{side}")
     for case, name in {case: name for name, case in reversed(CASES.items())}.items()
     for side in ("below", "above")
     if getattr(case, side)
-    for older in {False, case.from_older}
 ]
 
 
@@ -32,9 +23,9 @@ async def test_every_outbox_message_kind_has_restore_test_or_is_listed_as_exempt
     assert names == sorted([*CASES, *TESTED_ELSEWHERE, *COPY_NOTHING_DURABLE])
 
 
-@pytest.mark.parametrize(("case", "side", "older"), RESTORES)
+@pytest.mark.parametrize(("case", "side"), RESTORES)
 async def test_restored_installation_recovers_lost_data_from_peer(
-    pair: Pair, province, case: Case, side: str, older: bool
+    pair: Pair, province, case: Case, side: str
 ):
     if case.between_committees:
         await pair_committees(*(pair := (pair[1], province)))
@@ -47,16 +38,15 @@ async def test_restored_installation_recovers_lost_data_from_peer(
         finally:
             await other.start()
 
-    with without_comparison() if older else nullcontext():
-        await settle(pair[0])
-        backup = await backed_up(site)
-        await case.create(pair)
-        await settle(pair[0])
-        before = await held_alone()
-        await restored(site, backup)
-        assert await held_alone() != before
-        await settle(pair[0])
-        assert await held_alone() == before
+    await settle(pair[0])
+    backup = await backed_up(site)
+    await case.create(pair)
+    await settle(pair[0])
+    before = await held_alone()
+    await restored(site, backup)
+    assert await held_alone() != before
+    await settle(pair[0])
+    assert await held_alone() == before
 
 
 async def test_fixity_check_finds_damaged_attachment_of_recovered_session(pair: Pair):

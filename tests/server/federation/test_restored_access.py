@@ -2,31 +2,24 @@
 
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
-from pathlib import Path
 from typing import Any, get_args
 
 import httpx
 import pyotp
 import pytest
 
-from server import app
 from server.accounts.identity import recovery_codes
 from server.accounts.identity.installation import first_administrator_link
 from server.accounts.identity.queries import control, outside_identities
 from server.accounts.identity.sign_in import add_factor
 from server.base.keys import new_id
 from server.base.times import vietnam_day
-from server.federation.committee import register as committee_register
-from server.federation.peers import api as peers_api
-from server.federation.protocol.formats import own_formats
 from server.federation.queries import register
-from server.ops.backup import backup as backups
 from server.ops.backup.restored_copy import take_over
 from server.ops.onboarding.queries.rosters import RosterWrites, write_rosters
 from server.ops.recovery import revocations
 from server.ops.recovery.queries import REAPPLY
 from server.oversight.enrolment.devices import held_devices
-from server.routes import ROUTES
 from server.store.accounts import accounts, assignments, member_periods, people
 from server.store.columns import whole_schema
 from server.store.database import Connection
@@ -52,7 +45,7 @@ from tests.support.installations import (
     send_once,
 )
 from tests.support.people import add_role
-from tests.support.restoring import backed_up, restored, reviewed
+from tests.support.restoring import backed_up, restored
 from tests.support.site import HASHED, PASSWORD
 from tests.support.waiting import until
 
@@ -300,25 +293,7 @@ async def test_imported_member_departure_and_role_end_are_reapplied_after_restor
     assert await read(accounts.leaders_of, "cell1") == ["chung"]
 
 
-async def run_release_0_3_0(committee: Installation, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Restarts the committee without the formats and routes that came after that release."""
-    formats = own_formats()
-    del formats.versions["access_revocations"]
-    del formats.versions["exact_departures"]
-    later = ("revocations", "departures", "comparisons")
-    routes = [route for route in ROUTES if not any(word in route.path for word in later)]
-    monkeypatch.setattr(peers_api, "own_formats", lambda: formats)
-    monkeypatch.setattr(app, "ROUTES", routes)
-    await committee.stop()
-    await committee.start()
-
-
-@pytest.mark.parametrize("older", [False, True])
-async def test_restored_cell_learns_of_members_expulsion_from_committees_roster(
-    cell: Cell, older: bool, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    if older:
-        await run_release_0_3_0(cell.committee, monkeypatch)
+async def test_restored_cell_learns_of_members_expulsion_from_committees_roster(cell: Cell) -> None:
     backup = await backed_up(cell.site)
     await cell.expel()
     await exchange(cell.site)
@@ -332,35 +307,7 @@ async def test_restored_cell_learns_of_members_expulsion_from_committees_roster(
     assert "Đã thôi sinh hoạt" not in notices
 
 
-def announce_release_0_5_0(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Makes the committee list as departed everybody whom a roster lacked, and say so."""
-    formats = own_formats()
-    del formats.versions["exact_departures"]
-    monkeypatch.setattr(peers_api, "own_formats", lambda: formats)
-    monkeypatch.setattr(committee_register, "_forgotten_members", lambda *_: set())
-
-
-async def test_backup_without_revocations_takes_departures_from_an_older_committee(
-    cell: Cell, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    announce_release_0_5_0(monkeypatch)
-    with monkeypatch.context() as release_0_3_0:
-        release_0_3_0.setattr(backups, "head", lambda: "0058")
-        backup = await backed_up(cell.site)
-    await cell.expel()
-    await exchange(cell.site)
-    await run(cell.committee, held_revocation.update().values(encrypted="00"))
-    await restored(cell.site, backup)
-    await exchange(cell.site)
-    assert (await cell.member_reads(), await cell.registered()) == (False, {"chung", "men"})
-
-
-@pytest.mark.parametrize("is_committee_older", [False, True])
-async def test_older_backup_that_ran_by_mistake_costs_the_right_one_no_member(
-    cell: Cell, is_committee_older: bool, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    if is_committee_older:
-        announce_release_0_5_0(monkeypatch)
+async def test_older_backup_that_ran_by_mistake_costs_the_right_one_no_member(cell: Cell) -> None:
     older = await backed_up(cell.site, name="older")
     await cell.secretary.sign_in()
     newcomer = {"name": "Lò Thị Mới", "phone": "0900000177", "kind": "official"}
@@ -376,46 +323,6 @@ async def test_older_backup_that_ran_by_mistake_costs_the_right_one_no_member(
     await restored(cell.site, newer)
     await exchange(cell.site)
     assert await cell.registered() == {"chung", "men", new_id}
-
-
-@pytest.mark.parametrize("of_release_0_3_0", ["committee", "backups"])
-async def test_older_backup_reaches_no_register_that_would_mislead_the_right_one(
-    cell: Cell, of_release_0_3_0: str, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    if of_release_0_3_0 == "committee":
-        await run_release_0_3_0(cell.committee, monkeypatch)
-    else:
-        announce_release_0_5_0(monkeypatch)
-
-    async def backup_named(name: str) -> Path:
-        with monkeypatch.context() as patched:
-            if of_release_0_3_0 == "backups":
-                patched.setattr(backups, "head", lambda: "0058")
-            return await backed_up(cell.site, name=name)
-
-    async def add_member(name: str, phone: str) -> str:
-        await cell.secretary.sign_in()
-        entry = {"name": name, "phone": phone, "kind": "official"}
-        return str(ok(await cell.secretary("POST", "cells/cell1/members", **entry))["id"])
-
-    older = await backup_named("older")
-    new_id = await add_member("Lò Thị Mới", "0900000177")
-    await exchange(cell.site)
-    newer = await backup_named("newer")
-    everybody = {"chung", "men", "thinh", new_id}
-
-    await restored(cell.site, older)
-    await exchange(cell.site)
-    assert await cell.registered() == everybody
-    await restored(cell.site, newer)
-    await exchange(cell.site)
-    members = await cell.site.services.database.read(people.current_members, "cell1")
-    assert {member.id for member in members} == everybody
-
-    later_id = await add_member("Lò Văn Sau", "0900000178")
-    reviewed(cell.site)
-    await exchange(cell.site)
-    assert await cell.registered() == everybody | {later_id}
 
 
 async def test_committee_holds_a_phone_after_a_recovery_outside_a_session_and_after_its_restore(

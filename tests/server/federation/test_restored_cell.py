@@ -7,7 +7,6 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from server import app
 from server.archive.fixity import SessionFixityCheck
 from server.base.errors import Conflict
 from server.base.times import to_text
@@ -18,11 +17,10 @@ from server.federation.cell.app_client import AppClient
 from server.federation.cell.reports import ReportPreparer
 from server.federation.protocol.recovery_models import Restores, SignedRestore
 from server.ops.backup.restored_copy import take_over
-from server.routes import ROUTES
 from server.session.log import events as log_events
 from server.store.federation import outbox, peers
 from server.store.meeting import events
-from tests.server.documents.issuing.office import ISSUED, Person, people_of, tended
+from tests.server.documents.issuing.office import ISSUED, people_of, tended
 from tests.server.federation.corrections import corrected
 from tests.support.countersigning import say, told
 from tests.support.delivery import closed
@@ -233,28 +231,14 @@ async def test_restored_cell_refuses_tampered_report_from_committee(pair: Pair):
     assert await cell.events("closed") == []
 
 
-async def test_restore_with_older_committee_blocks_numbering_until_numbers_are_skipped(
-    pair: Pair, monkeypatch
-):
+async def test_restore_without_the_committee_blocks_numbering_until_numbers_are_skipped(pair: Pair):
     cell, committee = pair
     meeting = meeting_of(cell)
     await people_of(cell, meeting)
-    chair, backup = Person(cell, "p01"), await backed_up(cell)
+    backup = await backed_up(cell)
     await committee.stop()
-    monkeypatch.setattr(app, "ROUTES", [route for route in ROUTES if "restores" not in route.path])
-    await committee.start()
     await restored(cell, backup)
-    await signed_in_again(cell)
     await send_once(cell.services, "restore")
-    assert await next_number(cell) == 1  # it holds nothing that the backup lacks
-
-    key = cell.services.keys.seal
-    data = pack_report(build_signed_report(SESSION, closed(cell).entries, key), key.public.spki)
-    ok(await signed_post(cell, committee, "/api/peer/reports", data))
-    await restored(cell, backup)
-    await signed_in_again(cell)
-    await send_once(cell.services, "restore")
-    assert "phiên bản cũ" in await chair.notices()
     with pytest.raises(Conflict):
         await next_number(cell)
     assert "Đã bỏ trống 10 số" in take_over(cell.config, datetime.now(UTC), 10)

@@ -3,11 +3,8 @@
 from datetime import UTC, datetime
 from typing import Any
 
-from server.federation.peers.formats import remember_formats
-from server.federation.protocol.formats import RELEASE_0_2_0, own_formats
 from server.notebook.notices.models import NoticeReport
 from server.store.accounts import accounts, people
-from server.store.federation import dispatches
 from tests.server.notebook.pushing import Pushes, pushes
 from tests.server.notebook.villagers import MARKUP, Village, new_mail, office, village
 from tests.server.oversight.portal.grants import standing
@@ -16,7 +13,6 @@ from tests.support.correspondence import of_cell
 from tests.support.installations import Pair, ok, send_once, signed_post
 from tests.support.peers import cell_side, committee, pair
 from tests.support.post_office import PostOffice
-from tests.support.replication import without_comparison
 
 __all__ = ["cell", "cell_side", "committee", "office", "pair", "pushes", "village"]
 SENT, MINE, ABOVE = "/api/cells/a/notices", "/api/me/notices", "/api/officer/notices"
@@ -103,14 +99,11 @@ async def test_notice_push_omits_title_and_skips_members_who_already_read_it(pus
 
 
 async def test_committee_notice_reaches_members_and_read_receipts_return(pair: Pair):
-    below, above = (side.services for side in pair)
+    below = pair[0].services
 
     async def exchange() -> None:
         await send_once(below, "cell_names", "dispatch", "notice_readers")
         await send_once(below, "dispatch")
-
-    async def announce(formats: Any) -> None:
-        await above.database.write(remember_formats, "installation1", formats, datetime.now(UTC))
 
     new = {"id": "cell1", "name": "Chi bộ mới", "created_at": datetime.now(UTC)}
     await below.database.write(people.create_cell, new)
@@ -119,9 +112,8 @@ async def test_committee_notice_reaches_members_and_read_receipts_return(pair: P
         body = {"title": MARKUP, "cells": [{"peer_id": "installation1", "cell_id": "cell1"}]}
         (sent,) = ok(await officer.post(ABOVE, json=body))["notices"]
         url = f"{ABOVE}/{sent['id']}"
-        await announce(RELEASE_0_2_0)
         (status,) = ok(await officer.get(f"{url}/readers"))["cells"]
-        assert (status["received"], status["older"], status["reported_at"]) == (False, True, None)
+        assert (status["received"], status["reported_at"]) == (False, None)
         await exchange()
         (received,) = ok(await member.get(MINE))["notices"]
         assert (received["text"], received["sender"]) == (MARKUP, "Đảng ủy xã Thử")
@@ -137,11 +129,6 @@ async def test_committee_notice_reaches_members_and_read_receipts_return(pair: P
         ok(await officer.post(f"{url}/remind"))
         assert (await officer.post(f"{url}/remind")).json()["code"] == "notice_reminded"
         assert ok(await officer.post(f"{url}/withdraw"))["notices"][0]["withdrawn"]
-        with without_comparison():  # an older release is offered nothing that it would refuse
-            await exchange()
-        kinds = await below.database.read(dispatches.kinds, above.keys.installation_id)
-        assert set(kinds.values()) == {"notice", "receipt"}
-        await announce(own_formats())
         await exchange()
         assert ok(await member.get(f"{MINE}/all"))["notices"] == []
 

@@ -16,8 +16,6 @@ from server.base.search_terms import Passage
 from server.documents.papers.jobs import PaperTextJob
 from server.documents.papers.text import PaperText, TextBlock, TextRun
 from server.documents.search import queries as search_index
-from server.federation.peers.formats import remember_formats
-from server.federation.protocol.formats import MEMBER_NOTICES, own_formats
 from server.notebook.notices import queries
 from server.notebook.notices.jobs import update_files
 from server.ops.recovery.revocations import reapply
@@ -309,7 +307,7 @@ async def test_unfit_foreign_and_expired_uploads_are_not_sent(village: Village) 
 
 @pytest.mark.slow(slice=9)
 async def test_committees_file_stays_until_its_last_notice_is_withdrawn(pair: Pair) -> None:
-    below, above, pdf = pair[0].services, pair[1].services, two_pages()
+    below, pdf = pair[0].services, two_pages()
 
     async def exchange() -> None:
         await send_once(below, "cell_names", "dispatch")
@@ -328,10 +326,6 @@ async def test_committees_file_stays_until_its_last_notice_is_withdrawn(pair: Pa
         ]
         ok(await officer.post(ABOVE, json=body))
         sent = ok(await officer.post(ABOVE, json=body | {"title": "Hai"}))["notices"]
-        for formats, warned in ((MEMBER_NOTICES, True), (own_formats(), False)):
-            await above.database.write(remember_formats, "installation1", formats, above.clock())
-            (status,) = ok(await officer.get(f"{ABOVE}/{sent[0]['id']}/readers"))["cells"]
-            assert status["without_file"] == warned
         await exchange()
         papers = ok(await member.post("/api/cells/cell1/library", json={}))["papers"]
         assert {(row["name"], row["pages"]) for row in papers} == {("Một", 2), ("Hai", 2)}

@@ -96,6 +96,7 @@ def test_every_alarm_can_be_triggered_and_has_message_and_documentation() -> Non
         HealthStatus(unclear_cells=3, silent_peers=("Xã Thử",)),
         HealthStatus(moved_peers=("Chi bộ Thử",)),
         HealthStatus(older_committees=("Đảng ủy (0.1.0)",), newer_cells=("Chi bộ (9.0.0)",)),
+        HealthStatus(older_cells=("Chi bộ (0.5.0)",)),
         HealthStatus(backups=BackupStatus(NOW - 3 * day), unsent={"an@example.vn": NOW - hour}),
     ]
     alarms = [alarm for health in worst for alarm in evaluate_alarms(health, NOW)]

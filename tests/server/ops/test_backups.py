@@ -122,7 +122,8 @@ def test_backup_from_earlier_release_restores_intact(config: Config) -> None:
 def test_attachments_from_before_upgrade_are_not_sent_to_committee(config: Config) -> None:
     database = Database(config.database_url)
     (committee,) = database.write_blocking(peers.committees)
-    sessions = database.write_blocking(subjects.reported_sessions, committee.id)
+    query = subjects.REPORTED_SESSIONS.below(committee.id)
+    sessions = database.write_blocking(lambda conn: conn.scalars(query).all())
     reported = database.write_blocking(attachments.reported, sessions)
     database.close()
     assert reported

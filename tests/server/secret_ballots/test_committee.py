@@ -10,8 +10,6 @@ from pathlib import Path
 import pytest
 
 from server.base.probe_state import ProbeState
-from server.federation.peers import api as peers_api
-from server.federation.protocol import formats
 from server.ops.condition import evaluate_alarms
 from server.ops.monitoring.health_checks import check_health
 from server.oversight.verdict.secret_ballots import compare_counts
@@ -125,9 +123,7 @@ async def test_committee_verdict_shows_voided_count_and_cell_resends_lost_ballot
     assert await upper_db.read(ballots.of_session, SESSION) == vote.texts
 
 
-async def test_committee_gives_trustee_key_only_if_its_own_ruling_allows_the_vote(
-    both: Both, monkeypatch: pytest.MonkeyPatch
-):
+async def test_committee_gives_trustee_key_only_if_its_own_ruling_allows_the_vote(both: Both):
     async def alarmed() -> bool:
         services = both.cell.services
         await send_once(services, "secret_ballots")
@@ -147,8 +143,6 @@ async def test_committee_gives_trustee_key_only_if_its_own_ruling_allows_the_vot
     await enter_ruling(both.committee, {"online.barred_contents": ()})
     assert await trustee.key() == await trustee.key()
     assert not await alarmed()
-    monkeypatch.setattr(peers_api, "own_formats", lambda: formats.RELEASE_0_2_0)
-    assert await refused(trustee.key()) == "committee_older"
 
 
 async def test_committee_signs_only_election_matching_its_key_and_ballot(both: Both):

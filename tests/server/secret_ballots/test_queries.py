@@ -30,6 +30,5 @@ async def test_session_query_returns_only_counted_ballots(database: Database) ->
         ballots.drop_uncounted(conn, NOW + timedelta(days=1))
         assert [ballots.hashes(conn, box) for box in "abc"] == [{"2"}, {"3"}, set()]
         assert ballots.of_session(conn, "s1") == {"2": "ballot 2"}
-        assert ballots.sessions(conn) == {"s1": NOW}
 
     await database.write(work)

@@ -11,8 +11,6 @@ from sqlalchemy import update
 
 from server.base.texts import say
 from server.demo.headless import ServerRefused
-from server.federation.protocol.formats import RELEASE_0_2_0
-from server.secret_ballots.cell import committee_client
 from server.secret_ballots.queries import ballots, secrets
 from server.secret_ballots.tables import box_ballot
 from server.store.meeting import cell_boxes
@@ -151,12 +149,7 @@ async def wrong_shares(cell: VotingCell) -> None:
     assert (await cell.status())["waiting"] == ["committee"]
 
 
-async def test_stalled_ballot_box_shows_cause_and_cancelled_box_is_erased(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    async def older(*_: object) -> object:
-        return RELEASE_0_2_0
-
+async def test_stalled_ballot_box_shows_cause_and_cancelled_box_is_erased(tmp_path: Path) -> None:
     async with voting_cell(tmp_path, allowed_above=False) as cell:
 
         async def problem() -> str | None:
@@ -169,9 +162,6 @@ async def test_stalled_ballot_box_shows_cause_and_cancelled_box_is_erased(
                 assert await held(site, box) == (set(), set())
 
         await cell.propose("classify", "p01", "p02")
-        with monkeypatch.context() as patch:
-            patch.setattr(committee_client, "exchange_formats", older)
-            assert "(bản 0.2.0)" in await problem()
         await cell.committee.stop()
         assert await problem() == say("box_problem.committee_away")
         await cell.committee.start()

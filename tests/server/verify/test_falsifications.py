@@ -160,7 +160,7 @@ def test_false_log_that_nobody_disputes(name: str):
 def test_invented_authorisation_leaves_the_first_answer_open_but_a_restore_does_not():
     m = seven().voted(**split(5)).to_close()
     claims = read_claims(read_log(lines(m.entries).splitlines(), Findings()))
-    permit = Outside(grounds=list(permit_grounds(claims, [], True)))
+    permit = Outside(grounds=list(permit_grounds(claims, [])))
     restore = Outside(grounds=[ground("committee_database.restored", backup="1", restored="2")])
     for evidence, first in ((permit, "open"), (restore, "good")):
         verdict = answers(m, confirmed(*ALL) | evidence)

@@ -106,21 +106,6 @@ def next_due_for_check(conn: Connection, now: datetime) -> IssuedDocumentRow | N
     return fetch_first(conn, IssuedDocumentRow, query.order_by(document.c.look_at).limit(1))
 
 
-def delivered(conn: Connection, peer_id: str, to: str = "") -> Sequence[DeliveredDocument]:
-    """Returns the keys and hashes of the signed documents that were delivered to a committee.
-
-    At a cell, `to` limits them to the sessions reported to that committee.
-    """
-    query = select(*document.c[(*KEY, "sha256")]).where(
-        document.c.peer_id == peer_id,
-        document.c.received_at.is_not(None),
-        document.c.send_at.is_(None),
-    )
-    if to:
-        query = query.where(is_reported(to, document.c.session_id))
-    return fetch_all(conn, DeliveredDocument, query)
-
-
 def put_owed(conn: Connection, session_id: str, names: Values, due: datetime) -> None:
     conn.execute(delete(signatures_owed).filter_by(session_id=session_id))
     insert_if_absent(

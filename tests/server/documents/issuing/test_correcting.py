@@ -5,14 +5,12 @@ from dataclasses import replace
 from server.documents.issuing import writing
 from server.documents.issuing.drafting import draft_document
 from server.documents.issuing.files import issued_files
-from server.federation.cell import formats
-from server.federation.protocol.formats import RELEASE_0_2_0
 from server.session.minutes.document import paragraph
 from tests.server.documents.issuing.office import ISSUED, RECEIVED, by_name, reported, tended
 from tests.server.documents.issuing.signing import code, headline, sentences_at
 from tests.server.documents.issuing.voted import CANAL, adopted
 from tests.support.drafting import LABOUR, LEVY
-from tests.support.installations import SESSION, meeting_of, ok, send_once
+from tests.support.installations import SESSION, meeting_of, ok
 from tests.support.meeting import Meeting
 
 THIRD_POINT, PATH = "decided.m2.part.canal", f"{ISSUED}/resolution"
@@ -81,9 +79,7 @@ async def test_committee_sees_declared_resolution_correction_and_flags_hidden_on
     assert ("sửa hình thức" in sentences_at(verdict, "note"), tasks) == (False, ["broken"])
 
 
-async def test_document_with_text_added_after_session_waits_for_committee_upgrade(
-    pair, monkeypatch
-):
+async def test_text_added_after_an_earlier_releases_session_is_framed(pair):
     cell, _ = pair
     old = Meeting(replace(meeting_of(cell).state.convened, law=1, wording=1))
     old.gather().open().roll_call().to_items().to_vote()
@@ -92,16 +88,10 @@ async def test_document_with_text_added_after_session_waits_for_committee_upgrad
     ok(await scribe.issue("notice"))
     ok(await scribe.issue("resolution", plan=LEVY))
     files = await issued_files(cell.services, SESSION)
-    assert b"set_apart" not in files["notice-v1.json"]  # release 0.2.0 can check it
+    assert b"set_apart" not in files["notice-v1.json"]
     ok(await chair.sign("resolution"))
     before, _, frame = (await member("GET", f"{PATH}/1.html")).text.partition('class="later"')
     assert (LEVY in before, LEVY in frame) == (False, True)
 
-    async def older(*_):
-        return RELEASE_0_2_0
-
-    monkeypatch.setattr(formats, "exchange_formats", older)
-    await send_once(cell.services, "document")
     (version,) = (await chair.documents())["resolution"]["versions"]
-    assert (version["received_at"], "nâng cấp" in version["error"]) == (None, True)
     assert version["later"] == [{"label": "Nhiệm vụ, giải pháp", "text": LEVY}]

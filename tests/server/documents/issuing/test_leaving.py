@@ -2,15 +2,11 @@
 
 from dataclasses import replace
 
-import pytest
-
 from server.documents.issuing.queries import issuing as store
 from server.documents.issuing.record import Record
 from server.documents.reports.bundle import unpack_report
-from server.federation.cell import formats
 from server.federation.cell.reports import package_blob
 from server.federation.committee.document_check import check_content
-from server.federation.protocol.formats import RELEASE_0_2_0
 from server.routes import ROUTES
 from tests.server.documents.issuing.office import (
     ISSUED,
@@ -24,7 +20,7 @@ from tests.server.documents.issuing.office import (
     tended,
 )
 from tests.server.documents.issuing.signing import passes
-from tests.support.installations import SESSION, ok, send_once
+from tests.support.installations import SESSION, ok
 
 
 async def signs(who: Person, name: str):
@@ -89,9 +85,7 @@ async def test_transferred_member_can_access_only_documents_awaiting_their_signa
     assert (resolution["number"], resolution["versions"][0]["mine"]) == ("Số 01-NQ/CB", True)
 
 
-async def test_deputy_signs_for_expelled_or_dead_signer_and_committee_sees_why(
-    pair, monkeypatch: pytest.MonkeyPatch
-):
+async def test_deputy_signs_for_expelled_or_dead_signer_and_committee_sees_why(pair):
     cell, committee = pair
     chair, deputy, scribe, member = await reported(cell)
     assert (await passes(deputy, "minutes", "p03")).status_code == 409  # she is still here
@@ -105,13 +99,6 @@ async def test_deputy_signs_for_expelled_or_dead_signer_and_committee_sees_why(
     ok(await passes(deputy, "minutes", "p01"))
     await signs(deputy, "minutes")
 
-    async def older(*_):
-        return RELEASE_0_2_0
-
-    with monkeypatch.context() as patch:
-        patch.setattr(formats, "exchange_formats", older)
-        await send_once(cell.services, "document")
-    assert "nâng cấp" in (await deputy.documents())["minutes"]["versions"][0]["error"]
     await tended(later(cell, hours=1))
     await tended(committee.services)
     async with await committee.officer() as officer:

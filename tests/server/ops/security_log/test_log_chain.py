@@ -184,14 +184,10 @@ async def test_peers_show_recomputed_chain_unless_restore_explains_it(
         assert found == ([0, 1] if restored else [1, 0])
 
 
-async def test_older_committee_and_forged_head_raise_nothing(
-    pair: tuple[Installation, Installation], monkeypatch: pytest.MonkeyPatch
-) -> None:
+async def test_forged_head_raises_nothing(pair: tuple[Installation, Installation]) -> None:
     cell, upper = (side.services for side in pair if side.services)
     forged = {"seq": 9, "head": "a" * 64, "at": "2026-01-01T00:00:00.000Z", "signature": "AA"}
     await upper.database.write(key_values.put, heads.HELD + cell.keys.installation_id, forged, NOW)
-    await exchange([cell])
-    monkeypatch.setattr(heads, "PATH", "/api/peer/unknown")
     await exchange([cell])
     assert await subjects(cell) == []
     assert not any(await sql(cell, "SELECT attempts FROM outbox"))

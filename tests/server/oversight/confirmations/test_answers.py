@@ -7,12 +7,13 @@ from typing import Any
 import httpx
 import pytest
 
+from server.archive.jobs import HOLDS_PATH
 from server.base.keys import Keyring
 from server.http.peer_signatures import signed_headers
 from server.http.routing import Who
 from server.oversight.confirmations.asking import ask_members
 from server.routes import ROUTES
-from server.store.federation import verdicts
+from server.store.federation import dispatches, verdicts
 from tests.server.oversight.confirmations.members import (
     DOSSIER,
     WITNESSES,
@@ -35,13 +36,12 @@ from tests.support.installations import (
     officers_board,
     ok,
     review,
-    signed_post,
 )
 from tests.support.post_office import PostOffice
 from tests.support.reported import delivered
 
 WORDS = "Tôi không tán thành mà"
-FRESH = {"signature", "checked_at", "challenge", "wanted_since"}  # made anew for every answer
+FRESH = {"signature", "checked_at", "challenge"}  # made anew for every answer
 
 
 async def on_board(pair: Pair) -> int:
@@ -135,8 +135,12 @@ async def all_the_cell_can_fetch(pair: Pair, links: dict[str, str]) -> dict[str,
                     keys, ours.installation_id, "GET", path, b"", datetime.now(UTC)
                 )
                 seen[path] = (await peer.get(path, headers=signed)).json()
-    request = b'{"cells": {}, "digest": ""}'
-    seen["dispatches"] = ok(await signed_post(*pair, "/api/peer/dispatches", request))
+        signed = signed_headers(
+            keys, ours.installation_id, "GET", HOLDS_PATH, b"", datetime.now(UTC)
+        )
+        seen["holds"] = ok(await peer.get(HOLDS_PATH, headers=signed))
+    envelopes = await pair[1].services.database.read(dispatches.find)
+    seen["dispatches"] = [envelope.body for envelope in envelopes]
     async with visitor(pair[1]) as http:
         seen["links"] = [await opened(http, token) for token in links.values()]
     return without_fresh(seen)

@@ -1,8 +1,6 @@
 """Cell leaders read the verdict on lawfulness and integrity, and send explanations."""
 
-from server.federation.peers.formats import remember_formats
-from server.federation.protocol.formats import RELEASE_0_2_0
-from server.store.federation import dispatch_envelopes, peers
+from server.store.federation import dispatch_envelopes
 from tests.server.oversight.desk.dispatches import REMARKS, tasks
 from tests.support.correspondence import DOSSIER, exchange, of_cell
 from tests.support.installations import SESSION, Pair, ok, signed_post
@@ -42,19 +40,10 @@ async def test_cells_explanation_reaches_officer_and_conclusion_must_reference_i
         assert "answered" not in await tasks(officer)
 
 
-async def test_cells_explanation_is_refused_if_blank_or_committee_runs_old_release(
-    pair: Pair, reported: Meeting
-):
-    services = pair[0].services
-    (committee,) = await services.database.read(peers.committees)
+async def test_cells_explanation_is_refused_if_blank(pair: Pair, reported: Meeting):
     async with await of_cell(pair[0], "secretary") as leader:
         empty = await leader.post(EXPLANATIONS, json={"text": " "})
         assert empty.json()["code"] == "dispatch_empty"
-        await services.database.write(
-            remember_formats, committee.id, RELEASE_0_2_0, services.clock()
-        )
-        older = await leader.post(EXPLANATIONS, json={"text": WORDS})
-        assert "phiên bản cũ (0.2.0)" in older.json()["message"]
         assert ok(await leader.get(EXPLANATIONS))["threads"] == []
 
 

@@ -6,7 +6,6 @@ import random
 import shutil
 import zipfile
 from collections import Counter
-from datetime import timedelta
 from io import BytesIO
 from pathlib import Path
 
@@ -14,11 +13,9 @@ import pytest
 from pyrage import x25519
 
 from recording.encryption import encryptor
-from server import app
 from server.recordings.committee import selection
 from server.recordings.queries import status as status_store
 from server.recordings.storage import committee_copies
-from server.routes import ROUTES
 from server.store.database import Connection
 from server.store.federation import handovers, outbox
 from server.store.tables.recordings import handed_file, handover
@@ -227,30 +224,6 @@ async def test_recording_upload_retries_until_committee_has_disk_space(
     await handed_over(pair)
     assert stored(pair[1]) == segments(pair[0])
     assert (await get_verdict(pair[1]))["intact"]
-
-
-async def test_recording_upload_backs_off_one_day_if_committee_runs_old_release(
-    pair: Pair, monkeypatch: pytest.MonkeyPatch
-):
-    await reported(pair)
-    await pair[1].stop()
-    old = [route for route in ROUTES if not route.path.startswith("/api/peer/recordings")]
-    monkeypatch.setattr(app, "ROUTES", old)
-    await pair[1].start()
-    line = Line()
-    worker = worker_of(pair[0], line)
-    for _ in range(3):
-        await worker.send_due()
-    assert line.asked == 2  # what it wants, and one offer
-    (row,) = await failures(pair[0])
-    assert row.next_try_at - pair[0].services.clock() > timedelta(hours=23)
-    async with await pair[1].officer() as officer:  # who plays from the cell, as ever
-        assert len(ok(await officer.get(f"{OFFICER}/recording"))["tracks"]) == 3
-    await pair[1].stop()
-    monkeypatch.undo()
-    await pair[1].start()
-    await worker_of(pair[0], later=25).send_due()
-    assert await failures(pair[0]) == []
 
 
 async def test_altered_recording_file_is_refused_and_named_in_verdict(pair: Pair):

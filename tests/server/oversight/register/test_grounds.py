@@ -169,27 +169,26 @@ def test_unknown_differing_or_unapplied_committee_ruling_raises_doubt(
 
 
 @pytest.mark.parametrize(
-    ("number", "revoked", "told", "current", "expected"),
+    ("number", "revoked", "told", "expected"),
     [
-        ("12-CV/ĐU", None, None, True, {}),
-        ("11-CV/ĐU", None, None, True, {"unchecked": "open"}),
-        ("012 cv/du", -9, -8, True, {"revoked": "bad"}),
-        ("12-CV/ĐU", -9, 1, True, {"revoked_late": "doubt"}),
-        ("12-CV/ĐU", -9, None, True, {"revoked_untold": "doubt"}),
-        ("12-CV/ĐU", -9, None, False, {"revoked_older": "doubt"}),
-        ("12-CV/ĐU", 0.1, 0.1, True, {"revoked_later": "info"}),
-        ("11-CV/ĐU", -9, -8, True, {"other": "doubt"}),
+        ("12-CV/ĐU", None, None, {}),
+        ("11-CV/ĐU", None, None, {"unchecked": "open"}),
+        ("012 cv/du", -9, -8, {"revoked": "bad"}),
+        ("12-CV/ĐU", -9, 1, {"revoked_late": "doubt"}),
+        ("12-CV/ĐU", -9, None, {"revoked_untold": "doubt"}),
+        ("12-CV/ĐU", 0.1, 0.1, {"revoked_later": "info"}),
+        ("11-CV/ĐU", -9, -8, {"other": "doubt"}),
     ],
 )
 def test_revoked_permit_finding_depends_on_revocation_and_delivery_time(
-    session: SessionClaims, number: str, revoked: float, told: float, current: bool, expected: dict
+    session: SessionClaims, number: str, revoked: float, told: float, expected: dict
 ):
     issued_at, revoked_at, told_at = (
         hours and session.opened_at + timedelta(hours=hours) for hours in (-99, revoked, told)
     )
     issued = Dispatch.model_construct(number=number, at=issued_at)
     permit = Permit(issued, revoked_at and issued.model_copy(update={"at": revoked_at}), told_at)
-    assert tones(permit_grounds(session, [permit], current)) == expected
+    assert tones(permit_grounds(session, [permit])) == expected
 
 
 @pytest.mark.parametrize("kind", get_args(SessionKind))

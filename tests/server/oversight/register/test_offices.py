@@ -2,13 +2,9 @@
 
 from datetime import UTC, date, datetime
 
-import pytest
-
 from server.accounts.people.offices import OfficeChange, apply_change
 from server.accounts.people.queries import reported_offices
 from server.base.keys import new_id
-from server.federation.peers import api as peers_api
-from server.federation.protocol.formats import RELEASE_0_2_0
 from server.store.accounts import accounts, people
 from server.store.caller import Actor
 from server.store.database import Connection
@@ -28,16 +24,11 @@ def appoint(conn: Connection, n: int) -> None:
     apply_change(conn, Actor("leader1", now, new_id, now), change)
 
 
-async def test_new_secretary_is_registered_once_unless_committee_runs_old_release(
-    pair: Pair, monkeypatch: pytest.MonkeyPatch
-):
+async def test_new_secretary_is_registered_once(pair: Pair):
     below, above = pair
     await with_members(below)
     await synchronise(below)
     await below.services.database.write(appoint, 1)
-    with monkeypatch.context() as older:
-        older.setattr(peers_api, "own_formats", lambda: RELEASE_0_2_0)
-        await send_once(below.services, "office_list", "offices")
     assert not await above.services.database.read(reported_offices)
     await send_once(below.services, "office_list", "offices")
     await below.services.database.write(appoint, 3)

@@ -2,15 +2,11 @@
 
 from datetime import UTC, date, datetime
 
-import pytest
 from sqlalchemy import func
 
-from server.federation.peers import api as peers_api
-from server.federation.protocol.formats import RELEASE_0_2_0
 from server.federation.queries import register as store
 from server.federation.tables import register_entry, registered_cell, registered_member
 from server.store import key_values
-from server.store.federation import outbox
 from tests.server.oversight.portal.grants import standing
 from tests.support.installations import Pair, ok, signed_post
 from tests.support.register import CELL, change, page, synchronise, with_members
@@ -89,17 +85,8 @@ async def test_register_resyncs_after_restore_and_detects_tampering(pair: Pair):
         assert (shown["intact"], len(shown["members"]), len(shown["history"])) == (True, 6, 1)
 
 
-async def test_roster_is_not_sent_or_queued_if_committee_runs_old_release(
-    pair: Pair, monkeypatch: pytest.MonkeyPatch
-):
-    below, above = pair
-    monkeypatch.setattr(peers_api, "own_formats", lambda: RELEASE_0_2_0)
-    await with_members(below)
-    await synchronise(below)
-    assert not await above.services.database.read(store.cells)
-    for kind in ("roster_list", "roster"):
-        committee_id = above.services.keys.installation_id
-        assert not await below.services.database.read(outbox.waiting, committee_id, kind)
+async def test_roster_that_lists_a_member_twice_is_refused(pair: Pair):
+    _, above = pair
     twice = '{"id":"a","name":"An","standing":{"official":true}}'
     body = f'{{"after":0,"roster":{{"cell_id":"c","name":"C","members":[{twice},{twice}]}}}}'
     assert (await signed_post(*pair, "/api/peer/register", body.encode())).status_code == 400

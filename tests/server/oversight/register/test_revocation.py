@@ -16,8 +16,7 @@ from tests.support import live_session
 from tests.support.convening import draft_body
 from tests.support.correspondence import exchange, of_cell
 from tests.support.installations import Pair, ok
-from tests.support.register import CELL, first_answer, page, synchronise, with_members
-from tests.support.replication import without_comparison
+from tests.support.register import CELL, first_answer, page, with_members
 from tests.support.reported import delivered, expire_verdicts
 from tests.support.settings import settings
 from tests.support.waiting import until
@@ -34,7 +33,7 @@ async def issued(pair: Pair, officer: httpx.AsyncClient) -> str:
     return f"{CELL}/permits/{(await page(officer))['permits'][0]['id']}/revocation"
 
 
-async def test_permit_revocation_reaches_upgraded_cell_and_blocks_convening(pair: Pair):
+async def test_permit_revocation_reaches_cell_and_blocks_convening(pair: Pair):
     cell = "/api/cells/cell1"
     await with_members(pair[0])
     async with await pair[1].officer() as officer, await of_cell(pair[0], "deputy") as leader:
@@ -45,13 +44,10 @@ async def test_permit_revocation_reaches_upgraded_cell_and_blocks_convening(pair
         await standing(pair[1], "me", "none")
         ok(await officer.post(revoke, json=REASON))
         assert (await officer.post(revoke, json=REASON)).json()["code"] == "permit_revoked_already"
-        with without_comparison():
-            await exchange(pair[0])
-        shown = await page(officer)
-        assert (shown["can_be_told"], shown["permits"][0]["told_at"]) == (False, None)
-        assert not await pair[0].services.database.read(dispatches.find, kind="revocation")
+        assert (await page(officer))["permits"][0]["told_at"] is None
 
-        await synchronise(pair[0])
+        await exchange(pair[0])
+        await exchange(pair[0])
         assert (await page(officer))["permits"][0]["told_at"]
         assert "đã thu hồi văn bản" in (await leader.get("/api/me/notices")).text
         (permit,) = ok(await leader.get(f"{cell}/authorisations"))["authorisations"]

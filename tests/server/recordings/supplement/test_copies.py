@@ -13,7 +13,6 @@ import pytest
 from recording.audio import RATE, decoded
 from recording.encryption import encryptor
 from recording.manifest import Chain, Record, digest
-from server import app
 from server.archive.fixity import SessionFixityCheck
 from server.base.times import epoch_ms
 from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused
@@ -25,13 +24,12 @@ from server.recordings.recogniser.interface import normalise_gain, rms_level, sa
 from server.recordings.recogniser.model_cache import ModelLoader
 from server.recordings.recogniser.service import TranscriptionService
 from server.recordings.storage.upload import SegmentUploader
-from server.routes import ROUTES
 from server.verify.command import verify
 from server.verify.findings import Findings
 from tests.server.recordings.retention import destruction
 from tests.server.recordings.supplement.turn import SPEAKER, Turn, counting, encoded, pitch
 from tests.server.recordings.transcription.speaking import SAID, clip, silence
-from tests.support.handover import OFFICER, failures, handed_over, standing, worker_of
+from tests.support.handover import OFFICER, handed_over, standing
 from tests.support.installations import SESSION, Installation, introduce, ok
 from tests.support.reported import get_verdict, sentences
 from tests.support.retention import LEADER, checked_export, holding, sentences_at_level
@@ -177,27 +175,6 @@ async def test_committee_detects_late_uploaded_audio_forged_by_cell_server(
     assert await refusal(genuine) == "supplement_changed"
     await committee.services.blobs.delete(f"manifest/{SESSION}-supplement.jsonl")
     assert await refusal(genuine) == "supplement_changed"
-
-
-@pytest.mark.slow(slice=11)
-async def test_late_uploaded_audio_is_resent_after_committee_upgrades(
-    turn: Turn, committee: Installation, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    cell = turn.sitting.site
-    await reported(turn, committee)
-    await committee.stop()
-    with monkeypatch.context() as older:
-        older.setattr(
-            app, "ROUTES", [route for route in ROUTES if "/supplements/" not in route.path]
-        )
-        await committee.start()
-    ok(await turn.send(turn.piece(3, 6)))
-    await worker_of(cell).send_due()
-    assert ["phiên bản chưa nhận lời" in row.error for row in await failures(cell)] == [True]
-    await committee.stop()
-    await committee.start()
-    await worker_of(cell, later=2).send_due()
-    assert "1 tệp lời gửi sau đúng" in sentences(await get_verdict(committee), "ok")
 
 
 async def test_export_with_altered_late_uploaded_audio_fails_verification(

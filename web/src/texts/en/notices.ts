@@ -68,8 +68,4 @@ export const notices = {
   'cell.silent': 'The cell’s server has received it, but not yet reported who has read it.',
   'committee.file':
     'Has attachments. Cells report only who opened the notice, not who read the files.',
-  'cell.withoutFile':
-    'The cell uses an old version: only the secretary and deputy can open attachments.',
-  'cell.older':
-    'The cell uses an old version: only the secretary and deputy see the notice; reminding and withdrawing are not possible.',
 };

@@ -37,8 +37,6 @@ export const register = {
   'permit.revoked': 'Revoked by {by} at {when}. Reason: {reason}',
   'permit.told': 'The cell received word at {when}',
   'permit.waiting': 'The cell has not received word yet',
-  'permit.older':
-    'The cell’s server uses an old version and cannot receive the revocation. Phone the cell’s secretary to tell them.',
   revoke: 'Revoke',
   'revoke.title': 'Revoke authorisation no. {number}',
   'revoke.effect':

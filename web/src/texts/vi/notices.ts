@@ -69,7 +69,4 @@ export const notices = {
   'cell.waiting': 'Máy chủ của chi bộ chưa nhận.',
   'cell.silent': 'Máy chủ của chi bộ đã nhận, chưa báo ai đã đọc.',
   'committee.file': 'Có tệp kèm. Chi bộ chỉ báo ai đã mở thông báo, không báo ai đã đọc tệp.',
-  'cell.withoutFile': 'Chi bộ dùng phiên bản cũ: chỉ bí thư, phó bí thư mở được tệp kèm.',
-  'cell.older':
-    'Chi bộ dùng phiên bản cũ: chỉ bí thư, phó bí thư thấy thông báo; không nhắc hay thu hồi được.',
 } as const;

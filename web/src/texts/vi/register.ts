@@ -38,8 +38,6 @@ export const register = {
   'permit.revoked': '{by} thu hồi lúc {when}. Lý do: {reason}',
   'permit.told': 'Chi bộ đã nhận tin lúc {when}',
   'permit.waiting': 'Chi bộ chưa nhận tin',
-  'permit.older':
-    'Máy chủ của chi bộ dùng phiên bản cũ nên không nhận được tin thu hồi. Mời đồng chí gọi báo bí thư chi bộ.',
   revoke: 'Thu hồi',
   'revoke.title': 'Thu hồi văn bản số {number}',
   'revoke.effect':

@@ -23,7 +23,7 @@
         <p class="meta">{t('body.sums', { ...body })}</p>
       </div>
     {/each}
-    {#each cells as { name, received, older, without_file, reported_at: at, recipients }, i (i)}
+    {#each cells as { name, received, reported_at: at, recipients }, i (i)}
       <div>
         <h3>{name}</h3>
         <p class="meta">
@@ -32,9 +32,8 @@
               day: day(at),
               count: readCount(recipients),
             })}
-          {:else}{t(!received ? 'cell.waiting' : older ? 'cell.older' : 'cell.silent')}{/if}
+          {:else}{t(received ? 'cell.silent' : 'cell.waiting')}{/if}
         </p>
-        {#if without_file && !older}<p class="meta">{t('cell.withoutFile')}</p>{/if}
         <Readers {recipients} />
       </div>
     {/each}

@@ -43,7 +43,7 @@
             {#if permit.told_at}
               <p class="second">{t('permit.told', { when: when(permit.told_at) })}</p>
             {:else}
-              <p class="untold">{t(register.can_be_told ? 'permit.waiting' : 'permit.older')}</p>
+              <p class="untold">{t('permit.waiting')}</p>
             {/if}
           {:else if permit.until}
             <p class="second">
@@ -71,7 +71,6 @@
     onclose={() => (chosen = null)}
   >
     <p>{t('revoke.effect')}</p>
-    {#if !register.can_be_told}<p class="untold">{t('permit.older')}</p>{/if}
     <Field label={t('revoke.reason')} rows={3} maxlength={500} required bind:value={reason} />
   </FormDialog>
 {/if}
