@@ -21,7 +21,7 @@ PROCESSES = {
     "app and fork server": (preload.MODULES, f"{WORKER} livekit server.routes"),
 }
 ON_DEMAND = "alembic authlib joserfc docx icalendar numpy onnxruntime sherpa_onnx psycopg pyhanko"
-ON_DEMAND += " typst pypdfium2 PIL"
+ON_DEMAND += " typst pypdfium2 PIL ftfy"
 HEAVY = {*ON_DEMAND.split(), *(name for _, may in PROCESSES.values() for name in may.split())}
 REPORT = """
 import gc, importlib, json, os, sys

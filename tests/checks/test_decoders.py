@@ -21,7 +21,7 @@ def names(package: str, modules: str) -> set[str]:
 
 IN_THE_RUNNER = {
     *names("recording", "audio mp3 thumbnail video"),
-    *names("server.accounts.people.lists", "workbook"),
+    *names("server.accounts.people.lists", "web_page workbook"),
     *names("server.documents.papers", "equations extraction_subprocess office_formats"),
     *names("server.documents.papers", "office_subprocess plain_equations printed_check"),
     *names("server.documents.papers", "joining_subprocess pictures render_subprocess"),

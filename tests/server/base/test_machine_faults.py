@@ -16,9 +16,9 @@ from server.recordings.presence.jobs import measure_confined
 
 pytestmark = pytest.mark.needs("landlock")
 
-SHEET_LIMITS = sheets.Limits(file=100, text=100, sheets=1, rows=1, memory=2**30, seconds=60)
+SHEET_LIMITS = sheets.Limits(file=100, sheets=1, rows=1, memory=2**30, seconds=60)
 READERS = {
-    "workbook": lambda _: asyncio.to_thread(sheets._workbook, b"PK", SHEET_LIMITS),
+    "workbook": lambda _: asyncio.to_thread(sheets.sheets_of_file, b"PK\x03\x04", SHEET_LIMITS),
     "PDF": lambda _: extraction.read_pdf(b"%PDF-"),
     "DOCX": lambda _: extraction.read_docx(b"PK"),
     "Office file": lambda folder: office.convert(b"PK\3\4", folder, 1),

@@ -1,93 +1,62 @@
-"""Detects and decodes the encodings of Windows, spreadsheets and old programs."""
+"""Turns the bytes of a list into text, and repairs text that another program misread.
 
-import codecs
+The libraries are imported on first use, since most processes never read a list.
+"""
+
 import re
 from collections.abc import Iterable
-from functools import cache
 
-from server.accounts.people.lists.legacy_fonts import detect_font
-from server.accounts.people.lists.syllables import is_syllable
+from server.accounts.people.lists.legacy_fonts import is_in_legacy_font
 from server.base.names import normalized
 
-_MARKS = (
-    (codecs.BOM_UTF8, "utf-8"),
-    (codecs.BOM_UTF16_LE, "utf-16-le"),
-    (codecs.BOM_UTF16_BE, "utf-16-be"),
+_CODE_PAGE = "cp1258"  # of Vietnamese Windows
+_ENCODINGS = ["utf_8", "utf_16", "utf_16_le", "utf_16_be", "utf_32", _CODE_PAGE]
+_ANY_CHAOS = 100.0  # text in a legacy font looks like noise, and must not be rejected for it
+_DAMAGED = re.compile(
+    r"\ufffd|\?[^\W\d_]"
+    # Misread Vietnamese letters that ftfy overlooks in a short text:
+    r"|á[º»]|Æ|[ÃĂÄÅ][\x80-\x9f\xa1-\xbfƒˆŠšŒ‘’‚]|[a-z]Ă(?![a-z])"
 )
-# The first byte of a Vietnamese letter in UTF-8, as Western or Vietnamese Windows shows it, and a
-# second one that stands in no Vietnamese word.
-_MISREAD = re.compile("(?:á[º»]|[ÃÄÆĂ][\u0080-\u00bf\u0152-\u0192\u02c6-\u2122\ufffd])")
-_WORD = re.compile(r"[^\W\d_]+")
+_HAN_OR_HANGUL = re.compile(r"[\u3400-\ud7ff]")
 
 
 def decode(data: bytes) -> tuple[str, bool]:
-    """Decodes a file. Returns the text and whether the encoding was guessed and needs review."""
-    for mark, encoding in _MARKS:
-        if data.startswith(mark):
-            return data[len(mark) :].decode(encoding, "replace"), False
-    if encoding := _unmarked_utf16(data):
-        return data.decode(encoding, "replace"), False
-    try:
-        return data.decode("utf-8"), False
-    except UnicodeDecodeError:
-        vietnamese, western = (_decode_code_page(data, page) for page in ("cp1258", "cp1252"))
-        # Legacy font text decodes as Western letters and is converted later, cell by cell.
-        old = detect_font(western.splitlines()) is not None and _count_garbled(vietnamese) > 0
-        return (western, False) if old else (vietnamese, True)
+    """Returns a file's text, and whether a person must review it. Raises UnicodeError."""
+    from charset_normalizer import from_bytes
+
+    matches = from_bytes(
+        data, cp_isolation=_ENCODINGS, threshold=_ANY_CHAOS, preemptive_behaviour=False
+    )
+    # Matches are ranked by how much they resemble a language, which TCVN3 saved as UTF-8 does not.
+    match = max(matches, key=lambda candidate: candidate.encoding == "utf_8", default=None)
+    if match is None:
+        raise UnicodeError
+    if match.encoding != _CODE_PAGE:
+        return str(match), False
+    vietnamese = normalized("NFC", str(match))
+    western = data.decode("cp1252", "replace")
+    # Text in a legacy font is converted later, cell by cell.
+    return (western, False) if is_in_legacy_font(western, vietnamese) else (vietnamese, True)
 
 
 def fix_mojibake(text: str) -> str:
     """Repairs UTF-8 that a program misread as its own code page and saved again."""
-    if not _MISREAD.search(text):
+    import ftfy
+
+    if text.isascii():
         return text
-    for page in ("cp1252", "cp1258", "latin-1"):
-        try:
-            return _page_bytes(text, page).decode("utf-8").removeprefix("\ufeff")
-        except UnicodeError:
-            continue
-    return text
+    # Partial repairs would change letters of a legacy font, or hide that letters were lost.
+    repaired = ftfy.fix_encoding(
+        text, decode_inconsistent_utf8=False, replace_lossy_sequences=False, restore_byte_a0=False
+    )
+    return repaired.removeprefix("\ufeff")
 
 
 def is_lossy(texts: Iterable[str]) -> bool:
-    """Returns whether saving the file replaced letters with "?" or U+FFFD."""
-    return any("\ufffd" in text or re.search(r"\?[^\W\d_]", text) for text in texts)
+    """Returns whether letters were replaced with "?" or U+FFFD, or misread beyond repair."""
+    return any(map(_DAMAGED.search, texts))
 
 
-def _unmarked_utf16(data: bytes) -> str:
-    """Detects UTF-16 without a BOM by its many zero bytes. Returns the encoding, or ""."""
-    head = data[:2000]
-    even_zero_bytes = head[0::2].count(0)
-    odd_zero_bytes = head[1::2].count(0)
-    if max(even_zero_bytes, odd_zero_bytes) * 4 < len(head):
-        return ""
-    return "utf-16-le" if odd_zero_bytes > even_zero_bytes else "utf-16-be"
-
-
-def _decode_code_page(data: bytes, page: str) -> str:
-    """Decodes a code page like Windows, which maps undefined bytes to control characters."""
-    characters = _characters(page)
-    return normalized("NFC", "".join(characters[byte] for byte in data))
-
-
-@cache
-def _characters(page: str) -> list[str]:
-    return [bytes([n]).decode(page, "ignore") or chr(n) for n in range(256)]
-
-
-@cache
-def _bytes_of(page: str) -> dict[str, int]:
-    return {char: byte for byte, char in enumerate(_characters(page))}
-
-
-def _page_bytes(text: str, page: str) -> bytes:
-    """Encodes the text in a code page. Raises UnicodeError for a character that it lacks."""
-    page_bytes = _bytes_of(page)
-    try:
-        return bytes(page_bytes[char] for char in text)
-    except KeyError as error:
-        raise UnicodeError(str(error)) from None
-
-
-def _count_garbled(text: str) -> int:
-    words = _WORD.findall(text[:50_000])
-    return sum(1 for word in words if not word.isascii() and not is_syllable(word))
+def is_undecoded(texts: Iterable[str]) -> bool:
+    """Returns whether texts without a header are damaged, or are 8-bit text taken for UTF-16."""
+    return any(_DAMAGED.search(text) or _HAN_OR_HANGUL.search(text) for text in texts)

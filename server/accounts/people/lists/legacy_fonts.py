@@ -82,6 +82,12 @@ def detect_font(texts: Iterable[str]) -> Font | None:
     return font if garbled_by_font[font] * 4 <= garbled_count else None
 
 
+def is_in_legacy_font(western: str, vietnamese: str) -> bool:
+    """Returns whether a file is in a legacy font, given its text by each of the two code pages."""
+    lines = western.splitlines()
+    return detect_font(lines) is not None and _count_garbled(vietnamese.splitlines()[:1000]) > 0
+
+
 def to_unicode(text: str, font: Font, *, names: bool = True) -> str:
     """Converts text from a legacy font encoding, unless it is not in that encoding."""
     if not _could_be_old(text):

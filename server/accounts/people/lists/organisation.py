@@ -9,7 +9,7 @@ from typing import Literal
 
 from server.accounts.people.lists import cells as lists_cells
 from server.accounts.people.lists import party_cells
-from server.accounts.people.lists.decoding import is_lossy
+from server.accounts.people.lists.decoding import is_lossy, is_undecoded
 from server.accounts.people.lists.offices import Office, OfficeAnswer, offices_in
 from server.accounts.people.lists.places import (
     Place,
@@ -41,7 +41,7 @@ MAX_SHEETS = 300
 MAX_ROWS = 150_000
 MAX_CELL = 1000  # members; more means that the list's cells were not recognised
 # One sheet and one row more are read, to tell that the list has too many.
-LIMITS = Limits(MAX_FILE, MAX_FILE, MAX_SHEETS + 1, MAX_ROWS + 1, memory=2048 * MB, seconds=120)
+LIMITS = Limits(MAX_FILE, MAX_SHEETS + 1, MAX_ROWS + 1, memory=2048 * MB, seconds=120)
 _FORMULA_ERROR = re.compile(r"#(?:N/A|NAME\?|(?:REF|VALUE|DIV/0|NUM|NULL)!)")
 
 
@@ -141,7 +141,7 @@ def _tables(sheets: list[Sheet]) -> tuple[list[Table], list[str]]:
         elif sheet.rows and sheet.name:
             unread_sheets.append(sheet.name)
     if not tables:
-        if is_lossy(opening_texts(sheets)):
+        if is_undecoded(opening_texts(sheets)):
             raise UnreadableSheet("letters_lost")
         raise UnreadableSheet("no_header" if any(sizes) else "empty")
     if is_delimited:

@@ -2,15 +2,17 @@
 
 import csv
 import io
+import json
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from html.parser import HTMLParser
+from functools import cache
+from types import ModuleType
 from typing import Literal
 
 from pydantic import TypeAdapter, ValidationError
 
-from server.accounts.people.lists import workbook
+from server.accounts.people.lists import web_page, workbook
 from server.accounts.people.lists.decoding import decode, fix_mojibake
 from server.base.confined import runner
 from server.base.sizes import MB
@@ -31,15 +33,10 @@ class Limits:
     """Limits on an imported file. Extra sheets and rows are ignored; other excesses fail."""
 
     file: int  # bytes
-    text: int  # characters
     sheets: int
     rows: int  # non-empty rows per sheet, including those around the list
     memory: int  # bytes of address space for a workbook, and of its unpacked parts
     seconds: int  # of processor time for a workbook; twice as many of wall clock
-
-
-# A list of three hundred people with a picture has one or two megabytes.
-OF_A_CELL = Limits(file=5 * MB, text=MB, sheets=20, rows=2000, memory=768 * MB, seconds=10)
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,16 +52,19 @@ _Answer = list[Sheet] | Literal["locked", "not_a_table", "too_large"]
 _ANSWER = TypeAdapter[_Answer](_Answer)
 
 
-def sheets_of_file(data: bytes, limits: Limits = OF_A_CELL) -> list[Sheet]:
+def sheets_of_file(data: bytes, limits: Limits) -> list[Sheet]:
     """Returns a file's sheets; for text, one per possible separator. Raises UnreadableSheet."""
     if len(data) > limits.file:
         raise UnreadableSheet("too_large")
     if data.startswith(_WORKBOOKS):
-        return _workbook(data, limits)
+        return _read_confined(workbook, data, limits)
     if data.startswith((b"%PDF", b"\xff\xd8\xff", b"\x89PNG")):
         raise UnreadableSheet("not_a_table")
-    text, is_encoding_guessed = decode(data)
-    return sheets_of_text(text, is_encoding_guessed, limits)
+    try:
+        text, is_encoding_guessed = decode(data)
+    except UnicodeError:
+        raise UnreadableSheet("letters_lost") from None
+    return _sheets_of_text(text, is_encoding_guessed, limits)
 
 
 def opening_texts(sheets: list[Sheet]) -> Iterator[str]:
@@ -74,16 +74,11 @@ def opening_texts(sheets: list[Sheet]) -> Iterator[str]:
             yield from row[:SAMPLE_COLUMNS]
 
 
-def sheets_of_text(text: str, guessed: bool = False, limits: Limits = OF_A_CELL) -> list[Sheet]:
-    if len(text) > limits.text:
-        raise UnreadableSheet("too_large")
-    original = text.removeprefix("\ufeff")
+def _sheets_of_text(original: str, guessed: bool, limits: Limits) -> list[Sheet]:
     text = fix_mojibake(original)
     guessed = guessed or text != original
     if text.lstrip()[:1] == "<" and re.search(r"<(?:\w+:)?(?:table|workbook)\b", text, re.I):
-        page = _TableParser(limits.rows)
-        page.feed(text)
-        return [_sheet(enumerate(rows, 1), limits, guessed) for rows in page.tables]
+        return _read_confined(web_page, text.encode(), limits, guessed)
     sheets = []
     for separator in _possible_separators(text):
         try:
@@ -102,14 +97,16 @@ def _possible_separators(text: str) -> list[str]:
     if declaration := re.match(r"sep=(.)\r?\n", text, re.I):
         return [declaration[1]]
     separators = [char for char in SEPARATORS if char in text] or [";"]
-    if len(text) > OF_A_CELL.text:  # too large to try every separator
+    if len(text) > MB:  # too large to try every separator
         return [max(separators, key=text[:SAMPLE].count)]
     return separators
 
 
-def _workbook(data: bytes, limits: Limits) -> list[Sheet]:
-    """Reads a workbook in a resource-limited process, as a small file may unpack to any size."""
-    command = [workbook.__name__, str(limits.sheets), str(limits.rows), str(limits.memory)]
+def _read_confined(
+    reader: ModuleType, data: bytes, limits: Limits, guessed: bool = False
+) -> list[Sheet]:
+    """Reads a file in a resource-limited process, as a small file may unpack to any size."""
+    command = [reader.__name__, str(limits.sheets), str(limits.rows), str(limits.memory)]
     job_limits = runner.Limits(
         limits.seconds, 2 * limits.seconds, limits.memory, limits.memory // 4
     )
@@ -120,19 +117,25 @@ def _workbook(data: bytes, limits: Limits) -> list[Sheet]:
         raise UnreadableSheet("too_large") from None
     if isinstance(answer, str):
         raise UnreadableSheet(answer)
-    return [
-        replace(_sheet(sheet.rows, limits, False), name=sheet.name, merged=sheet.merged)
-        for sheet in answer[: limits.sheets]
-    ]
+    return [_repaired(sheet, limits, guessed) for sheet in answer[: limits.sheets]]
+
+
+def _repaired(sheet: Sheet, limits: Limits, guessed: bool) -> Sheet:
+    """Repairs a sheet as one text, since a single cell is often too short to tell."""
+    original = json.dumps(sheet.rows, ensure_ascii=False)
+    repaired = fix_mojibake(original)
+    cleaned = _sheet(json.loads(repaired), limits, guessed or repaired != original)
+    return replace(cleaned, name=sheet.name, merged=sheet.merged)
 
 
 def _sheet(rows: Iterable[tuple[int, list[str]]], limits: Limits, guessed: bool) -> Sheet:
     filled_rows: list[tuple[int, list[str]]] = []
+    repair = cache(fix_mojibake)  # most values of a large list repeat
     for line, row in rows:
         if len(filled_rows) == limits.rows:
             break  # far more rows than can be imported
         if any(value.strip() for value in row):
-            repaired_row = [fix_mojibake(value) for value in row]
+            repaired_row = [repair(value) for value in row]
             guessed = guessed or repaired_row != row
             filled_rows.append((line, repaired_row))
     return Sheet(filled_rows, guessed=guessed)
@@ -145,54 +148,3 @@ def _split_rows(text: str, separator: str) -> Iterator[tuple[int, list[str]]]:
         if not (first_line == 1 and len(row) <= 2 and row and row[0].lower().startswith("sep=")):
             yield first_line, row
         first_line = reader.line_num + 1
-
-
-class _TableParser(HTMLParser):
-    """Parses tables from HTML, which many programs save as .xls, and from Excel 2003 XML."""
-
-    def __init__(self, max_rows: int) -> None:
-        super().__init__()
-        self._max_rows = max_rows
-        self.tables: list[list[list[str]]] = []
-        self._cell: list[str] | None = None  # text fragments of the open table cell
-        self._wider = 0  # extra columns that the open cell spans
-        self._rows = 0
-
-    def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
-        numbers = {name.rpartition(":")[2]: _number(value) for name, value in attrs}
-        match tag.rpartition(":")[2]:
-            case "table":
-                self.tables.append([])
-            case "tr" | "row" if self.tables and self._rows < self._max_rows:
-                self._rows += 1
-                self.tables[-1].append([])
-            case "td" | "th" | "cell" if self.tables and self.tables[-1]:
-                self._close()
-                self._pad(numbers.get("index", 0) - 1)
-                self._cell = []
-                self._wider = max(numbers.get("colspan", 0) - 1, numbers.get("mergeacross", 0))
-            case "br" if self._cell is not None:
-                self._cell.append("\n")
-
-    def handle_endtag(self, tag: str) -> None:
-        if tag.rpartition(":")[2] in ("td", "th", "cell", "tr", "row", "table"):
-            self._close()
-
-    def handle_data(self, data: str) -> None:
-        if self._cell is not None:
-            self._cell.append(data)
-
-    def _close(self) -> None:
-        if self._cell is not None:
-            row = self.tables[-1][-1]
-            row.append("".join(self._cell).strip())
-            self._cell = None
-            self._pad(len(row) + self._wider)
-
-    def _pad(self, width: int) -> None:
-        row = self.tables[-1][-1]
-        row += [""] * (min(width, workbook.MAX_WIDTH) - len(row))
-
-
-def _number(value: str | None) -> int:
-    return int(value) if value and re.fullmatch(r"[0-9]{1,5}", value) else 0

@@ -28,7 +28,7 @@ from server.accounts.people.lists.titles import (
     field_of,
     organisation_field_of,
 )
-from server.base.names import fold_for_matching, normalise_name
+from server.base.names import fold_for_matching, normalise_name, normalized
 
 HEADER_SEARCH_ROWS = 60  # rows in which the header is looked for
 SAMPLE_SIZE = 50  # values by which a column is judged
@@ -397,7 +397,8 @@ def _rank(title: str) -> int:
 
 def _holds_given_names(rows: NumberedRows, index: int) -> bool:
     """Returns whether at least a third of the rows have a single word in this column."""
-    word_count = sum(value.strip().isalpha() for value in _filled_values(rows, index))
+    values = (normalized("NFC", value.strip()) for value in _filled_values(rows, index))
+    word_count = sum(value.isalpha() for value in values)
     return word_count > 0 and word_count * 3 >= len(rows)
 
 

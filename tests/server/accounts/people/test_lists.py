@@ -61,6 +61,19 @@ def html(rows: list[list[str]]) -> str:
     return f"<html><body><table>{cells}</table></body></html>"
 
 
+def excel_2003(rows: list[list[str]]) -> str:
+    """Builds an XML spreadsheet that leaves out its first column."""
+    lines = [
+        "".join(
+            f'<ss:Cell ss:Index="{n}"><ss:Data>{value}</ss:Data></ss:Cell>'
+            for n, value in enumerate(row, 2)
+        )
+        for row in rows
+    ]
+    table = "".join(f"<ss:Row>{line}</ss:Row>" for line in lines)
+    return f'<?xml version="1.0"?><ss:Workbook><ss:Table>{table}</ss:Table></ss:Workbook>'
+
+
 def workbook(rows: list[list[str]], name: str = "Danh sách") -> bytes:
     """Builds a minimal XLSX file; all-digit values become numbers, as when typed."""
 
@@ -142,6 +155,10 @@ MISREAD = written(form()).encode().decode("latin-1")  # as a program shows UTF-8
         written(form(), "\t").encode("utf-16"),
         written(form(), "\t").encode("utf-16-le"),
         html(form()).encode(),
+        html(form()).replace("</td>", "").replace("<tr>", '<tr><td colspan="2">'),
+        html(form()).replace("<body>", '<meta charset="windows-1252">'),
+        html(form()[:4]) + html([FORM, *form()[4:]]),
+        excel_2003(form()),
         workbook(form()),
         workbook(usual()),
         written(usual()),
@@ -149,6 +166,7 @@ MISREAD = written(form()).encode().decode("latin-1")  # as a program shows UTF-8
         written(TWO_ROWS),
         written(SECTIONS),
         written(MERGED_NAME),
+        unicodedata.normalize("NFD", written(MERGED_NAME)),
         written(TWO_COLUMNS),
     ],
 )
@@ -180,7 +198,7 @@ def windows_1258(text: str) -> bytes:
     [
         (windows_1258(written(form())), "bảng mã cũ"),
         (MISREAD, "bảng mã cũ"),
-        (MISREAD.encode(), "bảng mã cũ"),
+        (workbook([line.split(";") for line in MISREAD.split("\r\n")]), "bảng mã cũ"),
         (written(form(TCVN3)), "“Cµ ThÞ Thóy” → “Cà Thị Thúy”"),
         (written(form(TCVN3)).encode(), "TCVN3"),
         (TCVN3_WHOLE.encode("latin-1"), "TCVN3"),
@@ -221,6 +239,21 @@ def test_unicode_names_are_not_mistaken_for_legacy_encoding(name: str) -> None:
     assert guesses(reading) == []
 
 
+def test_short_utf8_list_in_legacy_font_is_not_taken_for_a_code_page() -> None:
+    reading = read("Hä Vµ T£N;S§T;LO¹I\r\nMïa Thanh HuÖ;0912000000;ct")
+    assert people(reading) == [("Mùa Thanh Huệ", "0912000000", "official")]
+
+
+@pytest.mark.parametrize("page", ["cp1252", "cp1258"])
+def test_one_misread_name_is_never_silently_wrong(page: str) -> None:
+    for vowel in "àảãáạăằẳẵắặâầẩẫấậèẻẽéẹêềểễếệìỉĩíịòỏõóọôồổỗốộơờởỡớợùủũúụưừửữứựỳỷỹýỵ":
+        for name in (f"Mai Th{vowel}n", f"Th{vowel} An", f"MAI TH{vowel.upper()}N"):
+            misread = "".join(bytes([n]).decode(page, "ignore") or chr(n) for n in name.encode())
+            reading = read(written([FORM, [misread, "0900000401", "ct"]]))
+            is_shown = findings(reading) or any("phông chữ cũ" in note for note in reading.notes)
+            assert is_shown or reading.people[0].name.lower() == name.lower(), name
+
+
 def test_only_legacy_encoded_names_are_converted_in_mixed_list() -> None:
     names = ["Cµ ThÞ Thóy", "Lò Minh Hùng", "Vàng Hữu Thịnh", "Đỗ Minh Dũng", "Tòng Văn Thảo"]
     rows = [[name, f"090000040{n}", "ct"] for n, name in enumerate(names)]
@@ -253,6 +286,9 @@ FAR = '<row r="1"><c r="A1"><v>1</v></c></row><row r="1048576"><c r="XFD1048576"
     [
         (written(form()).replace("ư", "?").replace("ọ", "?"), "Chữ có dấu đã mất"),
         (written(form()).encode().decode("cp1252", "replace"), "Chữ có dấu đã mất"),
+        (written(form()).encode().decode("cp1258", "ignore"), "sai bảng mã"),
+        (written(form()).encode("utf-8-sig") + b"\xff\x81", "sai bảng mã"),
+        (html(form()).replace("<tr>", "<font>" * 400 + "<tr>"), "không phải"),
         (b"%PDF-1.7 x", "không phải bảng tính"),
         (b"PK\x03\x04" + b"x" * 100, "không phải bảng tính"),
         (zipped(f"<sheetData>{FAR}</sheetData>"), "quá lớn"),
