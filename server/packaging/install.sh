@@ -55,25 +55,11 @@ umask 022
 # Its own package comes last. One that was left unfinished, or whose Python is gone, is made anew.
 if ! "$new/bin/chibo" --help > /dev/null 2>&1; then
 	echo "Đang cài vào $new, mất vài phút..."
-	# Release 0.2.0 came with the speech model of viet-asr. An installation that has it keeps it.
-	for model in "$old"/lib/python3*/site-packages/vietasr; do
-		if [ -n "$old" ] && [ -d "$model" ]; then
-			rm -rf $base/vietasr
-			cp -a "$model" $base/vietasr
-		fi
-	done
 	rm -rf "$new"
 	"$python" -m venv "$new"
 	"$python" -m zipfile -e "$wheel" "$new/wheel"
 	pip() { "$new/bin/pip" --quiet --disable-pip-version-check install "$@"; }
 	pip --require-hashes -r "$packaged/requirements.txt"
-	packages=$("$new/bin/python" -c 'import sysconfig; print(sysconfig.get_path("purelib"))')
-	if [ -d $base/vietasr ]; then
-		[ -d "$packages/vietasr" ] || cp -a $base/vietasr "$packages"
-		# Up to release 0.5.0, requirements.txt had the model's libraries.
-		model_libraries=$packaged/requirements-viet-asr.txt
-		[ ! -f "$model_libraries" ] || pip --no-deps --require-hashes -r "$model_libraries"
-	fi
 	pip --no-deps "$wheel"
 fi
 

@@ -13,6 +13,7 @@ from server.store.composition import build_core
 from tests.bench.commune import Commune
 from tests.bench.processes import running_seconds, tree
 from tests.support.installations import Installation, introduce
+from tests.support.speech_model import TRANSCRIBING
 
 NAME = "idle"
 SETTLE, SECONDS = 30.0, 60.0  # the echo test and the first run of every job fall into the first
@@ -21,7 +22,7 @@ ROLES = ("app", "media", "recorder", "worker", "scribe")
 
 def measure() -> dict[str, Any]:
     with tempfile.TemporaryDirectory() as folder:
-        cell = Commune(Path(folder), cells=1, members=5, CHIBO_SCRIBE="on")
+        cell = Commune(Path(folder), cells=1, members=5, **TRANSCRIBING)
         return asyncio.run(_measure(cell, Path(folder)))
 
 

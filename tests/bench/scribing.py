@@ -18,6 +18,7 @@ from server.recordings.recogniser.service import CpuLoad, TranscriptionService
 from tests.bench.processes import memory_megabytes
 from tests.bench.results import ROOT
 from tests.server.recordings.transcription.notebook import Notebook
+from tests.support.speech_model import SPEECH_MODEL
 
 
 @contextmanager
@@ -34,7 +35,10 @@ def main(recording: Path) -> None:
     use_idle_scheduling()
     book, begun = Notebook(recording, captions=True), time.monotonic()
     scribe = TranscriptionService(
-        recording.parent, book, ModelLoader(TranscriptionSettings()), CpuLoad().busy
+        recording.parent,
+        book,
+        ModelLoader(TranscriptionSettings(folder=SPEECH_MODEL)),
+        CpuLoad().busy,
     )
     threading.Thread(target=scribe.serve, daemon=True).start()
     sys.stdin.read()

@@ -15,6 +15,7 @@ from tests.e2e.meeting import CALM, CHAIR, DEPUTY
 from tests.e2e.screens import PHONE, Screen, chromium
 from tests.server.recordings.transcription.speaking import SAID, voice
 from tests.support.drive import press_next
+from tests.support.speech_model import TRANSCRIBING
 from tests.support.stack import Stack
 from tests.support.waiting import until
 
@@ -24,7 +25,7 @@ LOOPBACK = "--allow-loopback-in-peer-connection"
 
 
 async def test_captions_appear_and_transcript_search_plays_recording(tmp_path: Path) -> None:
-    stack = Stack(tmp_path / "data", CHIBO_SCRIBE="on")
+    stack = Stack(tmp_path / "data", **TRANSCRIBING)
     async with AsyncExitStack() as leaving:
         leaving.callback(stack.stop)
         await asyncio.to_thread(stack.start)

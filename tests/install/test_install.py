@@ -150,14 +150,10 @@ def test_systemd_restarts_killed_server(served: Machine) -> None:
 
 def test_upgrade_during_session_is_refused_unless_forced_and_can_be_rolled_back(served: Machine):
     first, later = (f"sh server/packaging/install.sh {place}/*.whl" for place in ("build", "later"))
-    packages = "/opt/chibo/current/lib/python3.14/site-packages"
-    served.run(f"mkdir {packages}/vietasr")  # as release 0.2.0 installed its speech model
     served.run("python3 held.py")
     assert "Họp tháng 3" in served.run(later, status=1)
     served.until("chibo check", well)
     assert "nâng lên phiên bản 9999" in served.run(f"{later} --now")
-    served.run(f"test -d {packages}/vietasr")
-    served.run(f"test -d {packages}/onnxruntime")
     served.until("chibo check", well)
 
     assert "chibo migrate --back" in served.run(first, status=1)

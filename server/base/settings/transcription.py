@@ -83,7 +83,7 @@ class TranscriptionSettings:
         with suppress(PermissionError):  # `chibo check` says who may not use the data folder
             if folder is None and is_dir(fetched_folder) and has_sherpa():
                 folder = fetched_folder
-        has_local_model = is_enabled and bool(folder or embedded_library())
+        has_local_model = is_enabled and folder is not None
         model = _read_server(read, "CHIBO_LLM_URL", "CHIBO_LLM_MODEL", "CHIBO_LLM_TOKEN")
         return cls(
             recognises=has_local_model or (is_enabled and bool(remote_recogniser)),
@@ -130,14 +130,6 @@ def is_allowed_url(url: str) -> bool:
         return is_private_address(parts.hostname)
     except ValueError:
         return True
-
-
-def embedded_library() -> Path | None:
-    """Returns the `viet-asr` library's path if installed, as in tests and old installations."""
-    package = find_spec("vietasr")
-    if package is None or package.origin is None:
-        return None
-    return Path(package.origin).parent / "_native" / "libvietasr.so"
 
 
 def has_sherpa() -> bool:

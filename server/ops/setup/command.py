@@ -363,8 +363,6 @@ def check_speech_model(config: Config) -> Iterator[CheckResult]:
         yield good("speech_fetched", **asdict(record))
     elif transcription.folder:
         yield good("speech_folder", folder=transcription.folder)
-    elif transcription.captions:
-        yield note("speech_embedded")
     else:
         yield note("speech_no_captions" if transcription.recogniser else "speech_none")
 

@@ -11,13 +11,12 @@ from recording.audio import RATE, Decoder
 from recording.journal import JournalTail, Unit
 from server.base.texts import say
 from server.recordings.recogniser.interface import (
-    CaptionStream,
-    LocalRecogniser,
     Samples,
     normalise_gain,
     rms_level,
     samples_of,
 )
+from server.recordings.recogniser.transducer import RepeatedDecoding, SherpaRecogniser
 from server.recordings.recogniser.voice_activity import FRAME, SILENT, has_voice
 from server.recordings.transcription.protocol import MAX_UTTERANCE_CHARS, HeardLine
 
@@ -40,7 +39,7 @@ VOICELESS = int(1.5 * RATE)  # samples without a voice that end a line
 
 @dataclass(slots=True)
 class _OpenCaption:
-    stream: CaptionStream
+    stream: RepeatedDecoding
     id: str
     text: str = ""
     begun: float = 0.0  # seconds into the stream
@@ -94,7 +93,7 @@ class _Microphone:
         self._before = np.concatenate([self._before, sound])[-LEAD:]
 
     def hear(
-        self, sound: Samples, open_stream: Callable[[], CaptionStream]
+        self, sound: Samples, open_stream: Callable[[], RepeatedDecoding]
     ) -> tuple[_OpenCaption, list[str]]:
         if self.line is None:
             self.line = _OpenCaption(open_stream(), secrets.token_hex(4), SKIPPED * self.skipped)
@@ -108,7 +107,7 @@ class LiveCaptioner:
     """Captions one session. `lines` holds the latest captions, whose text only grows."""
 
     def __init__(
-        self, directory: Path, model: Callable[[], LocalRecogniser], phrases: Sequence[str] = ()
+        self, directory: Path, model: Callable[[], SherpaRecogniser], phrases: Sequence[str] = ()
     ) -> None:
         self._journals = JournalTail(directory)
         self._open_stream = lambda: model().open_stream(phrases)

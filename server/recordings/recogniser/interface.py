@@ -25,29 +25,6 @@ class Recogniser(Protocol):
         ...
 
 
-class CaptionStream(Protocol):
-    """Incremental speech recognition of one utterance, for live captions."""
-
-    blanks: int  # frames of 40 ms since the last syllable
-
-    @property
-    def seconds(self) -> float: ...
-
-    def feed_audio(self, sound: Samples) -> list[str]:
-        """Feeds audio and returns the newly completed syllables, which are never revised."""
-        ...
-
-    def flush(self) -> list[str]:
-        """Returns the syllables still pending at the end of the audio."""
-        ...
-
-
-class LocalRecogniser(Recogniser, Protocol):
-    """A speech recogniser that runs on this machine and can also stream live captions."""
-
-    def open_stream(self, phrases: Sequence[str]) -> CaptionStream: ...
-
-
 def samples_of(data: bytes) -> Samples:
     return np.frombuffer(data, np.int16).astype(np.float32)
 

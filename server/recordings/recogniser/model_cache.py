@@ -3,10 +3,11 @@
 import threading
 from typing import TYPE_CHECKING
 
-from server.base.settings.transcription import TranscriptionSettings
+from server.base.settings.transcription import ModelUnavailable, TranscriptionSettings
 
 if TYPE_CHECKING:
-    from server.recordings.recogniser.interface import LocalRecogniser, Recogniser
+    from server.recordings.recogniser.interface import Recogniser
+    from server.recordings.recogniser.transducer import SherpaRecogniser
 
 
 class ModelLoader:
@@ -15,17 +16,17 @@ class ModelLoader:
     def __init__(self, settings: TranscriptionSettings) -> None:
         self._settings = settings
         self._loading = threading.Lock()
-        self._local: LocalRecogniser | None = None
+        self._local: SherpaRecogniser | None = None
 
-    def local_recogniser(self) -> LocalRecogniser:
+    def local_recogniser(self) -> SherpaRecogniser:
         """Returns the local speech model, used for captions, loading it on first use."""
-        from server.recordings.recogniser.embedded import EmbeddedRecogniser
         from server.recordings.recogniser.transducer import load_sherpa_safely
 
+        if self._settings.folder is None:
+            raise ModelUnavailable("no speech model on this machine: run chibo model fetch")
         with self._loading:
             if self._local is None:
-                folder = self._settings.folder
-                self._local = load_sherpa_safely(folder) if folder else EmbeddedRecogniser()
+                self._local = load_sherpa_safely(self._settings.folder)
             return self._local
 
     def configured_recogniser(self) -> Recogniser:

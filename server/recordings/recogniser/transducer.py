@@ -19,7 +19,6 @@ from server.base.settings.transcription import (
     find_transducer_files,
     read_model_record,
 )
-from server.recordings.recogniser.ctc import BEAM
 from server.recordings.recogniser.interface import (
     SYLLABLE_PREFIXES,
     Samples,
@@ -30,6 +29,7 @@ from server.recordings.recogniser.interface import (
 )
 from signaling.shared.files import is_file
 
+BEAM = 12
 MAX_ERROR_CHARS = 120
 SHORTEST = RATE // 2  # samples; an encoder fails on less audio than its convolutions span
 # In seconds of audio.

@@ -92,8 +92,6 @@ def test_installed_wheel_includes_data_files_and_manual(python: Path, tmp_path: 
     assert all((metadata.parents[1] / package / "py.typed").exists() for package in top_level)
     described = email.message_from_string(metadata.read_text("utf-8"))
     assert described.get_payload().startswith("# chibo")
-    runtimes = [line for line in described.get_all("Requires-Dist") if "onnxruntime" in line]
-    assert ["viet-asr" in line for line in runtimes] == [True]
     for file in filter(Path.exists, map(english_file, text_files())):
         assert (metadata.parents[1] / file.relative_to(ROOT)).exists()
     installed = python.parents[1] / "share/doc/chibo"

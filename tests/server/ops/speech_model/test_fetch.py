@@ -14,7 +14,6 @@ from typing import Any
 
 import pytest
 
-from server.base.settings import transcription
 from server.cli import main
 from server.config import Config
 from server.demo.run import make_plans, show_addresses
@@ -63,7 +62,7 @@ def listing(name: str, data: bytes) -> dict[str, Any]:
 
 @pytest.fixture
 def hub(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Any]:
-    """A mock model hub, with no built-in speech model and the trial run of models stubbed."""
+    """A mock model hub, with the trial run of models stubbed."""
     with HTTPServer(("127.0.0.1", 0), HubMock) as server:
         names = (ENCODER, "encoder-epoch-3.onnx", "decoder.onnx", "joiner.onnx", "tokens.txt")
         server.files = {name: name.encode() * 100 for name in (*names, "../outside", "model.pt")}
@@ -74,7 +73,6 @@ def hub(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Any]:
         monkeypatch.setenv("CHIBO_DATA", str(tmp_path))
         monkeypatch.setenv("CHIBO_SCRIBE", "on")
         monkeypatch.delenv("HF_TOKEN", raising=False)
-        monkeypatch.setattr(transcription, "embedded_library", lambda: None)
         monkeypatch.setattr(fetch, "fetch_model", partial(fetch.fetch_model, trial=lambda _: ""))
         yield server
         server.shutdown()

@@ -26,8 +26,9 @@ from server.store.tables.meeting import session, summons
 from tests.support.installations import SESSION, Installation, ok
 from tests.support.live_session import enter
 from tests.support.meeting import Meeting, convened
+from tests.support.speech_model import SPEECH_MODEL
 
-ON = TranscriptionSettings(recognises=True, captions=True)
+ON = TranscriptionSettings(recognises=True, captions=True, folder=SPEECH_MODEL)
 
 
 @pytest.fixture(scope="session")

@@ -13,7 +13,6 @@ from hypothesis import given
 from hypothesis import strategies as st
 from structlog.testing import capture_logs
 
-from server.base.settings import transcription
 from server.base.settings.transcription import ModelServer, ModelUnavailable, is_allowed_url
 from server.config import Config, ConfigError
 from server.ops.launch import Plan, programs
@@ -26,6 +25,7 @@ from tests.server.recordings.transcription.sitting import Sitting
 from tests.server.recordings.transcription.speaking import clip
 from tests.server.recordings.transcription.transcripts import SAID, SPOKEN, mend, transcript
 from tests.support.installations import ok
+from tests.support.speech_model import SPEECH_MODEL
 from tests.support.waiting import until
 
 SHORTER = "tôi không đồng ý chi hai mươi lăm triệu đồng sửa nhà văn hoá"
@@ -68,9 +68,7 @@ def test_model_url_must_be_private_address() -> None:
             private_http.pick_private_address(leads_to)
 
 
-def test_invalid_settings_abort_startup_but_missing_package_skips_transcriber(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_invalid_settings_abort_startup_but_missing_model_skips_transcriber(tmp_path: Path) -> None:
     for name, value, message in (
         ("CHIBO_SCRIBE", "no", "on hoặc off"),
         ("CHIBO_LLM_URL", "https://203.0.113.7/v1", "mạng nội bộ"),
@@ -85,10 +83,10 @@ def test_invalid_settings_abort_startup_but_missing_package_skips_transcriber(
             program.command for program in programs(Plan(env, False, at_work=False))
         ]
 
-    assert started()
-    assert not started(CHIBO_SCRIBE="off")
-    assert not started(CHIBO_KIND="committee")
-    monkeypatch.setattr(transcription, "find_spec", lambda _: None)
+    model = {"CHIBO_SCRIBE_DIR": str(SPEECH_MODEL)}
+    assert started(**model)
+    assert not started(**model, CHIBO_SCRIBE="off")
+    assert not started(**model, CHIBO_KIND="committee")
     assert not started()
 
 

@@ -1,5 +1,6 @@
 """The transcriber with the real speech model, on files written by the recorder."""
 
+import math
 from itertools import pairwise, zip_longest
 from pathlib import Path
 from types import SimpleNamespace
@@ -11,7 +12,6 @@ from recording.audio import RATE
 from recording.disk import SessionDisk
 from server.recordings.recogniser.app_client import AppRequestFailed
 from server.recordings.recogniser.captioning import LiveCaptioner
-from server.recordings.recogniser.ctc import beam_search
 from server.recordings.recogniser.interface import Samples, Syllable
 from server.recordings.recogniser.model_cache import ModelLoader
 from server.recordings.recogniser.service import TranscriptionService
@@ -31,6 +31,12 @@ def disk(tmp_path: Path) -> SessionDisk:
     return made
 
 
+@pytest.fixture
+def fast_machine(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Captions are decoded at every step, however long this machine takes for one."""
+    monkeypatch.setattr("server.recordings.recogniser.transducer.CPU_SHARE", math.inf)
+
+
 def test_sentence_spanning_segments_is_transcribed_once_despite_restarts(
     disk: SessionDisk, ears: ModelLoader
 ) -> None:
@@ -45,6 +51,8 @@ def test_sentence_spanning_segments_is_transcribed_once_despite_restarts(
     assert SAID in utterance.text
     assert BEGIN + 7000 < utterance.from_ms < BEGIN + 10_000 < utterance.to_ms
     assert len(utterance.sure) == len(utterance.text.split())
+    assert min(utterance.sure) < 80 < max(utterance.sure)
+    assert book.texts[-1].recogniser == "sherpa-onnx model"
 
 
 def test_transcriber_does_not_fetch_silent_segments_or_those_from_recess(
@@ -68,6 +76,7 @@ def test_busy_machine_defers_transcription_until_session_ends(disk: SessionDisk,
     assert SAID in book.said[0][1].text
 
 
+@pytest.mark.usefixtures("fast_machine")
 def test_live_captions_appear_promptly_and_only_append(disk: SessionDisk, ears: ModelLoader):
     captioning, captions = LiveCaptioner(disk.directory, ears.local_recogniser), {}
     for now in speaking(disk, "p04", np.r_[silence(7), clip(), silence(2)], BEGIN):
@@ -81,11 +90,12 @@ def test_live_captions_appear_promptly_and_only_append(disk: SessionDisk, ears: 
     assert max(captions) - ended < 1200
 
 
+@pytest.mark.usefixtures("fast_machine")
 def test_lagging_captions_mark_skipped_audio_with_ellipsis(disk: SessionDisk, ears: ModelLoader):
     captioning = LiveCaptioner(disk.directory, ears.local_recogniser)
-    speech = np.r_[silence(0.5), clip()[: 3 * RATE], silence(3), clip()[: 3 * RATE]]
+    speech = np.r_[clip()[: 5 * RATE], silence(3), clip()[: 4 * RATE], silence(2)]
     for now in speaking(disk, "p04", speech, BEGIN):
-        if not 3400 < now - BEGIN < 9400:  # meanwhile it got no processor
+        if not 4800 < now - BEGIN < 11_400:  # meanwhile it got no processor
             captioning.process_new_audio(now * 10**6)
     captioning.close()
     before, after = (line.text for line in captioning.lines.values())
@@ -95,13 +105,14 @@ def test_lagging_captions_mark_skipped_audio_with_ellipsis(disk: SessionDisk, ea
 
 def test_captions_starting_mid_sentence_begin_with_ellipsis(disk: SessionDisk, ears: ModelLoader):
     captioning = LiveCaptioner(disk.directory, ears.local_recogniser)
-    for now in speaking(disk, "p04", clip(), BEGIN):
+    for now in speaking(disk, "p04", np.r_[clip(), silence(2)], BEGIN):
         if now - BEGIN > 5000:
             captioning.process_new_audio(now * 10**6)
     captioning.close()
     assert next(iter(captioning.lines.values())).text.startswith("… ")
 
 
+@pytest.mark.usefixtures("fast_machine")
 def test_interrupted_speaker_continues_on_new_caption_line(disk: SessionDisk, ears: ModelLoader):
     captioning = LiveCaptioner(disk.directory, ears.local_recogniser)
     short = np.r_[silence(2), clip()[int(1.5 * RATE) :][:RATE]]
@@ -230,15 +241,3 @@ def test_speech_detection_skips_steady_noise_and_splits_long_speech() -> None:
     assert (cut[0][0], cut[-1][1]) == (0, len(noise))
     assert all(span[1] == following[0] for span, following in pairwise(cut))
     assert max(last - first for first, last in cut) <= 18 * RATE
-
-
-@pytest.mark.parametrize(
-    ("sen", "phrases", "heard"),
-    [(0.3, [], "xen"), (0.3, ["Lường Thị Sen"], "sen"), (0.02, ["Lường Thị Sen"], "xen")],
-)
-def test_roster_name_is_preferred_only_when_audio_is_ambiguous(
-    sen: float, phrases: list[str], heard: str
-) -> None:
-    frames = np.array([[0, 1, 0, 0, 0], [0, 0, sen, 1 - sen, 0], [0, 0, 0, 0, 1]]) + 1e-9
-    syllables = beam_search(np.log(frames), ["", "▁thị", "▁s", "▁x", "en"], phrases)
-    assert syllables == [("thị", 100), (heard, round(100 * (sen if heard == "sen" else 1 - sen)))]

@@ -31,6 +31,7 @@ from server.store.tables.accounts import account
 from tests.server.recordings.transcription.sitting import Sitting
 from tests.server.recordings.transcription.speaking import SAID, clip, speak
 from tests.support.installations import SESSION, Installation, introduce, ok
+from tests.support.speech_model import TRANSCRIBING
 from tests.support.waiting import until
 from voting.rules import RuleSet, rules_of_log
 
@@ -52,7 +53,7 @@ async def test_transcriber_process_transcribes_frees_model_and_connects_only_to_
     traced = ["strace", "-fq", "--seccomp-bpf", "-e", "trace=socket,connect,listen", "-o", calls]
     process = await asyncio.create_subprocess_exec(
         *(*traced, "-D", sys.executable, "-c", CHIBO, "scribe"),
-        env={**os.environ, **settings, "CHIBO_SCRIBE": "on"},
+        env={**os.environ, **settings, **TRANSCRIBING},
     )
 
     async def made() -> Any:
@@ -278,3 +279,10 @@ async def test_absent_or_failing_transcriber_raises_alarm_and_informs_users(sitt
     assert await alarms(2) == [("scribe_away", False)]
     sitting.set(recognises=False)
     assert await alarms(2) == []
+
+
+async def test_stored_transcript_opens_without_a_speech_model(sitting: Sitting) -> None:
+    await sitting.says("p04", "tôi nhất trí")
+    await sitting.close()
+    sitting.set(recognises=False, captions=False, folder=None)
+    assert "nhất trí" in str(await sitting.lines())

@@ -1,21 +1,27 @@
-"""Converts the embedded speech model into a transducer that sherpa-onnx can load.
+"""Writes the tests' speech model: the weights of `viet-asr`, as a transducer for sherpa-onnx.
 
-The encoder does all the hearing and the decoder adds nothing. `python -m tests.models.transducer
-FOLDER` writes one for CHIBO_SCRIBE_DIR; it is no better than the model it is made of.
+The encoder does all the hearing and the decoder adds nothing. `make setup` runs it once:
+`python -m tests.support.speech_model_writer LIBRARY FOLDER`.
 """
 
+import mmap
+import struct
 import sys
+from collections import namedtuple
 from pathlib import Path
 
 import numpy as np
 import onnx
 from onnx import compose, helper, numpy_helper, parser
 
-from server.base.settings.transcription import embedded_library
-from server.recordings.recogniser.embedded import VOCABULARY_SIZE, read_exported_array
+VOCABULARY_SIZE = 4968  # that the model scores; its vocabulary lists four more
+_Section = namedtuple("_Section", "name type flags address offset size link")
+_SECTION = struct.Struct("<IIQQQQI")
+_SYMBOL = struct.Struct("<IxxHQ8x")  # name, section, address
+_DYNAMIC_SYMBOLS = 11
 
 HEAD = '<ir_version: 8, opset_import: ["": 17]>'
-# A window at a time, as `Stream` does. A piece that lasts two frames must come only once.
+# A window of 43 frames at a time. A piece that lasts two frames must come only once.
 ENCODER = """
 encoder (float[N,T,80] x, int64[N] x_lens) => (float[N,U,PIECES] out, int64[N] out_lens) {
   moved = MatMul(x, bands)
@@ -54,8 +60,7 @@ joiner (float[N,PIECES] heard, float[N,PIECES] expected) => (float[N,PIECES] out
 }"""
 
 
-def write(folder: Path) -> Path:
-    library = embedded_library()
+def write(library: Path, folder: Path) -> None:
     trained = onnx.load_from_string(read_exported_array(library, "vietasr_asr_model_onnx"))
     inner = compose.add_prefix_graph(trained.graph, "m_")
     encoder = _model(
@@ -90,7 +95,6 @@ def write(folder: Path) -> Path:
     (folder / "bpe.vocab").write_text(
         "".join(f"{token.split()[0]}\t-1\n" for token in tokens), "utf-8"
     )
-    return folder
 
 
 def _model(text: str, **constants: object) -> onnx.ModelProto:
@@ -108,5 +112,30 @@ def _bands() -> np.ndarray:
     return np.array([np.interp(target, source, row) for row in np.eye(80)], np.float32)
 
 
+def read_exported_array(library: Path, name: str) -> bytes:
+    """Reads an exported byte array from a 64-bit ELF library without running its code.
+
+    Its length is in the symbol `NAME_size`. Raises OSError, LookupError or struct.error.
+    """
+    with library.open("rb") as file, mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ) as data:
+        start = _symbol_offset(data, name)
+        (size,) = struct.unpack_from("<Q", data, _symbol_offset(data, f"{name}_size"))
+        file.seek(start)
+        return file.read(size)
+
+
+def _symbol_offset(data: mmap.mmap, name: str) -> int:
+    first, stride, count = struct.unpack_from("<Q10xHH", data, 40)
+    sections = [_Section(*_SECTION.unpack_from(data, first + n * stride)) for n in range(count)]
+    symbol_name = name.encode() + b"\0"
+    for table in (section for section in sections if section.type == _DYNAMIC_SYMBOLS):
+        symbols = data[table.offset : table.offset + table.size]
+        for name_offset, index, address in _SYMBOL.iter_unpack(symbols):
+            at = sections[table.link].offset + name_offset
+            if data[at : at + len(symbol_name)] == symbol_name:
+                return int(sections[index].offset + address - sections[index].address)
+    raise LookupError(name)
+
+
 if __name__ == "__main__":
-    write(Path(sys.argv[1]))
+    write(Path(sys.argv[1]), Path(sys.argv[2]))
