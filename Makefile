@@ -15,10 +15,11 @@ endif
 # Kept, also where the machine is told not to: compiling everything at each start doubles the tests.
 export PYTHONDONTWRITEBYTECODE :=
 
-# The pinned libraries have wheels for these versions.
-SUPPORTED := import sys; assert (3, 14) <= sys.version_info < (3, 16)
-# The version in .python-version where the machine has it: only there do all tests run.
+# The pinned libraries have wheels for this version.
 PYTHON_VERSION := $(file < .python-version)
+SUPPORTED := import sysconfig; assert sysconfig.get_python_version() == "$(PYTHON_VERSION)"
+# Piper needs ONNX Runtime, which has no wheel for a newer Python.
+PIPER_PYTHON_VERSION := 3.14
 PREFERRED := python$(PYTHON_VERSION)
 PYTHON ?= $(shell $(PREFERRED) -c '' 2>/dev/null && echo $(PREFERRED) || echo python3)
 MINUTES ?= 30
@@ -44,11 +45,11 @@ export NPM_CONFIG_UPDATE_NOTIFIER := false
 export PIP_USER := 0
 unexport NODE_ENV PYTHONPATH
 
-# A copied .venv would run the sources of the original folder.
+# A copied .venv would run the sources of the original folder, and an old one its old Python.
 LINKED := import os, server; assert os.path.samefile(server.__path__[0], "server")
 ifneq ($(and $(wildcard .venv/installed),$(filter-out clean help,$(MAKECMDGOALS))),)
-ifneq ($(shell $(BIN)/python -I -c '$(LINKED)' 2>/dev/null && echo yes),yes)
-$(error .venv was made for another folder or another Python: run `rm -r .venv` and try again)
+ifneq ($(shell $(BIN)/python -I -c '$(SUPPORTED); $(LINKED)' 2>/dev/null && echo yes),yes)
+$(error .venv was made for another folder or not with Python $(PYTHON_VERSION): run `rm -r .venv` and try again)
 endif
 endif
 
@@ -70,7 +71,7 @@ help:
 	echo '  make ahead      the tests with the clock set ahead'
 	echo '  make soak       long, ahead, fuzz and honest, then 100 minutes of media, calls and faults'
 	echo '  make bench      the benchmarks'
-	echo '  make platforms  make test and the demo on other Pythons and on a bare Debian 13'
+	echo '  make platforms  make test and the demo on a bare Debian 13'
 	echo '  make packages   install, upgrade and roll back on a bare Debian'
 	echo '  make pdfa       check each kind of document with veraPDF'
 	echo '  make words      transcription with real models and without a network'
@@ -132,7 +133,7 @@ long: tools setup sip
 
 # The outside programs that tests start. `make test` needs none of them.
 .PHONY: tools
-tools: system build/belenios-tool build/minio build/postgresql-client build/livekit-server build/pion-client build/bench-load
+tools: system build/belenios-tool build/minio build/postgresql-client build/livekit-server build/pion-client build/bench-load build/piper/installed
 
 # What `pip install` takes on another machine: one file with the web pages and the C part in it.
 wheel: $(VERIFIER)
@@ -185,7 +186,7 @@ mutants: .venv/installed-dev
 	$(BIN)/python -m tests.mutants $(ARGS)
 
 platforms:
-	tests/install/platforms $(ARGS)
+	tests/install/platforms
 
 .PHONY: fuzz-parsers fuzz-tests
 fuzz: fuzz-parsers $(if $(TARGET),,fuzz-tests)
@@ -344,6 +345,8 @@ lock: .venv/installed-dev
 	printf '%s\n' $$(grep -o 'sippy==[0-9.]*' pyproject.toml) elperiodic pycryptodome |
 		$(BIN)/uv pip compile --quiet --universal --python-version $(PYTHON_VERSION) --generate-hashes \
 			--no-deps - -o server/packaging/requirements-sip.txt
+	echo piper-tts | $(BIN)/uv pip compile --quiet --universal --python-version $(PIPER_PYTHON_VERSION) \
+		--generate-hashes - -o tests/requirements-piper.txt
 	echo $(TEST_MODEL) | $(BIN)/uv pip compile --quiet --python-version 3.13 --generate-hashes \
 		--no-deps - -o tests/requirements-model.txt
 
@@ -353,7 +356,7 @@ clean:
 .venv/bin/python:
 	$(PYTHON) -c '$(SUPPORTED)' 2>/dev/null || {
 		found=$$($(PYTHON) --version 2>&1) || found='not installed'
-		echo "chibo needs Python 3.14 or 3.15, but $(PYTHON) is $$found: name another, as in 'make run PYTHON=/usr/local/bin/python3.14'." >&2
+		echo "chibo needs Python $(PYTHON_VERSION), but $(PYTHON) is $$found: name another, as in 'make run PYTHON=/usr/local/bin/$(PREFERRED)'." >&2
 		exit 1
 	}
 	$(PYTHON) -m venv .venv || {
@@ -437,6 +440,15 @@ build/pion-client: $(wildcard tests/interop/pion/*)
 		cd tests/interop/pion && go build $(GO_FLAGS) -o $(CURDIR)/build/pion-client .
 	else
 		echo 'Building the pion client needs Go; the tests that use it will report it missing.' >&2
+	fi
+
+# The voice that reads attachments aloud. It is a separate program, with a Python of its own.
+build/piper/installed: tests/requirements-piper.txt
+	if python$(PIPER_PYTHON_VERSION) -m venv --clear $(@D); then
+		$(@D)/bin/pip --disable-pip-version-check --quiet install --no-deps --require-hashes -r $<
+		touch $@
+	else
+		echo 'Installing Piper needs Python $(PIPER_PYTHON_VERSION); the tests that use it will report it missing.' >&2
 	fi
 
 # The independent verifier of secret ballots. It is AGPL: tests run it, and nothing ships it.

@@ -1,6 +1,6 @@
 # In a checkout: docker build -f server/packaging/Dockerfile -t chibo .
 # Both images must be of one Debian release, because Node.js is copied from one into the other.
-ARG BASE=docker.io/library/python:3.14-slim-trixie
+ARG BASE=docker.io/library/python:3.15-slim-trixie
 ARG NODE=docker.io/library/node:26-trixie-slim
 
 FROM $NODE AS node

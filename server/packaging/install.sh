@@ -15,16 +15,16 @@ if [ ! -f "$wheel" ] || [ "${now:---now}" != --now ]; then
 fi
 [ "$(id -u)" = 0 ] || fail "Cần quyền quản trị máy: sudo sh $0 $wheel"
 [ -d /run/systemd/system ] || fail 'Cần một máy Linux chạy systemd.'
-if [ -z "${PYTHON:-}" ] && ! python3.14 -c 'import ensurepip' 2> /dev/null &&
+if [ -z "${PYTHON:-}" ] && ! python3.15 -c 'import ensurepip' 2> /dev/null &&
 	command -v apt-get > /dev/null; then
 	apt-get update -q
 	# Where the system has no such package, the check below says what to do.
-	apt-get install -qy --no-install-recommends python3.14-venv 2> /dev/null || true
+	apt-get install -qy --no-install-recommends python3.15-venv 2> /dev/null || true
 fi
-python=${PYTHON:-$(command -v python3.14 || echo python3)}
+python=${PYTHON:-$(command -v python3.15 || echo python3)}
 # As another account: the service cannot run a Python that lies in somebody's home folder.
-runuser -u nobody -- "$python" -c 'import sys; sys.exit(not (3, 14) <= sys.version_info < (3, 16))' ||
-	fail "Cần Python 3.14 hoặc 3.15 mà mọi tài khoản đều chạy được. Cài rồi chạy lại: sudo PYTHON=/opt/python/bin/python3.14 sh $0 $wheel"
+runuser -u nobody -- "$python" -c 'import sys; sys.exit(sys.version_info[:2] != (3, 15))' ||
+	fail "Cần Python 3.15 mà mọi tài khoản đều chạy được. Cài rồi chạy lại: sudo PYTHON=/opt/python/bin/python3.15 sh $0 $wheel"
 "$python" -c 'import sys, zipfile; sys.exit(bool(zipfile.ZipFile(sys.argv[1]).testzip()))' \
 	"$wheel" 2> /dev/null || fail "Tệp $wheel không nguyên vẹn. Chép lại tệp này rồi chạy lại."
 optional() { # what does not work without them, then the packages

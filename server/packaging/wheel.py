@@ -39,7 +39,7 @@ class Wheel(BuildHookInterface[Any]):
         if library := make_native(root):
             build_data["force_include"][library] = library.relative_to(root)
             platform = re.sub(r"\W", "_", sysconfig.get_platform())
-            build_data["tag"] = f"cp314-abi3-{platform}"
+            build_data["tag"] = f"cp315-abi3-{platform}"
             build_data["pure_python"] = False
 
 

@@ -27,6 +27,13 @@ async def paper(cell: Cell, pdf) -> dict[str, str]:
     return {"session_id": draft.id, "document_id": uploaded.id}
 
 
+@pytest.fixture
+def piper(monkeypatch: pytest.MonkeyPatch) -> None:
+    programs = Path(__file__).parents[4] / "build/piper/bin"
+    assert (programs / "piper").exists(), "Piper is missing: run `make tools`"
+    monkeypatch.setenv("PATH", str(programs), prepend=os.pathsep)
+
+
 def stored_speech(cell: Cell) -> list[str]:
     return [name for name in cell.desk.services.blobs.files.names() if name.endswith(".mp3")]
 
@@ -43,6 +50,7 @@ def test_invalid_voice_name_is_refused_before_download(tmp_path: Path) -> None:
     assert not (tmp_path / "voices").exists()
 
 
+@pytest.mark.usefixtures("piper")
 @pytest.mark.needs("piper")
 async def test_damaged_voice_model_raises_voice_failed_and_stores_no_audio(cell: Cell, paper):
     folder = cell.desk.services.config.voice.folder
@@ -55,6 +63,7 @@ async def test_damaged_voice_model_raises_voice_failed_and_stores_no_audio(cell:
     assert stored_speech(cell) == []
 
 
+@pytest.mark.usefixtures("piper")
 @pytest.mark.needs("piper", "huggingface.co")
 async def test_speech_is_synthesised_once_and_deleted_with_attachment(
     cell: Cell, paper, monkeypatch: pytest.MonkeyPatch
