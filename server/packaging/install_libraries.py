@@ -7,7 +7,6 @@ uv installs several times faster than pip, but does not read pip's settings.
 import ast
 import os
 import re
-import shutil
 import subprocess
 import sys
 import sysconfig
@@ -56,24 +55,20 @@ def uv_options(pip: Mapping[str, str]) -> list[str]:
     return [*options, "--no-index"] if offline else options
 
 
-def find_uv() -> str | None:
-    """Returns the user's uv, or installs the pinned one. None if that fails."""
-    if program := shutil.which("uv") or shutil.which("uv", path=BIN):
-        return program
+def install(lock: str) -> None:
+    """Installs the pinned uv, and with it the libraries. Raises CalledProcessError."""
     entries = re.split(r"^(?=\w)", (ROOT / "requirements-dev.txt").read_text("utf-8"), flags=re.M)
     pin = BIN.parent / "uv.txt"
     pin.write_text(next(entry for entry in entries if entry.startswith("uv==")))
-    subprocess.run([*PIP, *INSTALL, pin, "--only-binary=:all:", "--retries=1"], capture_output=True)
-    return shutil.which("uv", path=BIN)
-
-
-def install_with_uv(lock: str) -> bool:
-    if (uv := find_uv()) is None:
-        return False
+    subprocess.run([*PIP, *INSTALL, pin, "--only-binary=:all:"], check=True)
     env = os.environ | {"PIP_QUIET": "0"}  # a quiet pip lists nothing
     pip = pip_settings(subprocess.check_output([*PIP, "config", "list"], text=True, env=env))
-    command = [uv, "pip", *INSTALL, lock, "--no-deps", "--python", sys.executable, *uv_options(pip)]
-    return subprocess.run(command, env=uv_environment(pip, os.environ)).returncode == 0
+    options = ["--no-deps", "--python", sys.executable, *uv_options(pip)]
+    subprocess.run(
+        [BIN / "uv", "pip", *INSTALL, lock, *options],
+        env=uv_environment(pip, os.environ),
+        check=True,
+    )
 
 
 def link_checkout() -> None:
@@ -93,10 +88,10 @@ def link_checkout() -> None:
 def main(lock: str) -> None:
     if find_spec("pip") is None:
         subprocess.run([sys.executable, "-m", "ensurepip", "--default-pip"], check=True)
-    if not install_with_uv(lock):
-        print("uv did not work here, so pip installs the libraries (a few minutes)...", flush=True)
-        if subprocess.run([*PIP, *INSTALL, lock, "--no-compile", "--use-pep517"]).returncode:
-            sys.exit("The libraries were not installed. Check the network and `pip config list`.")
+    try:
+        install(lock)
+    except subprocess.CalledProcessError:
+        sys.exit("The libraries were not installed. Check the network and `pip config list`.")
     link_checkout()
 
 

@@ -1,4 +1,4 @@
-"""The set-up gives uv the user's settings for pip, and uses pip where uv fails."""
+"""The set-up gives uv the user's settings for pip."""
 
 import hashlib
 import os
@@ -60,21 +60,18 @@ def index(tmp_path):
         server.shutdown()
 
 
-@pytest.mark.parametrize(
-    ("has_uv", "right_hash", "installers"),
-    [(True, True, ["uv"]), (False, True, ["pip"]), (True, False, [])],
-)
-def test_libraries_come_from_the_users_index_by_hash(
-    tmp_path, index, has_uv, right_hash, installers
-):
+@pytest.mark.parametrize(("right_hash", "installers"), [(True, ["uv"]), (False, [])])
+def test_libraries_come_from_the_users_index_by_hash(tmp_path, index, right_hash, installers):
     url, digest = index
     (tmp_path / "lock").write_text(f"sample==1 --hash=sha256:{digest if right_hash else '0' * 64}")
     subprocess.run([sys.executable, "-m", "venv", "--without-pip", tmp_path / "env"], check=True)
     (libraries,) = tmp_path.glob("env/lib/*/site-packages")
     (libraries / "pip").symlink_to(Path(pip.__file__).parent)
+    (uv_record,) = Path(pip.__file__).parents[1].glob("uv-*.dist-info")  # the index has no uv
+    (libraries / uv_record.name).symlink_to(uv_record)
+    (tmp_path / "env/bin/uv").symlink_to(install_libraries.BIN / "uv")
     env = {"HOME": str(tmp_path), "PIP_INDEX_URL": url, "PIP_CONFIG_FILE": os.devnull}
     env |= {"PIP_QUIET": "1", "HTTPS_PROXY": url}  # no request leaves this machine
-    env["PATH"] = str(install_libraries.BIN if has_uv else tmp_path)
     done = subprocess.run(
         [tmp_path / "env/bin/python", "-I", install_libraries.__file__, tmp_path / "lock"], env=env
     )
