@@ -5,7 +5,6 @@ subscriber, and records them without one for each frame.
 """
 
 import hashlib
-import importlib.machinery
 import importlib.util
 import logging
 import os
@@ -42,13 +41,12 @@ def load(path: Path | None = None) -> ModuleType | None:
     path = path or library()
     if not exists(path):
         return None
-    loader = importlib.machinery.ExtensionFileLoader(MODULE, str(path))
-    spec = importlib.util.spec_from_loader(MODULE, loader)
-    if spec is None:
+    spec = importlib.util.spec_from_file_location(MODULE, path)
+    if spec is None or spec.loader is None:
         return None
     try:
         module = importlib.util.module_from_spec(spec)
-        loader.exec_module(module)
+        spec.loader.exec_module(module)
     except ImportError as error:  # made on a system with a newer C library, for instance
         log.warning("the native media path cannot be used here: %s", error)
         return None
