@@ -89,7 +89,7 @@ def amendment_place(draft: Draft, amendment: DraftAmendment) -> str:
     if text.part(amendment.part):
         return place_of(text, amendment.part, whole)
     place = place_at(amendment.position, whole)
-    return say("drafts.place.former", place=place, version=amendment.version)
+    return say("drafts.gone.place", place=place, version=amendment.version)
 
 
 def listed_name(state: State, person: str) -> str:
