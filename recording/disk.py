@@ -25,7 +25,7 @@ from recording.manifest import Chain, Record
 from recording.timing import with_pauses
 from recording.track import Append, Begin, Close, Effect, Gap
 from recording.webm import decodes, last_unit_ticks, wrap
-from signaling.shared import durable
+from signaling.shared.durable import replace, sync, synced_file
 from signaling.shared.files import children
 
 log = logging.getLogger(__name__)
@@ -78,7 +78,7 @@ def write_problem(root: Path) -> str:
     """Tries a write in `root`; returns the error message, or "" on success."""
     probe = root / ".probe"
     try:
-        with durable.synced_file(probe, "wb") as file:
+        with synced_file(probe, "wb") as file:
             file.write(bytes(4096))
         probe.unlink()
     except OSError as error:
@@ -236,7 +236,7 @@ class SessionDisk:
         """Appends one synced line to the manifest."""
         record = {"type": type, "time_ms": time.time_ns() // 1_000_000, **facts}
         line, chain = self._chain.line(record)
-        with durable.synced_file(self.directory / manifest.NAME, "ab") as file:
+        with synced_file(self.directory / manifest.NAME, "ab") as file:
             file.write(line)
         self._chain = chain
         self._totals.add(record)
@@ -250,7 +250,7 @@ class SessionDisk:
         path = self._journal(head)
         self._journals[_key(head)] = path.open("xb")
         self._journals[_key(head)].write(journal.head_bytes(head))
-        durable.sync(path.parent)
+        sync(path.parent)
         if head.kind == "video":
             self._check_picture(head, first)
 
@@ -412,6 +412,6 @@ def start_ns(entry: Journal) -> int:
 
 def _write_synced(path: Path, data: bytes) -> None:
     partial = path.with_name(path.name + ".partial")
-    with durable.synced_file(partial, "wb") as file:
+    with synced_file(partial, "wb") as file:
         file.write(data)
-    durable.replace(partial, path)
+    replace(partial, path)

@@ -19,7 +19,7 @@ from functools import lru_cache
 from pathlib import Path
 from typing import BinaryIO, NamedTuple
 
-from signaling.shared import durable
+from signaling.shared.durable import sync
 from signaling.shared.files import children
 
 FOLDER = "packs"
@@ -73,7 +73,7 @@ def pack(folder: Path, digests: Mapping[str, str]) -> None:
     packed = _intact(members(folder), digests)
     packed |= _write(folder, {name: digests[name] for name in digests if name not in packed})
     for path in (packs, folder):
-        durable.sync(path)
+        sync(path)
     for name in packed:
         (folder / name).unlink(missing_ok=True)
 
@@ -104,7 +104,7 @@ def _write(folder: Path, digests: Mapping[str, str]) -> set[str]:
                 data = (folder / name).read_bytes()
                 if hashlib.sha256(data).hexdigest() == digest:
                     archive.writestr(zipfile.ZipInfo(name), data)
-        durable.sync(partial)
+        sync(partial)
         if written := _intact(_members_of(partial), digests):
             partial.rename(target)
         return written

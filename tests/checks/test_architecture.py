@@ -19,6 +19,7 @@ MAY_IMPORT = {
     "recording": (
         "signaling.client",
         "signaling.native",
+        "signaling.shared.durable",
         "signaling.shared.files",
         "signaling.shared.overload",
         "signaling.shared.settings",
