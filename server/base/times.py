@@ -17,7 +17,10 @@ def to_text(time: datetime) -> str:
 def from_text(text: str) -> datetime:
     if _CANONICAL.fullmatch(text):
         return datetime.fromisoformat(text)  # much faster, but would accept other formats too
-    return datetime.strptime(text, "%Y-%m-%dT%H:%M:%S.%f%z")
+    time = datetime.strptime(text, "%Y-%m-%dT%H:%M:%S.%f%z")
+    if time.tzinfo is None:  # `%z` also matches nothing
+        raise ValueError(f"time {text!r} does not match the format: it has no zone")
+    return time
 
 
 def to_millisecond(time: datetime) -> datetime:

@@ -17,7 +17,10 @@ _USUAL_TIME = re.compile(r"\d{4}-\d\d-\d\dT([01]\d|2[0-3]):[0-5]\d:[0-5]\d\.\d{3
 def parse_log_time(text: str) -> datetime:
     if _USUAL_TIME.fullmatch(text):  # for these, it gives what the slow strptime gives
         return datetime.fromisoformat(text)
-    return datetime.strptime(text, "%Y-%m-%dT%H:%M:%S.%f%z")
+    time = datetime.strptime(text, "%Y-%m-%dT%H:%M:%S.%f%z")
+    if time.tzinfo is None:  # `%z` also matches nothing
+        raise ValueError(f"time {text!r} does not match the format: it has no zone")
+    return time
 
 
 def is_usable_time(time: datetime) -> bool:

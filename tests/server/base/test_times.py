@@ -3,6 +3,7 @@ from datetime import datetime
 import pytest
 
 from server.base.times import VIETNAM, from_text, to_millisecond, to_text
+from server.verify.values import parse_log_time
 
 
 def test_time_is_written_in_utc_and_truncated_to_milliseconds() -> None:
@@ -15,6 +16,7 @@ def test_time_is_written_in_utc_and_truncated_to_milliseconds() -> None:
 @pytest.mark.parametrize(
     "text", ["2026-12-03", "2026-12-03T12:00:00.000", "2026-12-03T24:00:00.000Z"]
 )
-def test_other_iso_formats_are_refused(text: str) -> None:
+@pytest.mark.parametrize("parse", [from_text, parse_log_time])
+def test_other_iso_formats_are_refused(parse, text: str) -> None:
     with pytest.raises(ValueError, match="does not match"):
-        from_text(text)
+        parse(text)
