@@ -24,7 +24,8 @@ function controllerOf(view: SessionView) {
 test.each([true, false])('asks for pairing only if it is needed: %s', (needsPairing) => {
   const link = { needs_pairing: needsPairing, upper_committee_connected: false };
   const running = controllerOf({ ...discussionView(), ...link });
-  const closed = controllerOf({ ...closedView(), ...link });
+  const delivery = { ...closedView().delivery, state: 'sealed' as const, receipt: null };
+  const closed = controllerOf({ ...closedView(), ...link, delivery });
   const banner = document.createElement('div');
   const panel = document.createElement('div');
   const live = { outbox: { refusals: [] } } as unknown as LiveSession;
@@ -36,7 +37,7 @@ test.each([true, false])('asks for pairing only if it is needed: %s', (needsPair
     await unmount(notice);
   });
   for (const { textContent } of [banner, panel]) {
-    expect(textContent.includes('người quản trị cần ghép')).toBe(needsPairing);
+    expect(/người quản trị cần ghép/i.test(textContent)).toBe(needsPairing);
     expect(/tự gửi|tự động/.test(textContent)).toBe(!needsPairing);
   }
 });
