@@ -89,7 +89,7 @@ async def test_members_confirm_and_dispute_session_from_emailed_links(
         await own.sees("Đã xác nhận")
         await own.look("confirm-done")
 
-        other = await phone(browser, links["4"].replace("#", "/"))  # as release 0.5.0 sent it
+        other = await phone(browser, links["4"])
         await other.sees("Đồng chí đã biểu quyết")
         await other.page.goto(links["4"])
         await other.sees("Đồng chí đã biểu quyết")
