@@ -75,6 +75,7 @@ async def exchange(cell: Installation) -> None:
     """Syncs rosters and revocations, trying the roster first as after a failed access check."""
     for peer in await rows(cell, "peer"):
         await cell.services.database.write(outbox.end_backoff, peer.id, now())
+    await send_once(cell.services, "formats")
     roster = "roster_list", "roster"
     await send_once(cell.services, *roster, "comparison", "access_revocation", "access_check")
     await send_once(cell.services, *roster)
