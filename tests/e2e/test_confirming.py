@@ -91,8 +91,6 @@ async def test_members_confirm_and_dispute_session_from_emailed_links(
 
         other = await phone(browser, links["4"])
         await other.sees("Đồng chí đã biểu quyết")
-        await other.page.goto(links["4"])
-        await other.sees("Đồng chí đã biểu quyết")
         await expect(other.page.get_by_text(re.compile("tán thành|Đã xác nhận"))).to_have_count(0)
         await other.look("confirm-link")
         await other.page.goto(links["5"])
