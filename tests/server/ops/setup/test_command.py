@@ -164,6 +164,8 @@ def test_interactive_setup_repeats_question_until_answer_is_valid(
     def typed(question: str) -> str:
         if question.startswith(say("setup.passphrase_noted")):
             return ""
+        if question.startswith(say("model.offer")):
+            return "không"
         flag = next(q.flag for q in QUESTIONS if question.startswith(say(f"ask.{q.flag}")))
         return refused[flag].pop(0) if flag in refused else ""
 
