@@ -87,7 +87,7 @@ async def require_supported_release(core: CoreServices, route: Route, peer_id: s
 
     Its running sessions are still served, because a countersignature cannot be added later.
     """
-    if route.urgent or route.who is Who.OWN_COMMITTEE:
+    if route.urgent or route.any_release or route.who is Who.OWN_COMMITTEE:
         return
     if await core.database.read(peer_releases.is_too_old, peer_id):
         raise peer_releases.UpgradeRequired

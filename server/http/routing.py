@@ -104,6 +104,7 @@ class Route:
     summary: str = ""
     rehearsed: bool = False  # whether {session_id} may be a rehearsal
     urgent: bool = False  # of a peer: a running session needs it, so overload refuses it last
+    any_release: bool = False  # of a peer: open to one that is too old, to announce its upgrade
     # For a staff sign-in under the idle lock. `as_member`: only with the rights of a membership.
     when_locked: Literal["open", "as_member", "refused"] = "as_member"
     logs: str = ""  # if it changes access: its actions in the security log, as glob patterns

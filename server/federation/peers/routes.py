@@ -21,6 +21,5 @@ ROUTES = [
     Route("POST", "/api/peer/enrol", Who.ANYONE, api.accept_enrolment, logs="peer.enrol"),
     Route("POST", "/api/peer/enrol/committee", Who.ANYONE, api.accept_lower_committee, logs="peer.enrol"),
     Route("POST", "/api/peer/address", Who.PEER_BELOW, api.receive_address, rate=PEER_RATE),
-    # Urgent routes are open to a peer that is too old, which announces its upgrade here.
-    Route("POST", "/api/peer/formats", Who.PEER_BELOW, api.exchange_formats, rate=PEER_RATE, urgent=True),
+    Route("POST", "/api/peer/formats", Who.PEER_BELOW, api.exchange_formats, rate=PEER_RATE, any_release=True),
 ]  # fmt: skip
