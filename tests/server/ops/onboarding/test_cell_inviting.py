@@ -57,12 +57,10 @@ async def test_printed_sheet_signs_a_member_in_with_its_link_and_card(
     sheets = await secretary.invite("paper", AN, BINH, CUC, DUNG)
     assert set(sheets) == {BINH, CUC, DUNG}
     assert (await secretary.members())[CUC]["stage"] == "handed"
-    assert await use(province, token(sheets[CUC])) == "ok"
     member = province.browser()
-    await member.ok("POST", "/api/sign-in/password", {"phone": CUC, "password": NEW})
-    await member.ok(
-        "POST", "/api/sign-in/factor", {"kind": "card", "code": sheets[CUC]["codes"][0]}
-    )
+    link = {"token": token(sheets[CUC]), "new_password": NEW, "card_code": sheets[CUC]["codes"][0]}
+    await member.ok("POST", "/api/one-time-link/sign-in", link)
+    await member.ok("GET", "/api/me")
     assert (await secretary.members())[CUC]["stage"] == "in"
     assert (await secretary.ask("paper", CUC)).json()["code"] == "nobody_to_invite"
 
