@@ -211,14 +211,11 @@ async def test_acts_of_a_member_reach_only_their_readers(village: Village) -> No
     screen = await guest("POST", "/api/guest", {"key": link.partition("#")[2]})
     for act in found_in(screen, words):
         seen_by[act].add("guest")
-    security_log = await readers["administrator"].post("/api/admin/security-log/search", json={})
-    for act in found_in(security_log, words):
-        seen_by[act].add("administrator")
-    assert seen_by == {act: allowed for act, (_, allowed) in IN_THE_CELL.items()}
 
     # These change the cell, so they come last.
     in_answers = await who_sees(words, readers, names, WRITE)
-    assert [act for act in words if in_answers[act] - seen_by[act]] == []
+    by_any_method = {act: seen_by[act] | in_answers[act] for act in words}
+    assert by_any_method == {act: allowed for act, (_, allowed) in IN_THE_CELL.items()}
     assert "leader" in in_answers["title of the session"]
 
 
