@@ -20,13 +20,16 @@ def run(*command: str | Path) -> str:
 
 
 def media(folder: Path) -> tuple[Path, Path]:
-    """Generates 20-second video and audio files for the pion client to publish."""
+    """Generates video and audio files for the pion client to publish.
+
+    They outlast a test, because the vendor's client plays a file only once.
+    """
     picture, sound = folder / "picture.ivf", folder / "sound.ogg"
     ffmpeg = ("ffmpeg", "-v", "error", "-f", "lavfi")
     vp8 = ("-c:v", "libvpx", "-b:v", "200k", "-g", "10", "-deadline", "realtime")
-    run(*ffmpeg, "-i", "testsrc2=size=320x180:rate=10", "-t", "20", *vp8, picture)
-    opus = ("-ac", "2", "-c:a", "libopus", "-page_duration", "20000")
-    run(*ffmpeg, "-i", "sine=frequency=500:sample_rate=48000", "-t", "20", *opus, sound)
+    run(*ffmpeg, "-i", "testsrc2=size=320x180:rate=10", "-t", "300", *vp8, picture)
+    opus = ("-ac", "2", "-c:a", "libopus", "-compression_level", "0", "-page_duration", "20000")
+    run(*ffmpeg, "-i", "sine=frequency=500:sample_rate=48000", "-t", "300", *opus, sound)
     return picture, sound
 
 
