@@ -3,6 +3,7 @@
 from server.base.confined.frames import pack, unpack
 from server.base.confined.runner import Job, Limits, decode
 from server.base.errors import BadInput, TooLarge
+from server.base.sizes import MB
 from server.documents.papers.limits import MAX_PAGES, MAX_PDF, MAX_PHOTOS, MAX_PIXELS
 
 RENDERER = "server.documents.papers.render_subprocess"
@@ -17,15 +18,16 @@ _MOST = {  # as the refusals state them; the others state the number of pages
 }
 
 
-async def render_attachment(files: list[bytes]) -> tuple[bytes, list[bytes]]:
+async def render_attachment(files: list[bytes], count: int = 0) -> tuple[bytes, list[bytes]]:
     """Returns the upload as a PDF, and each page as WebP of at most 60 KB.
 
-    `files` is one PDF, kept unchanged, or photographs. Raises BadInput if they are unusable,
+    `files` is one PDF, kept unchanged, or photographs. With `count`, tall pages are drawn smaller
+    or blank images follow, so that there are that many. Raises BadInput if the files are unusable,
     TooLarge, or Unavailable if the renderer cannot start or the machine is busy.
     """
     if sum(map(len, files)) > MAX_PDF:
-        raise TooLarge(limit=f"{MAX_PDF // 1024 // 1024} MB")
-    answer = await decode(Job([RENDERER], LIMITS, pack(files)))
+        raise TooLarge(limit=f"{MAX_PDF // MB} MB")
+    answer = await decode(Job([RENDERER, str(count)], LIMITS, pack(files)))
     first, *pages = unpack(answer) or [b""]
     if not 0 < len(pages) <= MAX_PAGES:
         code = next((code for code in _REFUSALS if code.encode() == first), "pdf_broken")

@@ -3,6 +3,7 @@
 Standard input carries the files, each prefixed by its length in 4 bytes: one PDF, or
 photographs, which become the pages of a PDF. Standard output carries, framed in the same
 way, the code of a refusal alone, or the PDF (empty if it is the uploaded one) and each page.
+The argument is the number of page images to make, or 0 for as many as suit the pages.
 """
 
 import io
@@ -20,7 +21,7 @@ from server.base.confined.frames import pack, unpack
 from server.base.confined.machine_errors import machine_error
 from server.documents.papers.contrast import ON_LIGHT
 from server.documents.papers.limits import MAX_PAGES, MAX_PHOTOS
-from server.documents.papers.pdf.page_pictures import pictures_of
+from server.documents.papers.pdf.page_pictures import CUT_LENGTH, WIDTH, pictures_of
 from server.documents.papers.pictures import (
     RejectedFile,
     pictures_to_pdf,
@@ -72,9 +73,9 @@ def photos_to_pdf(files: list[bytes]) -> bytes:
     return pictures_to_pdf(files)
 
 
-def render_pages(pdf: pypdfium2.PdfDocument, *, cut: bool) -> Iterator[Image.Image]:
-    """Renders each page as an image. With `cut`, very tall pages are split, up to MAX_PAGES."""
-    spare = MAX_PAGES - len(pdf) if cut else 0
+def render_pages(pdf: pypdfium2.PdfDocument, most: int = MAX_PAGES) -> Iterator[Image.Image]:
+    """Renders each page as an image. Very tall pages are split, up to `most` images in all."""
+    spare = most - len(pdf)
     try:
         for page in pdf:
             parts = pictures_of(page, spare)
@@ -172,15 +173,19 @@ SCAN = len(COLOURS)  # the first step for a scanned page
 def main() -> None:
     Image.MAX_IMAGE_PIXELS = None  # `pictures` has its own limit, which a JPEG meets when reduced
     output = sys.stdout.buffer
+    count = int(sys.argv[1])
     try:
         files = unpack(sys.stdin.buffer.read())
         combined_pdf = b"" if len(files) == 1 and is_pdf(files[0]) else photos_to_pdf(files)
         pdf = open_pdf(combined_pdf or files[0])
         packer = PageCompressor()
-        pictures = [packer.compress(page) for page in render_pages(pdf, cut=not combined_pdf)]
+        most = len(pdf) if combined_pdf else count or MAX_PAGES
+        pictures = [packer.compress(page) for page in render_pages(pdf, most)]
     except RejectedFile as refusal:
         if machine_error(refusal):
             raise
         output.write(pack([str(refusal).encode()]))
         return
+    while len(pictures) < count:
+        pictures.append(packer.compress(Image.new("RGB", (WIDTH, CUT_LENGTH), "white")))
     output.write(pack([combined_pdf, *pictures]))

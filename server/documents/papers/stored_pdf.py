@@ -37,16 +37,20 @@ log = structlog.get_logger()
 
 async def published_blob(services: CoreServices, paper_id: str) -> str:
     """Returns the name of the readers' PDF, and checks the file if needed. Raises NotFound."""
-    async with _locks.setdefault(paper_id, asyncio.Lock()):
-        try:
-            copy = await services.blobs.get(visible_blob(paper_id))
-        except BlobMissing:
-            copy = await check_file(services, paper_id)
+    copy = await _readers_copy(services, paper_id)
     return visible_blob(paper_id) if copy else file_blob(paper_id)
 
 
 async def published_pdf(services: CoreServices, paper_id: str) -> bytes:
-    return await _get(services, await published_blob(services, paper_id))
+    return await _readers_copy(services, paper_id) or await _get(services, file_blob(paper_id))
+
+
+async def _readers_copy(services: CoreServices, paper_id: str) -> bytes:
+    async with _locks.setdefault(paper_id, asyncio.Lock()):
+        try:
+            return await services.blobs.get(visible_blob(paper_id))
+        except BlobMissing:
+            return await check_file(services, paper_id)
 
 
 async def check_file(services: CoreServices, paper_id: str) -> bytes:
@@ -91,9 +95,9 @@ async def _office_text(services: CoreServices, paper_id: str) -> PaperText | Non
 
 async def _replace_pages(services: CoreServices, paper_id: str, pdf: bytes, count: int) -> None:
     _, pages = await render_attachment([pdf])
-    # A tall page may now be cut elsewhere. The log has the old count, and no old image may stay.
-    pages += pages[-1:] * (count - len(pages))
-    for number, page in enumerate(pages[:count], 1):
+    if len(pages) != count:  # a tall page is now cut elsewhere, and the log has the old count
+        _, pages = await render_attachment([pdf], count)
+    for number, page in enumerate(pages, 1):
         await services.blobs.put(page_blob(paper_id, number), page)
 
 

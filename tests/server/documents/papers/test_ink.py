@@ -107,7 +107,7 @@ def test_doubt_on_a_tall_page_refers_to_its_page_picture() -> None:
     (doubt,) = pdf_text(pdf).blocks[1].doubts
     assert doubt.page
     assert doubt.box
-    shown = list(render_pages(open_pdf(pdf), cut=True))[doubt.page - 1]
+    shown = list(render_pages(open_pdf(pdf)))[doubt.page - 1]
     left, top, right, bottom = doubt.box
     middle = int((left + right) / 2 * shown.width), int((top + bottom) / 2 * shown.height)
     assert shown.getpixel(middle) == (61, 153, 112)

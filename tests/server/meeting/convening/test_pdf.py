@@ -143,12 +143,9 @@ async def test_very_tall_page_is_split_into_full_width_images() -> None:
     assert (len(sizes), sum(height for _, height in sizes)) == (6, 6000)
 
 
-def test_tall_page_is_shrunk_instead_of_split_if_page_limit_would_be_exceeded(
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
-    monkeypatch.setattr(render_subprocess, "MAX_PAGES", 8)
+def test_tall_page_is_shrunk_instead_of_split_if_page_limit_would_be_exceeded() -> None:
     pdf = render_subprocess.open_pdf(by_hand(2, box="0 0 390 2000"))
-    widths = [page.width for page in render_subprocess.render_pages(pdf, cut=True)]
+    widths = [page.width for page in render_subprocess.render_pages(pdf, 8)]
     assert widths[:-1] == [WIDTH] * 4
     assert widths[-1] < WIDTH
 
@@ -224,7 +221,7 @@ def text_page(looks: tuple[tuple[str, str], ...], words: int) -> Image.Image:
         source += f'#block(fill: rgb("{fill}"), height: {BAND}pt, width: 200pt, inset: 9pt,'
         source += f' text(15pt, rgb("{colour}"))[ngày 20 tháng Chạp])\n'
     pdf = render_subprocess.open_pdf(typeset(f"{source}#text(13pt, lorem({words}))"))
-    return next(render_subprocess.render_pages(pdf, cut=False))
+    return next(render_subprocess.render_pages(pdf, len(pdf)))
 
 
 @pytest.mark.parametrize("words", [20, 1100], ids=["sparse", "full"])

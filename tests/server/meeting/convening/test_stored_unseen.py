@@ -119,6 +119,26 @@ async def test_file_that_cannot_be_checked_is_replaced_by_its_page_images(cell: 
     assert pypdfium2.PdfDocument(copy)[0].get_size() == pytest.approx((595, 842), rel=0.01)
 
 
+@pytest.mark.parametrize("count", [1, 2, 9])
+async def test_tall_page_stays_whole_in_the_logged_number_of_images(cell: Cell, count: int) -> None:
+    tall = pypdfium2.PdfDocument(
+        pdf(f"{OPENING} {line(NAME, state='1 g')} 1 0 0 rg 0 -2400 595 99 re f")
+    )
+    tall[0].set_mediabox(0, -2400, 595, 842)
+    tall.save(data := io.BytesIO())
+    ids = await stored_unchecked(cell, data.getvalue(), OFFICE_TEXT)
+    services = cell.desk.services
+    await services.database.write(lambda conn: conn.execute(update(document).values(pages=count)))
+    await finish_job(cell)
+    red_feet = 0
+    for number in range(1, count + 1):
+        stored = await services.blobs.get(f"document/{ids['document_id']}/{number}.webp")
+        page = Image.open(io.BytesIO(stored)).convert("RGB")
+        red, green, _ = page.getpixel((page.width // 2, page.height - 9))
+        red_feet += red > 200 > green
+    assert red_feet == 1
+
+
 async def test_damaged_file_is_not_judged(cell: Cell) -> None:
     ids = await stored_unchecked(cell, DARK_ON_BLACK, OFFICE_TEXT)
     await cell.desk.services.blobs.put(f"document/{ids['document_id']}/file.pdf", b"rot")
