@@ -34,7 +34,7 @@ HANGS_AFTER = 90.0  # seconds without a report of the media process
 FAREWELL = 30.0  # seconds that the last prompts may take
 SAME_KEYS_WITHIN = 5.0  # seconds between a key's RTP event and its SIP INFO
 MAX_UNSENT = 64  # reports
-RECEIVE_BUFFER = 1 << 20  # bytes; a keyframe arrives between two polls
+RECEIVE_BUFFER = MB  # a keyframe arrives between two polls
 log = structlog.get_logger()
 
 

@@ -22,6 +22,7 @@ from starlette.websockets import WebSocket
 from server.base.errors import BadInput, Refused, TooLarge, TooSlow
 from server.base.interface_text import translate_model
 from server.base.model import Model
+from server.base.sizes import MB
 from server.base.texts import UnknownText, say
 from server.base.threads import in_thread_pool
 from server.http.authenticate import SAFE, authenticate, check_origin
@@ -46,7 +47,7 @@ from signaling.shared.metrics_auth import has_token
 from signaling.shared.sockets import close, reporting_failure
 from voting.translatable import join
 
-LARGE = 1024 * 1024  # bytes; a sender may have only a few larger requests in flight
+LARGE = MB  # a sender may have only a few larger requests in flight
 BODY_GRACE_SECONDS = 30.0  # for any request body; a large one gets more by its size
 MIN_BODY_RATE = 1024  # bytes a second: even a fishing boat's connection is faster
 COMPRESS_IN_THREAD_FROM = 256 * 1024  # bytes, some five milliseconds of work
@@ -291,7 +292,7 @@ def authenticate_scraper(services: Services, request: Request) -> Principal:
 
 
 def size_text(size: int) -> str:
-    return f"{size // 1024} KB" if size < 1024 * 1024 else f"{size // 1024 // 1024} MB"
+    return f"{size // 1024} KB" if size < MB else f"{size // MB} MB"
 
 
 async def http_problem(request: Request, error: Exception) -> Response:

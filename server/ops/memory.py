@@ -11,6 +11,8 @@ import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 
+from server.base.sizes import MB
+
 CHECK_SECONDS = 5.0
 BUSY_SHARE = 0.25  # of one core; a busier process would soon need the memory again
 # The parameters of mallopt(3).
@@ -19,7 +21,7 @@ M_MMAP_THRESHOLD = -3
 M_ARENA_MAX = -8
 MAX_ARENAS = 2  # by default each thread gets an arena, whose free space no other thread uses
 # By default both thresholds rise with the largest block that was freed, to 32 and 64 MB.
-MMAP_THRESHOLD_BYTES = 1024 * 1024
+MMAP_THRESHOLD_BYTES = MB
 TRIM_THRESHOLD_BYTES = 2 * MMAP_THRESHOLD_BYTES
 
 _libc = ctypes.CDLL(None)

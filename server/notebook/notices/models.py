@@ -8,6 +8,7 @@ from pydantic import AwareDatetime, Field
 
 from server.base.interface_text import InterfaceText
 from server.base.model import Model
+from server.base.sizes import MB
 from server.base.user_text import OneLine, Paragraphs
 from server.store.federation.dispatch_models import (
     MAX_DISPATCH_TEXT,
@@ -18,7 +19,7 @@ from server.store.federation.dispatch_models import (
 )
 
 MAX_FILES = 10  # of one notice
-MAX_REPORT_BYTES = 1024 * 1024
+MAX_REPORT_BYTES = MB
 
 
 class Notice(Model):

@@ -1,5 +1,6 @@
 """Routes for notices to members."""
 
+from server.base.sizes import MB
 from server.documents.papers.limits import MAX_PDF
 from server.http.rate_limits import HEAVY_RATE, PEER_RATE
 from server.http.routing import Route, Who
@@ -19,7 +20,7 @@ ROUTES = [
     Route("POST", "/api/cells/{cell_id}/notice-previews", Who.CELL_LEADER, preview_enclosure, max_body=MAX_PDF + 256 * 1024, rate=HEAVY_RATE),
     Route("POST", "/api/cells/{cell_id}/notice-files", Who.CELL_LEADER, files.upload_file, max_body=MAX_PDF + 256 * 1024, rate=HEAVY_RATE),
     Route("GET", "/api/officer/notices", Who.OFFICER, committee_api.list_sent),
-    Route("POST", "/api/officer/notices", Who.OFFICER, committee_api.send, max_body=1024 * 1024, rate=HEAVY_RATE),
+    Route("POST", "/api/officer/notices", Who.OFFICER, committee_api.send, max_body=MB, rate=HEAVY_RATE),
     Route("GET", "/api/officer/notices/{notice_id}/readers", Who.OFFICER, committee_api.list_readers),
     Route("POST", "/api/officer/notices/{notice_id}/remind", Who.OFFICER, committee_api.remind, rate=HEAVY_RATE),
     Route("POST", "/api/officer/notices/{notice_id}/withdraw", Who.OFFICER, committee_api.withdraw, rate=HEAVY_RATE),

@@ -14,10 +14,11 @@ from datetime import date
 from pathlib import Path
 from typing import IO
 
+from server.base.sizes import MB
 from server.ops.backup.encryption import BackupKey, decrypted_size
 from signaling.shared import durable
 
-CHUNK = 1 << 20  # bytes
+CHUNK = MB
 REREAD_BYTES = 2 * 1024**3  # of old files in one night, while that takes at most MAX_NIGHTS
 MAX_NIGHTS = 32
 

@@ -1,11 +1,12 @@
 """Routes for importing an organisation's list and inviting its members."""
 
 from server.accounts.people.lists.organisation import MAX_FILE
+from server.base.sizes import MB
 from server.http.rate_limits import HEAVY_RATE, IMPORT_RATE, PEER_RATE, PREVIEW_RATE
 from server.http.routing import Route, StepUp, Who
 from server.ops.onboarding import api, cell_access, cell_enrolment, cell_inviting, first_steps
 
-MAX_LEADERS_FILE = 5 * 1024 * 1024
+MAX_LEADERS_FILE = 5 * MB
 
 ROUTES = [
     Route("GET", "/api/admin/first-steps", Who.ADMINISTRATOR, first_steps.show_first_steps),
