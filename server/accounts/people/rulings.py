@@ -48,8 +48,10 @@ def record(conn: Connection, actor: Actor, tree: Tree, body_id: str, body: Rulin
     new_rulings = [
         _parse_ruling(setting, rules_at(since), body.binding) for setting in body.settings
     ]
-    _require_open(conn, tree, body_id, max(since, actor.today), new_rulings)
-    notices = []
+    day = max(since, actor.today)
+    _require_open(conn, tree, body_id, day, new_rulings)
+    before = rulings.rules_on(conn, day, body_id)
+    entered = []
     for rule, value in new_rulings:
         row = RulingRow(
             id=actor.new_id(),
@@ -62,8 +64,10 @@ def record(conn: Connection, actor: Actor, tree: Tree, body_id: str, body: Rulin
             body_id=body_id,
             binding=body.binding,
         )
-        if notice := _enter(conn, actor, tree, rule, row):
-            notices.append(notice)
+        _enter(conn, actor, tree, rule, row)
+        entered.append((rule, row))
+    after = rulings.rules_on(conn, day, body_id)
+    notices = [notice for rule, row in entered if (notice := _notice(rule, row, before, after))]
     notify_of_document(conn, _recipients(conn, actor, tree, body_id), notices, actor.now)
     verdicts.mark_undecided_stale(conn)
 
@@ -98,19 +102,21 @@ def _require_open(
             )
 
 
-def _enter(
-    conn: Connection, actor: Actor, tree: Tree, rule: Rule, row: RulingRow
-) -> RuleNotice | None:
-    """Stores and logs one rule's ruling. Returns what leaders must be told of it."""
-    before = _value_on(conn, actor, row)
+def _enter(conn: Connection, actor: Actor, tree: Tree, rule: Rule, row: RulingRow) -> None:
+    """Stores and logs one rule's ruling."""
     rulings.create_ruling(conn, row)
-    words = _notice_params(rule, row)
-    subject = _audit_subject(tree, row, say("people.ruling_audit", **words))
+    subject = _audit_subject(tree, row, say("people.ruling_audit", **_notice_params(rule, row)))
     actor.audit(
         conn, "rule.decide", say("ruling.binding", subject=subject) if row.binding else subject
     )
-    if _value_on(conn, actor, row) != before:
-        return RuleNotice("rule_changed", words | {"before": format_value(rule.key, before)})
+
+
+def _notice(rule: Rule, row: RulingRow, before: RuleSet, after: RuleSet) -> RuleNotice | None:
+    """Returns what leaders must be told of a ruling, given the rules around its document."""
+    words = _notice_params(rule, row)
+    old_value = before.rule(row.key).value
+    if after.rule(row.key).value != old_value:
+        return RuleNotice("rule_changed", words | {"before": format_value(rule.key, old_value)})
     # A binding ruling may change the value of a body below.
     return RuleNotice("ruling_received", words) if row.binding else None
 
