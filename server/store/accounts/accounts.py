@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import CompoundSelect, Connection, delete, func, insert, select, update
+from sqlalchemy import CompoundSelect, Connection, bindparam, delete, func, insert, select, update
 
 from server.base.keys import new_id
 from server.store import revocations
@@ -30,13 +30,16 @@ from server.store.tables.messages import NoticeRow, notice
 from server.store.tables.people import cell as cell_table
 from server.store.tables.people import role
 
+_BY_ID = select(account).where(account.c.id == bindparam("id"))
+_NAME = _BY_ID.with_only_columns(account.c.name)
+
 
 def by_id(conn: Connection, account_id: str) -> AccountRow | None:
-    return fetch_first(conn, AccountRow, select(account).where(account.c.id == account_id))
+    return fetch_first(conn, AccountRow, _BY_ID, {"id": account_id})
 
 
 def name_of(conn: Connection, account_id: str | None) -> str:
-    return conn.execute(select(account.c.name).where(account.c.id == account_id)).scalar() or ""
+    return conn.scalar(_NAME, {"id": account_id}) or ""
 
 
 def set_password(conn: Connection, account_id: str, password_hash: str) -> None:

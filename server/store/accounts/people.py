@@ -4,15 +4,26 @@ import json
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import asdict, dataclass
 from datetime import date, datetime
-from typing import Any, Literal
+from typing import Literal
 
-from sqlalchemy import Connection, case, delete, exists, func, insert, select, update
+from sqlalchemy import (
+    Connection,
+    Label,
+    bindparam,
+    case,
+    delete,
+    exists,
+    func,
+    insert,
+    select,
+    update,
+)
 
 from server.base.names import stored_phone_forms
 from server.store import key_values, revocations
 from server.store.accounts import member_periods
 from server.store.columns import tables_tagged
-from server.store.rows import Values, fetch_all, fetch_first, is_referenced
+from server.store.rows import KEYS, Values, fetch_all, fetch_first, is_referenced
 from server.store.tables.accounts import (
     AccountRow,
     account,
@@ -46,23 +57,23 @@ class CountedCell(CellRow):
     probationary: int
 
 
+def _count_of(kind: str) -> Label[int]:
+    return func.coalesce(func.sum(case((member.c.kind == kind, 1), else_=0)), 0).label(kind)
+
+
+# Prebuilt, like the others here: most requests run them, and building costs more than running.
+_CELLS = (
+    select(cell, _count_of("official"), _count_of("probationary"))
+    .select_from(cell.outerjoin(member, (member.c.cell_id == cell.c.id) & _OWN))
+    .group_by(cell.c.id)
+)
+_CELLS_BY_ID = _CELLS.where(cell.c.id.in_(KEYS))
+
+
 def cells(conn: Connection, only: Iterable[str] | None = None) -> Sequence[CountedCell]:
-    query = (
-        select(
-            cell,
-            func.coalesce(func.sum(case((member.c.kind == "official", 1), else_=0)), 0).label(
-                "official"
-            ),
-            func.coalesce(func.sum(case((member.c.kind == "probationary", 1), else_=0)), 0).label(
-                "probationary"
-            ),
-        )
-        .select_from(cell.outerjoin(member, (member.c.cell_id == cell.c.id) & _OWN))
-        .group_by(cell.c.id)
-    )
-    if only is not None:
-        query = query.where(cell.c.id.in_(list(only)))
-    return fetch_all(conn, CountedCell, query)
+    if only is None:
+        return fetch_all(conn, CountedCell, _CELLS)
+    return fetch_all(conn, CountedCell, _CELLS_BY_ID, {"keys": list(only)})
 
 
 def cell_by_id(conn: Connection, cell_id: str) -> CountedCell | None:
@@ -101,36 +112,37 @@ class MemberWithFactor(MemberRow):
     has_factor: bool  # a confirmed second factor other than recovery codes
 
 
+_HAS_FACTOR = exists().where(
+    factor.c.account_id == member.c.account_id,
+    factor.c.confirmed_at.is_not(None),
+    factor.c.revoked_at.is_(None),
+    factor.c.kind != "recovery",
+)
+_MEMBERS = select(member, _HAS_FACTOR.label("has_factor")).order_by(
+    member.c.created_at, member.c.id
+)
+_MEMBER = _MEMBERS.where(member.c.id == bindparam("id"))
+_MEMBERS_OF_CELL = _MEMBERS.where(member.c.cell_id == bindparam("cell"))
+_CURRENT_MEMBERS = _MEMBERS_OF_CELL.where(CURRENT)
+
+
 def members(conn: Connection, cell_id: str) -> Sequence[MemberWithFactor]:
     """Returns every member the cell ever had, former ones too."""
-    return fetch_all(conn, MemberWithFactor, _members().where(member.c.cell_id == cell_id))
+    return fetch_all(conn, MemberWithFactor, _MEMBERS_OF_CELL, {"cell": cell_id})
 
 
 def current_members(conn: Connection, cell_id: str) -> Sequence[MemberWithFactor]:
-    query = _members().where(member.c.cell_id == cell_id, CURRENT)
-    return fetch_all(conn, MemberWithFactor, query)
+    return fetch_all(conn, MemberWithFactor, _CURRENT_MEMBERS, {"cell": cell_id})
 
 
 def member_by_id(conn: Connection, member_id: str) -> MemberWithFactor | None:
-    return fetch_first(conn, MemberWithFactor, _members().where(member.c.id == member_id))
+    return fetch_first(conn, MemberWithFactor, _MEMBER, {"id": member_id})
 
 
 def member_by_phone(conn: Connection, cell_id: str, phone: str) -> MemberWithFactor | None:
     has_phone = member.c.phone.in_(stored_phone_forms(phone))
-    query = (
-        _members().where(member.c.cell_id == cell_id, has_phone).order_by(member.c.phone != phone)
-    )
-    return fetch_first(conn, MemberWithFactor, query)
-
-
-def _members() -> Any:
-    has_factor = exists().where(
-        factor.c.account_id == member.c.account_id,
-        factor.c.confirmed_at.is_not(None),
-        factor.c.revoked_at.is_(None),
-        factor.c.kind != "recovery",
-    )
-    return select(member, has_factor.label("has_factor")).order_by(member.c.created_at, member.c.id)
+    query = _MEMBERS_OF_CELL.where(has_phone).order_by(member.c.phone != phone)
+    return fetch_first(conn, MemberWithFactor, query, {"cell": cell_id})
 
 
 def create_member(conn: Connection, values: Values, day: date | None = None) -> None:
@@ -211,9 +223,14 @@ def members_of_account(conn: Connection, account_id: str) -> Sequence[MemberRow]
     return fetch_all(conn, MemberRow, query)
 
 
+_BY_PHONE = (
+    select(account).where(account.c.phone.in_(KEYS)).order_by(account.c.phone != bindparam("typed"))
+)
+
+
 def account_by_phone(conn: Connection, phone: str) -> AccountRow | None:
-    query = select(account).where(account.c.phone.in_(stored_phone_forms(phone)))
-    return fetch_first(conn, AccountRow, query.order_by(account.c.phone != phone))
+    forms = list(stored_phone_forms(phone))
+    return fetch_first(conn, AccountRow, _BY_PHONE, {"keys": forms, "typed": phone})
 
 
 def create_account(conn: Connection, account_id: str, phone: str, name: str, now: datetime) -> None:
@@ -226,10 +243,16 @@ def change_account(conn: Connection, account_id: str, phone: str, name: str) -> 
     conn.execute(update(account).where(account.c.id == account_id).values(phone=phone, name=name))
 
 
+_ROLES = (
+    select(role)
+    .where(role.c.account_id.in_(KEYS), role.c.ended_at.is_(None))
+    .order_by(role.c.granted_at)
+)
+
+
 def roles_of(conn: Connection, account_ids: Iterable[str]) -> Sequence[RoleRow]:
     """Returns the current roles of these accounts, oldest first."""
-    query = select(role).where(role.c.account_id.in_(list(account_ids)), role.c.ended_at.is_(None))
-    return fetch_all(conn, RoleRow, query.order_by(role.c.granted_at))
+    return fetch_all(conn, RoleRow, _ROLES, {"keys": list(account_ids)})
 
 
 def roles_in_body(conn: Connection, body_id: str) -> list[RoleRow]:

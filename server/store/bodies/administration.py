@@ -5,12 +5,12 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from typing import Any
 
-from sqlalchemy import CompoundSelect, Connection, delete, exists, func, select, update
+from sqlalchemy import CompoundSelect, Connection, bindparam, delete, exists, func, select, update
 
 from server.base.tree import Cell, Tree
 from server.store.bodies.tree import OWN_BODY, bodies_of_role, body_of_cell, on_day, tree_on
 from server.store.columns import whole_schema
-from server.store.rows import fetch_all
+from server.store.rows import KEYS, fetch_all
 from server.store.tables.accounts import account, reset, sign_in
 from server.store.tables.bodies import body, body_parent, cell_body, tree_change
 from server.store.tables.federation import enrolment_code, peer
@@ -20,6 +20,17 @@ BODY_ADMINISTRATOR = "body_administrator"
 ADMINISTRATORS = ("administrator", BODY_ADMINISTRATOR)
 STAFF = ("officer", *ADMINISTRATORS)  # the roles that are held in a body, not in a cell
 ROLE_BODY = func.coalesce(role.c.body_id, OWN_BODY)
+# Prebuilt: every check of who controls an account runs them several times.
+_STAFF_ROLES = select(role.c.role, ROLE_BODY).where(
+    role.c.account_id == bindparam("account"), role.c.role.in_(STAFF), role.c.ended_at.is_(None)
+)
+_STAFF = (
+    select(account.c.id)
+    .join(role, role.c.account_id == account.c.id)
+    .where(role.c.role.in_(bindparam("roles", expanding=True)), role.c.ended_at.is_(None))
+    .where(ROLE_BODY.in_(KEYS), account.c.disabled.is_(False))
+)
+_ACTIVE_STAFF = _STAFF.where(account.c.password_hash.is_not(None))
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,23 +81,16 @@ def manages_cell(conn: Connection, account_id: str | None, cell: Cell, day: date
 
 def staff_roles(conn: Connection, account_id: str) -> list[tuple[str, str]]:
     """Returns (role, body id) for each of the account's officer and administrator roles."""
-    query = select(role.c.role, ROLE_BODY).where(
-        role.c.account_id == account_id, role.c.role.in_(STAFF), role.c.ended_at.is_(None)
-    )
-    return sorted((name, body_id) for name, body_id in conn.execute(query))
+    rows = conn.execute(_STAFF_ROLES, {"account": account_id})
+    return sorted((name, body_id) for name, body_id in rows)
 
 
 def staff_of(
     conn: Connection, roles: Collection[str], bodies: Collection[str], *, active: bool = False
 ) -> set[str]:
     """Returns the accounts with these roles in these Party bodies; `active` needs a password."""
-    query = (
-        select(account.c.id)
-        .join(role, role.c.account_id == account.c.id)
-        .where(role.c.role.in_(roles), role.c.ended_at.is_(None), ROLE_BODY.in_(bodies))
-        .where(account.c.disabled.is_(False))
-    )
-    return set(conn.scalars(query.where(account.c.password_hash.is_not(None)) if active else query))
+    query = _ACTIVE_STAFF if active else _STAFF
+    return set(conn.scalars(query, {"roles": list(roles), "keys": list(bodies)}))
 
 
 def administrators_over(conn: Connection, tree: Tree, body_id: str) -> set[str]:

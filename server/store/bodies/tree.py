@@ -81,12 +81,16 @@ def body_of_cell(conn: Connection, cell: Cell, day: date) -> str:
     return str(conn.scalar(_BODY_OF_CELL, {"peer": cell[0], "cell": cell[1], "day": day}))
 
 
+_BODIES_OF_ROLE = select(func.coalesce(role.c.body_id, OWN_BODY)).where(
+    role.c.account_id == bindparam("account"),
+    role.c.role == bindparam("name"),
+    role.c.ended_at.is_(None),
+)
+
+
 def bodies_of_role(conn: Connection, account_id: str, name: str) -> frozenset[str]:
     """Returns the Party bodies in which the account has this role; an unset body is the root."""
-    query = select(func.coalesce(role.c.body_id, OWN_BODY)).where(
-        role.c.account_id == account_id, role.c.role == name, role.c.ended_at.is_(None)
-    )
-    return frozenset(conn.scalars(query))
+    return frozenset(conn.scalars(_BODIES_OF_ROLE, {"account": account_id, "name": name}))
 
 
 def lock_tree(conn: Connection) -> None:

@@ -5,12 +5,23 @@ from dataclasses import asdict
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import CompoundSelect, Connection, Select, exists, func, insert, or_, select, update
+from sqlalchemy import (
+    CompoundSelect,
+    Connection,
+    Select,
+    bindparam,
+    exists,
+    func,
+    insert,
+    or_,
+    select,
+    update,
+)
 
 from server.store.accounts.accounts import close_request_notices
 from server.store.bodies.administration import ADMINISTRATORS
 from server.store.columns import tables_tagged
-from server.store.rows import fetch_all
+from server.store.rows import KEYS, fetch_all
 from server.store.tables.accounts import (
     ApprovalRow,
     ApprovalState,
@@ -72,16 +83,20 @@ def settle(
     return conn.execute(query.values(state=state, decided_by=by, decided_at=now)).rowcount == 1
 
 
-def _with_password(conn: Connection, account_ids: Select[Any]) -> set[str]:
+def _with_password(account_ids: Select[Any]) -> Select[Any]:
     usable = account.c.password_hash.is_not(None), account.c.disabled.is_(False)
-    query = select(account.c.id).where(account.c.id.in_(account_ids), *usable)
-    return set(conn.execute(query).scalars())
+    return select(account.c.id).where(account.c.id.in_(account_ids), *usable)
+
+
+_HOLDERS = select(role.c.account_id).where(role.c.role.in_(KEYS), role.c.ended_at.is_(None))
+_ACTIVE_IN_CELL = _with_password(_HOLDERS.where(role.c.cell_id == bindparam("cell")))
+_ACTIVE_WITHOUT_CELL = _with_password(_HOLDERS.where(role.c.cell_id.is_(None)))
 
 
 def active_holders(conn: Connection, roles: Collection[str], cell_id: str | None) -> set[str]:
     """Returns the enabled accounts with a password that hold one of the roles in the cell."""
-    role_conditions = role.c.role.in_(roles), role.c.ended_at.is_(None), role.c.cell_id == cell_id
-    return _with_password(conn, select(role.c.account_id).where(*role_conditions))
+    query = _ACTIVE_WITHOUT_CELL if cell_id is None else _ACTIVE_IN_CELL
+    return set(conn.scalars(query, {"keys": list(roles), "cell": cell_id}))
 
 
 def active_members(conn: Connection, cell_id: str) -> set[str]:
@@ -92,7 +107,7 @@ def active_members(conn: Connection, cell_id: str) -> set[str]:
         summons.c.member_id == member.c.id, summons.c.sent_at.is_not(None)
     )
     member_conditions = member.c.cell_id == cell_id, member.c.left_at.is_(None), was_summoned
-    return _with_password(conn, select(member.c.account_id).where(*member_conditions))
+    return set(conn.scalars(_with_password(select(member.c.account_id).where(*member_conditions))))
 
 
 def link_giver_ids(account_ids: Collection[str]) -> CompoundSelect[Any]:

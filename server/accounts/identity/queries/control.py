@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 from datetime import date
 
-from sqlalchemy import Connection, select
+from sqlalchemy import BindParameter, Connection, bindparam, select
 
 from server.accounts.identity.queries import approvals
 from server.base.account_control import Account, Entry, Giver, Power, Roles, may
@@ -21,19 +21,22 @@ from server.store.tables.people import MemberRow, member
 from voting.translatable import join
 
 MOST_NAMED = 3
+_ID: BindParameter[str] = bindparam("id")
+_LOCK = select(account_table.c.id).filter_by(id=_ID).with_for_update(key_share=True)
+_ENTRIES = (
+    select(member)
+    .where((member.c.account_id == _ID) | (member.c.waiting_account_id == _ID))
+    .order_by(member.c.id)
+)
 
 
 def lock(conn: Connection, account_id: str) -> None:
-    query = select(account_table.c.id).filter_by(id=account_id)
-    conn.execute(query.with_for_update(key_share=True))
+    conn.execute(_LOCK, {"id": account_id})
 
 
 def entries_of(conn: Connection, account_id: str) -> list[MemberRow]:
     """Returns all roster entries of an account, including former and pending ones."""
-    names_account = (member.c.account_id == account_id) | (
-        member.c.waiting_account_id == account_id
-    )
-    return fetch_all(conn, MemberRow, select(member).where(names_account).order_by(member.c.id))
+    return fetch_all(conn, MemberRow, _ENTRIES, {"id": account_id})
 
 
 def as_entries(rows: Iterable[MemberRow]) -> tuple[Entry, ...]:

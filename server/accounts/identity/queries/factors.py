@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Connection, func, insert, select, update
+from sqlalchemy import Connection, bindparam, func, insert, select, update
 
 from server.accounts.identity.tables import PasskeyRow, passkey
 from server.store import revocations
@@ -13,19 +13,20 @@ from server.store.accounts import accounts
 from server.store.rows import fetch_all, fetch_first
 from server.store.tables.accounts import FactorRow, factor, recovery_code
 
+_CONFIRMED = (
+    select(factor)
+    .where(
+        factor.c.account_id == bindparam("account"),
+        factor.c.confirmed_at.is_not(None),
+        factor.c.revoked_at.is_(None),
+    )
+    .order_by(factor.c.created_at, factor.c.id)
+)
+
 
 def confirmed(conn: Connection, account_id: str) -> Sequence[FactorRow]:
     """Returns the account's confirmed, unrevoked second factors, oldest first."""
-    query = (
-        select(factor)
-        .where(
-            factor.c.account_id == account_id,
-            factor.c.confirmed_at.is_not(None),
-            factor.c.revoked_at.is_(None),
-        )
-        .order_by(factor.c.created_at, factor.c.id)
-    )
-    return fetch_all(conn, FactorRow, query)
+    return fetch_all(conn, FactorRow, _CONFIRMED, {"account": account_id})
 
 
 def pending(conn: Connection, account_id: str, kind: str) -> FactorRow | None:
