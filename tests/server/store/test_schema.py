@@ -28,16 +28,6 @@ async def test_migrated_schema_matches_table_definitions(database: Database):
     assert await database.read(differences) == []
 
 
-async def test_database_with_outdated_schema_is_refused(bare_database: Database) -> None:
-    database = bare_database
-    with pytest.raises(SchemaBehind, match="chibo migrate"):
-        await database.read(require_current)
-    assert upgrade(database)
-    await database.read(require_current)
-    assert await database.read(current) == head()
-    assert not upgrade(database)
-
-
 async def test_overlong_string_insert_raises_on_sqlite_and_postgresql(database: Database):
     """SQLite ignores length limits, so the error would otherwise show only on PostgreSQL."""
 
@@ -68,10 +58,14 @@ async def test_integer_overflow_raises_bad_input(database: Database) -> None:
         await database.write(lambda conn: conn.execute(line))
 
 
-async def test_sign_ins_survive_passkey_migration(bare_database: Database) -> None:
+async def test_old_schema_is_refused_until_an_upgrade_that_keeps_sign_ins(bare_database: Database):
     database, now = bare_database, datetime.now(UTC)
     later = now + timedelta(hours=1)
+    with pytest.raises(SchemaBehind, match=r"schema none.*chibo migrate"):
+        await database.read(require_current)
     upgrade(database, "0010")
+    with pytest.raises(SchemaBehind, match="schema 0010"):
+        await database.read(require_current)
 
     def sign_in_as_before(conn: Connection) -> None:
         create_account(conn, "a", "0900000101", "Lò Văn Chung", now)
@@ -85,6 +79,9 @@ async def test_sign_ins_survive_passkey_migration(bare_database: Database) -> No
 
     await database.write(sign_in_as_before)
     assert upgrade(database)
+    await database.read(require_current)
+    assert await database.read(current) == head()
+    assert not upgrade(database)
     assert await database.read(sign_ins_by_token, ["hash"], now)
     assert await database.read(passkeys, "a") == []
 
