@@ -15,6 +15,7 @@ from tests.support.databases import with_schema
 from tests.support.desk import NOW, Desk
 from tests.support.log_observer import observing
 from tests.support.settings import SECRETS
+from tests.support.settling import Originals, Settled
 
 
 @pytest.fixture(autouse=True)
@@ -41,9 +42,30 @@ def logged_handlers(request: pytest.FixtureRequest) -> Iterator[None]:
 
 
 @pytest.fixture
-def desk_url() -> str:
-    """The database URL for the `desk` fixture; empty means SQLite in its data folder."""
-    return ""
+def site_url(request: pytest.FixtureRequest) -> str:
+    """An installation's database URL: empty for SQLite, unless the test uses `database_url`."""
+    on_both = "database_url" in request.fixturenames
+    return str(request.getfixturevalue("database_url")) if on_both else ""
+
+
+@pytest.fixture(scope="module")
+def originals(tmp_path_factory: pytest.TempPathFactory) -> Originals:
+    """Kept only for a module, so that their clocks stay close to the real time."""
+    return Originals(tmp_path_factory)
+
+
+@pytest.fixture
+def settled(
+    request: pytest.FixtureRequest, tmp_path: Path, site_url: str, originals: Originals
+) -> Settled:
+    """Copies only SQLite, and not under the marker `logs`, which also observes the set-up."""
+    anew = site_url.startswith("postgresql") or request.node.get_closest_marker("logs")
+    return Settled(tmp_path, site_url, None if anew else originals)
+
+
+@pytest.fixture
+def desk_url(site_url: str) -> str:
+    return site_url
 
 
 @pytest.fixture

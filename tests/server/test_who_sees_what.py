@@ -163,7 +163,6 @@ async def convene(village: Village, secretary: Browser, title: str) -> dict[str,
     return {"session_id": session_id, "item_id": saved["drafts"][0]["item_id"]}
 
 
-@pytest.mark.parametrize("database_url", [""], ids=["sqlite"])
 async def test_acts_of_a_member_reach_only_their_readers(village: Village) -> None:
     words = {act: said for act, (said, _) in IN_THE_CELL.items()}
     village.services.rate_limiter.enforced = False

@@ -31,7 +31,8 @@ ORIGIN = "http://localhost:8000"
 
 class Clock:
     def __init__(self) -> None:
-        self.now = dt.datetime.now(dt.UTC).replace(microsecond=0)
+        self.first = dt.datetime.now(dt.UTC).replace(microsecond=0)
+        self.now = self.first
 
     def __call__(self) -> dt.datetime:
         return self.now
@@ -47,6 +48,15 @@ class Browser:
         transport = httpx.ASGITransport(site.app, client=(address, 50000))
         self.http = httpx.AsyncClient(transport=transport, base_url=ORIGIN, timeout=30)
         self.csrf = ""
+        self._site = site
+        self._address = address
+
+    def __deepcopy__(self, copies: dict[int, Any]) -> Browser:
+        """Returns a browser with the same cookies, for the copy of its site."""
+        browser = Browser(copies[id(self._site)], self._address)
+        browser.http.cookies.update(self.http.cookies)
+        browser.csrf = self.csrf
+        return browser
 
     async def __call__(
         self, method: str, path: str, body: Any = None, **more: Any
@@ -82,6 +92,9 @@ class Site:
     async def running(self) -> AsyncIterator[Site]:
         async with self.app.router.lifespan_context(self.app):
             yield self
+
+    async def settle(self) -> None:
+        """Enters the people and cells that a subclass's tests start from."""
 
     def browser(self, address: str = "127.0.0.1") -> Browser:
         return Browser(self, address)

@@ -1,10 +1,10 @@
 """An installation with an administrator, a cell, its secretary and two members."""
 
 from collections.abc import AsyncIterator
-from pathlib import Path
 
 import pytest
 
+from tests.support.settling import Settled
 from tests.support.site import Site
 
 ADMINISTRATOR, SECRETARY, DEPUTY, MEMBER = "0900000131", "0900000101", "0900000102", "0900000105"
@@ -35,8 +35,6 @@ class Village(Site):
 
 
 @pytest.fixture
-async def village(tmp_path: Path, database_url: str) -> AsyncIterator[Village]:
-    site = Village(tmp_path, database_url)
-    async with site.running():
-        await site.settle()
+async def village(settled: Settled) -> AsyncIterator[Village]:
+    async with settled(Village) as site:
         yield site

@@ -50,6 +50,7 @@ async def test_addresses_in_one_ipv6_prefix_share_password_throttle(village: Vil
     assert (await elsewhere("POST", "/api/sign-in/password", guess)).status_code == 401
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_flood_throttles_only_anonymous_requests_from_that_address(
     village: Village, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -92,11 +92,6 @@ class Markers:
         return {self.places[int(number)] for number in re.findall(r"Z(\d{4})Z", text)}
 
 
-@pytest.fixture
-def desk_url(database_url: str) -> str:
-    return database_url
-
-
 async def download(desk: Desk) -> tuple[str, str]:
     """Returns the part that a person reads, and the JSON."""
     page = (await desk("GET", "/api/me/data")).body.decode()
@@ -115,6 +110,7 @@ def test_tables_that_name_nobody_have_no_column_for_a_person() -> None:
     assert [str(column) for column in columns if personal.search(column.name)] == []
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_download_holds_exactly_the_markers_that_the_member_may_read(desk: Desk) -> None:
     write = desk.services.database.write
     markers = await write(Markers)

@@ -100,8 +100,8 @@ def _pair_committee(conn: Connection, now: datetime) -> None:
 
 
 @pytest.fixture
-async def cell(tmp_path: Path, database_url: str) -> AsyncIterator[Cell]:
-    site = Site(tmp_path, database_url, CHIBO_SESSIONS_AT_ONCE="1")
+async def cell(tmp_path: Path, site_url: str) -> AsyncIterator[Cell]:
+    site = Site(tmp_path, site_url, CHIBO_SESSIONS_AT_ONCE="1")
     tokens = {f"p{n:02}": secrets.token_urlsafe(32) for n in range(1, 8)}
     async with site.running():
         site.services.rate_limiter.enforced = False
@@ -114,6 +114,7 @@ async def cell(tmp_path: Path, database_url: str) -> AsyncIterator[Cell]:
         yield Cell(site, browsers)
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_rehearsal_runs_without_quorum_and_leaves_no_data(cell: Cell) -> None:
     leader, read = cell.browsers[0], cell.site.services.database.read
     lists = ("/api/sessions", "/api/cells/cell1/calendar")
@@ -168,6 +169,7 @@ async def test_deputy_who_starts_rehearsal_chairs_it(cell: Cell) -> None:
     assert (await cell.shown(to=1))["i_chair"]
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_rehearsal_is_refused_by_routes_outside_meeting_room(cell: Cell) -> None:
     leader = cell.browsers[1]
     assert (await cell.start(by=1))["i_chair"]
@@ -246,6 +248,7 @@ async def test_leader_sees_latest_device_test_of_a_member_who_never_joined(cell:
     assert (await cell.browsers[2]("POST", path, {"outcome": "camera"})).is_client_error
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_device_test_makes_a_member_ready_and_spares_them_the_reminder(cell: Cell) -> None:
     secretary, access = cell.browsers[0], "/api/cells/cell1/access"
     for browser in cell.browsers[2:4]:

@@ -42,6 +42,7 @@ def test_every_credential_table_is_listed_as_revoked_or_exempt_at_take_over() ->
 
 
 @pytest.mark.parametrize("phone", [SECRETARY, ADMINISTRATOR])
+@pytest.mark.usefixtures("database_url")
 async def test_take_over_revokes_cookies_and_links_and_notifies_leaders(
     village: Village, phone: str
 ):

@@ -1,16 +1,14 @@
 """A province with two communes, set up over the API by the installation's administrator."""
 
 from collections.abc import AsyncIterator
-from pathlib import Path
 
 import pytest
 
 from tests.server.accounts.bodies.province import Province
+from tests.support.settling import Settled
 
 
 @pytest.fixture
-async def province(tmp_path: Path, database_url: str) -> AsyncIterator[Province]:
-    site = Province(tmp_path, database_url, CHIBO_KIND="committee")
-    async with site.running():
-        await site.settle()
+async def province(settled: Settled) -> AsyncIterator[Province]:
+    async with settled(Province, CHIBO_KIND="committee") as site:
         yield site

@@ -25,6 +25,7 @@ async def listed(browser: Browser, path: str = "/api/rules") -> Any:
     return next(rule for rule in (await browser.ok("GET", path))["rules"] if rule["key"] == LENGTH)
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_commune_ruling_applies_to_own_cells_but_cannot_loosen_province_rule(
     province: Province,
 ) -> None:

@@ -188,6 +188,7 @@ async def test_member_appointed_officer_keeps_one_account(province: Province) ->
     assert remaining["body_name"] == THA
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_staff_cannot_reset_member_account_without_the_cell(province: Province) -> None:
     admin, lost = province.admin, {"reason": "Mất điện thoại"}
     account, _ = await province.staff(province.tha, "officer", **PERSON)
@@ -200,6 +201,7 @@ async def test_staff_cannot_reset_member_account_without_the_cell(province: Prov
     assert await refusal(admin, "POST", f"{STAFF}/{account}/reset", lost) == "staff_reset_by_cell"
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_cell_is_notified_that_returning_member_had_password_reset(province: Province):
     admin, cell = province.admin, await province.cell("Chi bộ 1", province.tha)
     leader = await province.member(cell, "Lò Văn Chung", "0900000101")
@@ -217,6 +219,7 @@ async def test_cell_is_notified_that_returning_member_had_password_reset(provinc
     assert "cấp lại mật khẩu" in await province.told(leader["account_id"])
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_party_body_administrator_manages_only_own_subtree(province: Province) -> None:
     tha, nhung, decided = province.tha, province.nhung, province.decided
     base = await province.body("Đảng ủy Công an xã", tha)

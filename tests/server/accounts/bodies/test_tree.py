@@ -3,6 +3,8 @@
 from datetime import timedelta
 from typing import Any
 
+import pytest
+
 from server.accounts.bodies.queries import names_on
 from server.base.times import vietnam_day
 from server.store.bodies.tree import body_of_cell
@@ -26,6 +28,7 @@ def own(*cells: str) -> list[dict[str, str]]:
     return [{"cell_id": cell_id} for cell_id in cells]
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_invalid_body_tree_change_is_refused_without_effect(province: Province):
     root, tha, nhung, decided = province.root, province.tha, province.nhung, province.decided
     base = await province.body("Đảng ủy Công an xã", tha)
@@ -60,6 +63,7 @@ async def test_invalid_body_tree_change_is_refused_without_effect(province: Prov
     assert base not in await listed(province)
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_commune_history_survives_rename_merge_and_split(province: Province):
     admin, tha, nhung, decided = province.admin, province.tha, province.nhung, province.decided
     base = await province.body("Đảng ủy Công an xã", tha)
@@ -100,6 +104,7 @@ async def test_commune_history_survives_rename_merge_and_split(province: Provinc
     assert "thôi nhiệm vụ" in await province.told(keeper)
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_tree_change_that_widens_own_access_needs_approval(province: Province):
     admin, tha, nhung, now = province.admin, province.tha, province.nhung, province.clock()
     me = {"role": "officer", "name": "Mùa A Phong", "phone": "0900000100"}

@@ -13,6 +13,7 @@ from server.store.database import Connection
 from server.store.tables.meeting import session
 from tests.server.accounts.bodies.province import Province
 from tests.server.accounts.identity.links import enrol_app, use
+from tests.support.settling import Settled
 from tests.support.site import Browser
 
 SEN = {"name": "Lường Thị Sen", "phone": "0900000104", "kind": "official"}
@@ -104,8 +105,6 @@ async def decide(browser: Browser, *, approve: bool = True) -> None:
 
 
 @pytest.fixture
-async def communes(tmp_path: Path, database_url: str) -> AsyncIterator[Communes]:
-    site = Communes(tmp_path, database_url)
-    async with site.running():
-        await site.settle()
+async def communes(settled: Settled) -> AsyncIterator[Communes]:
+    async with settled(Communes) as site:
         yield site

@@ -69,6 +69,7 @@ async def test_other_commune_cannot_issue_credentials_for_account(communes: Comm
 
 
 @pytest.mark.logs("people.delete_member")
+@pytest.mark.usefixtures("database_url")
 async def test_cell_listing_member_without_consent_cannot_issue_credentials_later(
     communes: Communes,
 ) -> None:
@@ -244,6 +245,7 @@ async def test_new_cell_can_issue_card_for_admin_added_member_once_old_cell_is_l
     assert (await c.card()).status_code == 200
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_csv_import_of_existing_account_needs_consent(communes: Communes) -> None:
     sen, a = await communes.enrolled_in(communes.b), communes.a
     pasted = f"Họ và tên;Số điện thoại;Loại\n{SEN['name']};{SEN['phone']};CT"

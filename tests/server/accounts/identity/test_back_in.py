@@ -141,7 +141,6 @@ PAIRS = [
 ]
 
 
-@pytest.mark.parametrize("database_url", [""], ids=["sqlite"])  # the tests below use both
 @pytest.mark.parametrize(("phone", "ask", "come_in"), PAIRS)
 async def test_earlier_request_cannot_lock_out_who_is_back_in(
     village: Village,

@@ -88,6 +88,7 @@ async def test_two_leaders_let_only_the_waiting_browser_in(village: Village) -> 
 
 
 @pytest.mark.parametrize(("minutes_ahead", "is_logged"), [(5, True), (120, False)])
+@pytest.mark.usefixtures("database_url")
 async def test_wait_for_a_recovery_is_logged_if_it_may_last_into_a_session(
     village: Village, minutes_ahead: int, is_logged: bool
 ) -> None:
@@ -119,6 +120,7 @@ async def test_leader_who_types_the_code_second_is_told_so(village: Village) -> 
     await deputy.ok("POST", request, YES)
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_member_is_told_by_push_mail_and_sms_even_at_night(village: Village) -> None:
     await village.person(MEMBER, "Quàng Văn Thịnh")
     secretary, deputy = await leaders(village)
@@ -293,6 +295,7 @@ async def test_restore_ends_codes_and_links(village: Village) -> None:
 
 
 @pytest.mark.parametrize("kind", ["factor", "reset"])
+@pytest.mark.usefixtures("database_url")
 async def test_recovery_after_a_restore_keeps_no_card_revoked_before_it(village: Village, kind):
     secretary, deputy = await leaders(village)
     await secretary.ok("POST", f"{entry(village)}/card")
@@ -322,6 +325,7 @@ async def test_only_the_administrator_above_approves_for_a_sole_leader(communes:
     assert await communes.opened_by(await communes.come_in((await phone.progress())["link"])) == "a"
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_member_who_leads_another_cell_waits_for_that_cell(communes: Communes) -> None:
     b, c = communes.b, communes.c
     sen = await communes.enrolled_in(b)

@@ -34,6 +34,7 @@ async def logged(site: Village, pattern: str) -> list[str]:
     return await site.services.database.read(lambda conn: [r.action for r in conn.execute(query)])
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_only_activity_postpones_the_lock_and_only_the_factor_lifts_it(village: Village):
     page = await village.signed_in(ADMINISTRATOR)
     assert await report(page) == 900

@@ -156,6 +156,7 @@ async def test_withdrawn_ruling_makes_the_member_choose_a_password(village: Vill
         assert await refusal(browser, ALONE, answer) == "passkey_needs_password"
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_staff_role_ends_the_sign_in_and_needs_a_password(village: Village) -> None:
     browser, phone = await without_password(village)
     village.clock.forward(minutes=1)

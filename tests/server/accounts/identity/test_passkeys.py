@@ -85,6 +85,7 @@ async def test_adding_passkey_needs_step_up(village: Village) -> None:
     assert [factor["kind"] for factor in step["factors"]] == ["passkey", "totp"]
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_passkey_challenge_is_per_sign_in_single_use_and_expires(village: Village) -> None:
     phone = Phone()
     await record(await village.signed_in(SECRETARY), phone)
@@ -141,6 +142,7 @@ async def test_passkey_with_repeated_counter_is_refused_and_owner_is_notified(vi
     assert "có thể đã bị sao chép" in await told(secretary)
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_passkey_without_signature_counter_works_repeatedly(village: Village) -> None:
     phone = Phone()
     phone.counts = False

@@ -1,3 +1,5 @@
+import pytest
+
 from server.accounts.identity.installation import first_administrator_link
 from server.accounts.identity.queries import factors
 from tests.server.accounts.identity.links import NEW, enrol_app, token_of, use
@@ -156,6 +158,7 @@ async def test_same_person_cannot_request_and_approve_reset(village: Village) ->
     assert (answer.status_code, answer.json()["code"]) == (403, "second_person_needed")
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_first_administrator_registers_with_single_use_link(village: Village) -> None:
     database, config, keys = (
         village.services.database,

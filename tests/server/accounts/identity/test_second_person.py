@@ -124,6 +124,7 @@ async def test_member_invited_by_cell_is_made_deputy_without_second_approval(
     assert "Quàng Văn Thịnh nhiệm vụ phó bí thư" in await told(secretary)
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_admins_invitations_and_appointments_need_approval_once_cell_has_dues(
     village: Village, secretary: Browser
 ) -> None:
@@ -144,6 +145,7 @@ async def test_admins_invitations_and_appointments_need_approval_once_cell_has_d
     assert (answer["roles"], answer["roles_waiting"]) == ([], ["deputy"])
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_officer_assigning_self_to_cell_needs_approval_of_other_officer(village: Village):
     alone = await village.signed_in(ADMINISTRATOR)
     herself = await enter(village, alone, "Đinh Thị Vân", ADMINISTRATOR)

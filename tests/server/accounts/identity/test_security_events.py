@@ -99,6 +99,7 @@ async def test_member_sees_only_attempts_on_their_own_account(village: Village) 
     assert shown == [("signed_in", HOME), ("unfinished", AWAY), ("wrong_password", AWAY)]
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_refusal_is_answered_while_the_log_is_locked_or_broken(
     village: Village, monkeypatch: pytest.MonkeyPatch
 ) -> None:

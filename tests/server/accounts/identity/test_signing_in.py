@@ -89,6 +89,7 @@ async def test_second_factor_rotates_sign_in_token(village: Village) -> None:
     assert (await thief("GET", "/api/me")).status_code == 401
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_totp_code_is_single_use_under_concurrency(village: Village) -> None:
     browsers = [await password_given(village) for _ in range(4)]
     code = {"kind": "totp", "code": village.code(SECRETARY)}
@@ -157,6 +158,7 @@ async def test_password_guessing_throttles_only_the_guessing_address(village: Vi
     assert (await guesser("POST", "/api/sign-in/password", wrong)).status_code == 401
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_parallel_password_guesses_cannot_exceed_limit(village: Village) -> None:
     guesser = village.browser("10.0.0.66")
     wrong = {"phone": SECRETARY, "password": "đoán bừa một cái"}
@@ -166,6 +168,7 @@ async def test_parallel_password_guesses_cannot_exceed_limit(village: Village) -
 
 
 @pytest.mark.logs("identity.revoke_sign_in")
+@pytest.mark.usefixtures("database_url")
 async def test_user_can_list_and_revoke_own_sign_ins(village: Village) -> None:
     phone = await village.signed_in(SECRETARY)
     village.clock.forward(minutes=1)

@@ -54,6 +54,7 @@ async def mistype(village: Village, limit: slow.Limit, *key_parts: str) -> None:
     await village.services.database.write(tries)
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_address_throttle_message_suggests_another_network(village: Village) -> None:
     office, right = "10.0.0.1", {"phone": SECRETARY, "password": PASSWORD}
     await village.browser(office).ok("POST", "/api/sign-in/password", right)

@@ -126,6 +126,7 @@ async def test_list_of_factors_counts_the_unused_recovery_codes(village: Village
     assert (await factor_of(browser, "totp"))["recovery_codes_left"] is None
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_used_or_wrong_recovery_code_is_told_to_try_another(village: Village) -> None:
     codes = (await (await village.signed_in(ADMINISTRATOR)).ok("POST", CODES))["codes"]
     assert await code_signs_in(village, ADMINISTRATOR, codes[0])
@@ -229,6 +230,7 @@ async def test_reset_from_the_host_is_logged_and_told(village: Village, run) -> 
     assert not [entry for entry in entries if link_in(output).partition("#")[2] in entry.subject]
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_second_link_ends_the_first_and_each_lasts_a_day(village: Village, run) -> None:
     _, first = await run()
     _, second = await run()

@@ -14,16 +14,10 @@ def settings() -> dict[str, str]:
 
 
 @pytest.fixture
-def province_url() -> str:
-    """The database URL; empty means SQLite in the data folder."""
-    return ""
-
-
-@pytest.fixture
 async def province(
-    tmp_path: Path, province_url: str, settings: dict[str, str]
+    tmp_path: Path, site_url: str, settings: dict[str, str]
 ) -> AsyncIterator[Province]:
-    site = Province(tmp_path, province_url, **settings)
+    site = Province(tmp_path, site_url, **settings)
     async with site.running():
         await site.settle()
         yield site

@@ -1,5 +1,7 @@
 """A cell learns from its committee only which members have a trusted device."""
 
+import pytest
+
 from server.ops.onboarding.cell_enrolment import as_known_here, enrolled_members
 from server.ops.onboarding.cell_models import EnrolledMembers
 from server.oversight.enrolment.devices import hold_after_recovery
@@ -46,6 +48,7 @@ async def test_enrolment_from_before_a_recovery_is_marked(village: Village) -> N
     assert await marked() == []
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_phone_held_after_a_recovery_is_marked_until_checked(above: Committee) -> None:
     database = above.services.database
 

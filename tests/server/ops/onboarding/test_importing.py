@@ -35,44 +35,38 @@ def findings_of(checked: dict, severity: str) -> list[tuple[int, str]]:
     return [(row["line"], row["text"]) for row in findings if row["severity"] == severity]
 
 
-class TestOnBothDatabases:
-    @pytest.fixture
-    def province_url(self, database_url: str) -> str:
-        return database_url
+@pytest.mark.usefixtures("database_url")
+async def test_list_import_is_idempotent_and_updates_unused_accounts(province: Province) -> None:
+    await province.check(LIST)
+    assert await province.roster() == set()
+    assert await province.imported(LIST) == {
+        "bodies": 2,
+        "cells": 2,
+        "members": 9,
+        "offices": 3,
+    }
+    first = await province.roster()
+    assert len(first) == 9
+    assert {
+        ("Mường Tha", NAMES[AN], AN, "secretary"),
+        ("Nà Tấu", NAMES[GIANG], GIANG, None),
+    } < first
+    assert await province.imported(LIST) == {}
+    assert await province.roster() == first
 
-    async def test_list_import_is_idempotent_and_updates_unused_accounts(
-        self, province: Province
-    ) -> None:
-        await province.check(LIST)
-        assert await province.roster() == set()
-        assert await province.imported(LIST) == {
-            "bodies": 2,
-            "cells": 2,
-            "members": 9,
-            "offices": 3,
-        }
-        first = await province.roster()
-        assert len(first) == 9
-        assert {
-            ("Mường Tha", NAMES[AN], AN, "secretary"),
-            ("Nà Tấu", NAMES[GIANG], GIANG, None),
-        } < first
-        assert await province.imported(LIST) == {}
-        assert await province.roster() == first
-
-        swapped = LIST.replace(CUC, "x").replace(DUNG, CUC).replace(";x;", f";{DUNG};")
-        later = swapped.replace("Bí thư;CT", ";CT", 1).replace("Phó bí thư", "Bí thư")
-        later = later.replace("Xã Nà Tấu;Chi bộ 1;Lý A Giang", "Xã Mường Tha;Chi bộ 1;Lý A Giang")
-        counts = await province.imported(later)
-        assert counts == {"corrected": 2, "offices": 2, "moved": 1, "left": 1}
-        assert await province.roster() - first == {
-            ("Mường Tha", NAMES[CUC], DUNG, None),
-            ("Mường Tha", NAMES[DUNG], CUC, None),
-            ("Mường Tha", NAMES[AN], AN, None),
-            ("Mường Tha", NAMES[BINH], BINH, "secretary"),
-            ("Mường Tha", NAMES[GIANG], GIANG, None),
-        }
-        assert await province.imported(later) == {}
+    swapped = LIST.replace(CUC, "x").replace(DUNG, CUC).replace(";x;", f";{DUNG};")
+    later = swapped.replace("Bí thư;CT", ";CT", 1).replace("Phó bí thư", "Bí thư")
+    later = later.replace("Xã Nà Tấu;Chi bộ 1;Lý A Giang", "Xã Mường Tha;Chi bộ 1;Lý A Giang")
+    counts = await province.imported(later)
+    assert counts == {"corrected": 2, "offices": 2, "moved": 1, "left": 1}
+    assert await province.roster() - first == {
+        ("Mường Tha", NAMES[CUC], DUNG, None),
+        ("Mường Tha", NAMES[DUNG], CUC, None),
+        ("Mường Tha", NAMES[AN], AN, None),
+        ("Mường Tha", NAMES[BINH], BINH, "secretary"),
+        ("Mường Tha", NAMES[GIANG], GIANG, None),
+    }
+    assert await province.imported(later) == {}
 
 
 async def test_one_invalid_row_blocks_whole_import(province: Province) -> None:

@@ -35,43 +35,39 @@ def is_stored(token: str, folder: Path) -> bool:
     return any(token.encode() in path.read_bytes() for path in folder.rglob("*") if path.is_file())
 
 
-class TestOnBothDatabases:
-    @pytest.fixture
-    def province_url(self, database_url: str) -> str:
-        return database_url
+@pytest.mark.usefixtures("database_url")
+async def test_emailed_invitation_registers_member_and_progress_is_tracked(
+    province: Province, office: PostOffice, tmp_path: Path
+) -> None:
+    await province.imported(LIST)
+    office.refused["binh@example.org"] = "550 5.1.1 no such user"
+    reach = (await progress(province))["reach"]
+    assert {"way": "email", "leaders_only": True, "again": False, "n": 2} in reach
+    assert await invite(province, "email") == {"invited": 3, "more": False}
+    await send_all(province)
+    assert await stages(province) == {"in": 1, "sent": 2, "failed": 1, "uninvited": 6}
+    assert [row["n"] for row in (await progress(province))["failures"]] == [1]
+    token = token_for(office, "cuc")
+    assert not is_stored(token, tmp_path)
 
-    async def test_emailed_invitation_registers_member_and_progress_is_tracked(
-        self, province: Province, office: PostOffice, tmp_path: Path
-    ) -> None:
-        await province.imported(LIST)
-        office.refused["binh@example.org"] = "550 5.1.1 no such user"
-        reach = (await progress(province))["reach"]
-        assert {"way": "email", "leaders_only": True, "again": False, "n": 2} in reach
-        assert await invite(province, "email") == {"invited": 3, "more": False}
-        await send_all(province)
-        assert await stages(province) == {"in": 1, "sent": 2, "failed": 1, "uninvited": 6}
-        assert [row["n"] for row in (await progress(province))["failures"]] == [1]
-        token = token_for(office, "cuc")
-        assert not is_stored(token, tmp_path)
+    assert await use(province, token) == "ok"
+    phone = province.browser()
+    await phone.ok("POST", "/api/sign-in/password", {"phone": CUC, "password": NEW})
+    secret = (await phone.ok("POST", "/api/sign-in/totp"))["secret"]
+    code = {"kind": "totp", "code": pyotp.TOTP(secret).at(province.clock())}
+    await phone.ok("POST", "/api/sign-in/totp/confirm", code)
+    assert (await phone.ok("GET", "/api/me"))["name"] == "Vàng Thị Cúc"
 
-        assert await use(province, token) == "ok"
-        phone = province.browser()
-        await phone.ok("POST", "/api/sign-in/password", {"phone": CUC, "password": NEW})
-        secret = (await phone.ok("POST", "/api/sign-in/totp"))["secret"]
-        code = {"kind": "totp", "code": pyotp.TOTP(secret).at(province.clock())}
-        await phone.ok("POST", "/api/sign-in/totp/confirm", code)
-        assert (await phone.ok("GET", "/api/me"))["name"] == "Vàng Thị Cúc"
-
-        path = f"/api/admin/bodies/{await province.body_id('Mường Tha')}/absent"
-        absent = (await province.administrator("GET", path)).text.splitlines()[1:]
-        assert [row.split(",")[2] for row in absent] == [
-            '"Lò Văn An"',
-            '"Hà Thị Bình"',
-            '"Cà Văn Dũng"',
-        ]
-        assert (await invite(province, "email"))["invited"] == 1
-        assert (await invite(province, "email", again=True))["invited"] == 2
-        assert await use(province, token_for(office, "an")) == "link_unknown"
+    path = f"/api/admin/bodies/{await province.body_id('Mường Tha')}/absent"
+    absent = (await province.administrator("GET", path)).text.splitlines()[1:]
+    assert [row.split(",")[2] for row in absent] == [
+        '"Lò Văn An"',
+        '"Hà Thị Bình"',
+        '"Cà Văn Dũng"',
+    ]
+    assert (await invite(province, "email"))["invited"] == 1
+    assert (await invite(province, "email", again=True))["invited"] == 2
+    assert await use(province, token_for(office, "an")) == "link_unknown"
 
 
 class TestBySms:

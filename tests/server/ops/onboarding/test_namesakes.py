@@ -12,6 +12,7 @@ __all__ = ["above", "village"]
 NAME = "Lò Văn Em"
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_leaders_list_sheet_and_recovery_show_the_numbers_end(village: Village) -> None:
     ids = [village.members[MEMBER], village.members[DEPUTY]]
     rename = member.update().where(member.c.id.in_(ids)).values(name=NAME)
