@@ -109,10 +109,9 @@ def poll(
     return Kind(name, pending, lambda to, _: send(to), every=every, bulk=bulk)
 
 
-async def require_supported_committee(services: CoreServices, peer: Peer) -> None:
-    """Raises RetryLater if the peer's release is too old to exchange records with."""
-    if await services.database.read(peer_releases.is_too_old, peer.id):
-        raise RetryLater(say("outbox.error.too_old", release=OLDEST_PEER))
+def upgrade_awaited() -> RetryLater:
+    """Returns the error for a message to a peer whose release is too old."""
+    return RetryLater(say("outbox.error.too_old", release=OLDEST_PEER))
 
 
 def address(peer: Peer) -> PeerAddress:
@@ -257,6 +256,7 @@ class Outbox:
 
     async def _attempt(self, kind: Kind[Any], entry: _Entry) -> datetime:
         """Sends one message unless its peer is down. Returns when to try it again."""
+        read = self.services.database.read
         write = self.services.database.write
         clock = self.services.clock
         # A new report restarts the backoff: its chair is waiting, and the peer may be back.
@@ -266,13 +266,10 @@ class Outbox:
                 reason = kind.explain(PeerUnavailable("backoff"))
                 await write(self._record_failure, kind, entry, reason, retry_at)
             return retry_at
-        try:
-            if not kind.to_any_release:
-                await require_supported_committee(self.services, entry.peer)
-        except RetryLater as too_old:
+        if not kind.to_any_release and await read(peer_releases.is_too_old, entry.peer.id):
             if kind.every:  # the exchange of formats shows the reason for all polls
                 return clock() + min(kind.every, UPGRADE_CHECK_INTERVAL)
-            return await self._failed(kind, entry, too_old)
+            return await self._failed(kind, entry, upgrade_awaited())
         try:
             with limited(self._bulk_rate if kind.bulk else None):
                 await kind.send(entry.peer, entry.message.data)

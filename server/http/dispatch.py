@@ -31,11 +31,7 @@ from server.http.call import Call
 from server.http.client_addresses import client_address
 from server.http.compression import accepts_encoding
 from server.http.language import language_of
-from server.http.peer_signatures import (
-    authenticate_peer,
-    require_signed_body,
-    require_supported_release,
-)
+from server.http.peer_signatures import authenticate_peer, require_signed_body
 from server.http.problems import problem_response
 from server.http.rate_limits import ANONYMOUS_RATE, WAITING_RATE, require_capacity
 from server.http.route_index import RouteIndex
@@ -43,6 +39,7 @@ from server.http.routing import PEERS, Route, Who
 from server.http.security_events import log_refusal, set_logged_account
 from server.http.services import Services
 from server.store.caller import Principal
+from server.store.federation.peer_releases import UpgradeRequired
 from signaling.shared.metrics_auth import has_token
 from signaling.shared.sockets import close, reporting_failure
 from voting.translatable import join
@@ -120,8 +117,8 @@ class HttpEndpoint:
             request.scope["chibo.authorised"] = True
             if route.who in PEERS:
                 await require_signed_body(request)
-            if principal.peer_id:
-                await require_supported_release(services, route, principal.peer_id)
+            if principal.must_upgrade:
+                raise UpgradeRequired
             body = validate_body(route.body, await request.body()) if route.body else None
             reply = await route.handler(
                 Call(
@@ -149,7 +146,7 @@ class HttpEndpoint:
         if self.route.who in PEERS:
             require_capacity(self.services.database.backlog, self.route.urgent)
             return await authenticate_peer(
-                self.services, self.services.rate_limiter, request, self.route.rate, now
+                self.services, self.services.rate_limiter, request, self.route, now
             )
         if self.route.who is Who.METRICS:
             return authenticate_scraper(self.services, request)

@@ -12,11 +12,13 @@ from starlette.requests import Request
 
 from server.base.errors import NotSignedIn
 from server.base.keys import Keyring
-from server.http.rate_limits import RateLimit, RateLimiter
+from server.http.rate_limits import RateLimiter
 from server.http.routing import Route, Who
 from server.store.caller import Principal
 from server.store.core import CoreServices
+from server.store.database import Connection
 from server.store.federation import peer_keys, peer_releases, peers
+from server.store.tables.federation import PeerRow
 from voting.errors import VotingError
 from voting.signing import PublicKey
 
@@ -43,14 +45,14 @@ def signed_headers(
 
 
 async def authenticate_peer(
-    core: CoreServices, rates: RateLimiter, request: Request, rate: RateLimit, now: datetime
+    core: CoreServices, rates: RateLimiter, request: Request, route: Route, now: datetime
 ) -> Principal:
     """Returns the paired installation that signed a request. Raises NotSignedIn or TooMany.
 
     The request body is not read before the sender is authenticated.
     """
     headers = request.headers
-    row = await core.database.read(peers.peer_by_id, headers.get("x-peer", ""))
+    row, must_upgrade = await core.database.read(_read_sender, headers.get("x-peer", ""), route)
     if row is None or row.key_id != headers.get("x-key-id"):
         raise NotSignedIn("peer_unknown")
     if row.confirmed_at is None:
@@ -75,22 +77,22 @@ async def authenticate_peer(
         raise NotSignedIn("peer_signature")
     if sent_at.tzinfo is None or abs(now - sent_at) > SKEW:
         raise NotSignedIn("peer_time")
-    rates.require(row.id, rate)  # before anything is written
+    rates.require(row.id, route.rate)  # before anything is written
     first = await core.database.write(peer_keys.remember_nonce, row.id, nonce, now)
     if not first:
         raise NotSignedIn("peer_replayed")
-    return Principal("peer", peer_id=row.id, peer_kind=row.kind)
+    return Principal("peer", peer_id=row.id, peer_kind=row.kind, must_upgrade=must_upgrade)
 
 
-async def require_supported_release(core: CoreServices, route: Route, peer_id: str) -> None:
-    """Raises UpgradeRequired for an installation below that is too old.
+def _read_sender(conn: Connection, peer_id: str, route: Route) -> tuple[PeerRow | None, bool]:
+    """Returns a peer, and whether its release is too old for the route.
 
     Its running sessions are still served, because a countersignature cannot be added later.
     """
-    if route.urgent or route.any_release or route.who is Who.OWN_COMMITTEE:
-        return
-    if await core.database.read(peer_releases.is_too_old, peer_id):
-        raise peer_releases.UpgradeRequired
+    row = peers.peer_by_id(conn, peer_id)
+    if row is None or route.urgent or route.any_release or route.who is Who.OWN_COMMITTEE:
+        return row, False
+    return row, peer_releases.is_too_old(conn, peer_id)
 
 
 async def forget_old_nonces(core: CoreServices) -> None:

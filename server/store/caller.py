@@ -36,6 +36,7 @@ class Principal:
     sso_issuer: str = ""  # the OpenID provider that stood in for the password
     provider_factor: bool = False  # the factor of `factor_at` was given there
     peer_kind: str = ""  # cell, committee (the one above), lower_committee
+    must_upgrade: bool = False  # a peer whose release is too old for the route
     passkey_alone: bool = False  # signed in with a passkey, without the password
     active_at: datetime | None = None  # the last activity that the pages reported
     locked: bool = False  # by the idle lock of staff

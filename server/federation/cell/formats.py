@@ -9,14 +9,7 @@ import structlog
 from server.base.texts import say
 from server.base.threads import in_thread_pool
 from server.documents.reports.bundle import LOG, unpack_report
-from server.federation.outbox import (
-    Kind,
-    Peer,
-    RetryLater,
-    address,
-    poll,
-    require_supported_committee,
-)
+from server.federation.outbox import Kind, Peer, RetryLater, address, poll, upgrade_awaited
 from server.federation.peers.formats import remember_formats
 from server.federation.protocol.client import PeerClient, PeerRefused
 from server.federation.protocol.formats import (
@@ -25,7 +18,7 @@ from server.federation.protocol.formats import (
     own_formats,
 )
 from server.store.core import CoreServices
-from server.store.federation import peers
+from server.store.federation import peer_releases, peers
 
 PATH = "/api/peer/formats"
 EXCHANGE_INTERVAL = timedelta(minutes=15)
@@ -65,5 +58,6 @@ async def exchange_formats(services: CoreServices, client: PeerClient, to: Peer)
             raise
         remote = UNANNOUNCED
     await services.database.write(remember_formats, to.id, remote, services.clock())
-    await require_supported_committee(services, to)
+    if await services.database.read(peer_releases.is_too_old, to.id):
+        raise upgrade_awaited()
     return remote
