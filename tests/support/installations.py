@@ -291,13 +291,14 @@ async def send_once(services: CoreServices, *names: str) -> None:
 
 
 async def report_delivered(cell_side: Installation) -> None:
-    """Runs a worker until the report is acknowledged."""
+    """Runs a worker until every report is acknowledged."""
 
     async def acknowledged() -> bool:
         return not await cell_side.services.database.read(unreported)
 
-    async with cell_side.worker():
-        await until(acknowledged)
+    if not await acknowledged():
+        async with cell_side.worker():
+            await until(acknowledged)
 
 
 async def officers_board(services: Services) -> CellBoard:

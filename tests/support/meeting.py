@@ -169,6 +169,9 @@ class Meeting:
         vars(other).update({k: copy(v) for k, v in vars(self).items() if type(v) in (list, dict)})
         return other
 
+    def __deepcopy__(self, _memo: object) -> Meeting:
+        return self.copy()
+
     # ---- the log
 
     def _first(self, first: log_events.Convened) -> State:

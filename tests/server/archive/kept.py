@@ -21,7 +21,7 @@ from server.store.tables.meeting import DocumentRow
 from tests.server.documents.issuing.office import Person, people_of
 from tests.server.documents.issuing.voted import due_soon
 from tests.server.recordings.retention.destruction import seconded, without_term
-from tests.support.installations import SESSION, Installation, meeting_of, ok, send_once
+from tests.support.installations import SESSION, Installation, Pair, meeting_of, ok, send_once
 from tests.support.meeting import Meeting
 from tests.support.recorded import Recorded
 from tests.support.retention import peer_client
@@ -95,6 +95,10 @@ async def held(
         await until(handed_over)
     await forwarded(cell)
     return m, people
+
+
+async def held_between(pair: Pair) -> tuple[Meeting, list[Person]]:
+    return await held(pair[0])
 
 
 async def destroy_recording(cell: Installation, committee: Installation, chair: Person) -> None:

@@ -15,21 +15,24 @@ from server.secret_ballots.tables import box_ballot
 from tests.server.archive.disposals import do
 from tests.server.archive.paths import CHECKS
 from tests.server.federation import replicated
-from tests.server.federation.destroying import approve_destruction, ended_days_ago, files, run_jobs
+from tests.server.federation.destroying import (
+    approve_destruction,
+    approved,
+    created,
+    ended_days_ago,
+    files,
+    run_jobs,
+)
 from tests.server.recordings.retention.destruction import accepted, ruled
 from tests.support.installations import SESSION, Installation, Pair, ok, send_once
 from tests.support.replication import settle
 from tests.support.retention import peer_client
+from tests.support.snapshots import from_snapshot
 from voting.rules import rules_at
 from voting.translatable import translate
 
 HELD_AT = datetime(2027, 3, 1, 3, tzinfo=UTC)
 RULES = rules_at(date(2028, 6, 1))
-
-
-async def election(pair: Pair) -> None:
-    await replicated.secret_vote(pair)
-    await settle(pair[0])
 
 
 async def shown_disposal(site: Installation, language: str) -> dict[str, Any]:
@@ -80,7 +83,7 @@ def test_approver_is_told_both_sides(form: str, period: str):
 
 
 async def test_only_classification_ballots_expire_on_either_side(pair: Pair):
-    await election(pair)
+    await from_snapshot(pair, created, "ballots")
     for site in pair:
         write = site.services.database.write
         for form in ("classes", "question", ""):
@@ -94,7 +97,7 @@ async def test_only_classification_ballots_expire_on_either_side(pair: Pair):
 
 @pytest.mark.parametrize("side", [0, 1], ids=["cell", "committee"])
 async def test_destruction_needs_the_period_no_hold_and_a_second_person(pair: Pair, side: int):
-    await election(pair)
+    await from_snapshot(pair, created, "ballots")
     await accepted(pair)
     site = pair[side]
     keeper, base = await replicated.reader_of(site)
@@ -130,8 +133,7 @@ async def test_destruction_needs_the_period_no_hold_and_a_second_person(pair: Pa
 
 
 async def test_committees_hold_stops_a_cells_approved_destruction(pair: Pair):
-    await election(pair)
-    await approve_destruction(pair, pair[0], "ballots")
+    await from_snapshot(pair, approved, "cell-ballots")
     officer, base = await replicated.reader_of(pair[1])
     async with officer:
         assert await do(officer.request, base, "hold", "ballots") == "held"
@@ -151,7 +153,7 @@ async def test_cell_keeps_ballots_for_the_period_of_a_ruling_that_was_not_sent_d
     pair: Pair, rule: str, value: str, ballots_left: int
 ):
     cell, committee = pair
-    await election(pair)
+    await from_snapshot(pair, created, "ballots")
     await ruled(committee, value, rule)
     await approve_destruction(pair, cell, "ballots")
     await run_jobs(pair)
@@ -168,8 +170,7 @@ async def test_cell_keeps_ballots_until_its_committee_can_state_its_periods(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ):
     cell = pair[0]
-    await election(pair)
-    await approve_destruction(pair, cell, "ballots")
+    await from_snapshot(pair, approved, "cell-ballots")
     with monkeypatch.context() as earlier_release:
         earlier_release.setattr(committee_holds, "BALLOTS_OF", "an_unknown_parameter")
         await run_jobs(pair)
@@ -181,7 +182,7 @@ async def test_cell_keeps_ballots_until_its_committee_can_state_its_periods(
 
 async def test_cell_returns_old_ballots_that_an_earlier_committee_destroyed(pair: Pair):
     cell, committee = pair
-    await election(pair)
+    await from_snapshot(pair, created, "ballots")
     long_ago = box_ballot.update().values(received_at=datetime.now(UTC) - timedelta(days=3000))
     await cell.services.database.write(lambda conn: conn.execute(long_ago))
     await committee.services.database.write(ballots.drop_session, SESSION)
@@ -204,7 +205,7 @@ async def test_record_of_a_destruction_names_its_basis_people_and_reason(
     pair: Pair, is_ruled: bool
 ):
     cell = pair[0]
-    await election(pair)
+    await from_snapshot(pair, created, "ballots")
     if is_ruled:
         await ruled(cell, "13", "archive.ballots_months")
     await approve_destruction(pair, cell, "ballots")
@@ -225,7 +226,7 @@ async def test_record_of_a_destruction_names_its_basis_people_and_reason(
 
 async def test_request_that_a_later_ruling_blocks_shows_the_ballots_as_kept(pair: Pair):
     cell = pair[0]
-    await election(pair)
+    await from_snapshot(pair, created, "ballots")
     await accepted(pair)
     await ended_days_ago(pair, 400)
     keeper, base = await replicated.reader_of(cell)

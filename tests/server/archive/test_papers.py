@@ -3,14 +3,15 @@
 from server.federation.tables import received_paper
 from server.store.tables.meeting import agenda_item, document
 from server.verify.files.enclosed import unzipped
-from tests.server.archive.kept import PAPER, forwarded, held
+from tests.server.archive.kept import PAPER, forwarded, held_between
 from tests.server.archive.paths import THEIRS, faults
 from tests.support.installations import SESSION, ok, outbox_of, send_once, signed_post
+from tests.support.snapshots import from_snapshot
 
 
 async def test_attachments_reach_committee_unless_about_personnel(pair):
     cell, committee = pair
-    await held(cell)
+    await from_snapshot(pair, held_between)
     for session, code in ((SESSION, "paper_unknown"), ("s2", "issued_before_report")):
         refused = await signed_post(*pair, f"/api/peer/papers/{session}", PAPER + b" ")
         assert refused.json()["code"] == code
@@ -53,7 +54,7 @@ async def test_attachments_reach_committee_unless_about_personnel(pair):
 
 async def test_queued_attachment_marked_as_personnel_matter_is_not_sent(pair):
     cell, committee = pair
-    await held(cell)
+    await from_snapshot(pair, held_between)
     await committee.services.database.write(lambda conn: conn.execute(received_paper.delete()))
     declared = document.update().values(contents=["discipline"])
     await send_once(cell.services, "comparison")

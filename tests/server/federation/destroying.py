@@ -3,6 +3,7 @@
 from datetime import UTC, datetime, timedelta
 
 from server.archive.jobs import dispose_due
+from server.archive.replicas import ITEMS
 from server.recordings.retention.destruction import RecordingDestroyer
 from server.secret_ballots.queries import ballots
 from server.store.tables.meeting import session
@@ -14,6 +15,7 @@ from tests.server.recordings.retention import destruction
 from tests.support import retention
 from tests.support.installations import SESSION, Installation, Pair, ok
 from tests.support.replication import settle
+from tests.support.snapshots import from_snapshot
 
 CREATE = {
     None: retention.reported,
@@ -21,6 +23,19 @@ CREATE = {
     "documents": replicated.document,
     "ballots": replicated.secret_vote,
 }
+
+
+async def created(pair: Pair, kind: str | None) -> None:
+    """Creates this kind of data, and copies it to the committee."""
+    await CREATE[kind](pair)
+    await settle(pair[0])
+
+
+async def approved(pair: Pair, item: str) -> None:
+    """Creates the data of one of `ITEMS`, and approves its destruction."""
+    side, kind = ITEMS[item]
+    await from_snapshot(pair, created, kind)
+    await approve_destruction(pair, pair[side == "committee"], kind)
 
 
 async def files(side: Installation, kind: str | None) -> list[str]:

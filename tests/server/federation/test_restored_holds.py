@@ -9,10 +9,15 @@ from server.ops.backup.restored_copy import StillACopy, confirm_review, take_ove
 from server.store.archive import disposals
 from server.store.archive import retention as store
 from tests.server.federation import replicated
-from tests.server.federation.destroying import CREATE, approve_destruction, files, run_jobs
+from tests.server.federation.destroying import (
+    approved,
+    files,
+    run_jobs,
+)
 from tests.support.installations import SESSION, Installation, Pair, ok, send_once
 from tests.support.replication import settle
 from tests.support.restoring import backed_up, restored
+from tests.support.snapshots import from_snapshot
 
 REVIEW = "/api/admin/restore-review"
 
@@ -38,9 +43,7 @@ async def test_review_waits_for_the_peer_that_returns_what_stops_a_destruction(
 ):
     side, kind = ITEMS[item]
     site = pair[side == "committee"]
-    await CREATE[kind](pair)
-    await settle(pair[0])
-    await approve_destruction(pair, site, kind)
+    await from_snapshot(pair, approved, item)
     backup, before = await backed_up(site, timedelta(0)), sorted(await files(site, kind))
     await decide(site, kind, act)
     await settle(pair[0])

@@ -15,9 +15,10 @@ from server.oversight.enrolment.devices import signed_statement
 from server.session.law.drafts import circulate
 from server.store.database import Connection
 from tests.support.drafting import TEXT, adopt
-from tests.support.installations import SESSION, Installation, meeting_of, ok
+from tests.support.installations import SESSION, Installation, Pair, meeting_of, ok
 from tests.support.meeting import Meeting
 from tests.support.post_office import PostOffice
+from tests.support.reported import delivered
 from voting.signing import PrivateKey, statement_hash, to_base64url
 
 DOSSIER = f"/api/officer/sessions/{SESSION}"
@@ -31,6 +32,10 @@ def held(cell_side: Installation) -> Meeting:
     m.wait(31 * 60)
     m.to_vote().give("p01", "remove", person="p05", reason="Gây mất trật tự").wait(2)
     return m.voted(p01="approve", p02="approve", p03="approve", p04="disapprove").to_close()
+
+
+async def held_and_delivered(pair: Pair) -> Meeting:
+    return await delivered(pair, held(pair[0]))
 
 
 def held_with_resolution(cell_side: Installation) -> Meeting:

@@ -10,7 +10,7 @@ from tests.server.oversight.confirmations.members import (
     WITNESSES,
     Phone,
     by_link,
-    held,
+    held_and_delivered,
     listed,
     mailed,
     registered,
@@ -19,7 +19,7 @@ from tests.server.oversight.confirmations.members import (
 )
 from tests.support.installations import Pair, ok
 from tests.support.post_office import PostOffice
-from tests.support.reported import delivered
+from tests.support.snapshots import from_snapshot
 
 
 @pytest.mark.logs("confirmations.open_link")
@@ -27,7 +27,7 @@ async def test_correcting_contact_voids_its_confirmation_but_not_its_dispute(
     pair: Pair, office: PostOffice
 ) -> None:
     committee = pair[1]
-    await delivered(pair, held(pair[0]))
+    await from_snapshot(pair, held_and_delivered)
     await registered(committee, 2)
     async with await committee.officer() as officer, visitor(committee) as http:
 
@@ -65,7 +65,7 @@ async def test_confirmation_requests_have_daily_limit_per_cell_and_address(
 ) -> None:
     monkeypatch.setattr(asking, limit, 4)
     committee = pair[1]
-    await delivered(pair, held(pair[0]))
+    await from_snapshot(pair, held_and_delivered)
     await registered(committee, 6, **contacts)
     for _ in range(2):
         await mailed(committee, office)
@@ -83,7 +83,7 @@ async def test_confirmation_requests_have_daily_limit_per_cell_and_address(
 
 async def test_verdict_notes_when_no_member_has_enrolled_device(pair: Pair) -> None:
     committee = pair[1]
-    await delivered(pair, held(pair[0]))
+    await from_snapshot(pair, held_and_delivered)
     await registered(committee)
     await asking.ask_members(committee.services)
     async with await committee.officer() as officer, visitor(committee) as http:

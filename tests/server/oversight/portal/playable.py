@@ -5,13 +5,14 @@ import pytest
 from recording.disk import SessionDisk
 from tests.support.installations import SESSION, Pair
 from tests.support.recorded import Recorded
-from tests.support.reported import closed, delivered
+from tests.support.reported import delivered
+from tests.support.snapshots import from_snapshot
 
 
 @pytest.fixture
 async def recorded(pair: Pair, media: dict[str, bytes]) -> Recorded:
     """A reported session whose recording is stored at the cell."""
-    m = await delivered(pair, closed(pair[0]))
+    m = await from_snapshot(pair, delivered)
     await pair[0].hold(m)
     assert m.state.waiting_at
     disk = SessionDisk(pair[0].config.recording_dir, SESSION, SESSION)
