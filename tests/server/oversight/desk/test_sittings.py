@@ -1,6 +1,6 @@
 """A session that is broken off and continued is one session, at the cell and at the committee."""
 
-from collections.abc import Callable
+from collections.abc import Awaitable, Callable
 from dataclasses import asdict, replace
 from datetime import date, timedelta
 from typing import Any
@@ -24,19 +24,33 @@ from tests.support.desk import Desk
 from tests.support.installations import Pair, ok, report_delivered
 from tests.support.rounds import EVENING, WATER, grouped_cell
 from tests.support.sittings import AGENDA, Sittings, cell_of_nine
+from tests.support.snapshots import from_snapshot
 
 RESOLUTION = [{**AGENDA[1], "decision": "resolution"}]
 
 
-@pytest.fixture
-async def s(pair: Pair) -> Sittings:
-    site, committee = pair
-    desk = Desk(site.services)
-    site.clock = committee.clock = lambda: desk.now
+def follow_clock(pair: Pair, desk: Desk) -> None:
     for side in pair:
+        side.clock = lambda: desk.now
         side.services.rate_limiter.enforced = False
+
+
+async def copy_of(pair: Pair, build: Callable[[Pair], Awaitable[Sittings]]) -> Sittings:
+    s = await from_snapshot(pair, build)
+    follow_clock(pair, s.cell.desk)
+    return s
+
+
+async def new_cell(pair: Pair) -> Sittings:
+    desk = Desk(pair[0].services)
+    follow_clock(pair, desk)
     await desk.administer()
     return await cell_of_nine(desk)
+
+
+@pytest.fixture
+async def s(pair: Pair) -> Sittings:
+    return await copy_of(pair, new_cell)
 
 
 async def first_evening(s: Sittings) -> None:
@@ -66,14 +80,24 @@ async def last_evening(s: Sittings) -> None:
     await s.close()
 
 
-@pytest.fixture
-async def continued(pair: Pair, s: Sittings) -> Sittings:
+async def after_first_evening(pair: Pair) -> Sittings:
+    s = await copy_of(pair, new_cell)
     await s.draft()
     await first_evening(s)
     await report_delivered(pair[0])
+    return s
+
+
+async def after_last_evening(pair: Pair) -> Sittings:
+    s = await copy_of(pair, after_first_evening)
     await s.copy()
     await last_evening(s)
     return s
+
+
+@pytest.fixture
+async def continued(pair: Pair) -> Sittings:
+    return await copy_of(pair, after_last_evening)
 
 
 async def measures(s: Sittings) -> dict[str, tuple[int, int, bool]]:
@@ -165,9 +189,8 @@ async def test_cells_pages_link_the_sittings(continued: Sittings) -> None:
         assert [(link.number, link.session_id) for link in links] == [*enumerate(continued.ids, 1)]
 
 
-async def test_sittings_add_up_across_a_cancelled_one(pair: Pair, s: Sittings) -> None:
-    await s.draft()
-    await first_evening(s)
+async def test_sittings_add_up_across_a_cancelled_one(pair: Pair) -> None:
+    s = await copy_of(pair, after_first_evening)
     await s.copy(days=0.5)
     await s.convene()
     await s.cell.at(s.ids[-1], "POST", "/cancel", {"reason": "Mưa lũ lớn"})
@@ -198,11 +221,10 @@ def overstated(*args: Any) -> Any:
     return tuple(replace(row, minutes=row.minutes + 10) for row in earlier_sittings(*args))
 
 
-async def test_overstated_sitting_is_doubted_also_in_the_next_ones_verdict(
-    pair: Pair, s: Sittings, monkeypatch: pytest.MonkeyPatch
+async def test_overstated_sitting_is_doubted_in_later_verdicts_as_far_as_their_reader_may_know(
+    pair: Pair, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    await s.draft()
-    await first_evening(s)
+    s = await copy_of(pair, after_first_evening)
     with monkeypatch.context() as patch:
         patch.setattr(preparation, "earlier_sittings", overstated)
         await s.copy()
@@ -217,20 +239,6 @@ async def test_overstated_sitting_is_doubted_also_in_the_next_ones_verdict(
     assert (doubted["tone"], keys(doubted)[0]) == ("doubt", "sittings.differs")
     assert (inheriting["tone"], keys(inheriting)[0]) == ("doubt", "sittings.doubt_lawful")
 
-
-async def test_reader_of_one_sitting_is_told_nothing_of_the_others(
-    pair: Pair, s: Sittings, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    await s.draft()
-    await first_evening(s)
-    with monkeypatch.context() as patch:
-        patch.setattr(preparation, "earlier_sittings", overstated)
-        await s.copy()
-        await s.begin()
-    await s.adjourn()
-    await s.copy()
-    await last_evening(s)
-    await answers(pair, s)
     committee = pair[1]
     follower = (await committee.services.database.read(grants.ids))["officer"]
 
@@ -267,13 +275,12 @@ async def test_reader_of_one_sitting_is_told_nothing_of_the_others(
 
 
 async def test_sitting_without_a_report_is_called_unchecked(
-    pair: Pair, s: Sittings, monkeypatch: pytest.MonkeyPatch
+    pair: Pair, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def unknown(*args: Any) -> Any:
         return tuple(replace(row, session="elsewhere") for row in earlier_sittings(*args))
 
-    await s.draft()
-    await first_evening(s)
+    s = await copy_of(pair, after_first_evening)
     monkeypatch.setattr(preparation, "earlier_sittings", unknown)
     await s.copy()
     await last_evening(s)
@@ -387,16 +394,14 @@ async def test_a_sitting_is_continued_once(continued: Sittings) -> None:
     assert (await continued.copy(days=3)).sittings == []
 
 
-async def test_copy_for_a_distant_month_is_another_session(s: Sittings) -> None:
-    await s.draft()
-    await first_evening(s)
+async def test_copy_for_a_distant_month_is_another_session(pair: Pair) -> None:
+    s = await copy_of(pair, after_first_evening)
     draft = await s.copy(days=70)
     assert (draft.sittings, [task.text for task in draft.tasks]) == ([], ["Đo ống"])
 
 
-async def test_month_is_met_on_the_day_that_the_session_began(s: Sittings) -> None:
-    await s.draft()
-    await first_evening(s)
+async def test_month_is_met_on_the_day_that_the_session_began(pair: Pair) -> None:
+    s = await copy_of(pair, after_first_evening)
     await s.copy(days=20)
     await last_evening(s)
     await Indexer(s.cell.desk.services).index()
@@ -405,9 +410,8 @@ async def test_month_is_met_on_the_day_that_the_session_began(s: Sittings) -> No
     assert (month.topic, month.urgency) == ("month", "met")
 
 
-async def test_convened_continuation_does_not_make_the_month_late(s: Sittings) -> None:
-    await s.draft()
-    await first_evening(s)
+async def test_convened_continuation_does_not_make_the_month_late(pair: Pair) -> None:
+    s = await copy_of(pair, after_first_evening)
     await s.copy(days=20)
     await s.convene()
     s.wait(15 * 24 * 60)
@@ -483,12 +487,10 @@ async def test_monthly_summary_counts_one_session(pair: Pair, s: Sittings) -> No
 
 
 async def test_two_logs_that_continue_one_sitting_are_doubted_and_count_once(
-    pair: Pair, s: Sittings, monkeypatch: pytest.MonkeyPatch
+    pair: Pair, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    first = await s.draft()
-    await first_evening(s)
-    await s.copy()
-    await last_evening(s)
+    s = await copy_of(pair, after_last_evening)
+    first = s.ids[0]
     stated = (await s.state()).convened.sittings
     assert list(map(faults, await answers(pair, s))) == [[], []]
     monkeypatch.setattr(preparation, "earlier_sittings", lambda *_: stated)
