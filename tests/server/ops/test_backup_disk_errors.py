@@ -4,7 +4,6 @@ import shutil
 from dataclasses import replace
 from pathlib import Path
 
-import pyrage
 import pytest
 
 from server.config import Config
@@ -18,6 +17,9 @@ from tests.server.ops.installed import (
     with_passphrase,
 )
 from tests.support.disk_errors import each_disk_error
+from tests.support.passphrases import cheap_passphrases
+
+__all__ = ["cheap_passphrases"]
 
 
 def stored(config: Config) -> dict[Path, bytes]:
@@ -26,12 +28,9 @@ def stored(config: Config) -> dict[Path, bytes]:
     return {path.relative_to(config.data_dir): path.read_bytes() for path in paths}
 
 
-def test_backup_that_counts_as_made_has_every_file_and_key(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+@pytest.mark.usefixtures("cheap_passphrases")
+def test_backup_that_counts_as_made_has_every_file_and_key(tmp_path: Path) -> None:
     config = with_passphrase(installation(restore_released_backup(tmp_path / "one")))
-    for name in ("encrypt", "decrypt"):  # scrypt would take seconds for each of the many backups
-        monkeypatch.setattr(pyrage.passphrase, name, lambda data, _passphrase: data)
     for segment in sorted(config.recording_dir.rglob("*.webm"))[2:]:
         segment.unlink()  # more of the same would only repeat the questions
     for number, error in enumerate(each_disk_error(config.data_dir)):

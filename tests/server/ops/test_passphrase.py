@@ -10,6 +10,7 @@ import pytest
 
 from server.ops.backup.keys import decrypt_keys, encrypt_keys, read_passphrase
 from server.ops.backup.reader import BackupFailed
+from tests.support.passphrases import encrypt_cheaply
 
 WORDS = "một câu thật dài để giữ khóa"
 APART = normalize("NFD", WORDS)
@@ -19,8 +20,9 @@ def test_backup_passphrase_ignores_encoding_and_unicode_form(tmp_path: Path) -> 
     file = tmp_path / "passphrase"
     file.write_text(f"{APART}\r\n", "utf-8-sig")
     sealed = encrypt_keys({"key": b"secret"}, read_passphrase(file))
-    assert b"secret" in pyrage.passphrase.decrypt(sealed, WORDS)  # by `age` too
+    keys = pyrage.passphrase.decrypt(sealed, WORDS)  # as `age` does
     file.write_text(WORDS, "utf-16")
+    sealed = encrypt_cheaply(keys, WORDS)
     assert decrypt_keys(sealed, read_passphrase(file)) == {"key": b"secret"}
 
 
@@ -30,7 +32,7 @@ def test_keys_encrypted_with_unnormalised_passphrase_still_decrypt(tmp_path: Pat
     file.write_text(WORDS)
     with tarfile.open(fileobj=(keys := io.BytesIO()), mode="w") as archive:
         archive.addfile(tarfile.TarInfo("key"))
-    sealed = pyrage.passphrase.encrypt(keys.getvalue(), then)
+    sealed = encrypt_cheaply(keys.getvalue(), then)
     assert decrypt_keys(sealed, read_passphrase(file)) == {"key": b""}
 
 

@@ -17,11 +17,13 @@ from server.ops.settings_file import read
 from server.store.tables.people import member
 from tests.server.ops.setup.administrator import Administrator
 from tests.support.installations import Installation
+from tests.support.passphrases import cheap_passphrases
 from tests.support.postgres import COMPOSE_CLIENT, Cluster
 from tests.support.retention import LEADER, SAID, Taping
 from tests.support.shipped import COMPOSE_FILES, PACKAGING, compose_services
 from tests.support.site import Site
 
+__all__ = ["cheap_passphrases"]
 NAME, PHONE = "Lò Văn Chung", "0900000101"
 POSTGRES_OF_DEBIAN = {"trixie": "17"}
 
@@ -99,6 +101,7 @@ async def sign_in_and_play(
         return (await secretary("GET", f"{LEADER}/recording/TR_mic1-0.webm")).content
 
 
+@pytest.mark.usefixtures("cheap_passphrases")
 def test_backup_folder_and_passphrase_bring_back_sign_in_and_recording(
     tmp_path: Path, capsys: pytest.CaptureFixture[str], databases: list[str]
 ) -> None:
