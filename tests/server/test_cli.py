@@ -5,6 +5,7 @@ import pytest
 
 from server.base.release import VERSION
 from server.cli import main
+from tests.support.databases import with_schema
 
 
 @pytest.fixture
@@ -26,7 +27,7 @@ def test_migrate_creates_database_and_is_idempotent(data: Path, capsys: pytest.C
 def test_backup_and_restore_need_no_media_settings(
     data: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    main(["migrate"])
+    with_schema(f"sqlite:///{data}/chibo.db")
     archive = data.parent / "backup.tar"
     assert main(["backup", str(archive)]) == 0
     monkeypatch.setenv("CHIBO_DATA", str(data.parent / "new"))

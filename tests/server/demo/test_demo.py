@@ -18,6 +18,7 @@ from server.demo.seed import seed_accounts
 from server.ops.launch import CannotStart, check_ports, prepare_database, programs, with_secrets
 from server.store.accounts.people import account_by_phone
 from server.store.database import Database
+from tests.support.databases import with_schema
 from voting.eligibility import Circumstance
 
 PORTS = {"CHIBO_PORT": "0", "CHIBO_COMMITTEE_PORT": "0", "CHIBO_MEDIA_PORT": "0"}
@@ -71,10 +72,12 @@ def test_secrets_are_generated_once_with_owner_only_permissions(tmp_path: Path) 
 
 def test_first_start_gives_administrator_link_except_in_demo(tmp_path: Path) -> None:
     config = Config.load(with_secrets({"CHIBO_DATA": str(tmp_path / "real")}))
+    demo = make_plans(tmp_path / "demo", PORTS, None)[0].config
+    with_schema(demo.database_url)
     link = prepare_database(config)
     assert link is not None
     assert link.startswith("http://localhost:8000/mot-lan?dau-tien#")
-    assert prepare_database(make_plans(tmp_path / "demo", PORTS, None)[0].config) is None
+    assert prepare_database(demo) is None
 
 
 def test_port_in_use_error_names_port_and_environment_variable(tmp_path: Path) -> None:

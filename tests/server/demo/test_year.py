@@ -16,6 +16,7 @@ from server.store.accounts import people
 from server.store.composition import build_core
 from server.store.database import Connection
 from server.store.meeting import convening, sessions
+from tests.support.databases import with_schema
 
 NOW = datetime(2027, 2, 10, tzinfo=VIETNAM)
 
@@ -33,6 +34,7 @@ def enter_roster(conn: Connection) -> None:
 
 def test_seeded_past_sessions_are_closed_with_tasks_dues_and_replies(tmp_path: Path) -> None:
     config = make_plans(tmp_path, {}, None)[0].config
+    with_schema(config.database_url)
     prepare_database(config)
     services = build_core(config)
     run = services.database.write_blocking

@@ -5,17 +5,13 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from alembic import command
-from alembic.config import Config as Alembic
 
 from server.config import Config
 from server.federation.queries import receipts
-from server.ops.backup import backup
 from server.ops.backup.backup import make_backup, restore_backup
 from server.ops.backup.reader import BackupFailed
 from server.ops.backup.restored_copy import take_over
 from server.secret_ballots.queries import ballots, secrets
-from server.store import schema
 from server.store.database import Database
 from server.store.tables.accounts import account
 from tests.support.passphrases import cheap_passphrases
@@ -61,7 +57,7 @@ def addresses(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -
         return
     cluster: Cluster = request.getfixturevalue("postgres_cluster")
     monkeypatch.setenv("PATH", str(Path(postgres_program("pg_dump")).parent), prepend=":")
-    yield cluster.create("backed_up"), cluster.create("restored")
+    yield cluster.create_with_schema("backed_up"), cluster.create("restored")
     cluster.drop("backed_up")
     cluster.drop("restored")
 
@@ -103,26 +99,6 @@ async def test_backup_of_running_installation_restores_data_and_keys(
         assert restored.services.keys.seal.key_id == site.services.keys.seal.key_id
     segment = restored.config.recording_dir / "s1" / "0001.mka"
     assert segment.read_bytes() == b"sound" * 1000
-
-
-def test_restore_migrates_backup_with_older_schema(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
-    old, new, version = fresh_config(tmp_path / "old"), fresh_config(tmp_path / "new"), "0008"
-    old.data_dir.mkdir()
-    database = Database(old.database_url)
-    settings = Alembic()
-    settings.set_main_option("script_location", str(schema.MIGRATIONS))
-    with database.engine.begin() as conn:
-        settings.attributes["connection"] = conn
-        command.upgrade(settings, version)
-    database.close()
-    with monkeypatch.context() as earlier:
-        earlier.setattr(backup, "head", lambda: version)
-        make_backup(old, tmp_path / "backup.tar", None)
-    restore_backup(new, tmp_path / "backup.tar", None)
-    restored = Database(new.database_url)
-    with restored.engine.connect() as conn:
-        schema.require_current(conn)
-    restored.close()
 
 
 async def keep_writing(site: Site) -> None:

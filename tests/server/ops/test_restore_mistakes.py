@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from server import cli
+from server.config import Config
 from server.ops.backup.backup import restore_backup
 from server.ops.backup.reader import is_empty
 from server.ops.backup.schedule import back_up_when_due, backup_status
@@ -16,6 +17,7 @@ from server.ops.backup.scheduled import back_up
 from server.ops.launch import prepare_database
 from server.store.composition import build_core
 from tests.server.ops.installed import command_names, installation
+from tests.support.databases import with_schema
 from tests.support.ports import free_port
 from tests.support.settings import SECRETS
 
@@ -44,13 +46,23 @@ def run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureF
     return command
 
 
+@pytest.fixture(scope="module")
+def lost(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    config = installation(folder := tmp_path_factory.mktemp("lost"))
+    restore_backup(config, RELEASED, None)
+    back_up(config, datetime.now(UTC))
+    return folder
+
+
 @pytest.fixture
-def real_backup(tmp_path: Path) -> Path:
+def real_backup(lost: Path, tmp_path: Path) -> Path:
     """The nightly backup of a cell with one session, in the folder that `tmp_path` backs up to."""
-    lost = installation(tmp_path / "lost")
-    restore_backup(lost, RELEASED, None)
-    back_up(lost, datetime.now(UTC))
-    return next(shutil.move(tmp_path / "lost/backups", tmp_path / "backups").glob("*.tar"))
+    return next(shutil.copytree(lost / "backups", tmp_path / "backups").glob("*.tar"))
+
+
+def start_by_mistake(config: Config) -> None:
+    with_schema(config.database_url)
+    prepare_database(config)
 
 
 @pytest.mark.parametrize("name", [*NEEDING, "migrate --back"])
@@ -90,7 +102,7 @@ def test_restore_succeeds_after_a_wrong_path_and_the_next_step(run, real_backup:
 def test_commands_say_that_nothing_was_restored(run, real_backup, tmp_path, name, started) -> None:
     os.environ["CHIBO_PORT"] = str(free_port())
     if started:
-        prepare_database(installation(tmp_path))
+        start_by_mistake(installation(tmp_path))
     status, output = run(name)
     assert status == 1
     assert "nothing has been restored yet" in output.splitlines()[-1]
@@ -111,7 +123,7 @@ async def test_server_started_by_mistake_warns_and_writes_no_backup(
     real_backup: Path, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     config = installation(tmp_path)
-    prepare_database(config)
+    start_by_mistake(config)
     assert real_backup.name in capsys.readouterr().out
     services = build_core(config)
     await back_up_when_due(services)
@@ -126,7 +138,7 @@ def test_backup_of_an_empty_installation_is_told_from_the_real_one(
     run, real_backup: Path, tmp_path: Path, new_name: str
 ) -> None:
     stray = installation(tmp_path)
-    prepare_database(stray)
+    start_by_mistake(stray)
     back_up(stray, datetime.now(UTC))
     (empty_backup,) = set(real_backup.parent.glob("*.tar")) - {real_backup}
     if new_name:

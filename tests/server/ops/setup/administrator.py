@@ -7,6 +7,7 @@ from unittest.mock import patch
 import pytest
 
 from server.cli import main
+from tests.support.databases import with_schema
 from tests.support.ports import free_port
 
 needs_thread_timeout = pytest.mark.skipif(
@@ -24,6 +25,10 @@ class Administrator:
 
     def writes(self, *lines: str) -> None:
         self.file.write_text(self.file.read_text() + "".join(f"{line}\n" for line in lines))
+
+    def has_database(self) -> None:
+        """Leaves the database that `chibo migrate` would create, without its time."""
+        with_schema(f"sqlite:///{self.data}/chibo.db")
 
     def types(self, *words: str) -> tuple[int, str]:
         """Runs a `chibo` command; returns its exit status and output."""

@@ -37,7 +37,7 @@ def test_new_key_is_backed_up_at_once(
     passphrase.write_text("everybody here is fictional")
     admin.writes(f"CHIBO_BACKUP_DIR={backups}", f"CHIBO_BACKUP_PASSPHRASE_FILE={passphrase}")
     nightly_at = datetime.now(VIETNAM).time()  # the next one is a day away
-    succeeds("migrate")
+    admin.has_database()
     succeeds("pair", "fingerprint")
     succeeds("backup", "--scheduled")
     assert due() == ""

@@ -47,7 +47,7 @@ def test_check_gives_the_alarms_remedy_once_and_setup_is_that_step(admin: Admini
 def test_check_reports_failed_backup_with_reason(admin: Administrator) -> None:
     assert "không dùng được" in warned(admin, "backup_bad")
     assert not admin.data.exists()
-    admin.types("migrate")
+    admin.has_database()
     with closing(Database(config_of(admin).database_url)) as database:
         database.write_blocking(record_outcome, "Ổ sao lưu không đủ chỗ.", datetime.now(UTC))
     assert "Ổ sao lưu không đủ chỗ. Sửa" in warned(admin, "backup_bad")
@@ -77,7 +77,7 @@ async def test_check_does_not_report_starting_server_as_port_conflict(
 
 
 def test_check_tells_restored_copy_to_run_take_over(admin: Administrator) -> None:
-    admin.types("migrate")
+    admin.has_database()
     assert f"Khởi động bằng: chibo serve --settings {admin.file}" in admin.types("check")[1]
     with closing(Database(config_of(admin).database_url)) as database:
         database.write_blocking(mark_copy, datetime.now(UTC))
@@ -94,7 +94,7 @@ def test_check_tells_restored_copy_to_run_take_over(admin: Administrator) -> Non
 
 
 def test_check_flags_corrupt_or_unreachable_database_without_password_leak(admin: Administrator):
-    admin.types("migrate")
+    admin.has_database()
     assert "✓ Vào được cơ sở dữ liệu" in admin.types("check")[1]
     (admin.data / "chibo.db").write_bytes(b"not a database" * 100)
     assert "✗ Không đọc được cơ sở dữ liệu" in admin.types("check")[1]
@@ -106,7 +106,7 @@ def test_check_flags_corrupt_or_unreachable_database_without_password_leak(admin
 def test_check_shows_each_peer_as_reachable_untrusted_or_down(admin: Administrator, tmp_path: Path):
     os.environ.pop("SSL_CERT_FILE", None)  # the fixture restores the environment
     authority = Authority(tmp_path)
-    admin.types("migrate")
+    admin.has_database()
     with https_server(*authority.issue("localhost")) as url:
         with closing(Database(config_of(admin).database_url)) as database:
             for name, kind, address in (
