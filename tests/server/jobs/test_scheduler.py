@@ -24,6 +24,7 @@ from server.store.database import Connection, Database
 from server.store.tables.ops import JobStatus
 from server.store.tables.people import cell
 from signaling.shared.backoff import Backoff
+from tests.support.databases import with_schema
 from tests.support.waiting import until
 
 QUIET = 0.4  # seconds in which a needless run would have happened
@@ -31,11 +32,13 @@ QUIET = 0.4  # seconds in which a needless run would have happened
 
 @pytest.fixture
 def services(
-    tmp_path: Path, database_url: str, monkeypatch: pytest.MonkeyPatch
+    tmp_path: Path, site_url: str, monkeypatch: pytest.MonkeyPatch
 ) -> Iterator[CoreServices]:
     monkeypatch.setattr(scheduler, "SAVE_DELAY", 0.01)
-    env = {"CHIBO_DATA": str(tmp_path), "CHIBO_DATABASE_URL": database_url}
-    built = build_core(Config.load(env, at_work=False))
+    env = {"CHIBO_DATA": str(tmp_path), "CHIBO_DATABASE_URL": site_url}
+    config = Config.load(env, at_work=False)
+    with_schema(config.database_url)
+    built = build_core(config)
     with closing(built.database):
         yield built
 
@@ -112,6 +115,7 @@ async def test_job_wakes_only_on_committed_changes_to_its_tables(
         await runs.reach(2)
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_job_writes_wake_other_jobs_but_not_itself(services: CoreServices) -> None:
     writes, reads = Runs(), Runs()
 
@@ -163,6 +167,7 @@ async def test_job_reruns_at_requested_time_or_maximum_interval(services: CoreSe
     assert soon[2] - soon[0] > 0.15
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_failing_job_backs_off_alone_and_error_is_persisted(
     services: CoreServices, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -204,6 +209,7 @@ async def test_job_status_is_not_rewritten_on_every_run(services: CoreServices) 
         assert await stored(services.database, "often") == first
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_jobs_fall_back_to_polling_without_notifications(
     services: CoreServices, monkeypatch: pytest.MonkeyPatch
 ) -> None:
