@@ -23,7 +23,10 @@ def words_of_the_code() -> set[str]:
     """Returns the English words used in the enum values of `voting` and `server`."""
     words: set[str] = set()
     for path in (*ROOT.glob("voting/*.py"), *ROOT.glob("server/**/*.py")):
-        for node in ast.walk(ast.parse(path.read_text("utf-8"))):
+        source = path.read_text("utf-8")
+        if "Enum" not in source:
+            continue
+        for node in ast.walk(ast.parse(source)):
             if not isinstance(node, ast.ClassDef):
                 continue
             if not any(isinstance(base, ast.Name) and "Enum" in base.id for base in node.bases):
