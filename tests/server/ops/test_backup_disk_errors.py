@@ -31,8 +31,11 @@ def stored(config: Config) -> dict[Path, bytes]:
 @pytest.mark.usefixtures("cheap_passphrases")
 def test_backup_that_counts_as_made_has_every_file_and_key(tmp_path: Path) -> None:
     config = with_passphrase(installation(restore_released_backup(tmp_path / "one")))
-    for segment in sorted(config.recording_dir.rglob("*.webm"))[2:]:
-        segment.unlink()  # more of the same would only repeat the questions
+    # More files in the same places would only repeat the questions.
+    shutil.rmtree(min(config.data_dir.glob("blobs/document/*")))
+    for pattern in ("blobs/document/*/*.webp", "blobs/report/*-*"):
+        for file in list(config.data_dir.glob(pattern)):
+            file.unlink()
     for number, error in enumerate(each_disk_error(config.data_dir)):
         backups = tmp_path / f"backups-{number}"
         config = replace(config, upkeep=replace(config.upkeep, backup_dir=backups))

@@ -17,6 +17,7 @@ from server.ops import launch
 from server.ops.launch import CannotStart, check_ports, plan_from_environment, with_public_media
 from server.ops.setup.checks import check_free_ports
 from tests.server.ops.serving import SOON, serve
+from tests.support.databases import with_schema
 from tests.support.ports import free_port
 from tests.support.stack import children
 
@@ -66,6 +67,7 @@ def test_announcement_runs_to_its_end_with_a_full_log_disk(
 
 
 def test_serve_exits_cleanly_on_sigterm_during_startup(tmp_path: Path) -> None:
+    with_schema(f"sqlite:///{tmp_path}/data/chibo.db")
     process = serve(tmp_path)
     deadline = time.monotonic() + SOON
     while '"process": "cell/' not in (tmp_path / "log").read_text():  # its children have begun

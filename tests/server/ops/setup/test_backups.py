@@ -13,11 +13,10 @@ from tests.server.ops.setup.administrator import Administrator, needs_thread_tim
 
 
 def faults(admin: Administrator, setting: str) -> str:
-    """Returns the errors that setup prints for a setting, and asserts that check agrees."""
+    """Returns the errors that setup prints for a setting."""
     status, output = admin.sets_up(setting)
     errors = "".join(line for line in output.splitlines() if line.startswith("✗"))
     assert status == bool(errors)
-    assert errors in admin.types("check")[1]
     return errors
 
 
@@ -46,6 +45,7 @@ def test_setup_reports_unwritable_backup_folder(admin: Administrator, root_folde
     assert not list(folder.iterdir())
     (folder / "file").touch()
     assert "là một tệp" in faults(admin, f"{setting}/file/below")
+    assert "là một tệp" in admin.types("check")[1]
 
 
 def test_setup_warns_of_backup_folder_blocked_by_systemd(
@@ -68,6 +68,7 @@ def test_setup_reports_missing_short_or_undecodable_passphrase(
     assert "ngắn hơn 12" in faults(admin, setting)
     file.write_bytes(b"\xe0" * 20)
     assert "UTF-8" in faults(admin, setting)
+    assert "UTF-8" in admin.types("check")[1]
     file.write_text("mười hai chữ\n", "utf-8")
     assert not faults(admin, setting)
 

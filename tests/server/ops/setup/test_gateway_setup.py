@@ -1,8 +1,5 @@
 """The SIP gateway's settings, and what `chibo setup` says and writes for them."""
 
-import subprocess
-import sys
-
 import pytest
 
 from server.config import Config, ConfigError
@@ -11,7 +8,6 @@ from server.ops.backup.reader import is_empty
 from server.ops.launch import plan_from_environment, programs
 from server.ops.setup.checks import check_components, check_gateway
 from tests.support.gateway import gateway_settings, short_prompts
-from tests.support.ports import free_port
 from tests.support.settings import GATEWAY_ON, settings
 
 
@@ -94,16 +90,12 @@ async def test_check_fails_while_a_running_gateway_has_no_prompts(tmp_path):
 
 
 @pytest.mark.needs("kamailio")
-def test_setup_writes_the_configuration_and_reports_an_unreadable_authority(tmp_path):
-    data, file = tmp_path / "data", tmp_path / "chibo.env"
+def test_setup_writes_the_configuration_and_reports_an_unreadable_authority(admin, tmp_path):
     env = gateway_settings(tmp_path / "sip", CHIBO_SIP_CA_FILE=str(tmp_path / "none.pem"))
-    port = free_port()
-    file.write_text(f"CHIBO_DATA={data}\nCHIBO_PUBLIC_URL=http://localhost:{port}\n")
-    command = [sys.executable, "-m", "server.cli", "setup", "--settings", str(file)]
-    command += [f"{name}={value}" for name, value in env.items()]
-    done = subprocess.run(command, input="", capture_output=True, text=True)
-    assert "CHIBO_SIP_CA_FILE" in done.stdout, done.stderr
-    assert f"UDP {env['CHIBO_SIP_RTP_PORTS']}" in done.stdout
+    admin.writes(f"CHIBO_PUBLIC_URL=http://localhost:{admin.ports['CHIBO_PORT']}")
+    _, output = admin.types("setup", *(f"{name}={value}" for name, value in env.items()))
+    assert "CHIBO_SIP_CA_FILE" in output
+    assert f"UDP {env['CHIBO_SIP_RTP_PORTS']}" in output
     listener = f"listen=tls:127.0.0.1:{env['CHIBO_SIP_TLS_PORT']}"
-    assert listener in (data / "kamailio/kamailio.cfg").read_text()
-    assert is_empty(data)  # so that a backup can still be restored into it
+    assert listener in (admin.data / "kamailio/kamailio.cfg").read_text()
+    assert is_empty(admin.data)  # so that a backup can still be restored into it

@@ -19,9 +19,10 @@ def read_by_the_source() -> Iterator[str]:
     """Yields the setting names that occur as whole string literals in the source code."""
     for package in ("server", "signaling", "recording"):
         for path in (ROOT / package).rglob("*.py"):
-            if path.name == "names.py" and path.parent.name == "setup":
+            source = path.read_text("utf-8")
+            if not NAME.search(source):
                 continue
-            for node in ast.walk(ast.parse(path.read_text("utf-8"))):
+            for node in ast.walk(ast.parse(source)):
                 if isinstance(node, ast.Constant) and NAME.fullmatch(str(node.value)):
                     yield str(node.value)
 

@@ -14,17 +14,18 @@ from unittest import mock
 import httpx
 import pytest
 
+from server.base.sizes import MB
 from server.cli import main
 from server.ops.supervisor import bind_errno
 from tests.server.ops.serving import ROOT, SOON, serve
 from tests.support.authority import Authority
 from tests.support.cluster import confine_caddyfile
+from tests.support.databases import with_schema
 from tests.support.ports import free_port
 from tests.support.waiting import until_blocking
 
 EXAMPLES = ROOT / "server/packaging"
 PAPERS = "/api/sessions/any/documents"
-MB = 1024 * 1024
 
 
 @dataclass(frozen=True)
@@ -71,6 +72,7 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
         f"CHIBO_PUBLIC_URL={site.url}\nCHIBO_TRUSTED_PROXIES=127.0.0.1\n"
         f"CHIBO_DATA={folder}/data\nCHIBO_PORT={site.app}\nCHIBO_MEDIA_PORT={site.media}\n"
     )
+    with_schema(f"sqlite:///{folder}/data/chibo.db")
     process = serve(
         folder,
         CHIBO_SETTINGS=str(site.settings),
