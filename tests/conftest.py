@@ -16,6 +16,7 @@ import certifi
 import pytest
 import structlog
 from hypothesis import HealthCheck, Phase, core, settings
+from hypothesis.internal.conjecture import providers
 from hypothesis.vendor.pretty import RepresentationPrinter
 from structlog.dev import ConsoleRenderer, plain_traceback
 
@@ -27,6 +28,7 @@ from tests.support.postgres import Cluster
 
 NUMBERS = count(1)
 gc.set_threshold(20_000)  # tests have memory to spare, and no time
+gc.disable()  # until the tests are collected
 
 # Set here, because a folder's own conftest is loaded too late for earlier modules.
 # Every run draws the same inputs, so failures are reproducible; `make fuzz` draws others.
@@ -42,6 +44,9 @@ settings.register_profile(
     "unshrunk", settings.get_profile("steady"), phases=[Phase.explicit, Phase.generate]
 )
 settings.load_profile("steady")
+# Hypothesis would parse every loaded module for constants to draw. That takes seconds, and a test's
+# inputs would depend on which other tests run in its process.
+providers.is_local_module_file = lambda path: False
 
 os.environ["CHIBO_SETTINGS"] = ""  # an installation of this machine is none of ours
 os.environ["CHIBO_SCRIBE"] = "off"  # where it is not the subject, it only takes the processor
@@ -64,6 +69,7 @@ Bundle.load = lambda dist: built_bundle() if dist == BUILT_PAGES else LOAD_BUNDL
 def pytest_collection_finish() -> None:
     """Excludes imported objects from garbage collection, which took a tenth of the run time."""
     gc.freeze()
+    gc.enable()
 
 
 def pytest_runtest_setup() -> None:
