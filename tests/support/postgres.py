@@ -88,7 +88,8 @@ class Cluster:
         assert done.returncode == 0, done.stdout + done.stderr
 
     def start(self) -> None:
-        settings = f"-k {self.folder} -c listen_addresses= -c max_connections=200"
+        # Only a power failure tells `fsync=off` from the default.
+        settings = f"-k {self.folder} -c listen_addresses= -c max_connections=200 -c fsync=off"
         log = str(self.folder / "log")
         self._control("-l", log, "-o", settings, "start")
 
