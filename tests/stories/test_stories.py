@@ -1,15 +1,40 @@
 """Minutes, report and the officer's figures agree with stories that chibo did not compute."""
 
 import re
+from functools import cache
 from pathlib import Path
 
 import pytest
 
+from server.session.law.commands import LAWS
+from server.session.log.events import BY_TYPE
 from tests.stories.by_hand import NINE, close_is_forgotten, four_close_the_page, two_approve
 from tests.stories.check import differences, verdict_differences
 from tests.stories.driver import play
 from tests.stories.generator import ENDINGS, QUICK_SAMPLE, SAMPLE, story_of
 from tests.stories.truth import true_facts
+
+AFTER_SEALING = "It follows the sealed documents, which are all that a story compares."
+ONLY_A_DELAY = "It only delays an ending, and no document tells of it. See test_idle_close.py."
+ENTRIES_LEFT_OUT = {
+    "kept-open": ONLY_A_DELAY,
+    "recording-gap": "It comes from the recording's files. tests/honest has a model of them.",
+    "recording-finished": "It comes from the recording's files. tests/honest has a model of them.",
+    "transcript-made": AFTER_SEALING,
+    "head-witnessed": "It is the committee's, and says nothing about the session.",
+    "documents-numbered": "The cell's register gives the numbers, as in test_officer.py.",
+    "report-sealed": AFTER_SEALING,
+    "report-received": AFTER_SEALING,
+    "report-reviewed": AFTER_SEALING,
+    "report-corrected": AFTER_SEALING,
+}
+COMMANDS_LEFT_OUT = {"keep-open": ONLY_A_DELAY, "correct-report": AFTER_SEALING}
+
+
+@cache
+def played(seed):
+    story = story_of(seed)
+    return story, play(story)
 
 
 @pytest.mark.parametrize("seed", QUICK_SAMPLE, ids=ENDINGS)
@@ -24,9 +49,20 @@ def test_generated_story_is_stated_truthfully(seed):
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", SAMPLE)
 def test_story_of_the_wider_sample_is_stated_and_judged_truthfully(seed):
-    story = story_of(seed)
-    m = play(story)
+    story, m = played(seed)
     assert differences(story, m) | verdict_differences(story, m) == {}
+
+
+@pytest.mark.slow
+def test_sample_produces_every_command_and_entry_type_that_is_not_listed():
+    """For a new one, add an episode in `episodes/`, and its consequences in `truth/`."""
+    commands, types = set(), set()
+    for seed in SAMPLE:
+        _, m = played(seed)
+        commands |= m.commands
+        types |= {entry.logged().event.TYPE for entry in m.entries}
+    assert LAWS.keys() - commands == COMMANDS_LEFT_OUT.keys()
+    assert BY_TYPE.keys() - types == ENTRIES_LEFT_OUT.keys()
 
 
 def test_story_and_truth_import_nothing_of_chibo():
