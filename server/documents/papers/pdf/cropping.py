@@ -3,7 +3,6 @@
 A cropped picture is usually stored whole, and cut by a clipping path or by the page's edge.
 """
 
-import ctypes
 import math
 from collections.abc import Iterator
 
@@ -18,14 +17,15 @@ from server.documents.papers.pdf.visibility import (
     LEAST_COVERED_INK,
     MAX_FORM_DEPTH,
     SCALE,
+    Polygon,
+    clip_paths,
 )
 
 MAX_SIDE = 3000  # pixels
 TOLERANCE = 2 * SCALE  # pixels by which a picture may exceed its frame
 LEAST_SIDE = 8  # pixels; a smaller picture is a fill
 
-type Polygon = list[tuple[float, float]]  # in the page's points
-type Frame = list[Polygon]  # it shows what is in any of them
+type Frame = list[Polygon]  # in the page's points; it shows what is in any of them
 
 
 def has_cropped_picture(page: pypdfium2.PdfPage) -> bool:
@@ -47,19 +47,8 @@ def has_cropped_picture(page: pypdfium2.PdfPage) -> bool:
 
 
 def _frames(item: pypdfium2.PdfObject, matrix: pypdfium2.PdfMatrix) -> Iterator[Frame]:
-    """Yields an object's clipping paths. A curve is taken as the polygon of its control points."""
-    clip = raw.FPDFPageObj_GetClipPath(item)
-    x = ctypes.c_float()
-    y = ctypes.c_float()
-    for path in range(raw.FPDFClipPath_CountPaths(clip)):
-        frame: Frame = []
-        for index in range(raw.FPDFClipPath_CountPathSegments(clip, path)):
-            segment = raw.FPDFClipPath_GetPathSegment(clip, path, index)
-            raw.FPDFPathSegment_GetPoint(segment, x, y)
-            if not frame or raw.FPDFPathSegment_GetType(segment) == raw.FPDF_SEGMENT_MOVETO:
-                frame.append([])
-            frame[-1].append(matrix.on_point(x.value, y.value))
-        yield frame
+    for polygons in clip_paths(item):
+        yield [[matrix.on_point(x, y) for x, y in polygon] for polygon in polygons]
 
 
 def _loses_ink(

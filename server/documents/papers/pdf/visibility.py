@@ -34,7 +34,8 @@ PAPER = 200  # of 255: a lighter place looks empty
 _LEAST_CONTRASTS = np.array([least_contrast(level) for level in range(256)], np.float32)
 
 type Rectangle = tuple[float, float, float, float]  # left, bottom, right, top, in points
-type Pixels = NDArray[np.int16]
+type Polygon = list[tuple[float, float]]
+type Pixels = NDArray[np.uint8]  # by row and column: red, green, blue and an unused byte
 
 
 @dataclass(slots=True)
@@ -82,8 +83,8 @@ class PageView:
     def draw(self, page: pypdfium2.PdfPage | None = None) -> Pixels:
         """Renders this page, or another of the same size."""
         source = self.page if page is None else page
-        bitmap = source.render(scale=self._scale, rev_byteorder=True)
-        return np.array(bitmap.to_numpy()[..., :3], np.int16)
+        bitmap = source.render(scale=self._scale, rev_byteorder=True, prefer_bgrx=True)
+        return np.asarray(bitmap.to_numpy())
 
     def window(self, box: Rectangle) -> tuple[slice, slice]:
         """The pixels of a box: at least one, unless it lies beside the page."""
@@ -113,13 +114,10 @@ class PageView:
         letters = [letter for letter in self.letters if not letter.text.isspace()]
         with without(self.text_objects.values()):
             background = self.draw()
-        needed = _LEAST_CONTRASTS[_greatest(background)]
         for layer in self._layers():
             others = [shape for key, shape in self.text_objects.items() if key not in layer]
             with without(others):
-                changes = np.abs(self.draw() - background)
-            changes[..., 2] //= BLUE_DIVISOR
-            strengths = _greatest(changes) / needed
+                strengths = _strengths(self.draw(), background)
             for owner, group in groupby(letters, lambda letter: letter.owner):
                 if owner in layer:
                     self._measure_object(list(group), strengths)
@@ -131,7 +129,7 @@ class PageView:
                 continue
             for letter in word:
                 letter.is_unseen = True
-                place = background[self.window(letter.box)]
+                place = background[self.window(letter.box)][..., :3]
                 letter.is_blotted = bool(place.size and place.mean() < PAPER)
         if keep_overflow:
             self._keep_overflow(letters)
@@ -192,7 +190,7 @@ class PageView:
         if count < 2 and is_overlay:
             return True  # scanners read dirt as single letters
         boxes = [self.text.get_charbox(letter.index, loose=True) for letter in word]
-        place = background[self.window(_around(boxes))].mean(axis=2)
+        place = background[self.window(_around(boxes))][..., :3].mean(axis=2)
         if not place.size or np.ptp(place) < max(INK_CONTRAST, least_contrast(int(place.max()))):
             return False
         # A line through a word crosses its strokes, but a box has only two edges.
@@ -253,11 +251,29 @@ def without(shapes: Iterable[Shape]) -> Iterator[None]:
 
 def difference(one: Pixels, other: Pixels) -> Pixels:
     """The greatest difference of the three colours, for each pixel."""
-    return _greatest(np.abs(one - other))
+    return _greatest(_distances(one, other))
+
+
+def _strengths(drawn: Pixels, background: Pixels) -> NDArray[np.float32]:
+    """Each pixel's contrast with the background, as a multiple of the least that a reader sees."""
+    # Letters change few of a page's pixels, so only those are computed.
+    changed = np.flatnonzero(drawn.view(np.uint32) != background.view(np.uint32))
+    before = background.reshape(-1, 4).take(changed, axis=0)
+    changes = _distances(drawn.reshape(-1, 4).take(changed, axis=0), before)
+    changes[..., 2] //= BLUE_DIVISOR
+    strengths = np.zeros(drawn.shape[:2], np.float32)
+    strengths.put(changed, _greatest(changes) / _LEAST_CONTRASTS[_greatest(before)])
+    return strengths
+
+
+def _distances(one: Pixels, other: Pixels) -> Pixels:
+    distances: Pixels = np.maximum(one, other)
+    distances -= np.minimum(one, other)
+    return distances
 
 
 def _greatest(pixels: Pixels) -> Pixels:
-    red, green, blue = np.moveaxis(pixels, 2, 0)
+    red, green, blue, _ = np.moveaxis(pixels, -1, 0)
     greatest: Pixels = np.maximum(np.maximum(red, green), blue)
     return greatest
 
@@ -301,17 +317,25 @@ def _has_no_ink(text: pypdfium2.PdfObject) -> bool:
     return not opacity.value or mode == raw.FPDF_TEXTRENDERMODE_INVISIBLE
 
 
-def _clips(item: pypdfium2.PdfObject) -> Iterator[Rectangle]:
+def clip_paths(item: pypdfium2.PdfObject) -> Iterator[list[Polygon]]:
+    """Yields an object's clipping paths. A curve is taken as the polygon of its control points."""
     clip = raw.FPDFPageObj_GetClipPath(item)
     x = ctypes.c_float()
     y = ctypes.c_float()
     for path in range(raw.FPDFClipPath_CountPaths(clip)):
-        points = []
+        polygons: list[Polygon] = []
         for index in range(raw.FPDFClipPath_CountPathSegments(clip, path)):
-            raw.FPDFPathSegment_GetPoint(raw.FPDFClipPath_GetPathSegment(clip, path, index), x, y)
-            points.append((x.value, y.value, x.value, y.value))
-        if points:
-            yield _around(points)
+            segment = raw.FPDFClipPath_GetPathSegment(clip, path, index)
+            raw.FPDFPathSegment_GetPoint(segment, x, y)
+            if not polygons or raw.FPDFPathSegment_GetType(segment) == raw.FPDF_SEGMENT_MOVETO:
+                polygons.append([])
+            polygons[-1].append((x.value, y.value))
+        yield polygons
+
+
+def _clips(item: pypdfium2.PdfObject) -> Iterator[Rectangle]:
+    for polygons in filter(None, clip_paths(item)):
+        yield _around([(x, y, x, y) for polygon in polygons for x, y in polygon])
 
 
 def _may_cover(shape: Shape, picture: Shape) -> bool:
