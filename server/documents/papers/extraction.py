@@ -13,6 +13,7 @@ from pydantic import ValidationError
 from server.base.confined.frames import pack
 from server.base.confined.runner import Job, Limits, decode
 from server.base.threads import in_thread_pool
+from server.documents.papers.omissions import LeftOut
 from server.documents.papers.text import PaperText, UnreadableText
 
 LIMITS = Limits(seconds=60, waiting=300)  # a page of text takes about 0.18 s
@@ -21,20 +22,26 @@ OCR_PIXELS = 8_700_000  # A4 at 300 dpi
 _turns: WeakKeyDictionary[asyncio.AbstractEventLoop, asyncio.Lock] = WeakKeyDictionary()
 
 
-async def read_docx(data: bytes, listing: str = "", *, by_colours: bool = False) -> PaperText:
+async def read_docx(data: bytes, listing: str = "") -> PaperText:
     """Extracts and checks a DOCX file's text in the sandbox. Raises UnreadableText.
 
-    `listing` is that of the file which the DOCX was converted from, as JSON. With
-    `by_colours`, words in the colour of their background are left out.
+    `listing` is that of the file which the DOCX was converted from, as JSON.
     """
-    if (text := await _text({"listing": listing, "by_colours": by_colours}, b"", data)) is None:
+    if (text := await _text({"listing": listing}, b"", data)) is None:
         raise UnreadableText
     return text
 
 
-async def may_cover_text(docx: bytes) -> bool:
-    """Whether a DOCX has a floating shape or picture that could hide words. True on failure."""
-    return await _ask({"covers": True}, b"", docx) != b"false"
+async def read_docx_by_colours(data: bytes) -> LeftOut:
+    """Reads a DOCX without the words in the colour of their background. Raises UnreadableText.
+
+    The result has no text if a floating shape or picture could hide words.
+    """
+    answer = await _ask({"by_colours": True}, b"", data)
+    try:
+        return await in_thread_pool(LeftOut.model_validate_json, answer)
+    except ValidationError:
+        raise UnreadableText from None
 
 
 async def read_pdf(

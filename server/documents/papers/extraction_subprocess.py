@@ -20,26 +20,19 @@ def main() -> None:
         text = located(request["text"], pdf)
         text = checked_in_print(text, pdf) if request["original"] else text
         sys.stdout.write(text.model_dump_json(exclude_defaults=True))
-    elif "covers" in request:
-        from server.documents.papers.word.docx import docx_parts
-        from server.documents.papers.word.docx_covers import has_cover
+    elif "by_colours" in request:
+        from server.documents.papers.word.docx_reading import read_by_colours
 
-        sys.stdout.write(json.dumps(any(map(has_cover, docx_parts(docx, by_colours=False)))))
+        sys.stdout.write(read_by_colours(docx).model_dump_json(exclude_defaults=True))
     elif pdf:
         from server.documents.papers.pdf.pdf_text import pdf_text
 
         recognised = {int(page): table for page, table in request["recognised"].items()}
         sys.stdout.write(pdf_text(pdf, recognised).model_dump_json(exclude_defaults=True))
     else:
-        from server.documents.papers.office_check import LISTING, checked
-        from server.documents.papers.word.docx import docx_text
-        from server.documents.papers.word.docx_listing import docx_listing
+        from server.documents.papers.word.docx_reading import checked_text
 
-        by_colours = request["by_colours"]
-        given = request["listing"]
-        text = docx_text(docx, by_colours)
-        listing = LISTING.validate_json(given) if given else docx_listing(docx, by_colours)
-        text = checked(text, listing)
+        text = checked_text(docx, request["listing"])
         sys.stdout.write(text.model_dump_json(exclude_defaults=True))
 
 

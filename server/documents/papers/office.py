@@ -21,7 +21,12 @@ from server.base.errors import BadInput, Conflict, Unavailable
 from server.base.scratch import scratch_folder
 from server.base.sizes import MB
 from server.documents.papers import libreoffice, office_subprocess
-from server.documents.papers.extraction import locate_blocks, may_cover_text, read_docx, read_pdf
+from server.documents.papers.extraction import (
+    locate_blocks,
+    read_docx,
+    read_docx_by_colours,
+    read_pdf,
+)
 from server.documents.papers.formatting import unread, with_doubts
 from server.documents.papers.limits import MAX_PAGES
 from server.documents.papers.office_formats import FORMATS, Kind, is_office, may_be_docx
@@ -99,10 +104,10 @@ async def read_without_pages(docx: bytes) -> tuple[PaperText, list[Omission]]:
 
     Raises CannotConvert if a shape could hide words, or UnreadableText.
     """
-    text = await read_docx(docx, by_colours=True)
-    if await may_cover_text(docx):
+    left_out = await read_docx_by_colours(docx)
+    if left_out.text is None:
         raise CannotConvert("office_shapes")
-    return text, [] if text == await read_docx(docx) else ["unseen_text"]
+    return left_out.text, left_out.omitted
 
 
 async def _read_text(data: bytes, document: _Cleaned) -> PaperText:

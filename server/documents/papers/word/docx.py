@@ -9,6 +9,7 @@ import re
 import zipfile
 import zlib
 from collections.abc import Iterator
+from functools import lru_cache
 from xml.etree.ElementTree import Element, TreeBuilder
 from xml.parsers import expat
 
@@ -121,6 +122,7 @@ def _part(archive: zipfile.ZipFile, name: str) -> Element:
     return builder.close()
 
 
+@lru_cache(4096)
 def _local(name: str) -> str:
     return name.rpartition(":")[2]
 
