@@ -15,7 +15,7 @@ import numpy as np
 import pypdfium2
 import pypdfium2.raw
 from numpy.typing import NDArray
-from PIL import Image
+from PIL import Image, WebPImagePlugin
 
 from server.base.confined.frames import pack, unpack
 from server.base.confined.machine_errors import machine_error
@@ -158,7 +158,8 @@ def _local_contrast(pixels: NDArray[np.uint8]) -> NDArray[np.uint8]:
 
 def _webp(image: Image.Image, **options: object) -> bytes:
     buffer = io.BytesIO()
-    image.save(buffer, "WEBP", method=4, **options)
+    # Unless the plugin is imported, Pillow loads all its formats to find it.
+    image.save(buffer, WebPImagePlugin.WebPImageFile.format, method=4, **options)
     return buffer.getvalue()
 
 
