@@ -59,15 +59,16 @@ class PaperTextJob:
 
     async def _check_next(self) -> bool:
         """Checks one stored file for unseen content. True if more remain."""
-        unchecked_ids = await self._services.database.read(queries.unchecked)
-        waiting_ids = [one for one in unchecked_ids if one not in self._skipped_checks]
-        for paper_id in waiting_ids[:1]:
-            self._ocr_results.pop(paper_id, None)
-            try:
-                await check_file(self._services, paper_id)
-            except NotFound:
-                self._skipped_checks.add(paper_id)
-        return len(waiting_ids) > 1
+        read = self._services.database.read
+        paper_id = await read(queries.next_unchecked, self._skipped_checks)
+        if paper_id is None:
+            return False
+        self._ocr_results.pop(paper_id, None)
+        try:
+            await check_file(self._services, paper_id)
+        except NotFound:
+            self._skipped_checks.add(paper_id)
+        return await read(queries.next_unchecked, self._skipped_checks) is not None
 
     async def _index_stored(self) -> bool:
         """Indexes texts that came with an upload, a copy or an upgrade. True if more remain."""

@@ -1,6 +1,6 @@
 """Queries for extracting and indexing the text of papers, based on the blob inventory."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import asdict
 
 from sqlalchemy import (
@@ -46,10 +46,10 @@ def pages_and_hash(conn: Connection, paper_id: str) -> tuple[int, str] | None:
     return (row.pages, row.sha256) if row else None
 
 
-def unchecked(conn: Connection) -> list[str]:
-    """Returns the ids of the papers not yet checked for unseen content, newest first."""
+def next_unchecked(conn: Connection, skipped_ids: Collection[str]) -> str | None:
+    """Returns the id of the newest paper that is not yet checked for unseen content."""
     is_checked = _has(visible_blob) & is_intact(_name(visible_blob))
-    return list(conn.scalars(_NEWEST.where(~is_checked)))
+    return conn.scalar(_NEWEST.where(~is_checked, _PAPERS.c.id.not_in(skipped_ids)).limit(1))
 
 
 def without_text(conn: Connection, partial_too: bool) -> list[str]:
