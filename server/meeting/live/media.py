@@ -11,7 +11,7 @@ import re
 from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from typing import NamedTuple
+from typing import NamedTuple, get_args
 
 import aiohttp
 import structlog
@@ -183,9 +183,7 @@ def _takes_part(state: State, person: str) -> bool:
 
 
 _FOR_THE_ENGINE = (
-    events.Muted,
-    events.AllMuted,
-    events.RecessBegun,
+    *get_args(media_orders.MuteEvent),
     events.Resumed,
     events.Removed,
     events.CallEnded,
@@ -270,7 +268,7 @@ class MediaReconciler:
     def apply_entries(self, session_id: str, entries: Iterable[Entry]) -> None:
         """Updates the media room at once if these log entries, such as a mute, affect it."""
         for event in (entry.logged().event for entry in entries if entry.type in _ENGINE_TYPES):
-            if isinstance(event, events.Muted | events.AllMuted | events.RecessBegun):
+            if isinstance(event, media_orders.MuteEvent):
                 self._orders.append(_MuteOrder(session_id, event))
             self._reconcile_now.set()
         # The state is examined rather than the entries, since many types of entry can cause a hold.

@@ -16,7 +16,7 @@ from server.session.log import events
 from server.session.log.stages import Stage
 from server.session.log.state import State
 
-type MuteEvent = events.Muted | events.AllMuted | events.RecessBegun
+MuteEvent = events.Muted | events.AllMuted | events.RecessBegun
 
 _SOURCES_OF: dict[str, tuple[int, ...]] = {
     "microphone": (api.TrackSource.MICROPHONE, api.TrackSource.SCREEN_SHARE_AUDIO),

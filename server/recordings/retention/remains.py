@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from datetime import datetime, timedelta
 from typing import Any
 
-from server.base.times import VIETNAM
+from server.base.times import vietnam_day
 from server.store.archive import remains
 from server.store.database import Connection
 from server.verify.recording.destruction import remains_sentences
@@ -28,4 +28,4 @@ def describe_remains(conn: Connection, wiped_at: datetime) -> Iterator[str]:
 
 
 def _day(time: datetime) -> str:
-    return time.astimezone(VIETNAM).date().isoformat()
+    return vietnam_day(time).isoformat()
