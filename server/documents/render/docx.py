@@ -3,6 +3,7 @@
 import io
 from collections.abc import Iterable
 from datetime import datetime
+from functools import cache
 from typing import Any, NamedTuple
 
 from docx import Document as new_file
@@ -72,20 +73,32 @@ Line = tuple[str, str]  # text, style
 
 
 def render_docx(document: Document, at: datetime) -> bytes:
-    file = new_file()
+    file = new_file(io.BytesIO(_template()))
     properties = file.core_properties
     properties.title = _text(f"{document.title} {document.subject}")[:MAX_PROPERTY_LENGTH]
     properties.author = _text(document.issuer)[:MAX_PROPERTY_LENGTH]
     properties.comments = ""
     properties.created = properties.modified = at
-    _define_styles(file)
-    # Otherwise Word stretches a justified line that ends in a break across the page.
-    file.settings.element.find(qn("w:compat")).insert(0, OxmlElement("w:doNotExpandShiftReturn"))
     _set_up_pages(file.sections[0], footer_of(document))
     _add_heading_part(file, document)
     _add_body(file, document)
     _add_signatures(file, document)
     _add_annex(file, document)
+    return _saved(file)
+
+
+@cache
+def _template() -> bytes:
+    """An empty document with our styles."""
+    file = new_file()
+    _remove_unused_styles(file)
+    _define_styles(file)
+    # Otherwise Word stretches a justified line that ends in a break across the page.
+    file.settings.element.find(qn("w:compat")).insert(0, OxmlElement("w:doNotExpandShiftReturn"))
+    return _saved(file)
+
+
+def _saved(file: Any) -> bytes:
     buffer = io.BytesIO()
     file.save(buffer)
     return buffer.getvalue()
@@ -106,7 +119,7 @@ def _add_heading_part(file: Any, document: Document) -> None:
         (document.addressee, "Salutation"),
     ):
         if words:
-            file.add_paragraph(_text(words), style)
+            _add_paragraph(file, words, style)
 
 
 def _add_body(file: Any, document: Document) -> None:
@@ -135,6 +148,16 @@ def _add_annex(file: Any, document: Document) -> None:
 def _text(words: str) -> str:
     """Returns the printable text without NUL, which the font has but XML forbids."""
     return str(printable(words)).replace("\0", "")
+
+
+def _remove_unused_styles(file: Any) -> None:
+    """Removes 800 KB of the library's template: table styles, and a second list for Word 2010."""
+    for style in list(file.styles):
+        if style.type == WD_STYLE_TYPE.TABLE and style.name not in ("Normal Table", "Table Grid"):
+            style.delete()
+    for key, relation in list(file.part.rels.items()):
+        if relation.reltype.endswith("/stylesWithEffects"):
+            del file.part.rels[key]
 
 
 def _define_styles(file: Any) -> None:
@@ -182,18 +205,19 @@ def _set_up_pages(section: Any, footer: str) -> None:
 def _add_block(file: Any, block: Block, heading: str) -> None:
     match block:
         case Paragraph(runs):
-            paragraph = file.add_paragraph(style="Body Text")
+            paragraph = _add_paragraph(file, "", "Body Text")
             for run in runs:
-                paragraph.add_run(_text(run.text), _character_style(run))
+                _add_run(paragraph, _text(run.text), _character_style(run))
             if block.leads_in:
                 paragraph.paragraph_format.keep_with_next = True
         case Heading(words, note, centred):
-            paragraph = file.add_paragraph(_text(words), "Enacting" if centred else heading)
+            paragraph = _add_paragraph(file, words, "Enacting" if centred else heading)
             if note:
-                paragraph.add_run(("\n" if centred else " ") + _text(note), "Emphasis").bold = False
+                separator = "\n" if centred else " "
+                _add_run(paragraph, separator + _text(note), "Emphasis").bold = False
         case Aside(words, paragraphs):
             table = _new_table(file, (1,))
-            table.style = "Table Grid"
+            table._tbl.tblStyle_val = _style_id("Table Grid")
             runs = tuple(run for line in paragraphs for run in line.runs)
             _add_row(table, [[(words, "Later Head")]], "w:tblHeader")
             _add_row(
@@ -201,6 +225,24 @@ def _add_block(file: Any, block: Block, heading: str) -> None:
             )
         case Table():
             _add_table(file, block)
+
+
+def _add_paragraph(file: Any, words: str, style: str) -> Any:
+    paragraph = file.add_paragraph(_text(words))
+    paragraph._p.style = _style_id(style)
+    return paragraph
+
+
+def _add_run(paragraph: Any, text: str, style: str | None) -> Any:
+    run = paragraph.add_run(text)
+    if style:
+        run._r.style = _style_id(style)
+    return run
+
+
+def _style_id(name: str) -> str:
+    """Styles are set by id, because looking one up by name reads all the others."""
+    return name.replace(" ", "")
 
 
 def _character_style(run: Run) -> str | None:
@@ -211,7 +253,7 @@ def _character_style(run: Run) -> str | None:
 
 def _add_table(file: Any, block: Table) -> None:
     table = _new_table(file, block.weights)
-    table.style = "Table Grid"
+    table._tbl.tblStyle_val = _style_id("Table Grid")
     if block.head:
         _add_row(table, ([(cell, "Table Head")] for cell in block.head), "w:tblHeader")
     for row in block.rows:
@@ -239,8 +281,7 @@ def _add_row(table: Any, cells: Iterable[list[Line]], *marks: str) -> None:
         for index, (words, style) in enumerate(lines):
             paragraph = cell.add_paragraph() if index else cell.paragraphs[0]
             paragraph.text = _text(words)
-            # By its id: looking a style up by name would take most of a long list's time.
-            paragraph._p.style = style.replace(" ", "")
+            paragraph._p.style = _style_id(style)
 
 
 def _add_side_by_side(file: Any, left: list[Line], right: list[Line], weight: int) -> None:

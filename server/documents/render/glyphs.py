@@ -141,7 +141,19 @@ def _text_face_characters() -> frozenset[str]:
     return frozenset.intersection(*characters_by_face) | {"\n", "\t"}
 
 
+@cache
+def _plain_characters() -> frozenset[str]:
+    """The characters that are printed as they are, whatever stands beside them."""
+    signs = {char for char in printable_characters() if not (is_mark(char) or char.isspace())}
+    return frozenset(signs.difference(EQUIVALENTS).union(" \n"))
+
+
 def _printable_text(text: str) -> str:
+    is_plain = _plain_characters().issuperset(text) and unicodedata.is_normalized("NFC", text)
+    return text if is_plain else _substituted(text)
+
+
+def _substituted(text: str) -> str:
     """Drops invisible characters and replaces those that cannot be printed with a box."""
     font_characters = printable_characters()
     marks_left = 0  # how many more combining marks the last letter can take
