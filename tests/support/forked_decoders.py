@@ -19,14 +19,20 @@ from pathlib import Path
 
 from server.base import priority
 from server.base.confined import confinement, runner
+from server.base.texts import catalogue
 
 ROOT = Path(__file__).parents[2]
 IMPORTED_LATE = {
     "server.documents.signatures.subprocess_main": [
         "server.documents.signatures.signing",
         "server.documents.render.pdf",
+        "typst",
     ],
-    "server.documents.papers.extraction_subprocess": ["server.documents.papers.pdf.pdf_text"],
+    "server.documents.papers.extraction_subprocess": [
+        "server.documents.papers.pdf.pdf_text",
+        "server.documents.papers.printed_check",
+        "server.documents.papers.word.docx_reading",
+    ],
 }
 start_anew = runner._start
 _idle: dict[str, list[socket.socket]] = defaultdict(list)
@@ -87,10 +93,19 @@ def _start_parent(module: str, env: dict[str, str]) -> socket.socket:
     return own_end
 
 
-def _serve(module: str) -> None:
+def _load_libraries(module: str) -> None:
     for name in (module, *IMPORTED_LATE.get(module, ()), "landlock", "pyseccomp"):
         with suppress(RuntimeError):  # no libseccomp
             importlib.import_module(name)
+    catalogue()
+    if glyphs := sys.modules.get("server.documents.render.glyphs"):
+        glyphs.printable_characters()
+    if pictures := sys.modules.get("PIL.Image"):
+        pictures.init()
+
+
+def _serve(module: str) -> None:
+    _load_libraries(module)
     gc.freeze()
     test = socket.socket(fileno=os.dup(0))
     while (received := socket.recv_fds(test, 1 << 20, 3))[0]:
