@@ -1,14 +1,21 @@
 """A cell that may convene, its people, and generated documents."""
 
-from collections.abc import Callable
+import atexit
+import shutil
+import tempfile
+from collections.abc import AsyncIterator, Awaitable, Callable
+from contextlib import asynccontextmanager, closing
+from copy import deepcopy
 from dataclasses import dataclass, field
 from datetime import timedelta
+from functools import cache, partial
 from typing import Any
 
 import pytest
 import typst
 from starlette.requests import Request
 
+from server.app import build_services
 from server.http.call import Call
 from server.routes import ROUTES
 from server.store.caller import Principal
@@ -16,6 +23,7 @@ from tests.support.desk import NOW, Desk
 
 SESSION = "/api/sessions/{session_id}"
 STARTS = NOW + timedelta(days=3)
+_originals: dict[str, tuple[str, Any]] = {}  # the data folder and the cell, by name
 
 
 @dataclass
@@ -112,15 +120,15 @@ def draft_body(**more: Any) -> dict[str, Any]:
     return body | more
 
 
-@pytest.fixture
-async def cell(desk: Desk, cell_id: str, member: Callable[..., dict[str, Any]]) -> Cell:
-    new_cell = Cell(desk, cell_id)
+async def _enter_cell(desk: Desk, member: Callable[..., dict[str, Any]]) -> Cell:
+    about = {"name": "Chi bộ bản Phiêng Lót", "committee": "Đảng ủy xã Mường Tha"}
+    new_cell = Cell(desk, (await desk("POST", "/api/cells", about)).id)
     for n in range(7):
         away = "work_far_from_home" if n >= 3 else "none"
         kind = "probationary" if n == 6 else "official"
         body = member(n, circumstance=away, kind=kind)
         new_cell.members.append(
-            await desk("POST", "/api/cells/{cell_id}/members", body, cell_id=cell_id)
+            await desk("POST", "/api/cells/{cell_id}/members", body, cell_id=new_cell.id)
         )
     for n, role in enumerate(("secretary", "deputy")):
         new_cell.members[n] = await desk(
@@ -133,15 +141,48 @@ async def cell(desk: Desk, cell_id: str, member: Callable[..., dict[str, Any]]) 
     return new_cell
 
 
+@asynccontextmanager
+async def copied_cell[C: Cell](
+    desk: Desk, name: str, enter: Callable[[Desk], Awaitable[C]]
+) -> AsyncIterator[C]:
+    """Has the effect of `enter` on an unused desk. On SQLite, it runs once for each `name`."""
+    if not desk.services.database.sqlite:
+        yield await enter(desk)
+        return
+    config = desk.services.config
+    if name not in _originals:
+        entered = await enter(desk)
+        desk.services.database.close()
+        folder = tempfile.mkdtemp(prefix="chibo-cell-")
+        atexit.register(shutil.rmtree, folder)
+        shutil.copytree(config.data_dir, folder, dirs_exist_ok=True)
+        _originals[name] = folder, entered
+    folder, original = _originals[name]
+    desk.services.database.close()
+    shutil.rmtree(config.data_dir)
+    shutil.copytree(folder, config.data_dir)
+    desk.services = build_services(config, clock=desk.services.clock)
+    copy = deepcopy(original, {id(original.desk): desk})
+    copy.become(0)
+    with closing(desk.services.database):
+        yield copy
+
+
+@pytest.fixture
+async def cell(desk: Desk, member: Callable[..., dict[str, Any]]) -> AsyncIterator[Cell]:
+    async with copied_cell(desk, "seven", partial(_enter_cell, member=member)) as copy:
+        yield copy
+
+
+@cache
+def small_pdf(pages: int = 3, words: int = 8) -> bytes:
+    """Generates a real PDF, whose pages are only as high as their words."""
+    page = f"= Dự thảo nghị quyết chi bộ\n#lorem({words}) #pagebreak(weak: true)"
+    source = f"#set page(height: auto)\n#for n in range({pages}) [{page}]"
+    content: bytes = typst.compile(source.encode(), ignore_system_fonts=True)
+    return content
+
+
 @pytest.fixture(scope="session")
-def pdf(tmp_path_factory: pytest.TempPathFactory) -> Callable[..., bytes]:
-    """A function that generates a real PDF with the given number of pages."""
-    folder = tmp_path_factory.mktemp("pdf")
-
-    def make(pages: int = 3, words: int = 300) -> bytes:
-        page = f"= Dự thảo nghị quyết chi bộ\n#lorem({words})"
-        (folder / "a.typ").write_text(f"#for n in range({pages}) [{page} #pagebreak(weak: true)]")
-        content: bytes = typst.compile(str(folder / "a.typ"))
-        return content
-
-    return make
+def pdf() -> Callable[..., bytes]:
+    return small_pdf

@@ -113,6 +113,10 @@ def published(data: bytes) -> tuple[bytes, set[str]]:
     return visible_copy(data, found.pages, converted=False), set(found.omitted)
 
 
+def omissions(data: bytes) -> set[str]:
+    return set(inspect_pdf(data, converted=False).omitted)
+
+
 def everything_in(data: bytes) -> str:
     """The text layer, and the file's own bytes with its streams unpacked."""
     parts = [data]
@@ -142,20 +146,21 @@ def test_pdf_copy_lacks_what_the_page_hides(way: str) -> None:
         "Gi|au|ten", pypdfium2.PdfDocument(copy)[0].get_textpage().get_text_range()
     )
     assert NAME not in everything_in(copy)
-    assert published(copy)[1] == set()
+    assert omissions(copy) == set()
     if not scan:
-        assert "Bao cao thang muoi" in words_of(pdf_text(copy))
-    if content.startswith(SENTENCE) and not scan:
-        assert re.search(r"Dong chi\W+bi nhac nho", words_of(pdf_text(copy)))
+        words = words_of(pdf_text(copy))
+        assert "Bao cao thang muoi" in words
+        if content.startswith(SENTENCE):
+            assert re.search(r"Dong chi\W+bi nhac nho", words)
 
 
 @pytest.mark.parametrize("way", SHOWING)
 def test_pdf_that_hides_nothing_is_not_changed(way: str) -> None:
-    assert published(pdf(*SHOWING[way]))[1] == set()
+    assert omissions(pdf(*SHOWING[way])) == set()
 
 
 def test_ordinary_report_hides_nothing() -> None:
-    assert published(report_pdf())[1] == set()
+    assert omissions(report_pdf()) == set()
 
 
 @pytest.mark.parametrize(

@@ -9,7 +9,7 @@ from server.session.log.events import Convened
 from server.store.meeting import convening as store
 from server.store.tables.federation import outbox, peer
 from tests.support.convening import SESSION, STARTS, Cell, draft_body
-from tests.support.desk import NOW, Desk
+from tests.support.desk import NOW
 from voting.rules import rules_at
 
 
@@ -37,9 +37,9 @@ class Log:
 
 
 @pytest.fixture
-def log(desk: Desk) -> Log:
-    log = Log(desk.services.session)
-    object.__setattr__(desk.services, "session", log)
+def log(cell: Cell) -> Log:
+    log = Log(cell.desk.services.session)
+    object.__setattr__(cell.desk.services, "session", log)
     return log
 
 

@@ -14,9 +14,8 @@ from tests.support.site import ORIGIN, Browser, Site
 
 
 @pytest.fixture
-async def site(tmp_path: Path, database_url: str) -> AsyncIterator[Site]:
-    """A running installation, once on SQLite and once on PostgreSQL."""
-    async with Site(tmp_path, database_url).running() as site:
+async def site(tmp_path: Path, site_url: str) -> AsyncIterator[Site]:
+    async with Site(tmp_path, site_url).running() as site:
         yield site
 
 
@@ -26,6 +25,7 @@ async def administrator(site: Site) -> Browser:
     return await site.signed_in("0911000000")
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_session_is_drafted_convened_rescheduled_and_cancelled_over_http(
     site: Site, administrator: Browser, pdf: Callable[..., bytes]
 ) -> None:

@@ -1,5 +1,6 @@
 """Convening a round of party groups, and what changes before its groups meet."""
 
+from collections.abc import AsyncIterator
 from dataclasses import replace
 from datetime import timedelta
 from functools import partial
@@ -17,7 +18,7 @@ from server.ops.recovery.revocations import reapply
 from server.store import revocations
 from server.store.accounts.paper_access import readable
 from server.store.meeting import convening, events
-from tests.support.convening import SESSION
+from tests.support.convening import SESSION, copied_cell
 from tests.support.desk import Desk
 from tests.support.rounds import CELL, EVENING, GroupedCell, grouped_cell
 
@@ -25,8 +26,9 @@ WHY = {"reason": "Theo chi ủy"}
 
 
 @pytest.fixture
-async def large(desk: Desk) -> GroupedCell:
-    return await grouped_cell(desk, 51)
+async def large(desk: Desk) -> AsyncIterator[GroupedCell]:
+    async with copied_cell(desk, "three groups", partial(grouped_cell, size=51)) as copy:
+        yield copy
 
 
 async def test_each_member_keeps_one_place_while_the_groups_change(large: GroupedCell) -> None:

@@ -2,6 +2,7 @@
 
 import hashlib
 import io
+from functools import cache
 from typing import Any
 
 import numpy as np
@@ -15,6 +16,7 @@ from server.documents.papers import stored_pdf
 from server.documents.papers.extraction import read_pdf
 from server.documents.papers.jobs import PaperTextJob
 from server.documents.papers.page_images import render_attachment
+from server.documents.papers.render_subprocess import PageCompressor, open_pdf, render_pages
 from server.documents.papers.text import PaperText, TextBlock, TextRun
 from server.documents.papers.text_blobs import index_text
 from server.meeting.convening.attachments import delete_blobs
@@ -22,7 +24,7 @@ from server.store.meeting import convening
 from server.store.tables.meeting import document
 from server.store.tables.papers import paper_passage
 from tests.server.documents.papers.unseen_samples import NAME, OPENING, SENTENCE, line, pdf
-from tests.support.convening import SESSION, Cell
+from tests.support.convening import SESSION, Cell, small_pdf
 
 PAPER = f"{SESSION}/documents/{{document_id}}"
 DARK_ON_BLACK = pdf(f"{OPENING} 60 690 300 30 re f {line(NAME, state='0.2 g')}")
@@ -35,19 +37,24 @@ OFFICE_TEXT = PaperText(
 )
 
 
+@cache
+def old_page() -> bytes:
+    (page,) = render_pages(open_pdf(DARK_ON_BLACK))
+    return PageCompressor().compress(page)
+
+
 async def stored_unchecked(
     cell: Cell, data: bytes, text: PaperText, text_name: str = "checked-text.json"
 ) -> dict[str, str]:
     """Leaves an attachment's blobs and passages as an earlier release did."""
     services = cell.desk.services
     session = await cell.draft()
-    await cell.upload(session.id, pdf(OPENING))
+    await cell.upload(session.id, small_pdf(1))
     (row,) = await services.database.read(convening.documents, session.id, None)
     change = update(document).values(sha256=hashlib.sha256(data).hexdigest())
     await services.database.write(lambda conn: conn.execute(change))
     await services.blobs.clear(f"document/{row.id}")
-    _, (page,) = await render_attachment([DARK_ON_BLACK])
-    blobs = {"file.pdf": data, "1.webp": page, text_name: text.model_dump_json().encode()}
+    blobs = {"file.pdf": data, "1.webp": old_page(), text_name: text.model_dump_json().encode()}
     for name, content in blobs.items():
         await services.blobs.put(f"document/{row.id}/{name}", content)
     await index_text(services, row.id, text)

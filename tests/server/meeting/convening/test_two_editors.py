@@ -1,4 +1,4 @@
-"""Secretary and deputy save the same draft or member, on both databases."""
+"""Secretary and deputy save the same draft or member."""
 
 import asyncio
 from typing import Any
@@ -11,11 +11,7 @@ from tests.support.convening import SESSION, STARTS, Cell, draft_body
 MEMBER = "/api/members/{member_id}"
 
 
-@pytest.fixture
-def desk_url(database_url: str) -> str:
-    return database_url
-
-
+@pytest.mark.usefixtures("database_url")
 async def test_concurrent_saves_of_session_or_member_conflict_except_for_one(cell: Cell):
     desk, draft, member = cell.desk, await cell.draft(), cell.members[3]
 
@@ -60,6 +56,7 @@ async def test_stale_form_does_not_overwrite_newer_change(cell: Cell) -> None:
     assert (await desk("PUT", SESSION, draft_body(), session_id=draft.id)).items[0].minutes == 15
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_reschedule_with_stale_revision_conflicts_and_keeps_newer_venue(cell: Cell) -> None:
     await cell.authorise()
     desk, ids = cell.desk, {"session_id": (await cell.draft()).id}
