@@ -126,8 +126,8 @@ class Cell:
 
 
 @pytest.fixture
-async def cell(tmp_path: Path, database_url: str) -> AsyncIterator[Cell]:
-    config = Config.load(settings(tmp_path, database_url, **TELEPHONES_ON))
+async def cell(tmp_path: Path, site_url: str) -> AsyncIterator[Cell]:
+    config = Config.load(settings(tmp_path, site_url, **TELEPHONES_ON))
     cell = Cell(config, await settle(config, rules={"telephone.allowed": True}))
     async with cell.running:
         await cell.start()
@@ -192,6 +192,7 @@ async def test_caller_speaks_is_held_and_votes(cell: Cell, capfd: pytest.Capture
     assert code.replace(" ", "") not in "".join(capfd.readouterr())
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_call_survives_a_second_call_and_a_restart_and_counts_only_while_heard(cell: Cell):
     code = await cell.code()
     phone = await cell.attending(code)
@@ -257,6 +258,7 @@ async def test_caller_is_told_of_a_recess_a_wait_and_missing_vouches(
     assert not (await cell.state()).calls
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_guesses_are_limited_and_block_only_similar_codes(
     cell: Cell, monkeypatch: pytest.MonkeyPatch
 ):
@@ -307,6 +309,7 @@ async def test_replacing_the_code_or_leaving_the_cell_ends_code_and_call(cell: C
     await (await cell.dial("c", new)).hears("code_wrong")
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_account_reset_ends_only_that_members_code_and_call(cell: Cell):
     other = (await cell.people["p05"].post("telephone/my-code", {})).json()["code"]
     code = await cell.code()

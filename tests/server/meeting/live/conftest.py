@@ -1,4 +1,4 @@
-"""An installation with a convened session, on either database."""
+"""An installation with a convened session."""
 
 from pathlib import Path
 
@@ -10,7 +10,7 @@ from tests.support.settings import settings
 
 
 @pytest.fixture
-async def config(tmp_path: Path, database_url: str) -> Config:
-    config = Config.load(settings(tmp_path, database_url))
+async def config(tmp_path: Path, site_url: str) -> Config:
+    config = Config.load(settings(tmp_path, site_url))
     await settle(config)
     return config

@@ -49,14 +49,14 @@ async def test_recorder_long_poll_returns_when_first_member_connects(
 
 
 async def test_long_polling_recorder_counts_as_healthy_until_disconnect(
-    tmp_path: Path, database_url: str, monkeypatch: pytest.MonkeyPatch
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(hub, "TICK_SECONDS", 0.05)
     monkeypatch.setattr(hub, "IDLE_CHECK_SECONDS", 600)
     monkeypatch.setattr(long_poll, "STEP_SECONDS", 0.1)
     monkeypatch.setattr(long_poll, "STEPS", 6000)
     monkeypatch.setattr(health_checks, "RECORDER_SILENCE", timedelta(seconds=1.5))
-    config = Config.load(settings(tmp_path, database_url))
+    config = Config.load(settings(tmp_path))
     await settle(config)
     key = {"Authorization": f"Bearer {config.recorder_service_key.value}"}
     async with (

@@ -1,4 +1,4 @@
-"""Presence leases of devices, on both databases and across instances."""
+"""Presence leases of devices, also across instances."""
 
 import asyncio
 import time
@@ -21,6 +21,7 @@ def lease(person: str, device: str, age: float) -> Lease:
     return Lease(SESSION, person, device, "good", True, False, timedelta(seconds=age))
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_presence_lease_expires_after_fifteen_seconds(config: Config) -> None:
     database = Database(config.database_url)
     # This leaves five seconds until the read below.
@@ -36,6 +37,7 @@ async def test_presence_lease_expires_after_fifteen_seconds(config: Config) -> N
     database.close()
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_member_is_logged_disconnected_once_when_last_device_lease_expires(config: Config):
     dead, other = build_services(config), build_services(config)
     await dead.session.hub.record_heartbeat(
@@ -92,6 +94,7 @@ async def test_starts_log_a_long_outage_once_and_bridge_a_short_one(
     services.database.close()
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_start_logs_downtime_of_a_session_to_which_nobody_had_connected(config):
     earlier = build_services(config)
     starts_at = (await earlier.session.state(SESSION)).starts_at

@@ -60,6 +60,7 @@ async def is_connected(services: Services) -> bool:
     return (await services.session.state(SESSION)).members["p02"].connected
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_member_stays_connected_while_only_their_voice_arrives(services: Services):
     await beat(services, 0)
     assert await is_connected(services)
@@ -104,6 +105,7 @@ def test_voice_gives_no_lease_while_a_vote_awaits_the_ballot():
     assert voice_leases(m.cast("p02", "approve").state, voice_report())
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_voice_of_a_signed_out_device_gives_no_lease(services: Services):
     signing_out = sign_in.update().filter_by(id="signin2").values(revoked_at=datetime.now(UTC))
     await services.database.write(lambda conn: conn.execute(signing_out).rowcount)
