@@ -6,10 +6,12 @@ import threading
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from datetime import UTC, datetime, timedelta
+from functools import cache, partial
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from io import BytesIO
 from itertools import cycle
 from pathlib import Path
+from unittest.mock import patch
 
 import pytest
 from asn1crypto import ocsp, tsp, x509
@@ -38,6 +40,11 @@ async def refusal(work) -> SignatureFault:
     return raised.value
 
 
+@cache
+def _rsa_key(_name: str) -> rsa.RSAPrivateKey:
+    return rsa.generate_private_key(65537, 2048)
+
+
 class Authorities:
     """Test certificate authorities: `root` and `ca`, and SHA-1-signed `old-root` and `old-ca`.
 
@@ -50,7 +57,7 @@ class Authorities:
         self.now, self.stampers, self.answers, self.tls = NOW, cycle(["tsa"]), {}, None
         small = ("root", "ca", "tsa", "old-ca", "ocsp")
         keys = {name: ec.generate_private_key(ec.SECP256R1()) for name in small}
-        keys |= {name: rsa.generate_private_key(65537, 2048) for name in ("person", "old-root")}
+        keys |= {name: _rsa_key(name) for name in ("person", "old-root")}
         for name, key in keys.items():
             pem = key.private_bytes(
                 form.Encoding.PEM, form.PrivateFormat.PKCS8, form.NoEncryption()
@@ -227,7 +234,12 @@ def running(folder: Path) -> Iterator[Authorities]:
         def log_message(self, *_) -> None:
             authorities.asked.append(self.path)
 
-    with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
+    # The libraries load a key anew for each signature, and testing its primes takes 0.1 s.
+    load_key = partial(form.load_der_private_key, unsafe_skip_rsa_key_validation=True)
+    with (
+        patch.object(form, "load_der_private_key", load_key),
+        ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server,
+    ):
         authorities = Authorities(folder, f"http://127.0.0.1:{server.server_port}")
         threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
         try:

@@ -1,6 +1,7 @@
 """Films and the speech recogniser keep a voice in every mode of Opus that browsers send."""
 
 from dataclasses import dataclass
+from functools import cache
 from pathlib import Path
 
 import av
@@ -13,7 +14,6 @@ from server.recordings.films import render
 from server.recordings.films.script import Clip, Part
 from signaling.client.interface import opus
 from tests.bench import speech
-from tests.server.recordings.films.watching import decoded
 
 pytestmark = pytest.mark.needs("ffmpeg")
 VOICE = Path(__file__).parents[1] / "transcription/common_voice_vi_23397238.opus"
@@ -49,9 +49,19 @@ SENDERS = {
 
 
 def samples_of(file: Path, rate: int) -> np.ndarray:
-    return np.frombuffer(decoded(file, "-ac", "1", "-ar", str(rate), "-f", "s16le"), "<i2")
+    resampler = av.AudioResampler("s16", "mono", rate)
+    with av.open(file) as container:
+        frames = [*container.decode(audio=0), None]
+    pieces = (piece for frame in frames for piece in resampler.resample(frame))
+    return np.concatenate([piece.to_ndarray()[0] for piece in pieces])
 
 
+@cache
+def voice(rate: int) -> np.ndarray:
+    return samples_of(VOICE, rate)
+
+
+@cache
 def encode(sender: Sender, channels: int) -> list[bytes]:
     """Encodes the voice as a browser does. A mono microphone sends two equal channels as stereo."""
     encoder = av.CodecContext.create("libopus", "w")
@@ -66,7 +76,7 @@ def encode(sender: Sender, channels: int) -> list[bytes]:
         "packet_loss": str(sender.loss),
         "fec": str(int(sender.loss > 0)),
     }
-    interleaved = np.repeat(samples_of(VOICE, CLOCK), channels).reshape(1, -1)
+    interleaved = np.repeat(voice(CLOCK), channels).reshape(1, -1)
     frame = av.AudioFrame.from_ndarray(interleaved, "s16", encoder.layout.name)
     frame.sample_rate = CLOCK
     frame.pts = 0
@@ -86,7 +96,7 @@ def record(packets: list[bytes]) -> bytes:
 
 async def intelligibility(segment: bytes, folder: Path) -> dict[str, float]:
     """Returns the STOI of the voice in a film of this segment, and in what the recogniser gets."""
-    said = samples_of(VOICE, speech.RATE) / 32768
+    said = voice(speech.RATE) / 32768
     part = Part(0, len(said) * 1000 // speech.RATE, (), (Clip("a.webm", 0, "An"),))
     await render.render_part(part, {"a.webm": segment}, 1, folder)
     (folder / "recogniser.wav").write_bytes(audio.excerpt([(0, segment)], 0, part.end))
