@@ -17,8 +17,9 @@ from server.store.tables import people as people_tables
 from server.store.tables.accounts import account, sign_in
 from server.store.tables.meeting import summons
 from tests.support.delivery import closed
-from tests.support.installations import SESSION, Installation, ok, send_once
+from tests.support.installations import SESSION, Installation, Pair, ok, send_once
 from tests.support.meeting import Meeting
+from tests.support.snapshots import from_snapshot
 from tests.support.waiting import until
 
 PASSWORD = "hoa ban trang 1954"
@@ -98,6 +99,15 @@ async def reported(site: Installation, meeting: Meeting | None = None) -> list[P
         await until(lambda: site.events("report-received"))
         await until(lambda: site.services.database.read(convening.receipts, [SESSION]))
     return people
+
+
+async def people_after_report(pair: Pair) -> list[Person]:
+    """Has the effect of `reported` for the usual session. Call it first in a test."""
+    return await from_snapshot(pair, _reported_by_cell)
+
+
+async def _reported_by_cell(pair: Pair) -> list[Person]:
+    return await reported(pair[0])
 
 
 def later(site: Installation, **time: float) -> CoreServices:

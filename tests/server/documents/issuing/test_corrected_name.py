@@ -7,7 +7,7 @@ from server.documents.issuing.offline_check import verify_signatures
 from server.documents.issuing.session_documents import load_session_documents
 from server.store.accounts import people
 from tests.server.documents.issuing.authorities import SCRIBE
-from tests.server.documents.issuing.office import ISSUED, by_name, reported
+from tests.server.documents.issuing.office import ISSUED, by_name, people_after_report, reported
 from tests.support import meeting
 from tests.support.installations import SESSION
 
@@ -18,9 +18,9 @@ async def test_certificate_matching_corrected_roster_name_signs_with_mismatch_no
     pair, authorities
 ):
     cell, _ = pair
+    _, _, scribe, _ = await people_after_report(pair)
     trust_dir = cell.config.signing.trust_dir
     authorities.trusted(trust_dir)
-    _, _, scribe, _ = await reported(cell)
     unsigned = (await scribe("GET", f"{ISSUED}/minutes/1.pdf")).content
     upload = {"files": {"file": await authorities.signs(unsigned, "other")}}
     refused = await scribe("POST", f"{ISSUED}/minutes/1/signed", **upload)

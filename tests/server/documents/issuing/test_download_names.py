@@ -4,7 +4,7 @@ import httpx
 import pytest
 
 from server.http.files import download_name
-from tests.server.documents.issuing.office import ISSUED, reported, tended
+from tests.server.documents.issuing.office import ISSUED, people_after_report, tended
 from tests.support.installations import SESSION, Pair, ok
 
 
@@ -27,7 +27,7 @@ def test_name_states_missing_signatures(form, signatures, name):
 
 
 async def test_only_the_fully_signed_pdf_has_a_plain_name(pair: Pair):
-    chair, _, scribe, _ = await reported(pair[0])
+    chair, _, scribe, _ = await people_after_report(pair)
     sealed_url = f"/api/sessions/{SESSION}/reports/minutes.pdf"
     sealed = (await chair("GET", sealed_url)).content
 

@@ -1,19 +1,11 @@
 """Members see the latest resolution in their lists once it is signed."""
 
-from tests.server.documents.issuing.office import reported
+from tests.server.documents.issuing.office import people_after_report
 from tests.support.installations import SESSION, ok
 
 
-async def test_latest_resolution_is_listed_only_once_signed(pair):
-    chair, _, scribe, member = await reported(pair[0])
-    ok(await scribe.issue("resolution"))
-    assert ok(await member("GET", "/api/sessions"))["latest_resolution"] is None
-    ok(await chair.sign("resolution"))
-    assert ok(await member("GET", "/api/sessions"))["latest_resolution"] == SESSION
-
-
-async def test_home_page_shows_pending_signature_then_signed_resolution(pair):
-    chair, _, scribe, member = await reported(pair[0])
+async def test_lists_show_pending_signature_then_signed_resolution(pair):
+    chair, _, scribe, member = await people_after_report(pair)
     ok(await scribe.issue("resolution"))
     (waiting,) = ok(await chair("GET", "/api/me/home"))["signatures"]
     assert "Nghị quyết" in waiting["documents"]
@@ -22,7 +14,9 @@ async def test_home_page_shows_pending_signature_then_signed_resolution(pair):
     assert [link["url"] for link in home["confirmations"]] == [f"{pair[1].url}/xac-nhan"]
     page = ok(await member("GET", f"/api/sessions/{SESSION}/confirming"))["page"]
     assert page["url"] == home["confirmations"][0]["url"]
+    assert ok(await member("GET", "/api/sessions"))["latest_resolution"] is None
     ok(await chair.sign("resolution"))
+    assert ok(await member("GET", "/api/sessions"))["latest_resolution"] == SESSION
     assert [row["id"] for row in ok(await member("GET", "/api/me/home"))["resolutions"]] == [
         SESSION
     ]

@@ -16,7 +16,7 @@ from tests.server.documents.issuing.office import (
     by_name,
     later,
     leaves,
-    reported,
+    people_after_report,
     tended,
 )
 from tests.server.documents.issuing.signing import passes
@@ -51,7 +51,7 @@ class Names(dict[str, str]):
 
 
 async def test_transferred_member_can_access_only_documents_awaiting_their_signature(pair):
-    chair, deputy, scribe, member = await reported(pair[0])
+    chair, deputy, scribe, member = await people_after_report(pair)
     ok(await scribe.issue("resolution"))
     form = {"name": "Lò Thị Mai", "phone": "", "kind": "official", "left_at": "2020-01-01"}
     change = {"member_id": "member3", "member": form}
@@ -87,7 +87,7 @@ async def test_transferred_member_can_access_only_documents_awaiting_their_signa
 
 async def test_deputy_signs_for_expelled_or_dead_signer_and_committee_sees_why(pair):
     cell, committee = pair
-    chair, deputy, scribe, member = await reported(cell)
+    chair, deputy, scribe, member = await people_after_report(pair)
     assert (await passes(deputy, "minutes", "p03")).status_code == 409  # she is still here
     await leaves(scribe, "expelled")
     await leaves(chair, "died")

@@ -1,6 +1,6 @@
 """The list of signed documents holds only those that the reader may open."""
 
-from tests.server.documents.issuing.office import Person, reported
+from tests.server.documents.issuing.office import Person, people_after_report
 from tests.support.installations import ok
 
 
@@ -11,7 +11,7 @@ async def listed(who: Person) -> list[str]:
 
 
 async def test_document_library_lists_only_signed_documents_user_may_read(pair):
-    chair, deputy, scribe, member = await reported(pair[0])
+    chair, deputy, scribe, member = await people_after_report(pair)
     ok(await scribe.issue("resolution"))
     ok(await scribe.sign("minutes"))
     assert await listed(chair) == [], "a signature is still missing on each"

@@ -7,14 +7,14 @@ from server import cli
 from server.documents.issuing import writing
 from server.documents.issuing.drafting import draft_document
 from server.session.minutes.document import paragraph
-from tests.server.documents.issuing.office import reported
+from tests.server.documents.issuing.office import people_after_report
 from tests.support.installations import SESSION, ok
 
 
 async def test_verify_command_detects_resolution_that_differs_from_vote(
     pair, monkeypatch, tmp_path, capsys
 ):
-    chair, _, scribe, _ = await reported(pair[0])
+    chair, _, scribe, _ = await people_after_report(pair)
     ok(await scribe.issue("resolution", plan="Làm 30 m mương."))
     ok(await chair.sign("resolution"))
     other = (paragraph("Chi bộ nhất trí bán nhà văn hóa."),)

@@ -7,7 +7,7 @@ from server.accounts.identity.passwords import NO_PASSWORD
 from server.base.errors import Unavailable
 from server.documents.signatures.queries import key_of
 from server.store.accounts import accounts
-from tests.server.documents.issuing.office import ISSUED, PASSWORD, reported
+from tests.server.documents.issuing.office import ISSUED, PASSWORD, people_after_report
 from tests.server.documents.issuing.signing import shown_to, signs
 from tests.support.installations import ok
 from tests.support.waiting import until
@@ -15,7 +15,7 @@ from tests.support.waiting import until
 
 async def test_batch_signing_refuses_changed_documents_and_resumes_after_failure(pair):
     cell = pair[0]
-    chair, deputy, scribe, member = await reported(cell)
+    chair, deputy, scribe, member = await people_after_report(pair)
     early, (minutes,) = await shown_to(chair), await shown_to(scribe)
     assert [document["name"] for document in early] == ["report", "resolution"]
     assert await shown_to(deputy) == await shown_to(member) == []
@@ -58,7 +58,7 @@ async def test_batch_signing_refuses_changed_documents_and_resumes_after_failure
 
 
 async def test_batch_is_finished_after_the_signer_disconnects(pair):
-    chair = (await reported(pair[0]))[0]
+    chair = (await people_after_report(pair))[0]
     shown = await shown_to(chair)
     blobs, put = pair[0].services.blobs, pair[0].services.blobs.put
     begun, gone = asyncio.Event(), asyncio.Event()
@@ -84,8 +84,8 @@ async def test_batch_is_finished_after_the_signer_disconnects(pair):
 
 
 async def test_only_a_member_without_a_password_signs_without_one(pair):
+    _, _, scribe, _ = await people_after_report(pair)
     database = pair[0].services.database
-    _, _, scribe, _ = await reported(pair[0])
     shown = await shown_to(scribe)
     assert (await signs(scribe, shown, "")).json()["code"] == "sign_password"
     await database.write(accounts.set_password, "p03", NO_PASSWORD)

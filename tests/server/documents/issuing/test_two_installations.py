@@ -31,6 +31,7 @@ from tests.server.documents.issuing.office import (
     RECEIVED,
     by_name,
     later,
+    people_after_report,
     people_of,
     reported,
     tended,
@@ -167,7 +168,7 @@ async def test_signed_documents_reach_committee_and_are_resent_after_restore(
 
 async def test_invalid_edit_or_sign_request_is_refused_and_documents_are_unchanged(pair):
     cell, _ = pair
-    chair, deputy, scribe, member = await reported(cell)
+    chair, deputy, scribe, member = await people_after_report(pair)
     ok(await scribe.issue("notice", more="Bản đầu"))
     before, notice, write = (
         await chair.documents(),
@@ -205,7 +206,7 @@ async def test_invalid_edit_or_sign_request_is_refused_and_documents_are_unchang
 
 async def test_signers_get_reminders_and_committee_detects_forged_document_records(pair):
     cell, committee = pair
-    chair, _, scribe, member = await reported(cell)
+    chair, _, scribe, member = await people_after_report(pair)
     services = replace(later(cell, hours=13), config=replace(cell.config, demo=True))
     for _ in range(2):
         await send_due_reminders(services)
@@ -284,7 +285,7 @@ async def test_worker_renews_expiring_timestamp_or_notifies_administrator(
     pair, authorities, monkeypatch
 ):
     cell, committee = pair
-    await reported(cell)
+    await people_after_report(pair)
     config = replace(
         cell.config, signing=replace(cell.config.signing, stamp_url=f"{authorities.url}/tsa")
     )

@@ -39,13 +39,14 @@ from tests.support.retention import (
     reported,
     sentences_at_level,
 )
+from tests.support.snapshots import from_snapshot
 
 
 async def test_approved_destruction_erases_recording_at_cell_and_committee_verifiably(
     pair: Pair, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ):
     cell, committee = pair
-    await reported(pair)
+    await from_snapshot(pair, reported)
     for side in pair:
         await derived.put(side.services, SESSION, "film", SAID)
     media = segments(cell)
@@ -134,7 +135,7 @@ def no_forgery_counts(cell: Installation, folder: Path) -> None:
 
 async def test_certificate_says_which_copies_remain_and_until_when(pair: Pair, tmp_path: Path):
     cell = pair[0]
-    await reported(pair)
+    await from_snapshot(pair, reported)
     await accepted(pair)
     for side in pair:
         await without_term(side)
@@ -181,7 +182,7 @@ async def test_files_lost_before_destruction_are_certified_as_lost(
     pair: Pair, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, owned_to: bool
 ):
     cell, committee = pair
-    await reported(pair)
+    await from_snapshot(pair, reported)
     await accepted(pair)
     for side in pair:
         await without_term(side)

@@ -24,6 +24,7 @@ from tests.support.disk_errors import each_disk_error
 from tests.support.handover import handed_over
 from tests.support.installations import SESSION, Installation, Pair
 from tests.support.retention import LEADER, SAID, holding, leader, peer_client, reported
+from tests.support.snapshots import from_snapshot
 
 
 def pack_one_segment(cell: Installation) -> str:
@@ -35,7 +36,7 @@ def pack_one_segment(cell: Installation) -> str:
 
 async def test_rotation_keeps_the_former_keys_and_the_recording(pair: Pair) -> None:
     cell = pair[0]
-    await reported(pair)
+    await from_snapshot(pair, reported)
     await session_keys.rotate(cell.services)
     former = set(age_key.identities(cell.services))
     session_key = await session_keys.segment_key(cell.services, SESSION)
@@ -50,7 +51,7 @@ async def test_rotation_keeps_the_former_keys_and_the_recording(pair: Pair) -> N
 
 async def test_segment_is_never_called_lost(pair: Pair) -> None:
     cell = pair[0]
-    await reported(pair)
+    await from_snapshot(pair, reported)
     name = pack_one_segment(cell)
     for error in each_disk_error(cell.config.recording_dir):
         with error.planted(), suppress(Unavailable):
@@ -59,8 +60,8 @@ async def test_segment_is_never_called_lost(pair: Pair) -> None:
 
 async def test_destruction_counts_every_file_and_leaves_none(pair: Pair) -> None:
     cell = pair[0]
+    await from_snapshot(pair, reported)
     database = cell.services.database
-    await reported(pair)
     await accepted(pair)
     await derived.put(cell.services, SESSION, "film", SAID)
     for side in pair:

@@ -39,6 +39,7 @@ from tests.support.retention import (
     reported,
     sentences_at_level,
 )
+from tests.support.snapshots import from_snapshot
 
 VOICE = f"{OFFICER}/recording/TR_mic1-0.webm"
 
@@ -95,7 +96,7 @@ async def test_encrypted_chunked_film_file_supports_byte_range_reads(
 async def test_recording_is_encrypted_at_rest_and_verifiable_without_cell(
     pair: Pair, tmp_path: Path
 ):
-    await reported(pair)
+    await from_snapshot(pair, reported)
     for side in pair:
         await derived.put(side.services, SESSION, "transcript", SAID)
         assert holding(side, SAID) == holding(side, b"AGE-SECRET-KEY") == []

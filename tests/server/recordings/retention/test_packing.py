@@ -25,6 +25,7 @@ from tests.server.recordings.retention.destruction import (
 from tests.support.handover import OFFICER, handed_over, segments, stored
 from tests.support.installations import SESSION, Installation, Pair, ok
 from tests.support.retention import LEADER, SAID, Taping, checked_export, holding, leader, reported
+from tests.support.snapshots import from_snapshot
 
 
 @pytest.fixture(autouse=True)
@@ -61,7 +62,7 @@ async def test_packed_recording_is_played_exported_checked_repaired_and_destroye
     pair: Pair, tmp_path: Path
 ) -> None:
     cell, committee = pair
-    await reported(pair)
+    await from_snapshot(pair, reported)
     copies = stored(committee)
     async with await leader(cell) as secretary, await committee.officer() as officer:
         sides = (cell, secretary, LEADER), (committee, officer, OFFICER)

@@ -15,11 +15,12 @@ from tests.support.handover import handed_over
 from tests.support.installations import Pair, send_once
 from tests.support.restoring import backed_up, restored, reviewed, signed_in_again
 from tests.support.retention import LEADER, holding, leader, peer_client, reported
+from tests.support.snapshots import from_snapshot
 
 
 async def test_destroyed_recording_is_destroyed_again_after_restore(pair: Pair):
     cell = pair[0]
-    await reported(pair)
+    await from_snapshot(pair, reported)
     await accepted(pair)
     for side in pair:
         await without_term(side)
