@@ -22,10 +22,11 @@ from tests.support.settling import Originals, Settled
 def fast_children(request: pytest.FixtureRequest) -> Iterator[None]:
     """Speeds up decoder subprocesses by forking them at normal priority.
 
-    Tests with outside programs, such as a token's library, start them as the product does.
+    Tests of the sandbox, of LibreOffice or of a token's library start them as the product does.
     """
+    needs = {need for marker in request.node.iter_markers("needs") for need in marker.args}
     with pytest.MonkeyPatch.context() as patch:
-        if not request.node.get_closest_marker("needs"):
+        if needs <= {"ffmpeg", "tesseract", "piper", "huggingface.co"}:
             patch.setattr(runner, "_start", forked_decoders.start)
         yield
 

@@ -25,6 +25,7 @@ ROOT = Path(__file__).parents[2]
 IMPORTED_LATE = {
     "server.documents.signatures.subprocess_main": [
         "server.documents.signatures.signing",
+        "server.documents.signatures.visible_text",
         "server.documents.render.pdf",
         "typst",
     ],
