@@ -88,6 +88,10 @@ def walking(site: Site) -> Iterator[list[tuple[Any, ...]]]:
             known[key] = await read(f, *args, **kwargs)
         return known[key]
 
+    async def batched_once(f: Any, key: Any) -> Any:
+        (result,) = await once(f, [key])
+        return result
+
     failures: list[tuple[Any, ...]] = []
 
     async def log_failure(_services: Any, *entry: Any) -> None:
@@ -95,5 +99,6 @@ def walking(site: Site) -> Iterator[list[tuple[Any, ...]]]:
 
     with capture_logs(), pytest.MonkeyPatch.context() as patch:
         patch.setattr(database, "read", once)
+        patch.setattr(database, "read_batched", batched_once)
         patch.setattr(security_events, "log_failure", log_failure)
         yield failures

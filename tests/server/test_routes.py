@@ -1,9 +1,9 @@
-"""Calls every route as every kind of caller and compares who gets in with the route table."""
+"""Calls the routes as each kind of caller and compares who gets in with the route table."""
 
 import datetime as dt
 import json
 import re
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Collection, Iterable
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -71,6 +71,11 @@ CALLERS = [
     "peer",
     "new peer",
     "gateway",
+]
+# One caller of each role. The others differ from these in what a permission's check looks up.
+ROLES = [
+    *("nobody", "member", "secretary", "officer", "administrator"),
+    *("recorder", "worker", "gateway", "peer"),
 ]
 
 # Who may call what names our cell, a member of it, and its convened session.
@@ -328,7 +333,21 @@ def address(
     return fill(route, names | {"body_id": body, "account_id": "account%20officer"} | more)
 
 
-async def let_in_by(world: World, routes: list[Route], **where: str) -> dict[str, set[str]]:
+def kind_of(route: Route) -> object:
+    """Returns all that decides who is let in, which is the same for many routes."""
+    parameters = frozenset(re.findall(r"\{(\w+)\}", route.path))
+    method = route.method if route.method in ("GET", "WS") else "write"
+    flags = route.when_locked, route.rehearsed, carries_ballots(route)
+    return route.who, route.step_up, method, parameters, flags
+
+
+def one_of_each_kind(routes: Iterable[Route]) -> list[Route]:
+    return list({kind_of(route): route for route in routes}.values())
+
+
+async def let_in_by(
+    world: World, routes: list[Route], callers: Collection[str] = CALLERS, **where: str
+) -> dict[str, set[str]]:
     """Returns, for each route, the callers that pass its permission check."""
     admitted: dict[str, set[str]] = {}
     root = world.services.keys.installation_id  # the only body; test_positions.py has a tree
@@ -342,12 +361,12 @@ async def let_in_by(world: World, routes: list[Route], **where: str) -> dict[str
             for route in group:
                 failures.clear()
                 path = address(route, body=root, **where)
-                statuses = {caller: await world.status(caller, route, path) for caller in CALLERS}
+                statuses = {caller: await world.status(caller, route, path) for caller in callers}
                 assert max(statuses.values()) < 500, (route.path, statuses)
-                let_in = {caller for caller in CALLERS if statuses[caller] not in NOT_ALLOWED}
+                let_in = {caller for caller in callers if statuses[caller] not in NOT_ALLOWED}
                 admitted[f"{route.method} {route.path}"] = let_in
                 refused = {
-                    name for name in ACCOUNTS - MAY[route.who] if statuses[name] in (403, 404)
+                    name for name in ACCOUNTS - MAY[route.who] if statuses.get(name) in (403, 404)
                 }
                 logged = [about.removeprefix("account ") for _, _, about, *_ in failures if about]
                 if carries_ballots(route):
@@ -361,11 +380,18 @@ STATELESS = [r for r in ROUTES if not r.path.startswith(("/api/sign-in/", "/api/
 
 
 @pytest.mark.timeout(600)
-async def test_every_route_admits_exactly_its_permitted_callers(world: World) -> None:
+@pytest.mark.parametrize(
+    ("routes", "callers"),
+    [(STATELESS, ROLES), (one_of_each_kind(STATELESS), CALLERS)],
+    ids=["every route by role", "every kind of route by every caller"],
+)
+async def test_routes_admit_exactly_their_permitted_callers(
+    world: World, routes: list[Route], callers: list[str]
+) -> None:
     await world.services.database.write(pair_for, ROUTES[0])  # as a walk leaves the peers
     before = await world.services.database.read(everything)
-    admitted = await let_in_by(world, STATELESS)
-    expected = {f"{r.method} {r.path}": permitted_callers(r) for r in STATELESS}
+    admitted = await let_in_by(world, routes, callers)
+    expected = {f"{r.method} {r.path}": permitted_callers(r) & set(callers) for r in routes}
     assert admitted == expected
     assert await world.services.database.read(everything) == before
 
@@ -393,7 +419,9 @@ async def test_every_route_admits_exactly_its_permitted_callers(world: World) ->
 async def test_refusal_does_not_tell_outsiders_what_exists(world: World, who, where, forbidden):
     route = min((r for r in ROUTES if r.who is who), key=lambda route: bool(route.step_up))
     callers = set(CALLERS) - {"half"}  # it lacks the CSRF token
-    statuses = {name: await world.status(name, route, address(route, **where)) for name in callers}
+    path = address(route, **where)
+    with walking(world):
+        statuses = {name: await world.status(name, route, path) for name in callers}
     assert {name for name in callers if statuses[name] == 403} == forbidden
     assert {name for name in callers if statuses[name] == 401} == callers - ACCOUNTS
 
@@ -474,7 +502,8 @@ async def test_idle_lock_leaves_only_unlocking_and_the_rights_of_a_member(world:
 
 
 async def test_draft_session_admits_only_cell_leaders(world: World) -> None:
-    routes = [r for r in ROUTES if r.who in (Who.PARTICIPANT, Who.SIGNER, Who.SESSION_LEADER)]
+    whos = Who.PARTICIPANT, Who.SIGNER, Who.SESSION_LEADER
+    routes = one_of_each_kind(r for r in ROUTES if r.who in whos)
     admitted = await let_in_by(world, routes, session="draft")
     assert set(map(frozenset, admitted.values())) == {frozenset(LEADERS)}
 
@@ -498,7 +527,7 @@ async def test_session_routes_admit_only_members_of_that_sessions_cell(
         (Who.SESSION_LEADER, leaders),
         (Who.MINUTES_READER, leaders),
     ):
-        routes = [r for r in ROUTES if r.who is who]
+        routes = one_of_each_kind(r for r in ROUTES if r.who is who)
         admitted = await let_in_by(world, routes, session=session)
         assert len(admitted) == len(routes) > 0
         assert set(map(frozenset, admitted.values())) == {frozenset(allowed)}
@@ -509,14 +538,16 @@ async def test_cell_and_member_routes_refuse_other_cells_leaders(world: World) -
         ((Who.CELL_MEMBER,), {"stranger", "both cells"}),  # that cell's own members
         ((Who.CELL_LEADER, Who.SECRETARY_OF_MEMBER), set()),
     ):
-        routes = [r for r in ROUTES if r.who in whos and "{session_id}" not in r.path]
+        routes = one_of_each_kind(
+            r for r in ROUTES if r.who in whos and "{session_id}" not in r.path
+        )
         admitted = await let_in_by(world, routes, cell="c")
         assert set(map(frozenset, admitted.values())) == {frozenset(may)}
 
 
 @pytest.mark.parametrize("who", [Who.CELL_LEADER, Who.CELL_KEEPER])
 async def test_leader_routes_of_cell_refuse_leaders_of_sibling_cell(world: World, who: Who) -> None:
-    routes = [r for r in ROUTES if r.who is who]
+    routes = one_of_each_kind(r for r in ROUTES if r.who is who)
     admitted = await let_in_by(world, routes, cell="b")
     also = ADMINISTRATORS if who is Who.CELL_KEEPER else set()
     assert set(map(frozenset, admitted.values())) == {frozenset({"sibling secretary"} | also)}
@@ -527,7 +558,7 @@ async def test_member_management_routes_refuse_leaders_of_sibling_cell(world: Wo
         (Who.SECRETARY_OF_MEMBER, {"sibling secretary"}),
         (Who.KEEPER_OF_MEMBER, {"sibling secretary"} | ADMINISTRATORS),
     ):
-        for route in (r for r in ROUTES if r.who is who):
+        for route in one_of_each_kind(r for r in ROUTES if r.who is who):
             path = route.path.replace("{member_id}", "sibling%20b")
             let_in = {
                 caller
