@@ -86,6 +86,7 @@ WRITE = [
     for route in ROUTES
     if route.method not in ("GET", "WS") and answer_of(route) in {*OF_OTHERS, "OwnOpinions"}
 ]
+OF_THE_PROGRAM = ("/api/openapi.json", "/api/verifier")  # large, and built without any data
 FILLERS = {"string": "Lời của một người khác", "integer": 1, "boolean": False, "array": []}
 
 
@@ -110,7 +111,7 @@ async def who_sees(
     for reader, client in readers.items():
         admitted = {"guest", reader, *(["member"] if reader == "leader" else [])}
         for route in (route for route in routes if callers_of(route.who) & admitted):
-            if route.path == "/api/openapi.json":  # slow to build, and made of the models alone
+            if route.path in OF_THE_PROGRAM:
                 continue
             body = None if route.method == "GET" else least_body(route)
             answer = await client.request(route.method, fill(route, names), json=body)
