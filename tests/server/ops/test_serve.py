@@ -1,6 +1,7 @@
 """`chibo serve`: its readiness message, and its errors when it cannot start."""
 
 import asyncio
+import os
 import signal
 import socket
 import time
@@ -8,6 +9,7 @@ from contextlib import redirect_stdout, suppress
 from errno import EACCES
 from io import TextIOWrapper
 from pathlib import Path
+from unittest.mock import patch
 
 import pytest
 
@@ -16,7 +18,7 @@ from server.base.command_errors import explain_error
 from server.ops import launch
 from server.ops.launch import CannotStart, check_ports, plan_from_environment, with_public_media
 from server.ops.setup.checks import check_free_ports
-from tests.server.ops.serving import SOON, serve
+from tests.server.ops.serving import SOON, serve, serving_environment
 from tests.support.databases import with_schema
 from tests.support.ports import free_port
 from tests.support.stack import children
@@ -78,15 +80,23 @@ def test_serve_exits_cleanly_on_sigterm_during_startup(tmp_path: Path) -> None:
     assert "Sẵn sàng" not in process.communicate()[0]
 
 
+def prepare(folder: Path, **settings: str) -> None:
+    """Runs the part of `chibo serve` that comes before its processes."""
+    with patch.dict(os.environ, serving_environment(folder) | settings, clear=True):
+        launch.serve()
+
+
 def test_serve_names_missing_certificate_file(tmp_path: Path) -> None:
-    files = {"CHIBO_TLS_CERT": "/nowhere/cert.pem", "CHIBO_TLS_KEY": "/nowhere/key.pem"}
-    assert "Không có tệp /nowhere/cert.pem" in refusal(tmp_path, **files)
+    with pytest.raises(FileNotFoundError) as missing:
+        prepare(tmp_path, CHIBO_TLS_CERT="/nowhere/cert.pem", CHIBO_TLS_KEY="/nowhere/key.pem")
+    assert "Không có tệp /nowhere/cert.pem" in explain_error(missing.value)
 
 
 def test_serve_names_port_in_use(tmp_path: Path) -> None:
     with socket.create_server(("127.0.0.1", 0)) as other:
         port = str(other.getsockname()[1])
-        assert f"{port} (CHIBO_PORT)" in refusal(tmp_path, CHIBO_PORT=port)
+        with pytest.raises(CannotStart, match=rf"{port} \(CHIBO_PORT\)"):
+            prepare(tmp_path, CHIBO_PORT=port)
 
 
 @pytest.mark.parametrize("name", ["CODECS", "WORKERS", "UDP_PORT", "TURN_URLS", "TLS_CERT"])
