@@ -24,7 +24,7 @@ from server.http.services import Services
 from server.http.socket_guard import RevocationMonitor
 from server.http.web_bundle import Bundle
 from server.meeting.live.service import SessionService, session_service
-from server.ops.backup.restored_copy import require_original
+from server.ops.backup.copy_marker import require_original
 from server.ops.monitoring.monitor import Monitor
 from server.recordings.keys.session_keys import RecipientCache
 from server.routes import ROUTES

@@ -34,7 +34,7 @@ from server.notebook.rehearsal import jobs as rehearsal
 from server.notebook.review import jobs as review
 from server.notebook.roster import jobs as roster
 from server.ops.backup import jobs as backup
-from server.ops.backup.restored_copy import require_original
+from server.ops.backup.copy_marker import require_original
 from server.ops.condition import HealthStatus
 from server.ops.monitoring.monitor import Monitor
 from server.ops.onboarding import jobs as onboarding

@@ -4,7 +4,7 @@ from server.accounts.identity.host_reset import reset_administrator
 from server.base.texts import say
 from server.base.times import hour_vi
 from server.config import Config
-from server.ops.backup.restored_copy import require_original
+from server.ops.backup.copy_marker import require_original
 from server.store.caller import Actor
 from server.store.composition import existing_core
 

@@ -32,7 +32,7 @@ from server.base.terminal import show
 from server.base.texts import say
 from server.config import Config, is_here, names_own_engine, settings_reader
 from server.ops.backup.contents import warn_of_other_backups
-from server.ops.backup.restored_copy import require_original
+from server.ops.backup.copy_marker import require_original
 from server.ops.forking import Forker
 from server.ops.process_probes import (
     lost_heartbeat_probe,

@@ -7,7 +7,8 @@ import pytest
 from playwright.async_api import expect
 
 from server.config import Config
-from server.ops.backup.restored_copy import mark_copy, take_over
+from server.ops.backup.copy_marker import mark_copy
+from server.ops.backup.restored_copy import take_over
 from server.store.federation import peers, restore_waits
 from server.store.tables.accounts import sign_in
 from tests.e2e.counting_board import seat

@@ -34,6 +34,7 @@ from server.config import Config
 from server.documents.signatures.trust_files import FILE_SUFFIXES
 from server.federation.queries import receipts
 from server.ops.backup.contents import describe_contents, read_contents
+from server.ops.backup.copy_marker import explain_wrong_kind, mark_copy
 from server.ops.backup.dumps import check_database_copy, copy_database, restore_database
 from server.ops.backup.encryption import BackupKey
 from server.ops.backup.keys import (
@@ -62,7 +63,6 @@ from server.ops.backup.reader import (
     open_archive,
     require_digest,
 )
-from server.ops.backup.restored_copy import explain_wrong_kind, mark_copy
 from server.ops.backup.schedule import record_outcome
 from server.ops.backup.unrestored_files import record_damage
 from server.ops.backup.unrestored_list import TRUST, write_list

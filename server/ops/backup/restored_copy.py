@@ -18,6 +18,10 @@ from server.federation.peers.formats import announced_formats
 from server.ops.alarm_texts import describe_gate
 from server.ops.backup import queries
 from server.ops.backup.contents import warn_of_other_backups
+from server.ops.backup.copy_marker import (
+    StillACopy,
+    explain_wrong_kind,
+)
 from server.ops.recovery import notices, outcomes, review
 from server.session.minutes.numbers import SYMBOLS, register_years
 from server.store import key_values, revocations
@@ -30,35 +34,6 @@ from server.store.installation_keys import require_keys
 from server.store.meeting import sessions
 from server.store.schema import require_current
 from voting.translatable import join
-
-
-class StillACopy(Exception):
-    """A restored copy was started before taking over. The message tells the operator how to."""
-
-
-def mark_copy(conn: Connection, made_at: datetime, kind: str = "") -> None:
-    """Marks the database as restored from a backup of this time and kind of installation."""
-    key_values.put(conn, "copy", {"kind": kind}, made_at)
-    restore_waits.set_review_pending(conn, True, made_at)
-
-
-def explain_wrong_kind(config: Config, backup_kind: str) -> str:
-    """Returns a sentence if a committee's backup is on a cell's server or the reverse, else ""."""
-    if backup_kind in ("", config.installation_kind):
-        return ""
-    return say("restore.wrong_kind", theirs=backup_kind, ours=config.installation_kind)
-
-
-def require_original(conn: Connection, config: Config) -> None:
-    """Raises StillACopy if the database is a restored backup not yet declared the live one.
-
-    Demo installations are exempt.
-    """
-    marker = None if config.demo else key_values.get(conn, "copy")
-    if marker:
-        details, made_at = marker
-        wrong_kind = explain_wrong_kind(config, details.get("kind", ""))
-        raise StillACopy(wrong_kind or say("copy.asks", made=hour_vi(made_at)))
 
 
 def take_over(

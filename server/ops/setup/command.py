@@ -20,8 +20,8 @@ from server.base.times import hour_vi
 from server.config import Config, is_here
 from server.documents.papers.voice import piper_program
 from server.gateway.sip.proxy_config import PROXY_FOLDER, write_proxy_config
+from server.ops.backup.copy_marker import explain_wrong_kind
 from server.ops.backup.keys import new_passphrase
-from server.ops.backup.restored_copy import explain_wrong_kind
 from server.ops.launch import Plan, plan_from_environment
 from server.ops.process_probes import fetch_readiness
 from server.ops.setting_names import is_path

@@ -19,7 +19,8 @@ from starlette.types import Receive, Scope, Send
 from server.app import create_app
 from server.jobs.scheduler import Job
 from server.ops.backup import backup
-from server.ops.backup.restored_copy import StillACopy, confirm_review, take_over
+from server.ops.backup.copy_marker import StillACopy
+from server.ops.backup.restored_copy import confirm_review, take_over
 from server.store import changes
 from server.store.tables.federation import outbox
 from server.worker import Worker

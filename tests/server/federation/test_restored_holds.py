@@ -5,7 +5,8 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from server.archive.replicas import ITEMS
-from server.ops.backup.restored_copy import StillACopy, confirm_review, take_over
+from server.ops.backup.copy_marker import StillACopy
+from server.ops.backup.restored_copy import confirm_review, take_over
 from server.store.archive import disposals
 from server.store.archive import retention as store
 from tests.server.federation import replicated

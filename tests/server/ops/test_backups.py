@@ -24,10 +24,11 @@ from server.federation.cell.attachments import may_forward
 from server.federation.queries import attachments
 from server.ops.backup import scheduled
 from server.ops.backup.backup import files, restore_backup
+from server.ops.backup.copy_marker import StillACopy
 from server.ops.backup.pool import BackupPool
 from server.ops.backup.queries import check_integrity
 from server.ops.backup.reader import BackupArchive, BackupFailed
-from server.ops.backup.restored_copy import StillACopy, confirm_review, take_over
+from server.ops.backup.restored_copy import confirm_review, take_over
 from server.ops.backup.schedule import (
     CHANGED,
     back_up_when_due,

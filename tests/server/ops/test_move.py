@@ -23,8 +23,9 @@ from server.config import Config
 from server.documents.search.queries import _match_clause
 from server.ops import settings_file
 from server.ops.backup.backup import restore_backup
+from server.ops.backup.copy_marker import StillACopy
 from server.ops.backup.reader import BackupFailed
-from server.ops.backup.restored_copy import StillACopy, take_over
+from server.ops.backup.restored_copy import take_over
 from server.ops.launch import with_secrets
 from server.ops.move.command import move_database
 from server.ops.setup.stored_state import check_database

@@ -6,8 +6,9 @@ from datetime import UTC, datetime
 import pytest
 
 from server.base.times import hour_vi
+from server.ops.backup.copy_marker import mark_copy
 from server.ops.backup.queries import ending_statements
-from server.ops.backup.restored_copy import mark_copy, take_over
+from server.ops.backup.restored_copy import take_over
 from server.store.columns import whole_schema
 from tests.support.site import PASSWORD
 from tests.support.village import ADMINISTRATOR, MEMBER, SECRETARY, Village, village

@@ -9,7 +9,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 from server.config import Config
-from server.ops.backup.restored_copy import mark_copy
+from server.ops.backup.copy_marker import mark_copy
 from server.ops.backup.schedule import record_outcome
 from server.ops.launch import plan_from_environment, programs
 from server.ops.settings_file import read
