@@ -10,7 +10,7 @@ from random import Random
 from server.demo.headless import HeadlessMember
 from tests.faults.kills import BOUND, Outcome, kill_and_watch, stated_gap
 from tests.honest.judgement import false_alarms
-from tests.support.drive import run_session
+from tests.support.drive import bring_forward, run_session
 from tests.support.headless_session import Meeting, gathered
 from tests.support.proof import (
     audited_at_committee,
@@ -51,6 +51,7 @@ async def run(stack: Stack, folder: Path, seed: int, roles: Sequence[str]) -> Re
     Raises Lost, TimeoutError or ServerRefused if something did not survive.
     """
     begun, chance = time.monotonic(), Random(seed)
+    await bring_forward(stack)
     async with gathered(stack, folder, chance) as meeting:
         await meeting.wait_for_summoned_time()
         outcomes: list[Outcome] = []

@@ -3,9 +3,12 @@
 import asyncio
 from collections.abc import Awaitable, Callable
 from contextlib import AsyncExitStack
+from datetime import UTC, datetime, timedelta
 from typing import Any
 
 from server.demo.headless import Account, HeadlessMember, ServerRefused
+from server.demo.people import CHAIR
+from server.demo.year import PLACE
 from tests.support.stack import Stack
 
 Hook = Callable[[HeadlessMember], Awaitable[None]]
@@ -79,6 +82,21 @@ async def convene_online(secretary: Account, **session: Any) -> str:
     )
     await secretary.post(f"/api/sessions/{draft['id']}/convene")
     return str(draft["id"])
+
+
+async def bring_forward(stack: Stack) -> None:
+    """Moves the demo's session from two minutes to ten seconds ahead."""
+    secretary = await stack.account(CHAIR.name)
+    try:
+        (own,) = (await secretary.get("/api/sessions"))["sessions"]
+        await secretary.post(
+            f"/api/sessions/{own['id']}/reschedule",
+            starts_at=(datetime.now(UTC) + timedelta(seconds=10)).isoformat(),
+            place=PLACE,
+            reason="Mọi người đã đến đủ",
+        )
+    finally:
+        await secretary.close()
 
 
 async def start_roll_call(chair: HeadlessMember, secretary: str) -> None:
