@@ -9,9 +9,15 @@ import pytest
 
 from server.demo.run import per_installation_setting
 from tests.bench.ballots import databases
+from tests.e2e.screens import ARTEFACTS
 from tests.interop.minio_rig import Minio
 from tests.recording.recorder_rig import KEY, SECRET, livekit_server, redis_server, running
 from tests.support.stack import Stack, started
+
+
+@pytest.fixture(scope="session", autouse=True)
+def artefacts_folder() -> None:
+    ARTEFACTS.mkdir(parents=True, exist_ok=True)
 
 
 @pytest.fixture

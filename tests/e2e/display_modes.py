@@ -1,6 +1,5 @@
 """Checks a page on a phone and a desktop, zoomed, in large letters and in both themes."""
 
-import os
 from typing import Literal
 
 from playwright.async_api import Page, ViewportSize, expect
@@ -18,8 +17,7 @@ ROOT_FONT = "size => { document.documentElement.style.fontSize = size }"
 async def fits(page: Page, name: str, size: ViewportSize) -> list[str]:
     await page.set_viewport_size(size)
     await settled(page)
-    if not os.environ.get("CI"):  # nobody looks at them there, and they take minutes
-        await picture(page, f"g-{name}")
+    await picture(page, f"g-{name}")
     problems = [*await flaws(page), *await out_of_reach(page)]
     await page.evaluate("scrollTo(0, 0)")
     return [f"{name}: {problem}" for problem in problems]

@@ -13,7 +13,7 @@ from PIL import Image, ImageDraw
 from playwright.async_api import Browser
 
 from server.demo.headless import HeadlessMember
-from tests.e2e.screens import ARTEFACTS, DRAWN, STILL, Screen, chromium, picture
+from tests.e2e.screens import ARTEFACTS, DRAWN, STILL, Screen, chromium, screenshot
 from tests.honest.demo_with_clocks import faked_clock
 from tests.support.stack import CODE_SECONDS, Stack
 
@@ -82,7 +82,7 @@ class Months:
         page = self[person].page
         await page.wait_for_function(STILL)
         await page.evaluate(DRAWN)
-        await picture(page, name)
+        await screenshot(page, name)
         Image.open(ARTEFACTS / f"{name}.png").convert("RGB").save(
             GUIDE_PICTURES / f"{name}.webp", quality=70
         )

@@ -2,6 +2,7 @@
 
 import contextlib
 import json
+import os
 import re
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -44,6 +45,7 @@ NARROWEST = {"width": 320, "height": 640}
 ARTEFACTS = Path("artifacts/screens")
 CLIPBOARD = ("clipboard-read", "clipboard-write")
 PATIENCE = 60_000  # ms; a guard: the machine may be busy
+PAGE_FAILED = "The page failed:"  # the boundary in `App.svelte` only logs a page's errors
 expect.set_options(timeout=PATIENCE)
 
 DECODED = """() => [...document.querySelectorAll('video')]
@@ -121,7 +123,12 @@ async def without_media(context: BrowserContext, session: str, here: bool = Fals
 
 
 async def picture(page: Page, name: str) -> None:
-    """Keeps a screenshot as an artefact."""
+    """Keeps a screenshot as an artefact, except in CI, where nobody would look at it."""
+    if not os.environ.get("CI"):
+        await screenshot(page, name)
+
+
+async def screenshot(page: Page, name: str) -> None:
     # Without a graphics card Chromium now and then gives no frame for one; it does if asked
     # again. What a person would notice is looked for by other means.
     for patience in (8_000, 8_000, 8_000, PATIENCE):
@@ -174,8 +181,7 @@ class Screen:
         page.on("console", self._note_failed_page)
 
     def _note_failed_page(self, message: ConsoleMessage) -> None:
-        """The boundary in `App.svelte` catches a page's errors, and only logs them."""
-        if message.text.startswith("The page failed:"):
+        if message.text.startswith(PAGE_FAILED):
             self.troubles.append(message.text)
 
     @classmethod
