@@ -1,24 +1,28 @@
-"""Browser test of chairing the demo's session with only the red next-step button.
+"""One real session in the browsers of a member, the chair, the minute-taker and an officer.
 
-Meanwhile a member follows a presented document, and the minute-taker's notes survive faults.
+The chair presses only the red button. The member follows a presented document and votes, the
+minute-taker's notes survive faults, and the officer reads the committee's verdict.
 """
 
+import asyncio
 import re
 
 import pytest
-from playwright.async_api import expect
+from playwright.async_api import Browser, expect
 
 from server.demo.headless import HeadlessMember
-from tests.e2e.chairing import COUNT, answer_comments, joined, red, score, vote
+from tests.e2e.chairing import COUNT, MEMBERS, answer_comments, joined, red, score, vote
 from tests.e2e.meeting import CALM, CHAIR, SECRETARY, SEN
 from tests.e2e.papers import attach_report, follows_browses_and_returns, paper, reads_alone
 from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
 from tests.support.drive import PATIENCE, everyone
-from tests.support.stack import Stack
+from tests.support.stack import OFFICER, Stack
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(600)]
+pytestmark = [pytest.mark.browser, pytest.mark.real_time, pytest.mark.timeout(900)]
 
 MOST_PRESSES = 31
+HEADLESS = [name for name in MEMBERS if name != SEN]
+CHECKED = 240_000  # ms; the committee fetches and checks the recording in the background
 
 
 async def notes_outlive_trouble(secretary: Screen, chair: Screen, watcher: HeadlessMember) -> None:
@@ -43,8 +47,24 @@ async def notes_outlive_trouble(secretary: Screen, chair: Screen, watcher: Headl
     await expect(field).to_have_value("Đang viết dở")
 
 
-async def test_chair_runs_session_in_32_clicks_while_others_read_and_take_notes(stack: Stack):
-    async with chromium(CALM) as browser, joined(stack) as members:
+async def approves(member: Screen) -> None:
+    await member.vote("Tán thành")
+    await member.press("Về phòng họp")
+
+
+async def officer_reads_verdict(stack: Stack, browser: Browser) -> None:
+    officer = await Screen.open(stack, browser, OFFICER, DESKTOP)
+    await officer.sign_in()
+    await officer.press("Mở hồ sơ")
+    intact = officer.page.get_by_role("region", name="Còn nguyên vẹn?")
+    await expect(intact.get_by_text("Nguyên vẹn", exact=True)).to_be_visible(timeout=CHECKED)
+    await officer.sees("Họp quá ngắn")  # it really lasted only minutes
+    await officer.sees("12/20")
+    assert officer.troubles == []
+
+
+async def test_session_is_held_in_browsers_and_officer_reads_its_verdict(stack: Stack):
+    async with chromium(CALM) as browser, joined(stack, HEADLESS) as members:
         watcher = members[0]  # the secretary's second device
         path = f"/phien/{watcher.session_id}"
         document = await attach_report(members[1])  # the deputy
@@ -61,6 +81,8 @@ async def test_chair_runs_session_in_32_clicks_while_others_read_and_take_notes(
         await red(chair, "Khai mạc")
         await red(chair, "Cử thư ký", SECRETARY)
         await everyone(members, "check_in")
+        await sen.press("Có mặt")
+        await watcher.until(lambda view: view["quorum"]["present"] == len(MEMBERS), PATIENCE)
         await red(chair, "Tôi có mặt")
         await red(chair, "Xong điểm danh")
         await red(chair, "Thông qua chương trình")
@@ -74,13 +96,12 @@ async def test_chair_runs_session_in_32_clicks_while_others_read_and_take_notes(
         await notes_outlive_trouble(secretary, chair, watcher)
         await secretary.context.close()
         await expect(paper(sen)).to_have_count(0)  # its item has ended
-        await sen.context.close()
 
         await red(chair, "Sang mục 3")
         await answer_comments(watcher)
         for number in (4, 5):
             await red(chair, f"Sang mục {number}")
-            await vote(chair, members)
+            await asyncio.gather(vote(chair, members), approves(sen))
         await red(chair, "Sang mục 6")
         await score(chair)
         await chair.picture("console-score")
@@ -92,6 +113,8 @@ async def test_chair_runs_session_in_32_clicks_while_others_read_and_take_notes(
         await red(chair, "Hội nghị thông qua biên bản")
         await red(chair, "Bế mạc")
         await watcher.until(lambda view: view["stage"] == "closed", PATIENCE)
+        await sen.sees("Buổi họp đã bế mạc")
+        await sen.context.close()
 
         presses = await chair.page.evaluate("presses")
         print(f"presses of the chair: {presses}")
@@ -111,3 +134,7 @@ async def test_chair_runs_session_in_32_clicks_while_others_read_and_take_notes(
         await chair.picture("console-closed")
         assert chair.troubles + secretary.troubles + sen.troubles == []
         assert chair.complaints + sen.complaints == []
+        await chair.context.close()
+
+        await watcher.until(lambda view: view["delivery"]["state"] == "acknowledged", PATIENCE)
+        await officer_reads_verdict(stack, browser)
