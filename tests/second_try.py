@@ -1,7 +1,7 @@
 """A pytest plugin that lists failed tests for `tests/run` and marks which may be retried.
 
-A test that waits on a real browser or on real-time media can fail because the machine was busy. It
-is marked `real_time` and gets a second try. No other test does, and none that draws random inputs.
+A test that waits on real-time media can fail because the machine was busy. It is marked
+`real_time` and gets a second try. No other test does, and none that draws random inputs.
 In continuous integration (`CI` is set) a skipped test is a failure.
 """
 
@@ -12,8 +12,7 @@ from pathlib import Path
 
 import pytest
 
-REAL_TIME_PATHS = ("e2e/*", "faults/*", "interop/test_engine_*")
-REAL_TIME_MARKERS = ("browser", "interop")
+REAL_TIME_PATHS = ("faults/*", "interop/test_engine_*", "interop/test_*_lip_sync.py")
 
 
 def pytest_itemcollected(item: pytest.Function) -> None:
@@ -21,8 +20,8 @@ def pytest_itemcollected(item: pytest.Function) -> None:
     test = item.obj
     if hasattr(test, "is_hypothesis_test") or "Random" in test.__code__.co_names:
         return
-    marked = any(item.get_closest_marker(name) for name in REAL_TIME_MARKERS)
-    if marked or any(fnmatch(path, pattern) for pattern in REAL_TIME_PATHS):
+    uses_livekit = item.get_closest_marker("interop")
+    if uses_livekit or any(fnmatch(path, pattern) for pattern in REAL_TIME_PATHS):
         item.add_marker("real_time")
 
 

@@ -31,7 +31,7 @@ def run_tests(folder: Path, *arguments: str, **env: str) -> subprocess.Completed
     )
 
 
-@pytest.mark.parametrize(("folders", "code"), [(["e2e"], 0), (["e2e", "voting"], 1)])
+@pytest.mark.parametrize(("folders", "code"), [(["faults"], 0), (["faults", "e2e"], 1)])
 def test_only_real_time_tests_are_retried_and_failures_listed(
     tmp_path: Path, folders: list[str], code: int
 ) -> None:
@@ -41,8 +41,8 @@ def test_only_real_time_tests_are_retried_and_failures_listed(
     process = run_tests(tmp_path)
     assert process.returncode == code, process.stdout
     assert (tmp_path / "build/failed").read_text().splitlines() == [
-        "FLAKY (passed alone)  e2e/test_e2e.py::test_it: AssertionError: the cause",
-        "FAILED  voting/test_voting.py::test_it: AssertionError: the cause",
+        "FLAKY (passed alone)  faults/test_faults.py::test_it: AssertionError: the cause",
+        "FAILED  e2e/test_e2e.py::test_it: AssertionError: the cause",
     ][: len(folders)]
 
 

@@ -21,7 +21,12 @@ from tests.e2e.screens import ARGUMENTS, CHROMIUM, DESKTOP, Screen
 from tests.support import drive
 from tests.support.stack import OFFICER, Stack
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(600), pytest.mark.slow(slice=3)]
+pytestmark = [
+    pytest.mark.real_time,
+    pytest.mark.browser,
+    pytest.mark.timeout(600),
+    pytest.mark.slow(slice=3),
+]
 
 TONE_HZ = 1234
 PLAY_CLIP = """hertz => {

@@ -15,7 +15,12 @@ from tests.e2e.meeting import CHAIR, SEN
 from tests.e2e.screens import DESKTOP, Screen, chromium
 from tests.support.stack import Stack
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(400), pytest.mark.slow(slice=8)]
+pytestmark = [
+    pytest.mark.real_time,
+    pytest.mark.browser,
+    pytest.mark.timeout(400),
+    pytest.mark.slow(slice=8),
+]
 
 TWO_CAMERAS = "--use-fake-device-for-media-stream=device-count=2,fps=10"
 # Chromium's fake camera writes a clock into the top left corner. `sent` gets, for each frame of a

@@ -28,7 +28,12 @@ from tests.support.drive import PATIENCE, everyone, give
 from tests.support.proof import audited_at_committee
 from tests.support.stack import Stack
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(900), pytest.mark.slow(slice=16)]
+pytestmark = [
+    pytest.mark.real_time,
+    pytest.mark.browser,
+    pytest.mark.timeout(900),
+    pytest.mark.slow(slice=16),
+]
 
 
 @asynccontextmanager

@@ -13,7 +13,7 @@ from server.oversight.enrolment.devices import hold_after_recovery
 from server.store.database import Connection
 from server.store.tables.people import member
 from tests.e2e.enrolling import held_number
-from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
+from tests.e2e.screens import DESKTOP, PATIENCE, PHONE, Screen, chromium
 from tests.e2e.seating import seated
 from tests.server.oversight.confirmations.mailing import committee, office
 from tests.server.oversight.confirmations.members import (
@@ -30,7 +30,7 @@ from tests.support.reported import delivered
 from tests.support.waiting import until
 
 __all__ = ["cell_side", "committee", "office", "pair"]
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(600)]
 WORDS = "Tôi bị mời ra trước khi được biểu quyết."
 
 
@@ -44,6 +44,7 @@ def enter_members(conn: Connection) -> None:
 
 async def phone(browser: Browser, url: str) -> Screen:
     context = await browser.new_context(viewport=PHONE, locale="vi-VN")
+    context.set_default_timeout(PATIENCE)
     screen = Screen(None, None, context, await context.new_page())
     await screen.page.goto(url)
     return screen
@@ -62,7 +63,7 @@ async def test_members_confirm_and_dispute_session_from_emailed_links(
         return len(office.taken) == 6
 
     async with cell.worker(), above.worker():
-        await until(all_mailed)
+        await until(all_mailed, 120)
     links = {mail["To"][0]: re.findall(r"http\S+", mail.get_content())[0] for mail in office.taken}
     fourth = await above.services.database.read(
         register.find_member, "installation1", "cell1", "member4"

@@ -13,7 +13,8 @@ from tests.support.meeting import Meeting
 from tests.support.peers import cell_side, committee, pair
 
 __all__ = ["cell_side", "committee", "pair", "reported"]
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(600)]
+CONVERTED = 400_000  # ms; an Office conversion gets only spare processor time
 
 
 async def write(screen: Screen, act: str, text: str) -> None:
@@ -58,7 +59,7 @@ async def test_officers_finding_reaches_cell_and_reply_reaches_officer(
         await form.get_by_label("Tệp kèm theo").set_input_files(paper)
         await officer.press("Ký và gửi")
         preview = officer.page.get_by_role("dialog", name="Xem trước: Công văn")
-        await preview.get_by_text("Đồng ý cho họp.").wait_for(timeout=180_000)
+        await preview.get_by_text("Đồng ý cho họp.").wait_for(timeout=CONVERTED)
         await preview.get_by_role("button", name="Ký và gửi").click()
         await officer.sees("Đã ký. Máy chủ của chi bộ")
         await officer.press(re.compile(r"^Hộp thư"))

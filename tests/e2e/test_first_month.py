@@ -28,7 +28,12 @@ from tests.honest.demo_with_clocks import faked_clock
 from tests.support.post_office import PostOffice
 from tests.support.stack import OFFICER
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(900), pytest.mark.slow(slice=22)]
+pytestmark = [
+    pytest.mark.real_time,
+    pytest.mark.browser,
+    pytest.mark.timeout(900),
+    pytest.mark.slow(slice=22),
+]
 
 FIRST_TIME, EACH_MONTH = "member, first time", "member, each month"
 CAUTIOUS = "member, each month, under the cautious ruling"

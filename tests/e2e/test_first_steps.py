@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Any
 
 import pypdfium2
+import pytest
 from playwright.async_api import FilePayload, Page, expect
 
 from server.app import build_services
@@ -17,6 +18,8 @@ from tests.e2e.first_steps import empty, enter, press, well_made, work_on_list
 from tests.e2e.screens import ARTEFACTS, PATIENCE, chromium
 from tests.support.installations import send_once
 from tests.support.settings import settings
+
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(600)]
 
 LIST = """Chi bộ;Họ và tên;Số điện thoại;Chức vụ;Loại
 Chi bộ bản Pú Nhung;Lò Văn Chung;0900000202;Bí thư;CT

@@ -12,7 +12,12 @@ from recording.webm import mux
 from tests.e2e.screens import chromium
 from tests.e2e.taped import describe, played_at
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(120), pytest.mark.slow(slice=12)]
+pytestmark = [
+    pytest.mark.real_time,
+    pytest.mark.browser,
+    pytest.mark.timeout(120),
+    pytest.mark.slow(slice=12),
+]
 
 RATE, PACKET_SAMPLES, TONE_HZ = 48_000, 960, 440
 SEGMENT_MS, SEGMENT_PACKETS = 2000, 100

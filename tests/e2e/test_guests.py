@@ -21,7 +21,12 @@ from tests.support.proof import audited_at_committee, check_verified
 from tests.support.stack import OFFICER, Stack
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(600), pytest.mark.slow(slice=2)]
+pytestmark = [
+    pytest.mark.real_time,
+    pytest.mark.browser,
+    pytest.mark.timeout(600),
+    pytest.mark.slow(slice=2),
+]
 
 SPEAKER, THEIRS, NEXT = "Vũ Thị Thanh", "Phòng dịch mùa đông", "Thu chi quỹ chi bộ"
 PEERS = """{

@@ -32,7 +32,7 @@ from tests.support.drive import (
 from tests.support.relay import relay
 from tests.support.stack import Stack
 
-pytestmark = [pytest.mark.timeout(900), pytest.mark.slow(slice=24)]
+pytestmark = [pytest.mark.real_time, pytest.mark.timeout(900), pytest.mark.slow(slice=24)]
 
 REPORTED_WITHIN = 12  # seconds for a sample, a heartbeat, a renewal and the recorder's report
 

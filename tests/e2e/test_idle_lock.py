@@ -16,7 +16,7 @@ from tests.support.live_session import inhabited
 from tests.support.people import add_role
 from tests.support.settings import settings
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(180)]
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(600)]
 LOCKED = "Trang đã khóa vì lâu không dùng"
 
 

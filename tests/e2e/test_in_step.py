@@ -15,7 +15,12 @@ from tests.e2e.screens import chromium
 from tests.e2e.taped import played_at, recording
 from tests.interop.firefox import firefox
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(120), pytest.mark.slow(slice=12)]
+pytestmark = [
+    pytest.mark.real_time,
+    pytest.mark.browser,
+    pytest.mark.timeout(120),
+    pytest.mark.slow(slice=12),
+]
 
 # A pause of six seconds, new files in between, and one more pause.
 MARKS = (1000, 7000, 9000, 10500, 14500)  # ms

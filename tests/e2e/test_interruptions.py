@@ -18,7 +18,12 @@ from tests.support.relay import Relay, relay
 from tests.support.stack import Stack
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(400), pytest.mark.slow(slice=8)]
+pytestmark = [
+    pytest.mark.real_time,
+    pytest.mark.browser,
+    pytest.mark.timeout(400),
+    pytest.mark.slow(slice=8),
+]
 
 MICROPHONE = re.compile("^Tiếng")
 MAY_LOCK = "Màn hình có thể tự khóa."

@@ -27,7 +27,12 @@ from tests.support.relay import Relay, relay
 from tests.support.stack import Stack
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(1000), pytest.mark.slow(slice=4)]
+pytestmark = [
+    pytest.mark.real_time,
+    pytest.mark.browser,
+    pytest.mark.timeout(1000),
+    pytest.mark.slow(slice=4),
+]
 
 MICROPHONE = re.compile("^Tiếng")
 KEEPING, CUT_OFF = "Máy lưu tạm lời nói", "Hội nghị không nghe thấy đồng chí"

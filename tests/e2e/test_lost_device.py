@@ -10,7 +10,7 @@ from tests.e2e.first_steps import empty, new_device, press, set_up_account, well
 from tests.e2e.screens import chromium
 from tests.e2e.signing_in import UNLOCK, give_password
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(600)]
 NAME, PHONE = "Đinh Thị Vân", "0900000131"
 
 

@@ -24,7 +24,12 @@ from tests.e2e.screens import DESKTOP, PATIENCE, PHONE, Screen, chromium
 from tests.support.stack import ROOT, Stack
 from tests.support.starving import starved
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(400), pytest.mark.slow(slice=12)]
+pytestmark = [
+    pytest.mark.real_time,
+    pytest.mark.browser,
+    pytest.mark.timeout(400),
+    pytest.mark.slow(slice=12),
+]
 
 MICROPHONE = re.compile("^Tiếng")
 REMOTE = """() => [...document.querySelectorAll('video')]

@@ -25,7 +25,12 @@ from tests.support.relay import Relay, relay
 from tests.support.stack import Stack, started
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(400), pytest.mark.slow(slice=23)]
+pytestmark = [
+    pytest.mark.real_time,
+    pytest.mark.browser,
+    pytest.mark.timeout(400),
+    pytest.mark.slow(slice=23),
+]
 
 # Syllables of a buzz, which neither the noise filter nor the encoder takes for silence.
 VOICE = """() => {

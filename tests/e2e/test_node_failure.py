@@ -22,7 +22,12 @@ from tests.support.headless_session import fresh_token
 from tests.support.ports import free_port
 from tests.support.stack import Stack, started
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(600), pytest.mark.slow(slice=12)]
+pytestmark = [
+    pytest.mark.real_time,
+    pytest.mark.browser,
+    pytest.mark.timeout(600),
+    pytest.mark.slow(slice=12),
+]
 
 BACK_WITHIN = 15  # seconds
 COLLECT_PEERS = """{

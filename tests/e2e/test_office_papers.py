@@ -20,7 +20,6 @@ CONVERSION = 240_000  # ms, at low priority on a busy machine
 
 @pytest.fixture
 def stack(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stack]:
-    ARTEFACTS.mkdir(parents=True, exist_ok=True)
     running = Stack(tmp_path_factory.mktemp("office"))
     running.start()
     yield running

@@ -42,7 +42,6 @@ PASSWORD = "rung-xanh-nuoc-biec-77"
 @pytest.fixture(scope="module")
 def stack(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stack]:
     assert (ROOT / "web/dist/index.html").exists(), "the web bundle is not built: make setup"
-    ARTEFACTS.mkdir(parents=True, exist_ok=True)
     running = Stack(tmp_path_factory.mktemp("preparing"))
     running.start()
     yield running

@@ -19,7 +19,7 @@ from tests.support.peers import cell_side, committee, province
 from tests.support.waiting import until
 
 __all__ = ["cell_side", "committee", "province"]
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(600)]
 CELL, NAMES = "Chi bộ bản Thử", ("Lò Văn An", "Cà Thị Ban", "Vì Văn Đôi")
 ASSESSMENT = "Chi bộ bản Thử họp đủ, bàn kỹ việc làm đường."
 
@@ -94,7 +94,7 @@ async def test_report_reaches_commune_and_monthly_summary_reaches_province(
             return tiles[0]["verdict"] and ok(await at_commune.get(figures))["sessions"]
 
         committee.services.rate_limiter.enforced = False
-        await until(checked)
+        await until(checked, 120)
         officer = await seated(browser, at_commune, PHONE)
         await officer.go_to("Báo cáo")
         await officer.sees("dự họp 3/3")

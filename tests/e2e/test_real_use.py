@@ -12,7 +12,12 @@ from tests.e2e.installed import KINDS, Installed
 from tests.e2e.meeting import CHAIR, SEN, other_act
 from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(400), pytest.mark.slow(slice=7)]
+pytestmark = [
+    pytest.mark.real_time,
+    pytest.mark.browser,
+    pytest.mark.timeout(400),
+    pytest.mark.slow(slice=7),
+]
 
 
 class WithDemoPeople(Installed):

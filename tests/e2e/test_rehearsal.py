@@ -11,7 +11,7 @@ from tests.e2e.meeting import CALM, CHAIR, SEN
 from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium, picture
 from tests.support.stack import Stack
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow(slice=10)]
+pytestmark = [pytest.mark.real_time, pytest.mark.browser, pytest.mark.slow(slice=10)]
 
 PASSED = "Gửi và nhận được hình, tiếng"
 

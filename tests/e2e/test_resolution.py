@@ -21,7 +21,7 @@ from tests.support.drive import press_next, step
 from tests.support.resolution_trees import VILLAGE
 from tests.support.stack import Stack
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(600)]
+pytestmark = [pytest.mark.real_time, pytest.mark.browser, pytest.mark.timeout(600)]
 
 PIPE = "Lắp xong 400 m ống nước cho khu Nà Lúa."
 LEVY = "Mỗi đảng viên góp 500.000 đồng làm đường ống."

@@ -35,7 +35,12 @@ from tests.support.drive import (
 from tests.support.proof import audited_at_committee
 from tests.support.stack import ROOT
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(900), pytest.mark.slow(slice=6)]
+pytestmark = [
+    pytest.mark.real_time,
+    pytest.mark.browser,
+    pytest.mark.timeout(900),
+    pytest.mark.slow(slice=6),
+]
 
 AT_SCREENS = (CHAIR, SEN, LOI)
 OTHERS = [

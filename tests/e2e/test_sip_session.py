@@ -27,7 +27,12 @@ from tests.support.softphones import HALL_HERTZ, TELEPHONE_HERTZ
 from tests.support.stack import OFFICER
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(600), pytest.mark.needs("an idle machine")]
+pytestmark = [
+    pytest.mark.real_time,
+    pytest.mark.browser,
+    pytest.mark.timeout(600),
+    pytest.mark.needs("an idle machine"),
+]
 
 BROWSER_HERTZ = 1000
 GREEN, BLUE = 1, 2  # Chromium's camera and the room system's

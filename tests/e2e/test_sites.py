@@ -13,7 +13,12 @@ from tests.e2e.screens import ARTEFACTS, DESKTOP, PHONE, Screen, chromium, witho
 from tests.support.drive import PATIENCE, give, join_headless, press_next, refused
 from tests.support.stack import OFFICER, Stack
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(900), pytest.mark.slow(slice=5)]
+pytestmark = [
+    pytest.mark.real_time,
+    pytest.mark.browser,
+    pytest.mark.timeout(900),
+    pytest.mark.slow(slice=5),
+]
 
 SCHOOL, STATION = "Điểm trường bản", "Trạm kiểm lâm"
 TELLER = "Sùng A Tủa"

@@ -19,7 +19,12 @@ from tests.support.speech_model import TRANSCRIBING
 from tests.support.stack import Stack
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(400), pytest.mark.slow(slice=12)]
+pytestmark = [
+    pytest.mark.real_time,
+    pytest.mark.browser,
+    pytest.mark.timeout(400),
+    pytest.mark.slow(slice=12),
+]
 # `make words` has no other interface, and Chromium would find no way for media.
 LOOPBACK = "--allow-loopback-in-peer-connection"
 

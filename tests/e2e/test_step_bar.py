@@ -28,7 +28,12 @@ from tests.support import live_session
 from tests.support.meeting import AGENDA
 from tests.support.settings import settings
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(600), pytest.mark.slow(slice=10)]
+pytestmark = [
+    pytest.mark.real_time,
+    pytest.mark.browser,
+    pytest.mark.timeout(600),
+    pytest.mark.slow(slice=10),
+]
 
 GUEST = "g00000000001"
 # Clicks the point in the first moment in which it shows something else than this button.

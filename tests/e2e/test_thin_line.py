@@ -17,7 +17,12 @@ from tests.support.drive import PATIENCE, press_next
 from tests.support.stack import Stack, started
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(600), pytest.mark.slow(slice=8)]
+pytestmark = [
+    pytest.mark.real_time,
+    pytest.mark.browser,
+    pytest.mark.timeout(600),
+    pytest.mark.slow(slice=8),
+]
 
 
 @pytest.fixture

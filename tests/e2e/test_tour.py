@@ -14,7 +14,12 @@ from tests.e2e.touring import Visitor
 from tests.support.stack import Stack
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(600), pytest.mark.slow(slice=14)]
+pytestmark = [
+    pytest.mark.real_time,
+    pytest.mark.browser,
+    pytest.mark.timeout(600),
+    pytest.mark.slow(slice=14),
+]
 
 PICTURES = Path("artifacts/tour")
 OTHER_ALTERATIONS = {"Change a ballot": "log", "Edit the minutes": "document"}

@@ -49,7 +49,12 @@ from tests.e2e.screens import ARTEFACTS, DESKTOP, PHONE, Screen
 from tests.support.drive import everyone, refused
 from tests.support.stack import ROOT, Stack
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(900), pytest.mark.slow(slice=5)]
+pytestmark = [
+    pytest.mark.real_time,
+    pytest.mark.browser,
+    pytest.mark.timeout(900),
+    pytest.mark.slow(slice=5),
+]
 
 HOAN = "Lò Thị Hoan"
 TURN = 12  # s
@@ -64,7 +69,6 @@ WIDE = {"offline": False, "latency": 0, "downloadThroughput": -1, "uploadThrough
 @pytest.fixture(scope="module")
 def stack(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stack]:
     assert (ROOT / "web/dist/index.html").exists(), "the web bundle is not built: make setup"
-    ARTEFACTS.mkdir(parents=True, exist_ok=True)
     running = Stack(tmp_path_factory.mktemp("trouble"))
     running.start()
     yield running

@@ -17,7 +17,12 @@ from tests.support.drive import Hook, run_session
 from tests.support.stack import ROOT
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(900), pytest.mark.slow(slice=6)]
+pytestmark = [
+    pytest.mark.real_time,
+    pytest.mark.browser,
+    pytest.mark.timeout(900),
+    pytest.mark.slow(slice=6),
+]
 
 OFFICER = "Điêu Chính Quyết"
 OTHERS = [person.name for person in PEOPLE[4:15]]  # with the three at screens, two thirds

@@ -18,7 +18,7 @@ from tests.support import drive
 from tests.support.drive import PATIENCE, give, press_next
 from tests.support.stack import Stack
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(600)]
+pytestmark = [pytest.mark.real_time, pytest.mark.browser, pytest.mark.timeout(600)]
 
 OTHERS = [person.name for person in PEOPLE[:12] if person.name not in (CHAIR, SEN)]
 NOTE_ERRORS = """window.errors = [];

@@ -27,7 +27,12 @@ from tests.recording.recorder_rig import beeps, duration, flashes
 from tests.support.drive import everyone, refused
 from tests.support.stack import ROOT, Stack
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(600), pytest.mark.slow(slice=7)]
+pytestmark = [
+    pytest.mark.real_time,
+    pytest.mark.browser,
+    pytest.mark.timeout(600),
+    pytest.mark.slow(slice=7),
+]
 
 CHAIR, SEN, THINH = "Lò Văn Chung", "Lường Thị Sen", "Quàng Văn Thịnh"
 SECRETARY, FLASHER = "Vi Thị Duyên", "Hà Thị Mến"
@@ -70,7 +75,6 @@ class Meeting:
 @pytest.fixture(scope="module")
 def stack(tmp_path_factory: pytest.TempPathFactory, site: dict[str, str]) -> Iterator[Stack]:
     assert (ROOT / "web/dist/index.html").exists(), "the web bundle is not built: make setup"
-    ARTEFACTS.mkdir(parents=True, exist_ok=True)
     running = Stack(tmp_path_factory.mktemp("whole"), **site)
     running.start()
     if site:

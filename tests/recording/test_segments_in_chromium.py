@@ -15,7 +15,7 @@ from recording.journal import SegmentHead, Unit
 from recording.webm import mux
 from signaling.client import assets
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.real_time]
 
 PLAY = """
 ([tag, url]) => new Promise((done, fail) => {
