@@ -1,7 +1,8 @@
 """A pytest plugin that derives each test's tier from what it uses; `--tier NAME` selects it.
 
 A test without a folder, PostgreSQL or an outside program is `quick`. Every database and server
-needs one of these. The markers `core` and `slow` make the exceptions.
+needs one of these. The markers `core` and `slow` make the exceptions. The browser tier also takes
+the tests of a slice that are marked as showing a changed feature.
 """
 
 import os
@@ -16,6 +17,8 @@ from typing import Any
 
 import pytest
 
+from tests.changes import changed_features
+
 TESTS = Path(__file__).parent
 TIER_OF_FOLDER = {
     "checks": "checks",
@@ -25,7 +28,8 @@ TIER_OF_FOLDER = {
     "install": "packages",
     "models": "words",
 }
-JOURNEYS = ("tests/e2e/", "tests/faults/")
+# The tests of the browser tier that hold a recorded session on the whole demo.
+JOURNEYS = ("faults/", "e2e/test_four_roles", "e2e/test_feature_screens", "e2e/test_webkit")
 IDLE = "an idle machine"  # a need of real-time media
 OUTSIDE_MARKERS = ("browser", "interop", "needs", "postgres")
 MARKER_OF_FIXTURE = {
@@ -60,6 +64,10 @@ def needs(item: pytest.Item, what: str) -> bool:
 
 def uses_programs(item: pytest.Item) -> bool:
     return any(mark.name in OUTSIDE_MARKERS for mark in item.iter_markers())
+
+
+def features_shown(item: pytest.Item) -> set[str]:
+    return {feature for mark in item.iter_markers("shows") for feature in mark.args}
 
 
 def tier_of(item: pytest.Function) -> str:
@@ -122,6 +130,9 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Func
         if not may_hold(file, tier):
             raise pytest.UsageError(f"{file} must spell out its marker for the tier {tier}")
     if selected := config.getoption("tier"):
+        if "browser" in selected:
+            changed = changed_features(config.rootpath)
+            tiers |= {item: "browser" for item in items if changed & features_shown(item)}
         config.hook.pytest_deselected(items=[item for item in items if tiers[item] not in selected])
         items[:] = [item for item in items if tiers[item] in selected]
         # Files with a timeout of their own take long: begun last, they would run alone at the end.
@@ -136,7 +147,8 @@ def pytest_xdist_make_scheduler(config: pytest.Config, log: Any) -> object:
 
     class OneJourneyAtATime(LoadFileScheduling):
         def _split_scope(self, nodeid: str) -> str:
-            return "journeys" if nodeid.startswith(JOURNEYS) else super()._split_scope(nodeid)
+            is_journey = nodeid.removeprefix("tests/").startswith(JOURNEYS)
+            return "journeys" if is_journey else super()._split_scope(nodeid)
 
     mixed = len(config.getoption("tier") or ()) > 1
     return OneJourneyAtATime(config, log) if mixed else None

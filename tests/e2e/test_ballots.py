@@ -253,6 +253,7 @@ async def test_hybrid_congress_votes_on_election_member_ratings_and_admission(tm
         await discipline_called_ordinary(s)
 
 
+@pytest.mark.shows("secret_ballots")
 async def test_in_room_session_decides_discipline_by_paper_ballot(tmp_path: Path) -> None:
     async with sitting(tmp_path, {"discipline": "Xem xét kỷ luật"}, mode="in_room") as s:
         await s.chair.press("Bầu cử, xét đảng viên")

@@ -1,8 +1,7 @@
 """Browser tests of what the demo shows at a URL: its past year, its sample and today's session."""
 
 import asyncio
-from collections.abc import AsyncIterator, Iterator
-from contextlib import asynccontextmanager
+from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
 
 import pytest
@@ -12,15 +11,14 @@ from playwright.async_api import TimeoutError as Unfinished
 from server.base.times import VIETNAM
 from server.demo import short_session
 from server.demo.client import poll
-from server.demo.headless import Account
 from server.demo.neighbours import NEIGHBOURS
-from server.demo.people import BY_SLUG
 from server.demo.seed import CELL, items
 from tests.e2e.demo_gallery import ADMINISTRATOR, OFFICER, SCREENS, SECRETARY
+from tests.e2e.demo_visits import account_of, page_of
 from tests.e2e.display_modes import in_every_mode
-from tests.e2e.fictional import PHONE, settled
+from tests.e2e.fictional import settled
 from tests.e2e.gallery import AT_ONCE
-from tests.e2e.screens import ARTEFACTS, DESKTOP, PATIENCE, chromium, on_top
+from tests.e2e.screens import DESKTOP, chromium, on_top
 from tests.e2e.translator import assert_translation_is_undone
 from tests.support.stack import Stack
 
@@ -58,36 +56,6 @@ def demo(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stack]:
         yield stack
     finally:
         stack.stop()
-
-
-@asynccontextmanager
-async def account_of(demo: Stack, slug: str) -> AsyncIterator[Account]:
-    account = Account(url_of(demo, slug))
-    try:
-        await account.post("/api/demo/sign-in", phone=BY_SLUG[slug].phone)
-        account.me = await account.get("/api/me")
-        yield account
-    finally:
-        await account.close()
-
-
-def url_of(demo: Stack, slug: str) -> str:
-    return f"http://localhost:{demo.committee_port if slug == OFFICER else demo.port}"
-
-
-@asynccontextmanager
-async def page_of(browser: Browser, demo: Stack, slug: str) -> AsyncIterator[Page]:
-    url = url_of(demo, slug)
-    async with await browser.new_context(
-        base_url=url, locale="vi-VN", timezone_id="Asia/Ho_Chi_Minh", viewport=PHONE
-    ) as context:
-        context.set_default_timeout(PATIENCE)
-        if slug:
-            signed_in = await context.request.post(
-                "/api/demo/sign-in", data={"phone": BY_SLUG[slug].phone}, headers={"origin": url}
-            )
-            await expect(signed_in).to_be_ok()
-        yield await context.new_page()
 
 
 async def path_values(demo: Stack) -> dict[str, str]:
@@ -153,7 +121,6 @@ async def show(page: Page, path: str, text: str, *steps: str | tuple[str, str]) 
 
 
 async def test_every_screen_fits_and_every_button_can_be_pressed(demo: Stack) -> None:
-    ARTEFACTS.mkdir(parents=True, exist_ok=True)
     values = await path_values(demo) | {"draft": await add_draft_session(demo)}
     await start_onboarding(demo)
     problems: list[str] = []
