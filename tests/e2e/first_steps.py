@@ -15,8 +15,8 @@ from server.ops.onboarding.queries import list_imports
 from server.ops.onboarding.stored_lists import handle_list
 from server.store.database import Database
 from server.store.schema import upgrade
-from tests.e2e.eyes import barriers, flaws
-from tests.e2e.screens import NARROWEST, PATIENCE, picture
+from tests.e2e.eyes import barriers
+from tests.e2e.screens import NARROWEST, PATIENCE, STILL, flaws_at, picture
 from tests.e2e.signing_in import add_lock, choose_password
 from tests.support.live_session import application
 from tests.support.ports import free_port
@@ -91,7 +91,9 @@ async def press(page: Page, *names: str) -> None:
 async def well_made(page: Page, name: str) -> None:
     """Asserts that the page has no layout or accessibility problems at two screen sizes."""
     for size in (NARROWEST, DESK):
-        await page.set_viewport_size(size)
+        problems = await flaws_at(page, size)
         await picture(page, f"{name}-{size['width']}")
-        assert await flaws(page) == []
-    assert await barriers(page) == []
+        assert not problems, problems
+    await page.wait_for_function(STILL)
+    problems = await barriers(page)
+    assert not problems, problems

@@ -4,6 +4,7 @@ import contextlib
 import json
 import os
 import re
+import time
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from pathlib import Path
@@ -45,6 +46,7 @@ NARROWEST = {"width": 320, "height": 640}
 ARTEFACTS = Path("artifacts/screens")
 CLIPBOARD = ("clipboard-read", "clipboard-write")
 PATIENCE = 60_000  # ms; a guard: the machine may be busy
+ADAPTING_SECONDS = 10
 PAGE_FAILED = "The page failed:"  # the boundary in `App.svelte` only logs a page's errors
 expect.set_options(timeout=PATIENCE)
 
@@ -136,6 +138,17 @@ async def screenshot(page: Page, name: str) -> None:
             await page.screenshot(path=ARTEFACTS / f"{name}.png", timeout=patience)
             return
     raise AssertionError(f"no picture of {name}")
+
+
+async def flaws_at(page: Page, size: Any) -> list[str]:
+    """Resizes the page, and returns the flaws that remain once scripts have adapted its layout."""
+    await page.set_viewport_size(size)
+    await page.evaluate("document.fonts.ready")
+    await page.evaluate(DRAWN)
+    deadline = time.monotonic() + ADAPTING_SECONDS
+    while (problems := await flaws(page)) and time.monotonic() < deadline:
+        await page.wait_for_timeout(200)
+    return problems
 
 
 async def press_control(page: Page, name: str) -> None:
@@ -402,9 +415,7 @@ class Screen:
         await self.page.wait_for_function(STILL)
         self.complaints += [f"{name}: {problem}" for problem in await barriers(self.page)]
         for size, word in ((PHONE, "phone"), (DESKTOP, "desktop"), (NARROWEST, "narrow")):
-            await self.page.set_viewport_size(size)
-            await self.page.evaluate(DRAWN)
-            problems = await flaws(self.page)
+            problems = await flaws_at(self.page, size)
             self.complaints += [f"{name}-{word}: {problem}" for problem in problems]
             if size is not NARROWEST:
                 await self.picture(f"{name}-{word}")

@@ -21,9 +21,9 @@ from server.store.bodies.tree import own_body
 from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.tables.bodies import RulingRow
-from tests.e2e.eyes import barriers, flaws
+from tests.e2e.eyes import barriers
 from tests.e2e.first_steps import press
-from tests.e2e.screens import PATIENCE, chromium, picture
+from tests.e2e.screens import PATIENCE, STILL, chromium, flaws_at, picture
 from tests.e2e.signing_in import LOCK, PASSWORD, add_lock, choose_password
 from tests.support.live_session import SESSION, application, settle
 from tests.support.settings import settings
@@ -97,7 +97,8 @@ async def shows(page: Page, text: str, name: str) -> None:
     """Waits for the text, and checks the screen's layout and that at most one button is red."""
     await page.get_by_text(text).first.wait_for()
     await picture(page, f"getting-in-{name}")
-    assert await flaws(page) == []
+    assert await flaws_at(page, page.viewport_size) == []
+    await page.wait_for_function(STILL)
     assert await barriers(page) == []
     assert await page.locator(".button.primary").count() <= 1
 
