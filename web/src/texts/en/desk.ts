@@ -151,7 +151,7 @@ export const desk = {
   'dossier.returned': 'The dossier has been returned for additions.',
   'dossier.reviewed': '{name}, {time} on {day}.',
   'dossier.note': 'What must be added',
-  'dossier.note.help': 'The cell reads exactly these words.',
+  'dossier.note.help': 'The cell’s leaders, chair and session secretary read exactly these words.',
   'dossier.note.missing': 'Please enter what must be added.',
   'dossier.note.accept': 'Remark (optional)',
   'dossier.note.at': 'Add finding at {time}',

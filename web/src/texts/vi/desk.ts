@@ -157,7 +157,7 @@ export const desk = {
   'dossier.returned': 'Hồ sơ đã được trả lại để bổ sung.',
   'dossier.reviewed': 'Đồng chí {name}, {time} ngày {day}.',
   'dossier.note': 'Điều cần bổ sung',
-  'dossier.note.help': 'Chi bộ đọc đúng lời này.',
+  'dossier.note.help': 'Bí thư, phó bí thư, chủ trì và thư ký đọc đúng lời này.',
   'dossier.note.missing': 'Mời đồng chí ghi điều cần bổ sung.',
   'dossier.note.accept': 'Nhận xét (có thể để trống)',
   'dossier.note.at': 'Ghi nhận xét tại {time}',
