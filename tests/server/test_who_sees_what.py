@@ -11,6 +11,7 @@ import httpx
 import pytest
 
 from server.base.times import to_text
+from server.documents.search.log_passages import passages_of
 from server.federation.cell.progress import build_live_status, event_payloads
 from server.http.routing import PEERS, SERVICES, Route, Who
 from server.routes import ROUTES
@@ -316,7 +317,10 @@ def pushed_to_each(m: Meeting, guest: str) -> dict[str, dict[str, Any]]:
 
 
 def readers_of(words: str, m: Meeting) -> set[str]:
-    """Returns who is sent these words, and checks that the table allows each field with them."""
+    """Returns who is sent these words, or would find them by search if the session ended now.
+
+    Checks that the table allows each field with them.
+    """
     readers = set()
     for reader, screen in pushed_to_each(m, "g1").items():
         fields = {
@@ -326,6 +330,9 @@ def readers_of(words: str, m: Meeting) -> set[str]:
             readers.add(reader)
         if reader in HALL:
             assert fields <= fields_for(reader), reader
+    passages = passages_of(m.state, [entry.logged() for entry in m.entries])
+    if any(passage.told and words in passage.text for passage in passages):
+        readers.add("member")
     return readers
 
 
