@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from server.base import texts
+from server.base.confined import runner
 from server.documents.issuing.drafting import VersionInput, draft_document
 from server.documents.issuing.kinds import fold_history, signers_of
 from server.documents.reports.bundle import LOG, report_contents, unpack_report
@@ -21,6 +22,7 @@ from server.session.log.received import parse_log_entries
 from tests.releases.digests import digests_of
 from tests.releases.sessions import RELEASES, current_levels, recorded_levels
 from tests.releases.wording import recorded_sentences, sentences_of
+from tests.support import forked_decoders
 from tests.support.evidence import lines
 from tests.support.meeting import Meeting, convened
 
@@ -28,6 +30,11 @@ HERE = Path(__file__).parent
 LAW, WORDING = events.LAW, events.WORDING
 NEW = "(mới)"
 each_release = pytest.mark.parametrize("release", RELEASES, ids=lambda folder: folder.name)
+
+
+@pytest.fixture(autouse=True)
+def fast_children(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(runner, "_start", forked_decoders.start)
 
 
 @pytest.mark.slow
