@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
+from functools import cache
 from typing import Any
 
 from server.session.law.context import TrackFact
@@ -65,6 +66,12 @@ def ground_of(of: Answer, code: str) -> Ground:
 
 def seven(in_room: Iterable[str] = (), hindered: int = 7, **settings: Any) -> Meeting:
     """Returns a session of seven voters at a vote; `hindered` of them cannot meet in person."""
+    if settings:
+        return _play_seven(in_room, hindered, **settings)
+    return _usual_seven(tuple(in_room), hindered).copy()
+
+
+def _play_seven(in_room: Iterable[str], hindered: int, **settings: Any) -> Meeting:
     first = convened(official=7, probationary=0, **settings)
     roster = [
         replace(row, circumstance="none") if n < 7 - hindered else row
@@ -79,6 +86,9 @@ def seven(in_room: Iterable[str] = (), hindered: int = 7, **settings: Any) -> Me
     for person in in_room:
         m.give("p03", "mark-in-room", person=person)
     return m.give("p01", "finish-roll-call").to_items().wait(FULL_LENGTH).to_vote()
+
+
+_usual_seven = cache(_play_seven)
 
 
 def split(yes: int, of: int = 7) -> dict[str, str]:
