@@ -29,11 +29,12 @@ from server.store.archive import disposals, gate, retention
 from server.store.composition import build_core
 from server.store.database import Database
 from server.store.federation import restore_waits
-from tests.server.federation.destroying import CREATE, approve_destruction, files
+from tests.server.federation.destroying import approved, created, files
 from tests.server.ops.installed import installation
 from tests.support.installations import SESSION, Installation, Pair
 from tests.support.replication import settle
-from tests.support.retention import peer_client, reported
+from tests.support.retention import peer_client
+from tests.support.snapshots import from_snapshot
 from tests.support.voting_cell import rule
 
 DAY = timedelta(days=1)
@@ -96,9 +97,7 @@ def paused_sides(pair: Pair, side: str) -> list[Installation]:
 async def test_no_cause_lets_recordings_documents_or_ballots_be_destroyed(pair: Pair, item: str):
     side, kind = ITEMS[item]
     site = paused_sides(pair, side)[0]
-    await CREATE[kind](pair)
-    await settle(pair[0])
-    await approve_destruction(pair, site, kind)
+    await from_snapshot(pair, approved, item)
     async with peer_client(site) as client:
         if item == "cell-recording":  # the committee first asks for a sample of the files
             await RecordingDestroyer(site.services, client).step()
@@ -116,7 +115,7 @@ async def test_no_cause_lets_recordings_documents_or_ballots_be_destroyed(pair: 
 
 
 async def test_no_cause_lets_classification_ballots_be_destroyed(pair: Pair):
-    await reported(pair)
+    await from_snapshot(pair, created, None)
     for site in pair:
         write, cast = site.services.database.write_blocking, site.services.clock() - 400 * DAY
         write(ballots.add, SESSION, "box", "counted", "ballot", cast)
