@@ -35,6 +35,7 @@ from tests.support.installations import (
 from tests.support.recorded_report import anew
 from tests.support.replication import settle
 from tests.support.restoring import backed_up, restored
+from tests.support.snapshots import from_snapshot
 
 
 def copy_session(conn: Connection, numbers: range) -> None:
@@ -59,7 +60,7 @@ def copy_session(conn: Connection, numbers: range) -> None:
 
 async def test_sync_database_work_does_not_grow_with_number_of_past_sessions(pair: Pair):
     """Measures cost in SQLite virtual machine steps, which machine load does not affect."""
-    await retention.reported(pair)
+    await from_snapshot(pair, retention.reported)
     async with await pair[1].officer() as officer:
         body = {"kind": "reminder", "title": "Nộp báo cáo", "cells": replicated.CELLS}
         ok(await officer.post("/api/officer/dispatches", json=body))
@@ -148,7 +149,7 @@ def test_notice_read_receipt_is_not_duplicated_among_namesakes():
 
 
 async def test_sync_does_not_expose_other_installations_session(pair: Pair):
-    await retention.reported(pair)
+    await from_snapshot(pair, retention.reported)
     await replicated.restore_below(pair)
     await settle(pair[0])
 

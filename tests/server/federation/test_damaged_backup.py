@@ -15,11 +15,13 @@ from server.ops.recovery import review
 from server.recordings.committee import received
 from server.recordings.storage import packing
 from server.store.archive import stored_files
-from tests.server.federation.replicated import attachment, document, sound
+from tests.server.federation.destroying import created
+from tests.server.federation.replicated import attachment, sound
 from tests.support import retention
 from tests.support.installations import SESSION, Installation, Pair
 from tests.support.replication import settle
 from tests.support.restoring import backed_up, restored
+from tests.support.snapshots import from_snapshot
 
 BOTH_SIDES = pytest.mark.parametrize("side", [0, 1], ids=["cell", "committee"])
 
@@ -66,13 +68,12 @@ async def faults(site: Installation) -> list[str]:
 
 @BOTH_SIDES
 @pytest.mark.parametrize(
-    "create", [attachment, pytest.param(document, marks=pytest.mark.slow(slice=11))]
+    "kind", ["papers", pytest.param("documents", marks=pytest.mark.slow(slice=11))]
 )
-async def test_reports_attachments_and_signed_documents_come_back(pair: Pair, side: int, create):
-    await create(pair)
-    await settle(pair[0])
+async def test_reports_attachments_and_signed_documents_come_back(pair: Pair, side: int, kind: str):
+    await from_snapshot(pair, created, kind)
     signed = [path.name for path in pair[1].config.data_dir.glob("blobs/issued/*")]
-    assert signed or create is attachment
+    assert signed or kind == "papers"
     originals = await restore_damaged(
         pair[side], "report/", "inbox/", "paper/", "file.pdf", *signed
     )
@@ -95,8 +96,7 @@ async def test_backup_from_between_repair_and_recheck_raises_no_alarm(pair: Pair
 
 async def test_file_that_the_operator_copies_back_leaves_the_list(pair: Pair):
     cell = pair[0]
-    await attachment(pair)
-    await settle(cell)
+    await from_snapshot(pair, created, "papers")
     originals = await restore_damaged(cell, "report/", "file.pdf")
     (path, data), *others = originals.items()
     path.write_bytes(data)
@@ -111,8 +111,7 @@ async def test_file_that_the_operator_copies_back_leaves_the_list(pair: Pair):
 @BOTH_SIDES
 async def test_recording_comes_back_with_manifest_and_key_and_alarm_ends(pair: Pair, side: int):
     site = pair[side]
-    await retention.reported(pair)
-    await settle(pair[0])
+    await from_snapshot(pair, created, None)
     heard = await sound(site)
     parts = "TR_mic", "blobs/recording/", "manifest", "key.age", "handed.age", "statements/"
     assert len(await restore_damaged(site, *parts)) >= 4
@@ -131,7 +130,7 @@ async def test_flipped_bit_in_pack_costs_one_segment_which_comes_back(
     pair: Pair, side: int, monkeypatch: pytest.MonkeyPatch
 ):
     site, later = pair[side], datetime.now(UTC) + timedelta(hours=1)
-    await retention.reported(pair)
+    await from_snapshot(pair, retention.reported)
     monkeypatch.setattr(packing, "MIN_FILES", 1)
     await packing.SegmentPacker(replace(site.services, clock=lambda: later)).run()
     (pack,) = await restore_damaged(site, "/packs/")
@@ -142,7 +141,7 @@ async def test_flipped_bit_in_pack_costs_one_segment_which_comes_back(
 
 @pytest.mark.slow(slice=11)
 async def test_segment_that_committee_never_had_stays_a_fault(pair: Pair):
-    await retention.reported(pair)
+    await from_snapshot(pair, retention.reported)
     await restore_damaged(pair[0], "/segments/")
     await settle(pair[0])
     (fault,) = await faults(pair[0])

@@ -8,11 +8,17 @@ import pytest
 from server.archive.replicas import ITEMS, PATH
 from server.store.archive import disposals
 from server.store.archive import retention as store
-from tests.server.federation import replicated
-from tests.server.federation.destroying import CREATE, approve_destruction, files, run_jobs
+from tests.server.federation.destroying import (
+    CREATE,
+    approve_destruction,
+    created,
+    files,
+    run_jobs,
+)
 from tests.support.installations import SESSION, Pair, signed_post
 from tests.support.replication import settle
 from tests.support.restoring import backed_up, restored, reviewed
+from tests.support.snapshots import from_snapshot
 
 
 @pytest.mark.parametrize(
@@ -56,8 +62,7 @@ async def test_destruction_waits_for_review_outlasts_restores_and_spares_peers_c
 
 
 async def test_cell_cannot_forge_committee_destruction_record(pair: Pair):
-    await replicated.attachment(pair)
-    await settle(pair[0])
+    await from_snapshot(pair, created, "papers")
     await approve_destruction(pair, pair[1], "documents")
     await run_jobs(pair)
     sealed = await pair[0].services.database.read(

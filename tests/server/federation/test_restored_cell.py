@@ -37,6 +37,7 @@ from tests.support.installations import (
 )
 from tests.support.reported import get_verdict, rechecked_verdict, sentences
 from tests.support.restoring import backed_up, restored, signed_in_again
+from tests.support.snapshots import from_snapshot
 from voting.signing import PrivateKey
 
 YEARS = range(2000, 3000)
@@ -85,7 +86,7 @@ async def test_video_lost_in_declared_restore_gets_note_and_passes_verification(
 
 async def test_altered_or_pre_backup_missing_files_fail_verdict_despite_restore(pair: Pair):
     cell, committee = pair
-    await reported(pair, SILENT)
+    await from_snapshot(pair, reported, SILENT)
     folder, now = cell.config.recording_dir / SESSION, datetime.now(UTC)
     (folder / "segments/TR_mic1-00000.webm").write_bytes(b"other words")
     (folder / "segments/TR_cam5-00000.webm").unlink()
@@ -106,7 +107,7 @@ async def test_altered_or_pre_backup_missing_files_fail_verdict_despite_restore(
 
 async def test_recording_deleted_after_declared_restore_fails_verification(pair: Pair):
     cell, committee = pair
-    await reported(pair, SILENT)
+    await from_snapshot(pair, reported, SILENT)
     now = datetime.now(UTC)
     ok(await declare(pair, now - timedelta(days=1), now + timedelta(days=9)))
     assert sentences(await rechecked_verdict(committee), "broken") == ""
