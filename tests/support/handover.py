@@ -101,6 +101,11 @@ async def handed_over(pair: Pair, line: Line | None = None) -> None:
     raise AssertionError(await failures(pair[0]))
 
 
+async def reported_and_handed_over(pair: Pair, *more: tuple[str, int, str, str, float]) -> None:
+    await reported(pair, *more)
+    await handed_over(pair)
+
+
 def stored(committee: Installation) -> Counter[bytes]:
     """Counts the contents of the committee's recording files, including partial ones."""
     folder = committee.config.data_dir / "blobs/recording"

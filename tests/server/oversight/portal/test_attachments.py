@@ -35,6 +35,7 @@ from tests.support.installations import SESSION, Pair, as_it_ran, ok, signed_pos
 from tests.support.meeting import Meeting, convened
 from tests.support.recorded_report import held, recorded, without_end
 from tests.support.reported import rechecked_verdict, sentences
+from tests.support.snapshots import from_snapshot
 from voting.signing import PrivateKey, canonical_bytes
 
 pytestmark = pytest.mark.slow
@@ -126,7 +127,7 @@ async def test_truncated_log_and_withheld_recording_end_are_flagged(pair: Pair):
 
 
 async def test_verdict_recovers_when_missing_recording_file_returns(pair: Pair):
-    await held(pair)
+    await from_snapshot(pair, held)
     path = pair[0].config.recording_dir / SESSION / "segments/TR_mic4-00000.webm"
     data = path.read_bytes()
     path.unlink()

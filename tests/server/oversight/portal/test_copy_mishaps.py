@@ -23,14 +23,15 @@ from server.verify.source import lines_of
 from tests.support.handover import (
     OFFICER,
     SILENT,
-    handed_over,
     reported,
+    reported_and_handed_over,
     segments,
     stored,
     worker_of,
 )
 from tests.support.installations import SESSION, Pair, ok
 from tests.support.reported import get_verdict, rechecked_verdict, sentences
+from tests.support.snapshots import from_snapshot
 
 DAMAGED = "1/5 tệp hình, tiếng bị hỏng trong kho của máy này"
 
@@ -43,8 +44,7 @@ def damage(pair: Pair) -> tuple[Path, bytes]:
 
 
 async def test_verdict_notes_committees_damaged_recording_copy_and_cell_resends_it(pair: Pair):
-    await reported(pair)
-    await handed_over(pair)
+    await from_snapshot(pair, reported_and_handed_over)
     damage(pair)
     async with await pair[1].officer() as officer:
         verdict = ok(await officer.post(f"{OFFICER}/verdict"))
@@ -58,8 +58,7 @@ async def test_verdict_notes_committees_damaged_recording_copy_and_cell_resends_
 
 
 async def test_verdict_notes_damage_to_only_recording_copy_until_file_is_restored(pair: Pair):
-    await reported(pair)
-    await handed_over(pair)
+    await from_snapshot(pair, reported_and_handed_over)
     shutil.rmtree(pair[0].config.recording_dir / SESSION)
     path, true = damage(pair)
     for _ in range(2):
@@ -90,8 +89,7 @@ async def test_recording_upload_delayed_by_other_session_is_excused_temporarily(
 
 
 async def test_recording_files_lost_in_restore_are_not_treated_as_tampering(pair: Pair):
-    await reported(pair, SILENT)
-    await handed_over(pair)
+    await from_snapshot(pair, reported_and_handed_over, SILENT)
     shutil.rmtree(pair[0].config.recording_dir / SESSION)
     services = pair[1].services
     row = await services.database.read(peers.received, SESSION)

@@ -18,17 +18,18 @@ from server.store.federation import peers
 from server.verify.chain import read_log
 from server.verify.findings import Findings
 from tests.server.oversight.portal.large_recording import LISTENER, full_check, large, run_job
-from tests.support.handover import handed_over, reported
+from tests.support.handover import handed_over, reported, reported_and_handed_over
 from tests.support.installations import SESSION, Pair
 from tests.support.meeting import Meeting, convened
 from tests.support.reported import get_verdict, sentences
+from tests.support.snapshots import from_snapshot
 
 __all__ = ["large"]
 NEXT_DAY = timedelta(hours=25)
 
 
 async def test_playing_a_file_does_not_stop_downloads_from_a_cell_without_handover(pair: Pair):
-    await reported(pair, *LISTENER)
+    await from_snapshot(pair, reported, *LISTENER)
     await run_job(pair)
     services = pair[1].services
     row = await services.database.read(peers.received, SESSION)
@@ -39,8 +40,7 @@ async def test_playing_a_file_does_not_stop_downloads_from_a_cell_without_handov
 
 
 async def test_withheld_files_count_even_if_they_were_intact_before(pair: Pair):
-    await reported(pair, *LISTENER)
-    await handed_over(pair)
+    await from_snapshot(pair, reported_and_handed_over, *LISTENER)
     await full_check(pair)
     await handed_over(pair)
     await full_check(pair)
@@ -51,8 +51,7 @@ async def test_withheld_files_count_even_if_they_were_intact_before(pair: Pair):
 
 
 async def test_withheld_files_do_not_block_the_next_check_of_our_copies(pair: Pair):
-    await reported(pair, *LISTENER)
-    await handed_over(pair)
+    await from_snapshot(pair, reported_and_handed_over, *LISTENER)
     await full_check(pair)
     await run_job(pair)
     later = replace(pair[1].services, clock=lambda: pair[1].services.clock() + NEXT_DAY)
@@ -63,7 +62,7 @@ async def test_withheld_files_do_not_block_the_next_check_of_our_copies(pair: Pa
 
 async def test_destruction_waits_for_queued_files(pair: Pair, monkeypatch: pytest.MonkeyPatch):
     monkeypatch.setattr(consent, "SAMPLE_SIZE", 0)
-    await reported(pair, *LISTENER)
+    await from_snapshot(pair, reported, *LISTENER)
     await handed_over(pair)
     services = pair[1].services
     row = await services.database.read(peers.received, SESSION)
@@ -76,7 +75,7 @@ async def test_destruction_waits_for_queued_files(pair: Pair, monkeypatch: pytes
 
 
 async def test_file_that_the_manifest_no_longer_lists_leaves_the_queue(pair: Pair):
-    await reported(pair)
+    await from_snapshot(pair, reported)
     await handed_over(pair)
     services, unlisted = pair[1].services, {"file": "segments/x.webm", "sha256": "", "bytes": 1}
     key = "installation1", SESSION
@@ -86,7 +85,7 @@ async def test_file_that_the_manifest_no_longer_lists_leaves_the_queue(pair: Pai
 
 
 async def test_check_is_retried_after_a_storage_fault(pair: Pair):
-    await reported(pair)
+    await from_snapshot(pair, reported)
     await handed_over(pair)
     await full_check(pair)
 

@@ -16,10 +16,18 @@ from server.store.tables.oversight import verdict_summary
 from server.verify.chain import read_log
 from server.verify.findings import Findings
 from tests.server.oversight.portal.large_recording import LISTENER, full_check, large, run_job
-from tests.support.handover import Line, handed_over, reported, segments, stored
+from tests.support.handover import (
+    Line,
+    handed_over,
+    reported,
+    reported_and_handed_over,
+    segments,
+    stored,
+)
 from tests.support.installations import SESSION, Pair
 from tests.support.meeting import Meeting, convened
 from tests.support.reported import get_verdict, sentences
+from tests.support.snapshots import from_snapshot
 from tests.support.waiting import until
 
 __all__ = ["large"]
@@ -32,7 +40,7 @@ async def unreachable(pair: Pair) -> None:
 
 
 async def test_verdict_completes_without_an_officer_or_a_reachable_cell(pair: Pair):
-    await reported(pair, *LISTENER)
+    await from_snapshot(pair, reported, *LISTENER)
     await unreachable(pair)
     line = Line()
     await handed_over(pair, line)
@@ -57,7 +65,7 @@ async def test_check_after_a_members_answer_asks_the_cell_for_no_file(pair: Pair
     async def withheld(client, row, record):
         asked.append(record)
 
-    await reported(pair, *LISTENER)
+    await from_snapshot(pair, reported, *LISTENER)
     monkeypatch.setattr(file_checks, "_hash_at_cell", withheld)
     monkeypatch.setattr(file_checks, "RECORDING_FINISH_DELAY", timedelta(0))
     await run_job(pair)
@@ -69,7 +77,7 @@ async def test_check_after_a_members_answer_asks_the_cell_for_no_file(pair: Pair
 
 
 async def test_full_check_shows_progress_and_finds_what_the_sample_missed(pair: Pair):
-    await reported(pair, *LISTENER)
+    await from_snapshot(pair, reported, *LISTENER)
     await unreachable(pair)
     line = Line()
     await handed_over(pair, line)
@@ -90,8 +98,7 @@ async def test_full_check_shows_progress_and_finds_what_the_sample_missed(pair: 
 
 
 async def test_files_withheld_from_a_full_check_count_as_unchecked_after_a_day(pair: Pair):
-    await reported(pair, *LISTENER)
-    await handed_over(pair)
+    await from_snapshot(pair, reported_and_handed_over, *LISTENER)
     assert (await full_check(pair))["intact"]
     await run_job(pair, timedelta(hours=25))
     verdict = await get_verdict(pair[1])
@@ -100,7 +107,7 @@ async def test_files_withheld_from_a_full_check_count_as_unchecked_after_a_day(p
 
 
 async def test_job_downloads_the_files_of_a_cell_that_never_hands_over(pair: Pair):
-    await reported(pair, *LISTENER)
+    await from_snapshot(pair, reported, *LISTENER)
     await run_job(pair)
     assert (await get_verdict(pair[1]))["progress"] == {"files": 7, "files_checked": 0}
     await run_job(pair, timedelta(minutes=11))
@@ -110,8 +117,7 @@ async def test_job_downloads_the_files_of_a_cell_that_never_hands_over(pair: Pai
 async def test_scheduled_check_finds_a_file_altered_later(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ):
-    await reported(pair, *LISTENER)
-    await handed_over(pair)
+    await from_snapshot(pair, reported_and_handed_over, *LISTENER)
     await run_job(pair)
     (pair[0].config.recording_dir / SESSION / "segments/TR_cam5-00003.webm").write_bytes(b"other")
     monkeypatch.setattr(file_checks, "SMALL_BYTES", 10**6)
@@ -120,7 +126,7 @@ async def test_scheduled_check_finds_a_file_altered_later(
 
 
 async def test_stored_verdict_is_not_served_after_an_edit_of_it_or_of_the_report(pair: Pair):
-    await reported(pair)
+    await from_snapshot(pair, reported)
     services = pair[1].services
     assert not (await get_verdict(pair[1]))["intact"]
     row = await services.database.read(peers.received, SESSION)
@@ -133,7 +139,7 @@ async def test_stored_verdict_is_not_served_after_an_edit_of_it_or_of_the_report
 
 
 async def test_standby_workers_check_each_report_once(pair: Pair, monkeypatch: pytest.MonkeyPatch):
-    await reported(pair)
+    await from_snapshot(pair, reported)
     services, checked, check = pair[1].services, [], stored_verdicts.check_and_store
 
     async def counted(*args):

@@ -2,11 +2,11 @@
 
 import errno
 import os
-import random
 import shutil
 import zipfile
 from collections import Counter
 from io import BytesIO
+from itertools import product
 from pathlib import Path
 
 import pytest
@@ -27,6 +27,7 @@ from tests.support.handover import (
     failures,
     handed_over,
     reported,
+    reported_and_handed_over,
     segments,
     standing,
     stored,
@@ -35,6 +36,7 @@ from tests.support.handover import (
 from tests.support.installations import SESSION, Pair, ok
 from tests.support.recorded_report import recorded
 from tests.support.reported import get_verdict, sentences
+from tests.support.snapshots import from_snapshot
 from tests.support.waiting import until
 
 PAGE = ("TR_page", 0, "p05", "screen_share", 12)
@@ -43,7 +45,7 @@ PAGE = ("TR_page", 0, "p05", "screen_share", 12)
 async def test_committee_plays_and_verifies_recording_after_cell_server_is_gone(
     pair: Pair, tmp_path: Path
 ):
-    await reported(pair)
+    await from_snapshot(pair, reported)
     media = segments(pair[0])
     await handed_over(pair)
     await pair[0].stop()
@@ -72,8 +74,7 @@ async def test_committee_plays_and_verifies_recording_after_cell_server_is_gone(
 
 
 async def test_tampered_committee_export_fails_verification(pair: Pair, tmp_path: Path):
-    await reported(pair)
-    await handed_over(pair)
+    await from_snapshot(pair, reported_and_handed_over)
     async with await pair[1].officer() as officer:
         export = await officer.get(f"{OFFICER}/export?recording=1")
     with zipfile.ZipFile(BytesIO(export.content)) as file:
@@ -95,8 +96,8 @@ async def test_tampered_committee_export_fails_verification(pair: Pair, tmp_path
 
 
 async def test_interrupted_recording_upload_resumes_without_duplicates(pair: Pair):
-    await reported(pair)
-    media, chance = segments(pair[0]), random.Random(14)
+    await from_snapshot(pair, reported)
+    media = segments(pair[0])
 
     def again(conn: Connection) -> None:
         conn.execute(handed_file.delete())
@@ -104,13 +105,12 @@ async def test_interrupted_recording_upload_resumes_without_duplicates(pair: Pai
         outbox.end_backoff(conn, pair[1].services.keys.installation_id, pair[0].services.clock())
         handovers.begin(conn, SESSION, pair[0].services.clock())
 
-    for _ in range(50):
+    for case in product(range(9), ("before", "within", "after")):
         for side in pair:
             await side.services.database.write(again if side is pair[0] else forget)
         shutil.rmtree(pair[1].config.data_dir / "blobs/recording", ignore_errors=True)
-        line = Line(chance.randrange(9), chance.choice(("before", "within", "after")))
+        line = Line(*case)
         await handed_over(pair, line)
-        case = (line.breaks_at, line.how)
         assert stored(pair[1]) == media, case
         files = {path: n for path, n in line.arrived.items() if path.endswith(".webm")}
         assert set(files.values()) == {1}, case
@@ -150,8 +150,7 @@ async def test_silent_members_video_of_the_roll_call_plays_without_the_cell(pair
 
 
 async def test_officer_can_request_remaining_recording_files(pair: Pair, tmp_path: Path):
-    await reported(pair, SILENT)
-    await handed_over(pair)
+    await from_snapshot(pair, reported_and_handed_over, SILENT)
     async with await pair[1].officer() as officer:
         part = await officer.get(f"{OFFICER}/export?recording=1")
         (tmp_path / "part.zip").write_bytes(part.content)
@@ -167,7 +166,7 @@ async def test_officer_can_request_remaining_recording_files(pair: Pair, tmp_pat
 
 
 async def test_recording_from_before_upgrade_is_uploaded_on_request(pair: Pair):
-    await reported(pair, SILENT)
+    await from_snapshot(pair, reported, SILENT)
 
     def before(conn: Connection) -> None:
         conn.execute(handover.delete())
@@ -183,7 +182,7 @@ async def test_recording_from_before_upgrade_is_uploaded_on_request(pair: Pair):
 
 
 async def test_committee_ruling_makes_cell_upload_all_recording_tracks(pair: Pair):
-    await reported(pair, SILENT)
+    await from_snapshot(pair, reported, SILENT)
     day = f"{pair[1].services.clock():%Y-%m-%d}"
     decided = {"settings": [{"key": selection.RULE, "value": "true"}], "effective_from": day}
     document = {"issuer": "Đảng ủy xã Thử", "number": "12-QĐ/ĐU", "date": day}
@@ -196,7 +195,7 @@ async def test_committee_ruling_makes_cell_upload_all_recording_tracks(pair: Pai
 async def test_recording_upload_retries_until_committee_has_disk_space(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ):
-    await reported(pair)
+    await from_snapshot(pair, reported)
 
     def full(_fd: int) -> None:
         raise OSError(errno.ENOSPC, "No space left on device")
@@ -227,7 +226,7 @@ async def test_recording_upload_retries_until_committee_has_disk_space(
 
 
 async def test_altered_recording_file_is_refused_and_named_in_verdict(pair: Pair):
-    await reported(pair)
+    await from_snapshot(pair, reported)
     folder = pair[0].config.recording_dir / SESSION / "segments"
     (folder / "TR_mic4-00000.webm").write_bytes(b"somebody else")
     (folder / "TR_mic4-00001.webm").unlink()
@@ -255,8 +254,7 @@ async def test_encrypted_recording_uploads_unchanged_and_plays_only_with_key(pai
 
 
 async def test_damaged_recording_copy_is_refetched_on_playback(pair: Pair):
-    await reported(pair)
-    await handed_over(pair)
+    await from_snapshot(pair, reported_and_handed_over)
     folder = pair[1].config.data_dir / "blobs/recording"
     damaged = next(path for path in folder.rglob("*") if b"TR_mic1 0" in _read(path))
     damaged.write_bytes(b"")

@@ -17,6 +17,7 @@ from server.federation.protocol import client
 from server.store.federation import peers as store
 from tests.support.installations import SESSION, Pair
 from tests.support.reported import delivered
+from tests.support.snapshots import from_snapshot
 from tests.support.waiting import until
 
 PATH = f"/api/officer/sessions/{SESSION}/recording"
@@ -27,7 +28,7 @@ Answer = Callable[[Request], Response]
 async def answering(pair: Pair, answer: Answer) -> AsyncIterator[None]:
     """Reports a session, then replaces the cell's server with one that runs `answer`."""
     cell_side, committee = pair
-    await delivered(pair)
+    await from_snapshot(pair, delivered)
 
     async def app(scope, receive, send):
         await answer(Request(scope, receive))(scope, receive, send)

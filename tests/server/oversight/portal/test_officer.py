@@ -30,6 +30,7 @@ from tests.support.installations import (
     send_once,
 )
 from tests.support.reported import closed, delivered, get_verdict, sentences
+from tests.support.snapshots import from_snapshot
 
 
 async def test_live_board_pushes_session_status_to_officer(pair: Pair):
@@ -70,7 +71,7 @@ async def test_live_board_socket_closes_when_officer_role_ends(pair: Pair):
 
 
 async def test_dossier_serves_documents_of_signed_report(pair: Pair):
-    m = await delivered(pair)
+    m = await from_snapshot(pair, delivered)
     async with await pair[1].officer() as officer:
         dossier = ok(await officer.get(f"/api/officer/sessions/{SESSION}"))
         assert (dossier["title"], dossier["state"]) == (m.state.convened.title, "received")
@@ -88,7 +89,7 @@ async def test_dossier_serves_documents_of_signed_report(pair: Pair):
 
 async def test_verdict_without_recorder_checkpoints_is_unchecked_but_not_broken(pair: Pair):
     """The log says that a recorder ran, but has no checkpoints from it."""
-    m = await delivered(pair)
+    m = await from_snapshot(pair, delivered)
     verdict = await get_verdict(pair[1])
     assert not sentences(verdict, "broken")
     assert (verdict["intact"], verdict["unchecked"]) == (False, 1)
@@ -115,7 +116,7 @@ async def test_verdict_names_first_rewritten_log_entry(pair: Pair):
 
 
 async def test_verdict_names_file_altered_in_committee_storage(pair: Pair):
-    await delivered(pair)
+    await from_snapshot(pair, delivered)
     services: Services = pair[1].services  # type: ignore[assignment]
     row = await services.database.read(store.received, SESSION)
     data = await services.blobs.get(row.blob)
@@ -174,7 +175,7 @@ async def test_returned_report_notifies_cell_leaders(pair: Pair):
 
 
 async def test_officer_routes_require_officer_role(pair: Pair):
-    await delivered(pair)
+    await from_snapshot(pair, delivered)
     committee = pair[1]
     paths = ("/api/officer/board", f"/api/officer/sessions/{SESSION}")
     async with await committee.officer("administrator") as somebody:

@@ -12,6 +12,7 @@ from server.store.tables.recordings import received_file
 from tests.support.installations import SESSION, Pair, as_it_ran, meeting_of, ok
 from tests.support.recorded_report import Record, anew, held, without_end
 from tests.support.reported import delivered, get_verdict, rechecked_verdict, sentences
+from tests.support.snapshots import from_snapshot
 
 
 def swapped(folder: Path) -> None:
@@ -117,7 +118,7 @@ NAMED_LATER = {
 
 
 async def test_verdict_names_each_kind_of_recording_forgery(pair: Pair, tmp_path: Path):
-    await held(pair)
+    await from_snapshot(pair, held)
     folder, true = pair[0].config.recording_dir / SESSION, tmp_path / "true"
     shutil.copytree(folder, true)
 
@@ -144,7 +145,7 @@ async def test_verdict_names_each_kind_of_recording_forgery(pair: Pair, tmp_path
 
 
 async def test_committee_fetches_recording_manifest_before_dossier_is_opened(pair: Pair):
-    await held(pair)
+    await from_snapshot(pair, held)
     services = pair[1].services
     client = PeerClient(services.keys, services.clock)
     await ManifestCollector(services, client).poll()
@@ -155,7 +156,7 @@ async def test_committee_fetches_recording_manifest_before_dossier_is_opened(pai
 
 
 async def test_committee_refuses_altered_segment_and_ignores_cells_speaker_renaming(pair: Pair):
-    await held(pair)
+    await from_snapshot(pair, held)
     folder, path = pair[0].config.recording_dir / SESSION, f"/api/officer/sessions/{SESSION}"
     async with await pair[1].officer() as officer:
         ok(await officer.get(f"{path}/recording"))
@@ -174,7 +175,7 @@ async def test_committee_refuses_altered_segment_and_ignores_cells_speaker_renam
 
 
 async def test_recording_of_unreachable_cell_is_unchecked_not_intact(pair: Pair):
-    await held(pair)
+    await from_snapshot(pair, held)
     await pair[0].stop()
     verdict = await rechecked_verdict(pair[1])
     assert (verdict["intact"], verdict["unchecked"]) == (False, 1)
@@ -186,7 +187,7 @@ async def test_recording_of_unreachable_cell_is_unchecked_not_intact(pair: Pair)
 
 async def test_recording_files_lost_or_replaced_after_first_check_are_flagged(pair: Pair):
     """The loss is found by playback, and the replacement by a requested recheck."""
-    await held(pair)
+    await from_snapshot(pair, held)
     assert "chỉ được kiểm lúc gửi qua, từ" in sentences(await get_verdict(pair[1]), "ok")
     folder, path = pair[0].config.recording_dir / SESSION, f"/api/officer/sessions/{SESSION}"
     lost, replaced = (folder / f"segments/TR_mic4-0000{n}.webm" for n in (0, 1))

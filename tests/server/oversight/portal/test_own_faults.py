@@ -18,6 +18,7 @@ from tests.support.installations import SESSION, Pair
 from tests.support.meeting import Meeting, convened
 from tests.support.recorded_report import held
 from tests.support.reported import delivered, get_verdict, rechecked_verdict, sentences
+from tests.support.snapshots import from_snapshot
 from voting.signing import PrivateKey
 
 VERDICT = "server.oversight.verdict"
@@ -63,7 +64,7 @@ def raising(error: Exception) -> Callable[..., None]:
 async def test_failing_step_leaves_every_answer_open_and_accuses_nobody(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    await held(pair)
+    await from_snapshot(pair, held)
     assert (await get_verdict(pair[1]))["intact"]
     for step, error in zip((*STEPS, *WHOLE), cycle(ERRORS.values())):
         with monkeypatch.context() as patch:
@@ -84,7 +85,7 @@ async def test_failing_step_leaves_every_answer_open_and_accuses_nobody(
 async def test_job_repeats_a_failed_check_once_and_then_at_the_usual_intervals(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    await delivered(pair)
+    await from_snapshot(pair, delivered)
     services = pair[1].services
     read = services.database.read
     received_at = (await read(peers.received, SESSION)).received_at

@@ -15,6 +15,7 @@ from tests.support.installations import SESSION, Pair, ok, review, signed_post
 from tests.support.meeting import Meeting
 from tests.support.recorded_report import recorded
 from tests.support.reported import delivered, get_verdict
+from tests.support.snapshots import from_snapshot
 
 
 async def test_second_session_of_the_day_is_pending_for_a_day_and_then_a_point(pair: Pair):
@@ -41,7 +42,7 @@ async def test_second_session_of_the_day_is_pending_for_a_day_and_then_a_point(p
 
 
 async def test_late_report_renews_the_verdict_of_the_next_session(pair: Pair):
-    meeting = await delivered(pair)
+    meeting = await from_snapshot(pair, delivered)
     next_month = followed.update().values(starts_at=meeting.state.starts_at + timedelta(days=30))
     await pair[1].services.database.write(lambda conn: conn.execute(next_month).rowcount)
     before, key = await get_verdict(pair[1]), pair[0].services.keys.seal
@@ -51,7 +52,7 @@ async def test_late_report_renews_the_verdict_of_the_next_session(pair: Pair):
 
 
 async def test_ruling_discards_an_accepted_reports_marks_until_the_job_renews_them(pair: Pair):
-    await delivered(pair)
+    await from_snapshot(pair, delivered)
     async with await pair[1].officer() as officer:
         ok(await review(officer, True))
     before, read = await get_verdict(pair[1]), pair[1].services.database.read
