@@ -25,7 +25,7 @@ IN_THE_RUNNER = {
     *names("server.documents.papers", "equations extraction_subprocess office_formats"),
     *names("server.documents.papers", "office_subprocess plain_equations printed_check"),
     *names("server.documents.papers", "joining_subprocess pictures render_subprocess"),
-    *names("server.documents.papers", "visible_subprocess word.docx_covers"),
+    *names("server.documents.papers", "visible_subprocess word.docx_covers word.docx_reading"),
     *names("server.documents.papers.word", "docx docx_drawings docx_fields docx_listing"),
     *names("server.documents.papers.word", "docx_colours docx_numbering docx_runs docx_tables"),
     *names("server.documents.papers.opendocument", "odf_listing odf_shapes odf_sheets odf_text"),
