@@ -49,7 +49,9 @@ def pages_and_hash(conn: Connection, paper_id: str) -> tuple[int, str] | None:
 def next_unchecked(conn: Connection, skipped_ids: Collection[str]) -> str | None:
     """Returns the id of the newest paper that is not yet checked for unseen content."""
     is_checked = _has(visible_blob) & is_intact(_name(visible_blob))
-    return conn.scalar(_NEWEST.where(~is_checked, _PAPERS.c.id.not_in(skipped_ids)).limit(1))
+    waiting = _NEWEST.where(~is_checked, _PAPERS.c.id.not_in(skipped_ids))
+    paper_id: str | None = conn.scalar(waiting.limit(1))
+    return paper_id
 
 
 def without_text(conn: Connection, partial_too: bool) -> list[str]:

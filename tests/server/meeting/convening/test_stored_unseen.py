@@ -108,6 +108,7 @@ async def test_download_before_the_job_is_checked(cell: Cell) -> None:
     assert words_in(await download(cell, ids)).split() == ["Bao", "cao", "thang", "muoi", "[…]"]
 
 
+@pytest.mark.usefixtures("database_url")
 async def test_file_that_hides_nothing_is_checked_once_and_stays(
     cell: Cell, monkeypatch: pytest.MonkeyPatch
 ) -> None:
