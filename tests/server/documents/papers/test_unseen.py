@@ -62,9 +62,9 @@ HIDING = {
     ),
     "transparent": (line(NAME, state="/Clear gs"), "", "", "unseen_text"),
     "not drawn": (line(NAME, state="3 Tr"), "", "", "unseen_text"),
-    "tiny": (line(NAME, state="0.07 0 0 0.07 99 99 cm"), "", "", "unseen_text"),
+    "tiny": (line(NAME, state="0.07 0 0 0.07 99 650 cm"), "", "", "unseen_text"),
     "beside the page": (line(NAME, y=900), "", "", "unseen_text"),
-    "clipped": (line(NAME, state="0 0 9 9 re W n"), "", "", "unseen_text"),
+    "clipped": (line(NAME, state="0 650 9 9 re W n"), "", "", "unseen_text"),
     "box as an annotation": (SENTENCE, "/Subtype/Square/IC[0 0 0]", "", "unseen_text"),
     "black highlight": (SENTENCE, f"/Subtype/Highlight/C[0 0 0]{QUAD}", "", "unseen_text"),
     "note": ("", f"/Subtype/Text/Contents({NAME})", "", "comments"),
@@ -140,7 +140,7 @@ def pictures_in(data: bytes) -> list[Image.Image]:
 def test_pdf_copy_lacks_what_the_page_hides(way: str) -> None:
     content, annotation, scan, omission = HIDING[way]
     original = pdf(content + "\n0 g " + OPENING, annotation, scan)
-    copy, omitted = published(original)
+    copy, omitted = published(original if scan else samples.top_of(original))
     assert (omitted, NAME in everything_in(original)) == ({omission}, True)
     assert not re.search(
         "Gi|au|ten", pypdfium2.PdfDocument(copy)[0].get_textpage().get_text_range()

@@ -4,6 +4,7 @@ import base64
 import io
 import zlib
 from collections.abc import Sequence
+from functools import cache
 
 import docx
 import pypdfium2
@@ -221,10 +222,23 @@ SENTENCE = line(f"Dong chi {NAME} bi nhac nho")
 OVER_NAME = "125 695 47 17 re f\n"
 
 
+@cache
+def _scan_object(content: str) -> str:
+    image = pypdfium2.PdfDocument(drawn(content))[0].render(1.5).to_pil().convert("L")
+    pixels = zlib.compress(image.tobytes()).decode("latin-1")
+    return (
+        f"<</Subtype/Image/Width {image.width}/Height {image.height}/ColorSpace/DeviceGray"
+        f"/BitsPerComponent 8/Filter/FlateDecode/Length {len(pixels)}>>stream\n{pixels}\nendstream"
+    )
+
+
+def top_of(page: bytes) -> bytes:
+    """Cuts a page of `pdf` below its first lines, so that it has a quarter of the pixels."""
+    return page.replace(b"/MediaBox[0 0 595 842]", b"/MediaBox[0 630 595 842]")
+
+
 def pdf(content: str, annotation: str = "", scan: str = "", more: Sequence[str] = ()) -> bytes:
     """A page that can draw `scan` as the picture /Scan. Objects of `more` begin at number 7."""
-    image = pypdfium2.PdfDocument(drawn(scan))[0].render(1.5).to_pil().convert("L")
-    pixels = zlib.compress(image.tobytes()).decode("latin-1")
     objects = [
         "<</Type/Catalog/Pages 2 0 R>>",
         "<</Type/Pages/Kids[3 0 R]/Count 1/MediaBox[0 0 595 842]>>",
@@ -234,8 +248,7 @@ def pdf(content: str, annotation: str = "", scan: str = "", more: Sequence[str] 
         "/Dense<</ca 0.8>>/Denser<</ca 0.92>>>>>>>>",
         f"<</Length {len(content)}>>stream\n{content}\nendstream",
         f"<</Type/Annot/F 4/Rect[125 695 172 712]{annotation}>>",
-        f"<</Subtype/Image/Width {image.width}/Height {image.height}/ColorSpace/DeviceGray"
-        f"/BitsPerComponent 8/Filter/FlateDecode/Length {len(pixels)}>>stream\n{pixels}\nendstream",
+        _scan_object(scan),
         *more,
     ]
     body = "".join(f"{n} 0 obj\n{text}\nendobj\n" for n, text in enumerate(objects, 1))
