@@ -4,18 +4,21 @@ import pages from './vite.config.ts';
 
 const at = (path: string) => new URL(path, import.meta.url);
 
-// Only a test file that replaces modules, globals or timers needs a process of its own.
+// Only a test file that replaces modules, globals or timers needs a context of its own.
 const tests = readdirSync(at('./tests'), { recursive: true, encoding: 'utf8' })
   .filter((name) => name.endsWith('.test.ts'))
   .map((name) => `tests/${name}`);
 const changesGlobals = (file: string) =>
-  /\bvi\b|vitest-environment|globalThis|indexedDB/.test(readFileSync(at(file), 'utf8'));
+  /\bvi\.|vitest-environment|globalThis|indexedDB/.test(readFileSync(at(file), 'utf8'));
 
 export default defineConfig({
   ...pages,
   test: {
     projects: [
-      { extends: true, test: { name: 'isolated', include: tests.filter(changesGlobals) } },
+      {
+        extends: true,
+        test: { name: 'isolated', include: tests.filter(changesGlobals), pool: 'vmForks' },
+      },
       {
         extends: true,
         test: {

@@ -1,4 +1,3 @@
-import { runInThisContext } from 'node:vm';
 import { afterEach, expect, test, vi } from 'vitest';
 import { englishScript } from '../scripts/english.js';
 
@@ -29,7 +28,7 @@ function chooseEnglish() {
   vi.resetModules();
   vi.stubGlobal('english', undefined);
   vi.stubGlobal('document', { documentElement: {}, currentScript: { remove: vi.fn() } });
-  runInThisContext(englishScript());
+  globalThis.eval(englishScript());
 }
 
 afterEach(() => {

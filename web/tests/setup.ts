@@ -1,6 +1,10 @@
 import 'fake-indexeddb/auto';
+import { runInThisContext } from 'node:vm';
 import { beforeEach, vi } from 'vitest';
 import { seeded } from './seeded';
+
+// That of happy-dom cannot copy a CryptoKey into storage, as Node's and a browser's can.
+globalThis.structuredClone = runInThisContext('structuredClone') as typeof structuredClone;
 
 // Retries are scattered at random, also in LiveKit's client.
 beforeEach(({ task }) => {

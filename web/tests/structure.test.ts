@@ -1,18 +1,18 @@
 /** Rules on the source that keep one mechanism for each job. README.md explains them. */
+import { globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
-
-const sources = import.meta.glob<string>(
-  ['../src/{lib,features,frame}/**/*.{ts,svelte}', '!**/schema.ts'],
-  { query: '?raw', import: 'default', eager: true },
-);
 
 const PAGES = ['features', 'frame'];
 
 function matching(folders: string[], pattern: RegExp): string[] {
+  const cwd = import.meta.dirname;
   return folders.flatMap((folder) => {
-    const files = Object.entries(sources).filter(([path]) => path.startsWith(`../src/${folder}/`));
+    const files = globSync(`../src/${folder}/**/*.{ts,svelte}`, { cwd })
+      .filter((path) => !path.endsWith('/schema.ts'))
+      .sort();
     expect(files).not.toHaveLength(0);
-    return files.filter(([, source]) => pattern.test(source)).map(([path]) => path);
+    return files.filter((path) => pattern.test(readFileSync(join(cwd, path), 'utf8')));
   });
 }
 
