@@ -11,6 +11,7 @@ from typing import Any
 from playwright.async_api import Browser, Page, Route, ViewportSize, WebSocketRoute, expect
 
 from tests.e2e.screens import DRAWN, PATIENCE, STILL
+from tests.scenes.answers import write_answers
 from tests.support.stack import ROOT
 
 EVENING = "2026-12-03T20:31:12+07:00"
@@ -25,6 +26,7 @@ ENTERED = """() => {
 @contextmanager
 def fictional_answers() -> Iterator[str]:
     """Runs the mock web server on a free port and yields its URL."""
+    write_answers()
     command = "node node_modules/vite/bin/vite.js preview --config mock/vite.config.ts"
     process = subprocess.Popen(
         # Several tests run one each, which Vite refuses by default.

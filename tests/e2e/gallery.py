@@ -38,7 +38,7 @@ SCREENS = {
     "doc-bien-ban": ("/phien/dang-vien-doc-bien-ban/phong",),
     "vao-muon": ("/phien/dang-vien-vao-muon/phong",),
     "phieu-theo-ten": ("/phien/dang-vien-phieu-theo-ten/phong", "Xem ý kiến từng đồng chí"),
-    "chu-tri-vang": ("/phien/dang-vien-chu-tri-vang/phong",),
+    "chu-tri-vang": ("/phien/chu-tri-vang/phong",),
     "xong": ("/phien/dang-vien-xong/phong",),
     "chu-tri-cho": ("/phien/cho-khai-mac/chu-tri",),
     "chu-tri-diem-danh": ("/phien/diem-danh/chu-tri",),

@@ -10,7 +10,7 @@ from playwright.async_api import TimeoutError as Unfinished
 
 from tests.e2e.display_modes import DESK, ZOOMED, large, on_a_desk, on_a_phone
 from tests.e2e.eyes import flaws, out_of_reach
-from tests.e2e.fictional import PHONE, fictional_answers, settled, visitor
+from tests.e2e.fictional import PHONE, Session, fictional_answers, settled, visitor
 from tests.e2e.gallery import AT_ONCE, SCREENS
 from tests.e2e.screens import ARTEFACTS, DRAWN, chromium, on_top, picture
 
@@ -204,7 +204,11 @@ async def test_ballot_says_who_sees_vote_and_buttons_do_not_shift(scene: str) ->
 async def test_ballot_offers_no_choices_when_draft_differs_from_motion() -> None:
     with fictional_answers() as url:
         async with chromium() as browser, visitor(browser, url) as page:
-            await page.goto("/phien/dang-vien-du-thao-khac/phong")
+            session = Session(page)
+            await session.enter("dang-vien-du-thao")
+            await session.move_to(
+                "dang-vien-phieu-du-thao", lambda view: view["drafts"][0].update(title="Khác")
+            )
             ballot = page.get_by_role("dialog")
             await expect(ballot.get_by_text("khác bản đưa ra biểu quyết")).to_be_visible()
             await expect(ballot.get_by_role("radio")).to_have_count(0)

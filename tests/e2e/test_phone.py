@@ -167,7 +167,7 @@ async def test_button_that_leads_on_needs_no_scrolling(page: Page) -> None:
 async def test_minutes_are_shown_without_a_press_while_they_are_read(page: Page) -> None:
     session = Session(page)
     await session.enter("dang-vien-hop")
-    minutes = page.get_by_role("heading", name="I. THÀNH PHẦN")
+    minutes = page.get_by_text("Hồi 19 giờ 30 ngày 03 tháng 12")
     await expect(minutes).to_have_count(0)
     await session.move_to("dang-vien-doc-bien-ban")
     await expect(minutes).to_be_in_viewport()

@@ -71,7 +71,7 @@ async def test_focus_follows_check_in_and_ballot(page: Page) -> None:
     await page.keyboard.press("Tab")
     await page.keyboard.press("Enter")
     await page.get_by_role("button", name="Gửi: Tán thành").focus()
-    await session.move_to("dang-vien-da-bieu-quyet")
+    await session.move_to("dang-vien-xong-viec-dai")
     await expect(focused).to_have_text(re.compile("^Đã ghi nhận"))
     await page.get_by_role("button", name="Về phòng họp").press("Enter")
     await expect(focused).to_have_text("Đã ghi nhận: Tán thành")

@@ -113,8 +113,8 @@ async def test_list_of_named_votes_closes_when_vote_is_voided(page: Page) -> Non
     await expect(page.get_by_role("dialog")).to_be_visible()
     answer = await page.request.get("/api/sessions/dang-vien-phieu-theo-ten/view")
     view = await answer.json()
-    view["motions"][0] |= {"state": "void", "void_reason": "Đếm nhầm"}
-    again = view["motion"] | {"id": "bq2", "attempt": 2, "state": "proposed", "ballots": []}
+    view["motions"][-1] |= {"state": "void", "void_reason": "Đếm nhầm"}
+    again = view["motion"] | {"id": "m3", "attempt": 2, "state": "proposed", "ballots": []}
     view |= {"motion": again, "motions": [*view["motions"], again]}
     sockets[-1].send(json.dumps({"kind": "snapshot", "view": view, "headers": []}))
     await expect(page.get_by_role("dialog")).to_have_count(0)

@@ -217,9 +217,8 @@ async def test_review_states_a_cut_site_and_an_outage_and_asks_for_nothing(page:
         names = [person["name"] for person in view["people"]]
         site = {"name": "Lán Pù Luông", "since": view["now"], "until": None, "names": names[3:8]}
         outage = {"since": view["opened_at"], "until": view["now"]}
-        view["check"].update(
-            absences=[], cut_sites=[site], excused_by_outage=names[8:10], outages=[outage]
-        )
+        view["check"].update(absences=[], never_counted=[])
+        view["check"].update(cut_sites=[site], excused_by_outage=names[8:10], outages=[outage])
 
     session = Session(page)
     await session.enter("cham-diem", "chu-tri")

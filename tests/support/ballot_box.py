@@ -38,8 +38,8 @@ class Key:
 
 
 class BoxHall(Hall):
-    def __init__(self, first: log_events.Convened) -> None:
-        super().__init__(first)
+    def __init__(self, first: log_events.Convened, *settings: Any) -> None:
+        super().__init__(first, *settings)
         self.cell_key, self.committee_key = PrivateKey.generate(), PrivateKey.generate()
         self.stored: dict[str, str] = {}
         self.box_keys: dict[str, Key] = {}

@@ -1,7 +1,7 @@
 /** A fictional attendance chart. The session `tram-nguoi` has 100 members. Development and tests only. */
 import type { components } from '../src/lib/api/schema.ts';
 import { at, minute } from './clock.ts';
-import { people } from './people.ts';
+import { viewOf } from './scenes.ts';
 
 type S = components['schemas'];
 const span = (from: number, to: number) => ({ start_ms: minute(from), end_ms: minute(to) });
@@ -27,8 +27,8 @@ const MISSING = [
 export function attendance(id: string): S['AttendanceChart'] {
   const base = id === 'tram-nguoi' ? 98 : 20;
   const needed = base / 2 + 1;
-  const names = people()
-    .map(({ name }) => name)
+  const names = viewOf('cho-khai-mac')
+    .people.map(({ name }) => name)
     .reverse();
   const counts = MISSING.map(([from, to, n]) => ({
     ...span(from, to),

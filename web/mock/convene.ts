@@ -1,7 +1,9 @@
 /** Fictional cell as its leaders prepare a session, for looking at the screens without a server. Development and tests only. */
 import type { Cell, Member, SessionDetail, Sessions } from '../src/lib/api/types.ts';
 import { at } from './clock.ts';
-import { items, people } from './people.ts';
+import { viewOf } from './scenes.ts';
+
+const { items, people } = viewOf('cho-khai-mac');
 
 export const cells: Cell[] = [
   {
@@ -19,7 +21,7 @@ export const cells: Cell[] = [
 
 /** Partial, so that a new field of a member needs no fictional value. */
 export function members(): Member[] {
-  return people().map((person, index): Partial<Member> => ({
+  return people.map((person, index): Partial<Member> => ({
     id: `tv${index + 1}`,
     cell_id: 'c1',
     account_id: `tk${index + 1}`,
@@ -69,11 +71,11 @@ export function detail(stage: SessionDetail['stage'] = 'draft'): SessionDetail {
     i_chair: true,
     needs_new_time: null,
     group_name: null,
-    items: items(-1).map((state) => state.item),
+    items: items.map((state) => state.item),
     documents: [
       {
         id: 'd1',
-        item_id: 'm5',
+        item_id: 'i5',
         name: 'Dự thảo Nghị quyết tháng 12.pdf',
         pages: 2,
         size: 182_000,
@@ -107,7 +109,7 @@ export function detail(stage: SessionDetail['stage'] = 'draft'): SessionDetail {
                   : '',
           })),
     month_changes: [
-      { item_id: 'm5', field: 'title', start: 21, text: 'tháng 12', was: 'tháng 11' },
+      { item_id: 'i5', field: 'title', start: 21, text: 'tháng 12', was: 'tháng 11' },
     ],
     to_summon: 22,
     in_round: false,

@@ -1,17 +1,12 @@
 /** Fictional people who sign in, for looking at the screens without a server. Development and tests only. */
 import type { Installation, Me, Notices } from '../src/lib/api/types.ts';
 import { at } from './clock.ts';
-import { signer } from './signed-log.ts';
+import { scenes } from './scenes.ts';
 
-const key = {
-  key_id: 'khoa-cai-dat',
-  spki: signer('cell').key.spki,
-  rotations: [],
-  acceptances: [],
-};
+const unchanged = { rotations: [], acceptances: [] };
 
 export const installation: Installation = {
-  id: 'cai-dat',
+  id: 'installation1',
   name: 'Chi bộ bản Nà Lúa',
   kind: 'cell',
   operator: 'Văn phòng Đảng ủy xã Mường Tha',
@@ -25,12 +20,17 @@ export const installation: Installation = {
   compact_audio: true,
   gateway: true,
   web_bundle: 'a'.repeat(64),
-  seal: key,
+  seal: { ...scenes.seal, ...unchanged },
   witness: null,
   witness_count: 0,
   witness_name: '',
   other_witnesses: [],
 };
+
+export const withCommittee = (): Installation => ({
+  ...installation,
+  witness: { ...scenes.witness, ...unchanged },
+});
 
 const NO_BODY = { body_id: null, body_name: null, bodies_below: false };
 const IN_ROOT = { ...NO_BODY, cell_id: null, cell_name: null };

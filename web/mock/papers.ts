@@ -1,5 +1,5 @@
-/** A fictional report: its text, and the views in which the chair shows it. */
-import type { Recording, SessionView } from '../src/lib/api/types.ts';
+/** A fictional report: its text, and when the chair showed it. */
+import type { Recording } from '../src/lib/api/types.ts';
 import type { PaperText, TextBlock } from '../src/features/documents/papers/paper.ts';
 import { blockPlace } from '../src/features/documents/papers/places.ts';
 
@@ -43,25 +43,6 @@ export const paperText = (): PaperText => ({
 
 export const listedPaper = { name: 'Báo cáo tháng 11', pages: 2, sha256: 'd'.repeat(64) };
 const place = { document: 'd1', ...blockPlace(paperText().blocks, 3) };
-
-export const showing = (view: SessionView, ...may: string[]): SessionView => ({
-  ...view,
-  may: [...view.may, ...may],
-  shown: place,
-  shown_at: view.now,
-  documents: [
-    {
-      ...listedPaper,
-      id: 'd1',
-      item_id: view.current_item,
-      size: 182_000,
-      uploaded_at: view.now,
-      late_reason: null,
-      my_last_page: 0,
-      readers: 9,
-    },
-  ],
-});
 
 export const showings: Recording['showings'] = [
   { ...listedPaper, at_ms: 0, end_ms: 60_000, place },

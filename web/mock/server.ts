@@ -8,31 +8,32 @@ import type { Duplex } from 'node:stream';
 import type { Plugin } from 'vite';
 import { answer } from './answers.ts';
 import { report } from './paper.ts';
-import { slipScene } from './secret.ts';
+import { scenes } from './scenes.ts';
 
 const BEAT_MS = 4000;
 const MAGIC = '258EAFA5-E914-47DA-95CA-C5AB0DC85B11'; // RFC 6455, 1.3
 
-/** One unmasked text frame under 64 KB (RFC 6455, 5.2: the length in as few bytes as hold it). */
+/** One unmasked text frame (RFC 6455, 5.2: the length in as few bytes as hold it). */
 function frame(text: string): Buffer {
   const data = Buffer.from(text);
   const n = data.length;
-  if (n > 0xffff) throw new RangeError('a scene of 64 KB needs a longer head');
-  const head = n < 126 ? [0x81, n] : [0x81, 126, n >> 8, n & 0xff];
-  return Buffer.concat([Buffer.from(head), data]);
+  const length = Buffer.alloc(8);
+  length.writeBigUInt64BE(BigInt(n));
+  const head = n < 126 ? [n] : n <= 0xffff ? [126, ...length.subarray(6)] : [127, ...length];
+  return Buffer.concat([Buffer.from([0x81, ...head]), data]);
 }
 
 /** Accepts the socket, tells the scene once, and stays alive. What it hears it ignores. */
 function live(request: IncomingMessage, socket: Duplex) {
   const session = /^\/api\/sessions\/([^/]+)\/live/.exec(request.url ?? '')?.[1];
-  const view = session && answer(`/api/sessions/${session}/view`, '');
+  const view = session && scenes.views[session];
   if (!session || !view) return socket.destroy();
   const key = createHash('sha1').update(`${request.headers['sec-websocket-key']}${MAGIC}`);
   socket.write(
     'HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n' +
       `Sec-WebSocket-Accept: ${key.digest('base64')}\r\n\r\n`,
   );
-  const headers = slipScene(session)?.entries ?? [];
+  const headers = scenes.logs[session] ?? [];
   socket.write(frame(JSON.stringify({ kind: 'snapshot', view, headers })));
   const beat = setInterval(() => socket.write(frame('{"kind":"beat"}')), BEAT_MS);
   socket.on('close', () => clearInterval(beat)).on('error', () => clearInterval(beat));

@@ -2,9 +2,9 @@
 /** The ballot on a draft shows each task with its own point. */
 import { createRawSnippet, mount, unmount } from 'svelte';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { draftVoteView } from '../mock/draft';
 import type { LiveSession } from '../src/features/session/protocol/live.svelte';
 import BallotText from '../src/features/session/vote/BallotText.svelte';
+import { draftVoteView } from './views';
 
 test('the task of a deleted point stands under that point, without a number', async () => {
   const view = draftVoteView();

@@ -5,7 +5,7 @@ import { groupPeople } from '$features/meeting/console/groups';
 import { labelsOf } from '$features/meeting/console/labels';
 import { foldWarnings } from '$features/meeting/followup/unfinished';
 import type { ConsoleController } from '$features/session/console/controller.svelte';
-import { rollCallView } from '../mock/stages';
+import { rollCallView } from './views';
 
 function lineOf(view: SessionView, code: string, now = Date.parse(view.starts_at)): string {
   const controller = { view, now, item() {}, person() {}, name: () => '', isFinal: () => false };

@@ -2,8 +2,8 @@
 /** The consoles in a secret ballot on devices, and the ruling that allows one. */
 import { createRawSnippet, mount, unmount, type Component } from 'svelte';
 import { afterEach, expect, test, vi } from 'vitest';
-import { boxScenes, boxStatus } from '../mock/box-console';
 import { rules } from '../mock/officer';
+import { scenes, viewOf } from '../mock/scenes';
 import type { SessionView } from '../src/lib/api/types';
 import RulesPart from '../src/features/accounts/rules/RulesPart.svelte';
 import { BAR_RULES, barSettings, liftedBy } from '../src/features/accounts/rules/secret-ruling';
@@ -24,10 +24,19 @@ afterEach(async () => {
   vi.unstubAllGlobals();
 });
 
-const scene = (name: string) => boxScenes[name]!();
+const STAGES = Object.keys(scenes.views).filter((name) => name.startsWith('hom-'));
+/** One phone of the board has not answered. */
+const boxStatus = { round: 'cert', waiting: ['p12'], problem: null };
+const election = (view: SessionView) => view.motions[0]!;
 const text = () => document.body.textContent ?? '';
 const button = (words: string) =>
   [...document.querySelectorAll('button')].find((one) => one.textContent?.includes(words));
+
+/** While the election is the current motion, a change of it shows in both places. */
+function scene(name: string): SessionView {
+  const view = viewOf(name);
+  return { ...view, motion: view.motions.find(({ id }) => id === view.motion?.id) ?? null };
+}
 
 function consoleOf(view: SessionView) {
   const give = vi.fn(async () => undefined);
@@ -50,24 +59,20 @@ function withSilentPhone(view: SessionView) {
   return view;
 }
 
-test.each(Object.keys(boxScenes))(
-  '%s speaks of no paper, and has figures only once counted',
-  async (name) => {
-    const view = scene(name);
-    await panel(view);
-    const said =
-      text() + Object.values(labelsOf(consoleOf(view).controller, view.next.act!)).join();
-    expect(said).toContain('Bầu 3 chi ủy viên');
-    expect(said).not.toMatch(/giấy|phòng họp|Phát ra|Thu về|phát phiếu|biên bản|In \d/i);
-    expect(said.includes('Được bầu')).toBe(name === 'hom-da-kiem');
-  },
-);
+test.each(STAGES)('%s speaks of no paper, and has figures only once counted', async (name) => {
+  const view = scene(name);
+  await panel(view);
+  const said = text() + Object.values(labelsOf(consoleOf(view).controller, view.next.act!)).join();
+  expect(said).toContain('Bầu 3 chi ủy viên');
+  expect(said).not.toMatch(/giấy|phòng họp|Phát ra|Thu về|phát phiếu|biên bản|In \d/i);
+  expect(said.includes('Được bầu')).toBe(name === 'hom-da-kiem');
+});
 
 test('the chair goes on without a phone that is gone', async () => {
   const give = await panel(withSilentPhone(scene('hom-chuan-bi')));
   button('Không chờ đồng chí Giàng Thị Mỷ')!.click();
   await settle();
-  expect(give).toHaveBeenCalledWith('request-box', { motion: 'bq1', without: ['p12'], warn: true });
+  expect(give).toHaveBeenCalledWith('request-box', { motion: 'm1', without: ['p12'], warn: true });
 });
 
 test('a phone that is merely at work is not named', async () => {
@@ -77,7 +82,7 @@ test('a phone that is merely at work is not named', async () => {
 
 test('a board of two cannot lose one: another is elected', async () => {
   const view = withSilentPhone(scene('hom-chuan-bi'));
-  view.motion!.box!.board = ['p08', 'p12'];
+  election(view).box!.board = ['p08', 'p12'];
   await panel(view);
   expect(button('Không chờ')).toBeUndefined();
   expect(button('Bầu lại ban kiểm phiếu')).toBeDefined();
@@ -114,7 +119,7 @@ test.each([
   ['close_box', 'close-vote', { not_voted: 0, disconnected: 0 }, 'nothing'],
   ['close_box', 'close-vote', { not_voted: 0, disconnected: 0, exposure: 'Lộ.' }, 'confirm'],
 ])('%s (%s) with %o asks for %s', (code, command, params, asked) => {
-  expect(promptFor({ code, command, params, body: { motion: 'bq1' } })).toBe(asked);
+  expect(promptFor({ code, command, params, body: { motion: 'm1' } })).toBe(asked);
 });
 
 test('below the minimum the bar offers to void the vote', () => {
@@ -271,7 +276,7 @@ test.each([
   ['remote', false, false],
 ] as const)('passing a phone on: %s, on the board %s', async (place, onBoard, offered) => {
   const view = scene('hom-dang-mo');
-  const { board } = view.motion!.box!;
+  const { board } = election(view).box!;
   const me = view.people.find((one) => board.includes(one.id) === onBoard)!;
   Object.assign(me, { place, attendance: 'present' });
   view.me = me.id;
@@ -311,7 +316,7 @@ test.each([
   ['hom-dang-mo', ['p08'], 'hủy rồi cho bỏ phiếu lại'],
 ])('%s with a lost part and %o away: %s', async (name, board_away, words) => {
   const view = scene(name);
-  Object.assign(view.motion!.box!, { without_part: ['p12'], board_away });
+  Object.assign(election(view).box!, { without_part: ['p12'], board_away });
   await panel(view);
   expect(text()).toContain('Máy đồng chí Giàng Thị Mỷ đang dùng không mở được');
   expect(text()).toContain(words);
@@ -325,7 +330,7 @@ test('after the close the board’s list says who cannot open, and why', async (
 
 test('a board member without a phone is named with the board', async () => {
   const view = scene('hom-san-sang');
-  view.motion!.paper!.elected_board = [...view.motion!.paper!.board, 'p14'];
+  election(view).paper!.elected_board = [...election(view).paper!.board, 'p14'];
   await panel(view);
   expect(text()).toMatch(/Ban kiểm phiếu: .*Mỷ, Mùa Thị Dua\. Không mở hòm lần này: Mùa Thị Dua/);
 });
@@ -334,10 +339,12 @@ test.each(['open_vote', 'repeat_vote', 'open_box', 'repeat_box'])(
   '%s names its motion if the stage shows another',
   (code) => {
     const view = scene('hom-san-sang');
-    view.motions = [{ ...view.motion!, id: 'earlier', text: 'Mua loa 50 triệu' }, view.motion!];
+    const shown = election(view);
+    view.motions = [{ ...shown, id: 'earlier', text: 'Mua loa 50 triệu' }, shown];
+    view.motion = shown;
     const line = (motion: string) =>
       labelsOf(consoleOf(view).controller, { ...view.next.act!, code, body: { motion } }).line;
     expect(line('earlier')).toContain('Về “Mua loa 50 triệu”.');
-    expect(line(view.motion!.id)).not.toContain('Về “');
+    expect(line(shown.id)).not.toContain('Về “');
   },
 );

@@ -2,12 +2,11 @@
 /** The minutes on screen, and the recording's badge and warning. */
 import { mount, unmount } from 'svelte';
 import { expect, test } from 'vitest';
-import { act } from '../mock/sequence';
-import { baseView } from '../mock/session';
 import { barOf } from '../src/features/meeting/console/bar';
 import { unrecorded } from '../src/features/meeting/console/unrecorded';
 import { blocksOf } from '../src/features/session/minutes-blocks';
 import RecordingChip from '../src/lib/ui/RecordingChip.svelte';
+import { act, baseView } from './views';
 
 test('minutes have headings and tables from wording 4 on', () => {
   const text = 'II. NỘI DUNG\n\n3a. Cầu treo\n\n“1. Góp công”\n\nTên\tLý do\nAn\t\n';
@@ -50,6 +49,7 @@ test('both ways out stand beside a blocked approval', () => {
   const view = baseView();
   const next = {
     ...view.next,
+    first: null,
     act: act('agree_minutes'),
     others: [act('adjourn'), act('abandon')],
   };

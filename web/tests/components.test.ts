@@ -12,13 +12,12 @@ import SummonsList from '../src/features/meeting/convening/SummonsList.svelte';
 import Outcome from '../src/features/meeting/summons/Outcome.svelte';
 import { settle, stubServer } from './server';
 
-const zone = process.env.TZ;
 let shown: object[] = [];
 
 afterEach(async () => {
   for (const one of shown) await unmount(one);
   shown = [];
-  process.env.TZ = zone;
+  vi.unstubAllEnvs();
   vi.unstubAllGlobals();
 });
 
@@ -44,7 +43,7 @@ function submit() {
 }
 
 test('a time field abroad says which clock it means, and follows the typing', async () => {
-  process.env.TZ = 'Asia/Tokyo';
+  vi.stubEnv('TZ', 'Asia/Tokyo');
   await show(DateField, { label: 'Giờ họp', value: '', hour: true });
   expect(text()).toContain('Giờ Việt Nam');
   await type(0, '03/12/2026 19:30');
@@ -57,7 +56,7 @@ test.each([
   ['Asia/Ho_Chi_Minh', { value: '2026-12-03T19:30', hour: true }],
   ['Asia/Tokyo', { value: '2026-12-03' }],
 ])('a field in %s with %o needs no such note', async (timeZone, props) => {
-  process.env.TZ = timeZone;
+  vi.stubEnv('TZ', timeZone);
   await show(DateField, { label: 'Ngày', ...props });
   expect(text()).not.toContain('Giờ Việt Nam');
 });
@@ -119,10 +118,10 @@ test('a session moved into January still counts for December, and can be renamed
 test('a changed month is marked until its text is edited', async () => {
   stubServer();
   await show(DraftForm, { cell: 'c1', from: detail(), save: vi.fn() });
-  expect(document.querySelector('#line-m5 mark')?.textContent).toBe('tháng 12');
+  expect(document.querySelector('#line-i5 mark')?.textContent).toBe('tháng 12');
   expect(text()).toContain('1 chỗ tô vàng');
   expect(text()).toContain('Tổng 97 phút');
-  const title = document.querySelector<HTMLTextAreaElement>('#line-m5 textarea')!;
+  const title = document.querySelector<HTMLTextAreaElement>('#line-i5 textarea')!;
   title.value = 'Nghị quyết cuối năm';
   title.dispatchEvent(new Event('input', { bubbles: true }));
   await settle();

@@ -14,8 +14,7 @@ import Notice from '$features/meeting/console/panels/Notice.svelte';
 import Warnings from '$features/meeting/console/Warnings.svelte';
 import { ConsoleController } from '$features/session/console/controller.svelte';
 import type { LiveSession } from '$features/session/protocol/live.svelte';
-import { act, discussionView, oneRoomView } from '../mock/sequence';
-import { closedView } from '../mock/stages';
+import { act, closedView, discussionView, oneRoomView } from './views';
 
 function controllerOf(view: SessionView) {
   return new ConsoleController({ view, give: vi.fn(), now: () => Date.parse(view.now) });

@@ -1,10 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { dossier, rules } from '../mock/officer';
 import { recording } from '../mock/recording';
-import { act, discussionView } from '../mock/sequence';
-import { baseView } from '../mock/session';
-import { closedView, rollCallView, votingView } from '../mock/stages';
-import { telephoneView } from '../mock/telephone';
 import { allPresent, provisionalCounts } from '../src/features/session/console/marks';
 import type { SessionView } from '../src/lib/api/types';
 import { plainBody, promptFor } from '../src/features/session/console/acts';
@@ -33,6 +29,15 @@ import {
   segmentAt,
   speakerAt,
 } from '../src/features/recordings/playback/timeline';
+import {
+  act,
+  baseView,
+  closedView,
+  discussionView,
+  rollCallView,
+  telephoneView,
+  votingView,
+} from './views';
 
 describe('the people column', () => {
   it('puts whoever dropped first and never loses anybody', () => {
@@ -110,7 +115,7 @@ describe('the next step', () => {
     expect(
       groups.map(({ name, acts }) => [name, ...acts.map((act) => act.code || act.command)]),
     ).toEqual([
-      ['current', 'conclude_item', 'end_floor'],
+      ['current', 'conclude_item', 'end_floor', 'postpone_item'],
       ['corrections', 'previous_item', 'add-item', 'readmit'],
       ['session', 'recess'],
       ['ending', 'abandon'],
@@ -220,7 +225,7 @@ describe('the agenda column', () => {
 
 describe("the secretary's notes", () => {
   it('stand beside the turn they were written of', () => {
-    const third = sectionOf(baseView(), 'm3');
+    const third = sectionOf(baseView(), 'i3');
     expect(third?.turns.map((turn) => [turn.person, turn.notes.length])).toEqual([
       ['p04', 0],
       ['p06', 1],

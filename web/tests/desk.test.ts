@@ -1,9 +1,8 @@
 /** What a leader presses while an earlier act is still on its way. */
 import { expect, test } from 'vitest';
-import { oneRoomView } from '../mock/sequence';
-import { votingView } from '../mock/stages';
 import { ConsoleController } from '../src/features/session/console/controller.svelte';
 import { labelsOf } from '../src/features/meeting/console/labels';
+import { oneRoomView, votingView } from './views';
 
 function slow() {
   const given: string[] = [];

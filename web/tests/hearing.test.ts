@@ -2,10 +2,10 @@
 /** What a device reports of the sound that it missed, and what the chair is asked. */
 import type { Room } from 'livekit-client';
 import { expect, test, vi } from 'vitest';
-import { oneRoomView } from '../mock/sequence';
 import { ConsoleController } from '../src/features/session/console/controller.svelte';
 import { extendLog, resumeLog, toHearing, type HearingLog } from '../src/features/session/hearing';
 import { Reception } from '../src/lib/media/reception';
+import { oneRoomView } from './views';
 
 /** Adds a sample every two seconds: `x` for one without sound. */
 function sampled(samples: string, log = resumeLog(null, 100_000)): HearingLog {

@@ -2,8 +2,6 @@
 /** What the console shows to and about the minute-taker. */
 import { mount, unmount, type Component } from 'svelte';
 import { expect, onTestFinished, test } from 'vitest';
-import { act, discussionView } from '../mock/sequence';
-import { rollCallView } from '../mock/stages';
 import RollSheet from '../src/features/meeting/hall/RollSheet.svelte';
 import PersonDialog from '../src/features/meeting/console/PersonDialog.svelte';
 import RosterRow from '../src/features/meeting/console/RosterRow.svelte';
@@ -13,6 +11,7 @@ import { Notebook } from '../src/features/meeting/secretary/notebook.svelte';
 import { ConsoleController } from '../src/features/session/console/controller.svelte';
 import type { Outbox } from '../src/features/session/protocol/outbox.svelte';
 import type { SessionView } from '../src/lib/api/types';
+import { act, discussionView, rollCallView } from './views';
 
 function show(component: unknown, view: SessionView, props: object) {
   const controller = new ConsoleController({ view, now: () => 0, give: async () => {} });
@@ -24,7 +23,7 @@ function show(component: unknown, view: SessionView, props: object) {
 }
 
 test.each([
-  [['m2', 'm3'], 'Mục 2, 3 chưa có ghi chép.'],
+  [['i2', 'i3'], 'Mục 2, 3 chưa có ghi chép.'],
   [[], undefined],
 ])('the writing page names the items without notes: %j', (without_notes, expected) => {
   const check = {

@@ -1,8 +1,8 @@
 /** Places in a paper's text, its outline, and what the stage and the player make of a showing. */
 import { expect, test } from 'vitest';
-import { paperText, showing, showings } from '../mock/papers';
+import { paperText, showings } from '../mock/papers';
 import { recording } from '../mock/recording';
-import { baseView } from '../mock/session';
+import { viewOf } from '../mock/scenes';
 import { showingAt } from '../src/features/recordings/playback/matter';
 import {
   countFound,
@@ -75,7 +75,7 @@ test('a search without tone marks finds any, one with them only those', () => {
 });
 
 test('a paper gives way to a later speaker, and returns when the chair moves in it', () => {
-  const view = { ...showing(baseView()), spoke_on_item: 2 };
+  const view = { ...viewOf('chieu-tai-lieu'), spoke_on_item: 2 };
   const floor = (ms: number) => ({
     ...view.floor!,
     since: new Date(Date.parse(view.now) + ms).toISOString(),

@@ -3,7 +3,6 @@
 import { mount, unmount, type Component } from 'svelte';
 import { afterEach, expect, test, vi } from 'vitest';
 import { detail } from '../mock/convene';
-import { closedView, votingView } from '../mock/stages';
 import After from '../src/features/meeting/closed/After.svelte';
 import ConsoleHeader from '../src/features/meeting/console/ConsoleHeader.svelte';
 import { labelsOf } from '../src/features/meeting/console/labels';
@@ -12,6 +11,7 @@ import Session from '../src/features/meeting/summons/Session.svelte';
 import type { ConsoleController } from '../src/features/session/console/controller.svelte';
 import { t } from '../src/texts/vi/draft-stage';
 import { settle, stubServer } from './server';
+import { closedView, votingView } from './views';
 
 vi.mock('../src/features/session/protocol/connections.svelte', () => ({
   acquireSession: () => ({ live: { view: closedView(), now: () => 0 }, leave() {} }),

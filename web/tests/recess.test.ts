@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Recess, SessionView } from '$lib/api/types';
+import type { ItemState, Recess, SessionView } from '$lib/api/types';
 import { recessTimes, stepAfterRecess } from '$features/meeting/recess/recess';
-import { baseView } from '../mock/session';
-import { items } from '../mock/people';
+import { baseView } from './views';
 
 const at = (time: string) => `2026-12-03T${time}+07:00`;
 const recess: Recess = { began_at: at('20:25:00'), planned_end: at('20:35:00'), resumes_to: null };
@@ -25,9 +24,10 @@ test('a recess without a length shows when it began', () => {
 test('the step after a recess follows from the stage that it interrupts', () => {
   const after = (resumes_to: Recess['resumes_to'], changes: Partial<SessionView> = {}) =>
     stepAfterRecess({ ...baseView(), recess: { ...recess, resumes_to }, ...changes });
+  const all = (state: ItemState['state']) => baseView().items.map((item) => ({ ...item, state }));
   expect(after('items').itemId).toBe(baseView().current_item);
-  expect(after('items', { current_item: null, items: items(-1) }).itemId).toBe('m1');
-  expect(after('items', { current_item: null, items: items(7) }).title).toMatch('Kết luận');
+  expect(after('items', { current_item: null, items: all('waiting') }).itemId).toBe('i1');
+  expect(after('items', { current_item: null, items: all('done') }).title).toMatch('Kết luận');
   expect(after('agenda').title).toMatch('chương trình');
   expect(after('concluding').title).toMatch('biên bản');
   expect(after('minutes', { minutes_agreed: true }).title).toBe('Bế mạc');

@@ -2,9 +2,9 @@
 /** What a member's result screen says of those who cast no ballot. */
 import { mount, unmount } from 'svelte';
 import { expect, test } from 'vitest';
-import { votingView } from '../mock/stages';
 import Result from '../src/features/meeting/stage/Result.svelte';
 import type { LiveSession } from '../src/features/session/protocol/live.svelte';
+import { votingView } from './views';
 
 test.each([
   [1, undefined],

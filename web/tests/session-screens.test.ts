@@ -2,12 +2,12 @@
 /** What a refused device is told, and the month's card of a session. */
 import { mount, unmount } from 'svelte';
 import { afterEach, expect, test, vi } from 'vitest';
-import { rollCallView } from '../mock/stages';
 import Foot from '../src/features/meeting/room/Foot.svelte';
 import Removed from '../src/features/meeting/room/Removed.svelte';
 import SessionCard from '../src/features/notebook/checklist/SessionCard.svelte';
 import type { MonthSession } from '../src/lib/api/types';
 import { settle, stubServer } from './server';
+import { rollCallView } from './views';
 
 let shown: object;
 const heading = () => document.querySelector('h1')?.textContent.trim();

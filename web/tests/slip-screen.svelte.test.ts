@@ -3,7 +3,7 @@
 import { createRawSnippet, mount, unmount } from 'svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { installation } from '../mock/me';
-import { slipView } from '../mock/secret';
+import { viewOf } from '../mock/scenes';
 import { ApiError } from '../src/lib/api/client';
 import type { Motion } from '../src/lib/api/types';
 import { self } from '../src/lib/state/me.svelte';
@@ -66,9 +66,9 @@ afterEach(async () => {
   vi.unstubAllGlobals();
 });
 
-async function enter(kind: Parameters<typeof slipView>[0], console?: object) {
+async function enter(kind: string, console?: object) {
   live = new LiveSession('s1', `a${account}`, settle);
-  live.view = slipView(kind);
+  live.view = viewOf(`phieu-kin-${kind}`);
   live.seen = { seq: 217, hash: 'a'.repeat(64) };
   await live.outbox.resume();
   const props = {
@@ -123,6 +123,10 @@ async function send(label = 'Gửi phiếu kín') {
 }
 
 test('too many names cannot be sent, nor a slip by a double tap; the camera waits meanwhile', async () => {
+  const { form, names } = viewOf('phieu-kin-gach-ten').motion!.paper!;
+  const slip = { form, names, seats: 2 };
+  const motionHash = 'b'.repeat(64);
+  vi.mocked(checkElection).mockResolvedValue({ box: 'b', election: '{}', slip, motionHash });
   await enter('gach-ten');
   await mark(2);
   expect(held).toBe(true);
@@ -237,7 +241,7 @@ test.each<[string | undefined, string, boolean]>([
   if (!objects) return;
   await press('Báo với hội nghị');
   await sees('đã được ghi');
-  expect(posts.at(-1)).toMatchObject({ name: 'object', body: { motion: 'bq1' } });
+  expect(posts.at(-1)).toMatchObject({ name: 'object', body: { motion: 'm1' } });
 });
 
 test('a slip that is open on another device pauses this one, until its owner ends that', async () => {

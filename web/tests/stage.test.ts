@@ -1,7 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { crowdedView, resultView } from '../mock/room';
-import { baseView } from '../mock/session';
-import { votingView } from '../mock/stages';
 import type { SessionView } from '../src/lib/api/types';
 import type { MediaParticipant } from '../src/lib/media/room.svelte';
 import { contentOf } from '../src/features/meeting/stage/content';
@@ -13,6 +10,7 @@ import {
   shortSiteName,
   standing,
 } from '../src/features/meeting/stage/layout';
+import { baseView, crowdedView, resultView, votingView } from './views';
 
 const seat = (person: string | null, more: Partial<MediaParticipant> = {}): MediaParticipant => ({
   identity: `${person ?? 'room'}.x`,

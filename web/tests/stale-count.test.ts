@@ -2,11 +2,11 @@
 /** A count is shown as checked only while the server is heard. */
 import { flushSync, mount, unmount } from 'svelte';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { baseView } from '../mock/session';
 import { shortfall } from '$features/meeting/console/quorum';
 import RoomHead from '$features/meeting/room/RoomHead.svelte';
 import { ConsoleController } from '$features/session/console/controller.svelte';
 import { LiveSession } from '$features/session/protocol/live.svelte';
+import { baseView } from './views';
 
 test('room and console state no quorum from a missed heartbeat until the next one', async () => {
   const sockets: QuietSocket[] = [];

@@ -2,10 +2,10 @@
 /** A run of presses on the chair's bar takes one step. */
 import { mount, unmount } from 'svelte';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { oneRoomView } from '../mock/sequence';
 import { barOf } from '../src/features/meeting/console/bar';
 import StepBar from '../src/features/meeting/console/StepBar.svelte';
 import { ConsoleController } from '../src/features/session/console/controller.svelte';
+import { oneRoomView } from './views';
 
 test('each ignored press restarts the wait, and a pause ends it', async () => {
   vi.useFakeTimers();

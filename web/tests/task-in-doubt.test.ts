@@ -2,11 +2,11 @@
 /** The editor that the chair's next step opens has that step's red button. */
 import { createRawSnippet, mount, unmount } from 'svelte';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { amendingView } from '../mock/draft';
 import DraftEditing from '../src/features/meeting/resolution/DraftEditing.svelte';
 import { beginEditing, unsavedOf } from '../src/features/meeting/resolution/unsaved.svelte';
 import type { LiveSession } from '../src/features/session/protocol/live.svelte';
 import { settle, stubServer } from './server';
+import { amendingView } from './views';
 
 const red = () => [...document.querySelectorAll('.primary')].map((one) => one.textContent.trim());
 
@@ -16,7 +16,7 @@ async function openEditor() {
   Object.assign(view.drafts![0]!.tasks[0]!, { part: 'p3', text: '', unsettled: true });
   view.next.act!.command = 'edit-draft';
   const live = { view, session: view.id } as LiveSession;
-  beginEditing(live, 'm5');
+  beginEditing(live, 'i5');
   const beside = createRawSnippet<[string]>(() => ({ render: () => '<p></p>' }));
   const editor = mount(DraftEditing, {
     target: document.body,

@@ -2,8 +2,7 @@
 /** Commands that meet a lost link: each waits in sight, or its refusal is shown. */
 import { createRawSnippet, mount, unmount, type Component } from 'svelte';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
-import { asTeller } from '../mock/room';
-import { votingView } from '../mock/stages';
+import { viewOf } from '../mock/scenes';
 import Warnings from '$features/meeting/console/Warnings.svelte';
 import RoomBanner from '$features/meeting/room/RoomBanner.svelte';
 import TellerHands from '$features/meeting/sites/TellerHands.svelte';
@@ -13,6 +12,7 @@ import type { SessionView } from '$lib/api/types';
 import { Action } from '$lib/state/action.svelte';
 import Sheet from '$lib/ui/Sheet.svelte';
 import { settle } from './server';
+import { votingView } from './views';
 
 const REFUSAL = 'Chưa được tính có mặt. Mời ghi lại.';
 const offline = () => Promise.reject(new TypeError('Failed to fetch'));
@@ -43,7 +43,7 @@ async function mark(row: number, choice: string) {
   await settle();
 }
 
-const tellerName = () => votingView().people.find(({ id }) => id === 'p03')!.name;
+const tellerName = () => votingView().people.find(({ id }) => id === 'p04')!.name;
 
 function session(view: SessionView): LiveSession {
   vi.stubGlobal('fetch', server.mockImplementation(offline));
@@ -62,7 +62,7 @@ function showConsole(live: LiveSession) {
 }
 
 function showTeller(): LiveSession {
-  const live = session(asTeller(votingView()));
+  const live = session(viewOf('dang-vien-ghi-gio-tay'));
   showRoom(live);
   show(TellerHands, { live });
   return live;

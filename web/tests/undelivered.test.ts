@@ -2,12 +2,12 @@
 /** A report that cannot be delivered says so on the screens that follow the closing. */
 import { mount, unmount } from 'svelte';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { baseView } from '../mock/session';
 import SignAll from '../src/features/documents/issuing/SignAll.svelte';
 import Notice from '../src/features/meeting/console/panels/Notice.svelte';
 import type { ConsoleController } from '../src/features/session/console/controller.svelte';
 import type { SessionView } from '../src/lib/api/types';
 import { settle, stubServer } from './server';
+import { baseView } from './views';
 
 const WARNING = 'Chưa gửi được cho cấp trên';
 const AWAY = 'Máy chủ của cấp trên chưa trả lời.';

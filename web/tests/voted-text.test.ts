@@ -1,11 +1,11 @@
 /** A device signs a ballot on a draft only for the words that it draws. */
 import 'fake-indexeddb/auto';
 import { expect, test } from 'vitest';
-import { draftVoteView } from '../mock/draft';
 import type { Motion, SessionView } from '../src/lib/api/types';
 import { showsVotedText, type Draft } from '../src/features/session/protocol/draft';
 import type { LiveSession } from '../src/features/session/protocol/live.svelte';
 import { castBallot } from '../src/features/session/protocol/signed-commands';
+import { draftVoteView } from './views';
 
 type Change = (draft: Draft, motion: Motion) => unknown;
 

@@ -1,0 +1,3 @@
+from tests.scenes.answers import write_answers
+
+write_answers()

@@ -1,0 +1,29 @@
+/** What the real server's code answers in each scene. `npm run scenes` writes the file. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { EventHeader, GuestScreen, SessionView } from '../src/lib/api/types.ts';
+
+interface PublicKey {
+  key_id: string;
+  spki: string;
+}
+
+interface Scenes {
+  views: Record<string, SessionView>;
+  /** Of the scenes whose log a page can verify. */
+  logs: Record<string, EventHeader[]>;
+  guest: GuestScreen;
+  seal: PublicKey;
+  witness: PublicKey;
+}
+
+const FILE = join(import.meta.dirname, '../../build/scenes.json');
+
+export const scenes = JSON.parse(readFileSync(FILE, 'utf8')) as Scenes;
+
+/** Returns a copy, which the caller may change. */
+export function viewOf(scene: string): SessionView {
+  const view = scenes.views[scene];
+  if (!view) throw new Error(`tests/scenes/catalogue.py has no scene ${scene}`);
+  return JSON.parse(JSON.stringify(view)) as SessionView;
+}
