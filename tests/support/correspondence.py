@@ -12,6 +12,7 @@ from server.store.tables.people import member, role
 from tests.support.installations import SESSION, Installation, Pair, meeting_of, send_once
 from tests.support.meeting import Meeting
 from tests.support.reported import delivered
+from tests.support.snapshots import from_snapshot
 
 OPINION = "Đường ống nước đầu bản bị vỡ"
 DOSSIER = f"/api/officer/sessions/{SESSION}"
@@ -21,6 +22,10 @@ CELL = "/api/officer/cells/installation1/cell1"
 @pytest.fixture
 async def reported(pair: Pair) -> Meeting:
     """A session delivered to the committee, which four of six attended and one spoke at."""
+    return await from_snapshot(pair, _report_and_index)
+
+
+async def _report_and_index(pair: Pair) -> Meeting:
     m = meeting_of(pair[0]).gather("p02", "p03", "p04").open().roll_call().to_items().to_vote()
     m.give("p03", "note", text=OPINION, person="p02", item="i2")
     m.give("p03", "petition", text="Xin hỗ trợ xi măng")

@@ -22,10 +22,11 @@ from server.store.tables.oversight import followed_header
 from server.verify.command import verify_dossier
 from server.verify.files.dossier import Means
 from tests.server.archive.forger import flipped
-from tests.server.archive.kept import held
+from tests.server.archive.kept import held_between
 from tests.server.archive.paths import OURS, faults
 from tests.server.documents.issuing.office import ISSUED, later, reported
 from tests.support.installations import SESSION, Installation, ok
+from tests.support.snapshots import from_snapshot
 from voting.rules import rules_at
 
 
@@ -72,7 +73,7 @@ async def test_package_names_a_resolution_that_is_not_yet_finalised(pair):
 
 
 async def test_document_transfer_to_outside_archive_is_packaged_and_recorded(pair):
-    _, (chair, *_) = await held(pair[0])
+    _, (chair, *_) = await from_snapshot(pair, held_between)
     package = zipfile.ZipFile(io.BytesIO((await chair("GET", f"{OURS}/package")).content))
     minutes = await chair("GET", f"{OURS}/reports/minutes.pdf")
     assert package.read("01-bien-ban-chua-ky.pdf") == minutes.content
@@ -115,7 +116,7 @@ async def alarmed(site: Installation) -> bool:
 
 async def test_scheduled_integrity_check_finds_damage_and_raises_alarm(pair, tmp_path):
     cell, committee = pair
-    _, (chair, *_) = await held(cell)
+    _, (chair, *_) = await from_snapshot(pair, held_between)
     blobs, upper_blobs = (site.config.data_dir / "blobs" for site in pair)
     originals = [*(blobs / "report").rglob("*.*"), *cell.config.recording_dir.rglob("*.webm")]
     copies, inbox = [*(upper_blobs / "recording").glob("*/*")], [*(upper_blobs / "inbox").iterdir()]

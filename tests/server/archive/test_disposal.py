@@ -15,12 +15,13 @@ from server.verify.command import verify_dossier
 from server.verify.files.dossier import Means
 from tests.server.archive.disposals import KINDS, aged, do
 from tests.server.archive.forger import files_in, zipped
-from tests.server.archive.kept import forwarded, held
+from tests.server.archive.kept import forwarded, held_between
 from tests.server.archive.paths import CHECKS, OURS, THEIRS, faults
 from tests.server.documents.issuing.office import ISSUED, tended
 from tests.server.recordings.retention.destruction import ruled
 from tests.server.recordings.retention.escrow import escorted
 from tests.support.installations import SESSION, ok, review, send_once
+from tests.support.snapshots import from_snapshot
 from tests.support.waiting import until
 
 
@@ -46,7 +47,7 @@ async def left(site) -> list[int]:
 
 async def test_destroying_records_needs_expired_retention_and_two_people(pair, tmp_path):
     cell, committee = pair
-    meeting, (chair, deputy, scribe, _) = await held(cell)
+    meeting, (chair, deputy, scribe, _) = await from_snapshot(pair, held_between)
     ok(await scribe.issue("resolution"))
     author = meeting.state.members["p04"].line.member_id
     comment = DraftCommentRow(SESSION, "i2", "levy", author, "", "Xin góp công.", meeting.now)

@@ -5,16 +5,17 @@ import tempfile
 import zipfile
 
 from server.oversight.exports import cell as exports
-from tests.server.archive.kept import held
+from tests.server.archive.kept import held_between
 from tests.support.installations import SESSION
 from tests.support.retention import leader
+from tests.support.snapshots import from_snapshot
 
 
 async def test_exports_need_no_system_temp_dir_and_refuse_recordings_if_disk_is_full(
     pair, tmp_path, monkeypatch
 ):
     cell, committee = pair
-    await held(cell)
+    await from_snapshot(pair, held_between)
     monkeypatch.setattr(tempfile, "tempdir", str(tmp_path / "missing"))
     async with await leader(cell) as secretary, await committee.officer() as officer:
         for client, base in ((secretary, "/api/sessions"), (officer, "/api/officer/sessions")):

@@ -8,10 +8,11 @@ from server.store.federation import peers, verdicts
 from tests.support.handover import OFFICER
 from tests.support.installations import SESSION, Pair
 from tests.support.retention import reported
+from tests.support.snapshots import from_snapshot
 
 
 async def test_damage_found_on_schedule_or_by_export_makes_verdict_stale(pair: Pair) -> None:
-    await reported(pair)
+    await from_snapshot(pair, reported)
     services, blobs = pair[1].services, pair[1].config.data_dir / "blobs"
     database, now = services.database, services.clock()
     report = await database.read(peers.received, SESSION)

@@ -47,6 +47,7 @@ from tests.support.installations import (
 from tests.support.people import add_role
 from tests.support.restoring import backed_up, restored
 from tests.support.site import HASHED, PASSWORD
+from tests.support.snapshots import from_snapshot
 from tests.support.waiting import until
 
 NEW_PASSWORD = "mat khau moi de thu 2"
@@ -88,7 +89,7 @@ class Person:
     site: Installation
     id: str
     secret: str = field(default_factory=pyotp.random_base32)
-    cookies: httpx.Cookies = field(default_factory=httpx.Cookies)
+    cookies: httpx.Cookies | None = None
     csrf: str = ""
 
     @property
@@ -177,6 +178,10 @@ class Cell:
 
 @pytest.fixture
 async def cell(pair: Pair) -> Cell:
+    return await from_snapshot(pair, registered_cell)
+
+
+async def registered_cell(pair: Pair) -> Cell:
     created = Cell(pair)
     await created.site.hold(meeting_of(created.site))
     await created.site.services.database.write(created.create)

@@ -21,6 +21,7 @@ from tests.server.oversight.confirmations.members import (
     answer_text,
     by_link,
     held,
+    held_and_delivered,
     listed,
     mailed,
     opened,
@@ -39,6 +40,7 @@ from tests.support.installations import (
 )
 from tests.support.post_office import PostOffice
 from tests.support.reported import delivered
+from tests.support.snapshots import from_snapshot
 
 WORDS = "Tôi không tán thành mà"
 FRESH = {"signature", "checked_at", "challenge"}  # made anew for every answer
@@ -52,7 +54,7 @@ async def test_device_confirmations_outrank_links_sent_to_cell_supplied_contacts
     pair: Pair, office: PostOffice
 ) -> None:
     committee = pair[1]
-    await delivered(pair, held(pair[0]))
+    await from_snapshot(pair, held_and_delivered)
     await registered(committee)  # the operator reads all of these addresses
     links = await mailed(committee, office)
     async with await committee.officer() as officer, visitor(committee) as http:
@@ -205,7 +207,7 @@ async def test_dispute_awaits_review_and_is_a_fault_only_once_upheld(
     pair: Pair, office: PostOffice, number: int, outcome: str
 ) -> None:
     committee = pair[1]
-    await delivered(pair, held(pair[0]))
+    await from_snapshot(pair, held_and_delivered)
     await registered(committee)
     links = await mailed(committee, office)
     async with await committee.officer() as officer, visitor(committee) as http:

@@ -23,7 +23,7 @@ from tests.server.oversight.confirmations.members import (
     Phone,
     answer_text,
     by_link,
-    held,
+    held_and_delivered,
     held_with_resolution,
     listed,
     mailed,
@@ -36,13 +36,14 @@ from tests.server.oversight.monthly_summaries.reports import add_body
 from tests.support.installations import SESSION, Pair, ok
 from tests.support.post_office import PostOffice
 from tests.support.reported import delivered
+from tests.support.snapshots import from_snapshot
 
 
 async def test_members_get_one_confirmation_link_and_reminder_if_they_do_not_answer(
     pair: Pair, office: PostOffice
 ) -> None:
+    await from_snapshot(pair, held_and_delivered)
     committee, write = pair[1], pair[1].services.database.write
-    await delivered(pair, held(pair[0]))
     await registered(committee, 5)
     async with await committee.officer() as officer, visitor(committee) as http:
         ok(await officer.post(f"{MEMBERS}/r2/contact", json={"contact": "rieng@example.vn"}))
@@ -88,7 +89,7 @@ async def test_members_without_contact_details_confirm_by_officers_call_or_devic
     pair: Pair, office: PostOffice
 ) -> None:
     committee = pair[1]
-    await delivered(pair, held(pair[0]))
+    await from_snapshot(pair, held_and_delivered)
     await ask_members(committee.services)
     async with await committee.officer() as officer, visitor(committee) as http:
         answer = await third_answer(officer)
@@ -184,7 +185,7 @@ async def test_migration_requeues_verdict_and_confirmations_of_unreviewed_report
 
 async def test_members_confirmation_link_is_shown_to_officer_only_in_demo(pair: Pair) -> None:
     committee = pair[1]
-    await delivered(pair, held(pair[0]))
+    await from_snapshot(pair, held_and_delivered)
     await registered(committee)
     await ask_members(committee.services)
     async with await committee.officer() as officer:
@@ -199,7 +200,7 @@ async def test_members_confirmation_link_is_shown_to_officer_only_in_demo(pair: 
 
 async def test_cells_former_committee_sees_witnesses_read_only_without_phone_numbers(pair: Pair):
     committee = pair[1]
-    await delivered(pair, held(pair[0]))
+    await from_snapshot(pair, held_and_delivered)
     await registered(committee, 6, phone="0900000111")
     await ask_members(committee.services)
     root = committee.services.keys.installation_id

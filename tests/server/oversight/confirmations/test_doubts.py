@@ -14,7 +14,7 @@ from tests.server.oversight.confirmations.members import (
     Phone,
     answer_text,
     by_link,
-    held,
+    held_and_delivered,
     listed,
     mailed,
     registered,
@@ -25,6 +25,7 @@ from tests.server.oversight.desk.dispatches import send
 from tests.support.installations import SESSION, Pair, meeting_of, ok
 from tests.support.post_office import PostOffice
 from tests.support.reported import delivered, get_verdict
+from tests.support.snapshots import from_snapshot
 
 
 async def to_call(officer) -> set[int]:
@@ -35,7 +36,7 @@ async def test_officer_must_still_call_members_who_confirmed_via_cell_given_cont
     pair: Pair, office: PostOffice
 ):
     committee = pair[1]
-    await delivered(pair, held(pair[0]))
+    await from_snapshot(pair, held_and_delivered)
     await registered(committee, 6)
     async with await committee.officer() as officer, visitor(committee) as http:
         for number in (1, 2):

@@ -19,7 +19,7 @@ from tests.server.oversight.confirmations.members import (
     WITNESSES,
     Phone,
     by_link,
-    held,
+    held_and_delivered,
     listed,
     mailed,
     registered,
@@ -28,7 +28,8 @@ from tests.server.oversight.confirmations.members import (
 )
 from tests.support.installations import SESSION, Installation, Pair, ok
 from tests.support.post_office import PostOffice
-from tests.support.reported import delivered, expire_verdicts
+from tests.support.reported import expire_verdicts
+from tests.support.snapshots import from_snapshot
 
 CELL = MEMBERS.removesuffix("/members")
 CHECK, ENROL = "Xem máy xong là được tính", "Cần đăng ký máy khác rồi xác nhận lại"
@@ -130,7 +131,7 @@ REASONS = {
 
 @pytest.fixture
 async def case(pair: Pair, office: PostOffice) -> AsyncIterator[Case]:
-    await delivered(pair, held(pair[0]))
+    await from_snapshot(pair, held_and_delivered)
     await registered(pair[1], 4)
     async with await pair[1].officer() as officer, visitor(pair[1]) as http:
         yield Case(pair[1], officer, http, office)

@@ -14,7 +14,7 @@ from server.oversight.enrolment.tables import member_device
 from tests.server.oversight.confirmations.members import (
     MEMBERS,
     Phone,
-    held,
+    held_and_delivered,
     listed,
     registered,
     third_answer,
@@ -23,6 +23,7 @@ from tests.server.oversight.confirmations.members import (
 from tests.server.verify.recovering import recover
 from tests.support.installations import Pair, meeting_of, ok
 from tests.support.reported import delivered
+from tests.support.snapshots import from_snapshot
 
 CELL = MEMBERS.removesuffix("/members")
 DOUBT = "recovered_decided"
@@ -125,8 +126,8 @@ async def test_member_who_kept_the_phone_needs_no_new_enrolment(recovered: Recov
 
 
 async def test_recovery_leaves_earlier_confirmations_direct(pair: Pair) -> None:
-    cell, committee = pair
-    await delivered(pair, held(cell))
+    committee = pair[1]
+    await from_snapshot(pair, held_and_delivered)
     await registered(committee, 6)
     await ask_members(committee.services)
     async with await committee.officer() as officer, visitor(committee) as http:

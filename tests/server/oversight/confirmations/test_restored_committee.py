@@ -3,7 +3,7 @@
 from tests.server.oversight.confirmations.members import (
     Phone,
     by_link,
-    held,
+    held_and_delivered,
     listed,
     mailed,
     registered,
@@ -11,15 +11,15 @@ from tests.server.oversight.confirmations.members import (
 )
 from tests.support.installations import Pair, ok
 from tests.support.post_office import PostOffice
-from tests.support.reported import delivered
 from tests.support.restoring import backed_up, restored, signed_in_again
+from tests.support.snapshots import from_snapshot
 
 
 async def test_restore_keeps_earlier_confirmations_and_warns_of_lost_ones(
     pair: Pair, office: PostOffice
 ) -> None:
     committee = pair[1]
-    await delivered(pair, held(pair[0]))
+    await from_snapshot(pair, held_and_delivered)
     await registered(committee)
     links = await mailed(committee, office)
     async with await committee.officer() as officer, visitor(committee) as http:

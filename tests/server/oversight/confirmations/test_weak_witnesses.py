@@ -8,14 +8,15 @@ from server.store.database import Connection
 from tests.server.oversight.confirmations.members import (
     MEMBERS,
     Phone,
-    held,
+    held_and_delivered,
     listed,
     registered,
     third_answer,
     visitor,
 )
 from tests.support.installations import Pair, ok
-from tests.support.reported import delivered, expire_verdicts
+from tests.support.reported import expire_verdicts
+from tests.support.snapshots import from_snapshot
 from voting.signing import to_base64url
 
 
@@ -27,7 +28,7 @@ def rename(conn: Connection, member_id: str) -> None:
 
 async def test_verdict_mentions_devices_enrolled_by_card_or_disabled_by_rename(pair: Pair) -> None:
     committee = pair[1]
-    await delivered(pair, held(pair[0]))
+    await from_snapshot(pair, held_and_delivered)
     await registered(committee)
     await ask_members(committee.services)
     async with await committee.officer() as officer, visitor(committee) as http:
@@ -58,7 +59,7 @@ async def test_member_who_recently_left_cell_is_still_asked_to_confirm_session(p
             conn.execute(row.values(left_at=datetime.now(UTC) - timedelta(days=days)))
 
     committee = pair[1]
-    await delivered(pair, held(pair[0]))
+    await from_snapshot(pair, held_and_delivered)
     await registered(committee, 8)
     await committee.services.database.write(strike)
     await ask_members(committee.services)

@@ -8,7 +8,7 @@ from tests.server.oversight.confirmations.members import (
     MEMBERS,
     WITNESSES,
     Phone,
-    held,
+    held_and_delivered,
     listed,
     mailed,
     opened,
@@ -17,13 +17,13 @@ from tests.server.oversight.confirmations.members import (
 )
 from tests.support.installations import Pair, ok
 from tests.support.post_office import PostOffice
-from tests.support.reported import delivered
+from tests.support.snapshots import from_snapshot
 from voting.signing import statement_hash
 
 
 async def test_correcting_contact_revokes_links_sent_to_old_one(pair: Pair, office: PostOffice):
     committee = pair[1]
-    await delivered(pair, held(pair[0]))
+    await from_snapshot(pair, held_and_delivered)
     await registered(committee, 4)
     async with await committee.officer() as officer, visitor(committee) as http:
 
@@ -52,7 +52,7 @@ async def test_reassigned_member_id_does_not_expose_previous_members_statement(
     pair: Pair, office: PostOffice
 ) -> None:
     committee = pair[1]
-    await delivered(pair, held(pair[0]))
+    await from_snapshot(pair, held_and_delivered)
     await registered(committee)
     await ask_members(committee.services)
     await mailed(committee, office)
