@@ -56,7 +56,7 @@ slice:
 	fi
 	echo $$((number % $(words $(SLICES)) + 1))
 
-web: web/node_modules/.installed-dev
+web: web/node_modules/.installed-dev .venv/installed-dev
 	mkdir -p build
 	NO_COLOR=1 npm test --prefix web --silent > build/web.log 2>&1 || {
 		cat build/web.log
