@@ -10,23 +10,21 @@ from server.config import Config
 from server.session.log.chain import GENESIS
 from server.session.log.fold import fold
 from server.store.meeting import events as store
-from tests.server.meeting.live.writer import write
 from tests.support.live_session import SESSION, settle
 from tests.support.settings import settings
-from tests.support.waiting import until
 from voting.signing import statement_hash
 
 NOTES = 8  # by each writer
 ENDLESS = 10**6  # by each writer of the process that is killed long before
 
 
-async def writers(url: str, name: str, notes: int) -> asyncio.subprocess.Process:
+async def writers(folder: Path, url: str, name: str, notes: int) -> asyncio.subprocess.Process:
     return await asyncio.create_subprocess_exec(
         sys.executable,
         "-m",
         "tests.server.meeting.live.writer",
+        str(folder),
         url,
-        SESSION,
         name,
         str(notes),
         stdout=asyncio.subprocess.PIPE,
@@ -46,15 +44,14 @@ async def test_acknowledged_log_appends_survive_killed_writer_process(
 ) -> None:
     config = Config.load(settings(tmp_path, database_url))
     await settle(config)
-    second = await writers(database_url, "second", ENDLESS)
+    first = await writers(tmp_path, database_url, "first", NOTES)
+    second = await writers(tmp_path, database_url, "second", ENDLESS)
     async with asyncio.timeout(100):
-        acked = await acknowledged(second, 1)
-        first = asyncio.create_task(write(database_url, SESSION, "first", NOTES, acked.append))
-        await until(lambda: len(acked) > 1)
-        acked += await acknowledged(second, 10)
+        acked = await acknowledged(second, 10)
         second.kill()
         acked += await acknowledged(second)  # what it had printed before it died
-        await first
+        acked += await acknowledged(first)
+        assert await first.wait() == 0
         assert await second.wait() == -signal.SIGKILL
     services = build_services(config)
     lines = await services.database.read(store.entries_after, SESSION, 0)

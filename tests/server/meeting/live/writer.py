@@ -1,27 +1,26 @@
-"""One session log with four writers, as a process that a test can kill.
+"""One application instance with four writers, as a process that a test can kill.
 
-Usage: python -m tests.server.meeting.live.writer DATABASE_URL SESSION NAME COUNT
+Usage: python -m tests.server.meeting.live.writer FOLDER DATABASE_URL NAME COUNT
 Prints each note's name once its append was acknowledged.
 """
 
 import asyncio
 import sys
-from collections.abc import Callable
 from datetime import UTC, datetime
-from functools import partial
+from pathlib import Path
 
-from server.meeting.live.writer import SessionLog
+from server.app import build_services
+from server.config import Config
 from server.session.law.context import Events
 from server.session.log.events import NoteAdded
 from server.session.log.state import State
-from server.store.database import Database
+from tests.support.live_session import SESSION
+from tests.support.settings import settings
 
 
-async def write(
-    url: str, session_id: str, name: str, count: int, acknowledge: Callable[[str], None]
-) -> None:
-    database = Database(url)
-    log = SessionLog(database, lambda _: None)
+async def write(folder: Path, url: str, name: str, count: int) -> None:
+    services = build_services(Config.load(settings(folder, url)))
+    log = services.session.log
 
     async def writer(n: int) -> None:
         for i in range(count):
@@ -30,13 +29,13 @@ async def write(
             def decide(state: State, _now: datetime, text: str = text) -> Events:
                 return [NoteAdded(f"n{len(state.notes) + 1}", None, None, text, "opinion")]
 
-            await log.append(session_id, "p01", text, datetime.now(UTC), decide)
-            acknowledge(text)
+            await log.append(SESSION, "p01", text, datetime.now(UTC), decide)
+            print(text, flush=True)
 
     await asyncio.gather(*(writer(n) for n in range(4)))
-    database.close()
+    services.database.close()
 
 
 if __name__ == "__main__":
-    url, session_id, name, count = sys.argv[1:]
-    asyncio.run(write(url, session_id, name, int(count), partial(print, flush=True)))
+    folder, url, name, count = sys.argv[1:]
+    asyncio.run(write(Path(folder), url, name, int(count)))
