@@ -28,6 +28,7 @@ browser long-9 long-10 long-11 long-16: PROCESSES := 2
 integration: PROCESSES := 3
 .PHONY: $(TIERS)
 $(filter-out checks,$(TIERS)): tools sip
+long-8: build/bench-load
 $(TIERS): setup
 	tests/run --tier $@ --numprocesses $(PROCESSES) --dist loadfile --no-loadscope-reorder
 

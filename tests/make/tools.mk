@@ -10,7 +10,7 @@ PIPER_PYTHON_VERSION := 3.14
 
 # `make test` needs none of them.
 .PHONY: tools
-tools: system build/belenios-tool build/minio build/postgresql-client build/livekit-server build/pion-client build/bench-load build/piper/installed
+tools: system build/belenios-tool build/minio build/postgresql-client build/livekit-server build/pion-client build/piper/installed
 
 # The real LiveKit server that the interoperability tests compare with.
 build/livekit-server:
