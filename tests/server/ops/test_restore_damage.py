@@ -12,6 +12,7 @@ from pathlib import Path
 
 import pytest
 
+from server import cli
 from server.ops.backup.backup import make_backup, restore_backup
 from server.ops.backup.reader import BackupFailed
 from server.ops.backup.scheduled import back_up
@@ -53,20 +54,27 @@ def flip(path: Path, offset: int) -> None:
     path.write_bytes(data)
 
 
-def shell(script: str, folder: Path) -> subprocess.CompletedProcess[str]:
+def environment(folder: Path) -> dict[str, str]:
     env = {"PATH": f"{Path(sys.executable).parent}:{os.environ['PATH']}", "HOME": str(folder)}
-    env |= {"CHIBO_DATA": str(folder / "data"), **SECRETS}
+    return env | {"CHIBO_DATA": str(folder / "data"), **SECRETS}
+
+
+def shell(script: str, folder: Path) -> subprocess.CompletedProcess[str]:
+    env = environment(folder)
     return subprocess.run(["sh", "-ec", script], env=env, capture_output=True, text=True)
 
 
-def test_command_restores_the_rest_names_the_session_and_exits_with_3(original, nightly, tmp_path):
+def test_command_restores_the_rest_names_the_session_and_exits_with_3(
+    original, nightly, tmp_path, monkeypatch, capsys
+):
     expected = contents(original)
     digest = hashlib.sha256(expected.pop(MINUTES)).hexdigest()
     flip(next(nightly.parent.rglob(digest)), 100)
-    done = shell(f"chibo restore {nightly}", tmp_path)
-    assert done.returncode == 3, done.stderr
-    assert re.search("“Sinh hoạt .*1 tệp báo cáo", done.stdout)
-    assert "mới hơn: manual.tar" in done.stdout
+    monkeypatch.setattr(os, "environ", environment(tmp_path))
+    assert cli.main(["restore", str(nightly)]) == 3
+    output = capsys.readouterr().out
+    assert re.search("“Sinh hoạt .*1 tệp báo cáo", output)
+    assert "mới hơn: manual.tar" in output
     assert contents(tmp_path) == expected
     assert (tmp_path / "data/not-restored.txt").read_text() == f"{digest}  {MINUTES}\n"
 
@@ -147,13 +155,9 @@ def restic_recipe(nightly: Path, tmp_path: Path) -> list[str]:
 
 
 @pytest.mark.needs("restic")
-@pytest.mark.parametrize("linked", [False, True], ids=["folder", "link to another disk"])
-def test_restic_recipe_restores_after_the_site_is_lost(original, nightly, tmp_path, linked):
+def test_restic_recipe_restores_after_the_site_is_lost(original, nightly, tmp_path):
     variables, create, copy, recover = restic_recipe(nightly, tmp_path)
-    if linked:
-        nightly.parent.symlink_to(nightly.parent.rename(tmp_path / "disk"))
-        recover = recover.replace(f"recovered{nightly.parent}", f"recovered{tmp_path}/disk")
-    lose_site = f"rm -rf {nightly.parent} {tmp_path}/disk {tmp_path}/etc"
+    lose_site = f"rm -rf {nightly.parent} {tmp_path}/etc"
     done = shell(variables + create + copy + lose_site + recover, tmp_path)
     assert done.returncode == 0, done.stderr
     assert contents(tmp_path) == contents(original)
@@ -161,9 +165,14 @@ def test_restic_recipe_restores_after_the_site_is_lost(original, nightly, tmp_pa
 
 
 @pytest.mark.needs("restic")
-def test_restic_recipe_fails_if_the_copy_has_no_recent_backup(nightly, tmp_path):
+def test_restic_recipe_follows_a_link_and_fails_without_a_recent_backup(nightly, tmp_path):
     variables, create, copy, _ = restic_recipe(nightly, tmp_path)
-    os.utime(nightly, (0, 0))
+    nightly.parent.symlink_to(nightly.parent.rename(tmp_path / "disk"))
     done = shell(variables + create + copy, tmp_path)
+    assert done.returncode == 0, done.stderr
+    assert f"{tmp_path}/disk/{nightly.name}" in done.stdout
+
+    os.utime(nightly, (0, 0))
+    done = shell(variables + copy, tmp_path)
     assert done.returncode == 1
     assert "no recent backup" in done.stderr
