@@ -39,6 +39,13 @@ KINDS = (
 TURNS = 6
 
 
+@pytest.fixture(autouse=True)
+def earlier_objects_frozen() -> None:
+    """Keeps what earlier tests left out of each count, which would otherwise scan all of it."""
+    gc.collect()
+    gc.freeze()
+
+
 class Hearer(QuietHandler):
     """A client handler that records which participants' packets arrived."""
 
