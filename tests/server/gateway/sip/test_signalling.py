@@ -518,13 +518,6 @@ async def test_stopped_gateway_ends_running_and_ringing_calls(tmp_path):
         assert await gateway.process.wait() == 0
 
 
-async def test_kamailio_ends_with_a_killed_gateway(tmp_path):
-    async with gateway_with_stand_in(tmp_path, CHIBO_SIP_EXCHANGE="") as (gateway, _):
-        assert list(port_faults(gateway.settings))
-        gateway.process.kill()
-        await until(lambda: not list(port_faults(gateway.settings)))
-
-
 @pytest.fixture
 def engine_url():
     port = free_port()
@@ -557,7 +550,7 @@ async def test_picture_without_keyframe_makes_gateway_ask_for_one(tmp_path, engi
             await call
 
 
-async def test_gateway_on_another_address_names_its_public_one(tmp_path):
+async def test_gateway_names_its_public_address_and_kamailio_ends_when_it_is_killed(tmp_path):
     more = {"CHIBO_SIP_HOST": "127.0.0.2", "CHIBO_SIP_PUBLIC_IP": "127.0.0.3"}
     without_tls = {"CHIBO_SIP_TLS_CERT": "", "CHIBO_SIP_TLS_KEY": ""}
     async with gateway_with_stand_in(tmp_path, **more, **without_tls) as (gateway, _):
@@ -566,3 +559,7 @@ async def test_gateway_on_another_address_names_its_public_one(tmp_path):
         for tcp in (False, True):
             await sipp(gateway.settings.port, *steps, host="127.0.0.2", tcp=tcp)
         assert not bind_errno("127.0.0.1", gateway.settings.port)
+
+        assert list(port_faults(gateway.settings))
+        gateway.process.kill()
+        await until(lambda: not list(port_faults(gateway.settings)))
