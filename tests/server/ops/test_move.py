@@ -306,7 +306,9 @@ def test_root_moves_as_servers_user_and_writes_settings(released: Path, postgres
         assert (configured(data), data.with_name("chibo.env").owner()) == (postgres_url, "root")
 
 
-def test_address_set_too_early_is_refused_until_the_move(data: Path, postgres_url: str) -> None:
+def test_address_from_environment_is_refused_until_the_move_and_left_to_operator(
+    data: Path, postgres_url: str
+) -> None:
     with pytest.raises(WrongDatabase, match=r"nằm trong.*chibo move-database"):
         Site(data, postgres_url)
     (finding,) = check_database(load(data, postgres_url))
@@ -314,8 +316,6 @@ def test_address_set_too_early_is_refused_until_the_move(data: Path, postgres_ur
     move(data, None, CHIBO_DATABASE_URL=postgres_url)
     assert starts(data, postgres_url)
 
-
-def test_setting_from_environment_is_left_to_operator(data: Path, postgres_url: str) -> None:
     output = move(data, postgres_url, CHIBO_DATABASE_URL=load(data).database_url)
     assert "Chưa đổi được thiết đặt" in output
     assert configured(data) is None
