@@ -90,13 +90,21 @@ def test_live_captions_appear_promptly_and_only_append(disk: SessionDisk, ears: 
     assert max(captions) - ended < 1200
 
 
+def caption_last_words(captioning: LiveCaptioner, now: int) -> None:
+    """Captions what is recorded so far, and lets a second pass without sound to end the line."""
+    captioning.process_new_audio(now * 10**6)
+    captioning.process_new_audio((now + 1000) * 10**6)
+
+
 @pytest.mark.usefixtures("fast_machine")
 def test_lagging_captions_mark_skipped_audio_with_ellipsis(disk: SessionDisk, ears: ModelLoader):
     captioning = LiveCaptioner(disk.directory, ears.local_recogniser)
-    speech = np.r_[clip()[: 5 * RATE], silence(3), clip()[: 4 * RATE], silence(2)]
+    speech = np.r_[clip()[: 5 * RATE], clip()[2 * RATE : 5 * RATE]]
     for now in speaking(disk, "p04", speech, BEGIN):
-        if not 4800 < now - BEGIN < 11_400:  # meanwhile it got no processor
+        if now - BEGIN <= 4000:
             captioning.process_new_audio(now * 10**6)
+        elif now - BEGIN == 7600:  # meanwhile it got no processor
+            caption_last_words(captioning, now)
     captioning.close()
     before, after = (line.text for line in captioning.lines.values())
     assert before.endswith(" …")
@@ -105,9 +113,9 @@ def test_lagging_captions_mark_skipped_audio_with_ellipsis(disk: SessionDisk, ea
 
 def test_captions_starting_mid_sentence_begin_with_ellipsis(disk: SessionDisk, ears: ModelLoader):
     captioning = LiveCaptioner(disk.directory, ears.local_recogniser)
-    for now in speaking(disk, "p04", np.r_[clip(), silence(2)], BEGIN):
-        if now - BEGIN > 5000:
-            captioning.process_new_audio(now * 10**6)
+    for now in speaking(disk, "p04", clip()[: 5 * RATE], BEGIN):
+        if now - BEGIN == 4600:
+            caption_last_words(captioning, now)
     captioning.close()
     assert next(iter(captioning.lines.values())).text.startswith("… ")
 
@@ -116,7 +124,8 @@ def test_captions_starting_mid_sentence_begin_with_ellipsis(disk: SessionDisk, e
 def test_interrupted_speaker_continues_on_new_caption_line(disk: SessionDisk, ears: ModelLoader):
     captioning = LiveCaptioner(disk.directory, ears.local_recogniser)
     short = np.r_[silence(2), clip()[int(1.5 * RATE) :][:RATE]]
-    turns = {"p01": clip(), "p02": short + 1}  # no silence is left out: both keep step
+    long = clip()[: int(5.6 * RATE)]
+    turns = {"p01": long, "p02": short + 1}  # no silence is left out: both keep step
     for now, _ in zip_longest(*(speaking(disk, *turn, BEGIN) for turn in turns.items())):
         captioning.process_new_audio(now * 10**6)
     captioning.close()
@@ -128,8 +137,8 @@ def test_a_line_says_once_that_a_further_speaker_has_no_captions(
 ) -> None:
     monkeypatch.setattr("server.recordings.recogniser.captioning.MAX_SPEAKERS", 1)
     captioning = LiveCaptioner(disk.directory, ears.local_recogniser)
-    short = np.r_[silence(2), clip()[int(1.5 * RATE) :][:RATE]]
-    turns = {"p01": clip(), "p02": short + 1}
+    speech = clip()[int(1.5 * RATE) :]
+    turns = {"p01": speech[: int(2.4 * RATE)], "p02": np.r_[silence(1), speech[:RATE]] + 1}
     for now, _ in zip_longest(*(speaking(disk, *turn, BEGIN) for turn in turns.items())):
         captioning.process_new_audio(now * 10**6)
     captioning.close()
