@@ -4,6 +4,7 @@ import asyncio
 from collections.abc import AsyncIterator
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -18,6 +19,7 @@ from server.http.authenticate import csrf_token
 from server.recordings.keys.session_keys import recipient_for
 from server.recordings.recogniser.app_client import TranscriberClient
 from server.recordings.recogniser.model_cache import ModelLoader
+from server.recordings.recogniser.transducer import SherpaRecogniser
 from server.recordings.transcription import recogniser_api
 from server.recordings.transcription.protocol import START, Recognised, TrackText
 from server.session.log import events as log_events
@@ -33,8 +35,9 @@ ON = TranscriptionSettings(recognises=True, captions=True, folder=SPEECH_MODEL)
 
 @pytest.fixture(scope="session")
 def ears() -> ModelLoader:
-    """A speech model loader that keeps the model loaded for all tests."""
+    """A speech model loader that loads the model once for all tests, without a trial process."""
     loader = ModelLoader(ON)
+    loader.local_recogniser = cache(lambda: SherpaRecogniser(SPEECH_MODEL.resolve()))
     loader.unload = lambda: None
     return loader
 
