@@ -23,7 +23,7 @@ from server.store.columns import whole_schema
 from server.store.federation import outbox
 from server.store.meeting import convening
 from server.store.tables.meeting import DocumentRow
-from tests.server.documents.issuing.office import people_of
+from tests.server.documents.issuing.office import Person, people_of
 from tests.server.federation.secret_vote import MOTION
 from tests.server.federation.trustees import secret_vote_between
 from tests.server.oversight.monthly_summaries import reports as monthly
@@ -36,6 +36,7 @@ from tests.support.restoring import backed_up, restored
 
 CELLS = [{"peer_id": "installation1", "cell_id": "cell1"}]
 OURS, THEIRS = f"/api/sessions/{SESSION}", f"/api/officer/sessions/{SESSION}"
+Create = Callable[[Pair], Awaitable[object]]
 Observe = Callable[[Installation], Awaitable[object]]
 
 
@@ -44,9 +45,10 @@ class Case:
     """A restore test case for one kind of peer message.
 
     `above` (committee) and `below` (cell) read the data that the side must get back.
+    Cases with the same `create` share one restore of each side.
     """
 
-    create: Callable[[Pair], Awaitable[object]]
+    create: Create
     above: Observe | None = None
     below: Observe | None = None
     between_committees: bool = False
@@ -64,6 +66,10 @@ async def report(pair: Pair) -> None:
 
 async def decision(pair: Pair) -> None:
     await report(pair)
+    await return_report(pair)
+
+
+async def return_report(pair: Pair) -> None:
     async with await pair[1].officer() as officer:
         ok(await review(officer, False, "Thiếu phần giao việc"))
 
@@ -78,9 +84,8 @@ async def access_heads(cell: Installation) -> object:
     return [json.loads(body)["head"] for body in statements]
 
 
-async def schedule(pair: Pair) -> None:
+async def queue_schedules(pair: Pair) -> None:
     cell, now = pair[0], datetime.now(UTC)
-    await cell.hold(meeting_of(cell))
     fields = {"session_id": SESSION, "cell_id": "cell1", "cell_name": "Bản Thử", "title": "Họp"}
     for seq in (1, 2):
         body = ScheduleBody(**fields, starts_at=now + timedelta(seq), stage="convened", seq=seq)
@@ -89,7 +94,11 @@ async def schedule(pair: Pair) -> None:
 
 
 async def document(pair: Pair) -> None:
-    chair, _, scribe, _ = await people_of(pair[0], closed(pair[0]))
+    await sign_notice(pair, await people_of(pair[0], closed(pair[0])))
+
+
+async def sign_notice(pair: Pair, people: list[Person]) -> None:
+    chair, _, scribe, _ = people
     await settle(pair[0])
     ok(await scribe.issue("notice"))
     ok(await chair.sign("notice"))
@@ -100,6 +109,13 @@ async def signed_notices(side: Installation) -> object:
 
 
 async def attachment(pair: Pair) -> None:
+    await with_attachment(pair, Installation.hold)
+
+
+async def with_attachment[T](
+    pair: Pair, store: Callable[[Installation, Meeting], Awaitable[T]]
+) -> T:
+    """Closes a session that has one attachment. Returns the result of `store`, given its log."""
     cell, pdf = pair[0], typst.compile("Kế hoạch kéo ống nước".encode())
     meeting = meeting_of(cell)
     file = {"pages": 1, "size": len(pdf), "sha256": hashlib.sha256(pdf).hexdigest()}
@@ -107,12 +123,14 @@ async def attachment(pair: Pair) -> None:
     line = DocumentLine(id="d1", item_id="i1", name="Kế hoạch", **file)
     meeting = Meeting(replace(meeting.state.convened, documents=(line,)))
     meeting.gather().open().roll_call().to_items().to_vote()
-    await cell.hold(meeting.voted(p01="approve", p02="approve", p03="approve").to_close())
+    meeting.voted(p01="approve", p02="approve", p03="approve")
+    stored = await store(cell, meeting.to_close())
     await cell.services.blobs.put(file_blob("d1"), pdf)
     listed = asdict(line) | {"uploaded_at": meeting.now, "uploaded_by": "p01", "stays": False}
     await cell.services.database.write(
         convening.create_document, DocumentRow(session_id=SESSION, **listed)
     )
+    return stored
 
 
 async def reader_of(side: Installation):
@@ -145,6 +163,10 @@ async def sound(side: Installation) -> object:
 
 async def transcript(pair: Pair) -> None:
     await report(pair)
+    await transcribe(pair)
+
+
+async def transcribe(pair: Pair) -> None:
     await pair[0].services.database.write(
         transcripts.begin, SESSION, "", "cell1", datetime.now(UTC)
     )
@@ -177,13 +199,7 @@ async def secret_vote(pair: Pair) -> None:
     await cell.start()
 
 
-async def leaders(pair: Pair) -> None:
-    await people_of(pair[0], meeting_of(pair[0]))
-
-
 async def permit(pair: Pair) -> None:
-    await leaders(pair)
-    await settle(pair[0])
     until = f"{datetime.now(UTC) + timedelta(days=30):%Y-%m-%d}"
     body = {"kind": "permit", "title": "Đồng ý", "number": "01-CV/ĐU", "until": until}
     async with await pair[1].officer() as officer:
@@ -233,12 +249,32 @@ async def revocations(side: Installation) -> object:
     return await own(side), await held(side)
 
 
-REVOCATIONS = Case(changed_passwords, revocations, revocations)
+async def ended_session(pair: Pair) -> None:
+    """A returned report with an attachment, a signed notice and a transcript; new passwords."""
+    await sign_notice(pair, await with_attachment(pair, people_of))
+    await transcribe(pair)
+    await return_report(pair)
+    await changed_passwords(pair)
+
+
+async def coming_session(pair: Pair) -> None:
+    """A cell with its leaders, a notice that one has read, a permit and a schedule."""
+    await read_notice(pair)
+    await permit(pair)
+    await queue_schedules(pair)
+
+
+async def paper_and_summary(pair: Pair) -> None:
+    await paper_from_province(pair)
+    await summary(pair)
+
+
+REVOCATIONS = Case(ended_session, revocations, revocations)
 REPORTS = Case(
-    report, rows("inbox", "sha256", "receipt"), rows("outbox", "kind", "sha256", "receipt")
+    ended_session, rows("inbox", "sha256", "receipt"), rows("outbox", "kind", "sha256", "receipt")
 )
 RECORDINGS = Case(retention.reported, sound)
-SCHEDULES = Case(schedule, rows("followed", "title", "starts_at"))
+SCHEDULES = Case(coming_session, rows("followed", "title", "starts_at"))
 DISPATCHES = rows("dispatch", "id", "body", "body_id")
 
 CASES = {
@@ -248,27 +284,26 @@ CASES = {
     "restore_statement": Case(restore_below, rows("restore_statement", "restored")),
     "schedule": SCHEDULES,
     "lost_schedule": SCHEDULES,
-    "review": Case(decision, below=logged_decisions),
-    "lost_review": Case(decision, rows("inbox", "state", "review_note")),
-    "access_heads": Case(decision, below=access_heads),
-    "document": Case(document, signed_notices, signed_notices),
-    "attachment": Case(attachment, attached_files),
-    "lost_attachment": Case(attachment, below=attached_files),
+    "review": Case(ended_session, below=logged_decisions),
+    "lost_review": Case(ended_session, rows("inbox", "state", "review_note")),
+    "access_heads": Case(ended_session, below=access_heads),
+    "document": Case(ended_session, signed_notices, signed_notices),
+    "attachment": Case(ended_session, attached_files),
+    "lost_attachment": Case(ended_session, below=attached_files),
     "session_key": RECORDINGS,
     "recording_offer": RECORDINGS,
     "recording": RECORDINGS,
-    "lost_recording": Case(retention.reported, below=sound),
-    "transcript": Case(transcript, transcribed),
+    "transcript": Case(ended_session, transcribed),
     "lost_ballots": Case(secret_vote, rows("box_ballot", "hash", "text")),
-    "dispatch": Case(permit, DISPATCHES),
+    "dispatch": Case(coming_session, DISPATCHES),
     "higher_dispatch": Case(
-        paper_from_province, DISPATCHES, rows("dispatch", "id"), between_committees=True
+        paper_and_summary, DISPATCHES, rows("dispatch", "id"), between_committees=True
     ),
-    "notice_readers": Case(read_notice, rows("notice_report", "recipients")),
-    "summary": Case(summary, rows("monthly_summary", "id"), between_committees=True),
-    "cell_names": Case(leaders, rows("told_cell", "name")),
-    "roster": Case(leaders, rows("registered_member", "name")),
-    "offices": Case(leaders, rows("registered_offices", "cell_id")),
+    "notice_readers": Case(coming_session, rows("notice_report", "recipients")),
+    "summary": Case(paper_and_summary, rows("monthly_summary", "id"), between_committees=True),
+    "cell_names": Case(coming_session, rows("told_cell", "name")),
+    "roster": Case(coming_session, rows("registered_member", "name")),
+    "offices": Case(coming_session, rows("registered_offices", "cell_id")),
     "access_revocation": REVOCATIONS,
     "access_check": REVOCATIONS,
     "key_rotation": Case(rotation, rows("peer", "key_id")),
@@ -278,6 +313,7 @@ TESTED_ELSEWHERE = {
     "damaged_files": "test_damaged_backup.py",
     "destruction": "test_destructions.py",
     "ballot_destruction": "test_destructions.py",
+    "lost_recording": "test_comparison.py",
     "tree": "test_tree.py",
     "recoveries": "test_restored_access.py",
 }

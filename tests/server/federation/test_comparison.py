@@ -194,9 +194,10 @@ async def test_recording_and_log_survive_restore_of_each_side(pair: Pair):
     assert unchecked.startswith("1 tệp của bản ghi đã mất khi khôi phục")
     await (fixity := SessionFixityCheck(cell.services, SESSION)).run()
     assert not fixity.faults
-    await cell.stop()
-    assert await sound(committee) == audio
-    await cell.start()
+    for side, other in (pair, reversed(pair)):
+        await other.stop()
+        assert await sound(side) == audio != []
+        await other.start()
 
 
 async def test_restored_partial_recording_does_not_replace_logged_recording_end(
