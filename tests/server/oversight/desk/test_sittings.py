@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 
+from server.documents.reports.queries import unreported
 from server.meeting.convening import preparation
 from server.meeting.convening.sittings import earlier_sittings
 from server.oversight.desk.figures import compute_figures
@@ -19,9 +20,10 @@ from server.store.tables.access import cell_officer, reading_grant
 from server.store.tables.accounts import sign_in
 from server.store.tables.oversight import followed
 from server.store.tables.people import role
+from server.worker import Worker
 from tests.server.oversight.portal import grants
 from tests.support.desk import Desk
-from tests.support.installations import Pair, ok, report_delivered
+from tests.support.installations import Pair, ok
 from tests.support.rounds import EVENING, WATER, grouped_cell
 from tests.support.sittings import AGENDA, Sittings, cell_of_nine
 from tests.support.snapshots import from_snapshot
@@ -53,12 +55,25 @@ async def s(pair: Pair) -> Sittings:
     return await copy_of(pair, new_cell)
 
 
+async def deliver_reports(pair: Pair) -> None:
+    """Runs only the worker's steps that prepare and send reports, and log their receipts."""
+    services = pair[0].services
+    worker = Worker(services, lambda: 0.0)
+    await worker.reports.advance_all()
+    await worker.outbox["reports"].send_due()
+    await worker.reports.advance_all()
+    await worker.client.close()
+    await worker.app.close()
+    assert not await services.database.read(unreported)
+
+
 async def first_evening(s: Sittings) -> None:
-    """70 minutes without members 7 and 8. Three speak, and the first item gives a task."""
+    """70 minutes without members 7 and 8. Three speak; there is one task and one petition."""
     await s.begin(present=range(7), excused=[8])
     item = await s.start_item()
     await s.speak(3, 4, 6)
     await s.give("give-task", person=s.people[4], text="Đo ống", due="2026-11-20")
+    await s.give("petition", person=s.people[3], text="Đề nghị xã sửa cầu.")
     s.wait(70)
     await s.give("finish-item", item=item, conclusion="Bản ổn định.")
     await s.adjourn()
@@ -84,7 +99,7 @@ async def after_first_evening(pair: Pair) -> Sittings:
     s = await copy_of(pair, new_cell)
     await s.draft()
     await first_evening(s)
-    await report_delivered(pair[0])
+    await deliver_reports(pair)
     return s
 
 
@@ -92,6 +107,7 @@ async def after_last_evening(pair: Pair) -> Sittings:
     s = await copy_of(pair, after_first_evening)
     await s.copy()
     await last_evening(s)
+    await deliver_reports(pair)
     return s
 
 
@@ -108,7 +124,7 @@ async def measures(s: Sittings) -> dict[str, tuple[int, int, bool]]:
 
 async def at_committee(pair: Pair, s: Sittings, *paths: str) -> list[Any]:
     """Delivers all reports, and returns what an officer gets at these paths."""
-    await report_delivered(pair[0])
+    await deliver_reports(pair)
     await Indexer(pair[1].services).index()
     async with await pair[1].officer() as officer:
         now = s.cell.desk.now
@@ -150,7 +166,7 @@ async def test_documents_cite_the_first_sitting_and_state_its_work(continued: Si
     minutes, report = await continued.documents()
     for document in (minutes, report):
         assert "lần họp 1 lúc 19 giờ 30 ngày 05/11/2026 (Biên bản số 01-BB/CB)" in document
-        assert "Đã xong mục “Tình hình bản”. Đã giao 1 việc." in document
+        assert "Đã xong mục “Tình hình bản”. Có 1 kiến nghị. Đã giao 1 việc." in document
         assert "Tính chung 2 lần họp, hội nghị làm việc 98 phút." in document
         assert "có 8/9 đảng viên dự ít nhất một lần" in document
         assert "Chỉ dự lần họp 1: đồng chí Lò A H." in document
@@ -181,6 +197,10 @@ async def test_committee_counts_one_session_of_98_minutes(pair: Pair, continued:
     ]
     for dossier in dossiers:
         assert [link["session_id"] for link in dossier["sittings"]] == [first, last]
+    counts = await month_counts(pair, continued)
+    assert (counts.met, counts.sessions, counts.attended, counts.expected) == (1, 1, 8, 9)
+    assert counts.sound + counts.unchecked + counts.doubtful + counts.bad == 1
+    assert counts.petitions_open == 1
 
 
 async def test_cells_pages_link_the_sittings(continued: Sittings) -> None:
@@ -212,9 +232,6 @@ async def test_sittings_add_up_across_a_cancelled_one(pair: Pair) -> None:
     assert "Đây là lần họp thứ 3" in minutes
     assert "lần họp 2 lúc 19 giờ 30 ngày 06/11/2026" in minutes
     assert "Chỉ dự lần họp 1, 2: đồng chí Lò A H." in minutes
-    verdicts = await answers(pair, s)
-    assert list(map(faults, verdicts)) == [[], [], []]
-    assert keys(verdicts[2]["lawful"]).count("sittings.checked") == 2
 
 
 def overstated(*args: Any) -> Any:
@@ -440,11 +457,12 @@ async def test_first_sitting_is_unfinished_until_the_closing_one_has_come(
     lawful, tile = await first_dossier()
     assert (lawful["headline"], tile["broken_off"]) == ("Họp chưa xong", True)
     await s.prepare_month()
-    await s.begin()
-    await s.adjourn()
-    lawful, tile = await first_dossier()
-    assert (lawful["headline"], tile["broken_off"]) == ("Họp chưa xong", True)
-    await s.copy(days=0.5)
+    if ending == "abandon":  # one case suffices for a second sitting that does not close either
+        await s.begin()
+        await s.adjourn()
+        lawful, tile = await first_dossier()
+        assert (lawful["headline"], tile["broken_off"]) == ("Họp chưa xong", True)
+        await s.copy(days=0.5)
     await s.begin()
     await s.finish()
     lawful, tile = await first_dossier()
@@ -469,21 +487,6 @@ async def month_counts(pair: Pair, s: Sittings) -> Any:
         return in_full.counts(root)
 
     return await pair[1].services.database.read(read)
-
-
-async def test_monthly_summary_counts_one_session(pair: Pair, s: Sittings) -> None:
-    await s.draft()
-    await s.begin(present=range(7))
-    await s.start_item()
-    await s.give("petition", person=s.people[3], text="Đề nghị xã sửa cầu.")
-    await s.adjourn()
-    await s.copy()
-    await s.begin(present=[*range(6), 7])
-    await s.finish()
-    counts = await month_counts(pair, s)
-    assert (counts.met, counts.sessions, counts.attended, counts.expected) == (1, 1, 8, 9)
-    assert counts.sound + counts.unchecked + counts.doubtful + counts.bad == 1
-    assert counts.petitions_open == 1
 
 
 async def test_two_logs_that_continue_one_sitting_are_doubted_and_count_once(
@@ -525,16 +528,28 @@ async def test_session_that_was_broken_off_keeps_the_papers_of_its_open_items(
     assert sum(name.endswith("/file.pdf") for name in await blobs.list_folder("document/")) == 3
 
 
-async def test_absence_from_three_sittings_is_one_absence(pair: Pair, s: Sittings) -> None:
+async def test_committee_checks_three_sittings_across_a_cancelled_one_and_counts_one_absence(
+    pair: Pair, s: Sittings
+) -> None:
     await s.draft()
-    for _ in range(2):
+    for speaker in (4, 5):
         await s.begin(present=range(8))
         await s.start_item()
+        await s.speak(speaker)
+        s.wait(10)
         await s.adjourn()
         await s.copy(days=0.5)
+        if speaker == 4:
+            await s.convene()
+            await s.cell.at(s.ids[-1], "POST", "/cancel", {"reason": "Mưa lũ lớn"})
+            await s.copy(days=0.5)
     await s.begin(present=range(8))
     await s.finish()
-    *earlier, last = (keys(verdict["lawful"]) for verdict in await answers(pair, s))
+    del s.ids[1]
+    verdicts = await answers(pair, s)
+    assert list(map(faults, verdicts)) == [[], [], []]
+    *earlier, last = (keys(verdict["lawful"]) for verdict in verdicts)
+    assert last.count("sittings.checked") == 2
     assert [key for key in last if "unexcused" in key] == ["record.unexcused"]
     assert not [key for found in earlier for key in found if "unexcused" in key]
     calendars, month = await at_committee(pair, s, "calendars", "periods/2026-11/figures")
