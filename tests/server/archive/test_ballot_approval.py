@@ -19,9 +19,9 @@ from tests.server.federation.destroying import (
     approve_destruction,
     approved,
     created,
+    destroy_due,
     ended_days_ago,
     files,
-    run_jobs,
 )
 from tests.server.recordings.retention.destruction import accepted, ruled
 from tests.support.installations import SESSION, Installation, Pair, ok, send_once
@@ -111,7 +111,7 @@ async def test_destruction_needs_the_period_no_hold_and_a_second_person(pair: Pa
         await do(keeper.request, base, "release", "papers")
         assert await do(keeper.request, base, "ask", "ballots") == "asked"
         assert await do(keeper.request, base, "approve", "ballots") == "destruction_by_two"
-        await run_jobs(pair)
+        await destroy_due(pair)
         assert len(await files(site, "ballots")) == 4
 
         (shown,) = ok(await administrator.get(CHECKS))["disposals"]
@@ -119,7 +119,8 @@ async def test_destruction_needs_the_period_no_hold_and_a_second_person(pair: Pa
         assert "gắn với tên người bỏ phiếu" in shown["sentences"][1]
         approval = {"act": "approve", "kind": "ballots"}
         ok(await administrator.post(f"{CHECKS}/{SESSION}", json=approval))
-        await run_jobs(pair)
+        await destroy_due(pair)
+        await settle(pair[0])
         archive = ok(await keeper.get(f"{base}/archive"))
     (record,) = await site.services.database.read(ballots.destructions, SESSION)
     assert not record.automatic
@@ -137,7 +138,7 @@ async def test_committees_hold_stops_a_cells_approved_destruction(pair: Pair):
     officer, base = await replicated.reader_of(pair[1])
     async with officer:
         assert await do(officer.request, base, "hold", "ballots") == "held"
-    await run_jobs(pair)
+    await destroy_due(pair)
     assert len(await files(pair[0], "ballots")) == 4
 
 
@@ -156,7 +157,7 @@ async def test_cell_keeps_ballots_for_the_period_of_a_ruling_that_was_not_sent_d
     await from_snapshot(pair, created, "ballots")
     await ruled(committee, value, rule)
     await approve_destruction(pair, cell, "ballots")
-    await run_jobs(pair)
+    await destroy_due(pair)
     assert len(await files(cell, "ballots")) == ballots_left
     if ballots_left:
         shown = await shown_disposal(cell, "en")
@@ -173,10 +174,10 @@ async def test_cell_keeps_ballots_until_its_committee_can_state_its_periods(
     await from_snapshot(pair, approved, "cell-ballots")
     with monkeypatch.context() as earlier_release:
         earlier_release.setattr(committee_holds, "BALLOTS_OF", "an_unknown_parameter")
-        await run_jobs(pair)
+        await destroy_due(pair)
     assert len(await files(cell, "ballots")) == 4
     assert "Ask its administrator to upgrade" in (await shown_disposal(cell, "en"))["sentences"][-1]
-    await run_jobs(pair)
+    await destroy_due(pair)
     assert await files(cell, "ballots") == []
 
 
@@ -205,12 +206,14 @@ async def test_record_of_a_destruction_names_its_basis_people_and_reason(
     pair: Pair, is_ruled: bool
 ):
     cell = pair[0]
-    await from_snapshot(pair, created, "ballots")
     if is_ruled:
+        await from_snapshot(pair, created, "ballots")
         await ruled(cell, "13", "archive.ballots_months")
-    await approve_destruction(pair, cell, "ballots")
-    await run_jobs(pair)
-    done, asked, approved, _ = (await shown_disposal(cell, "en"))["sentences"]
+        await approve_destruction(pair, cell, "ballots")
+    else:
+        await from_snapshot(pair, approved, "cell-ballots")
+    await destroy_due(pair)
+    done, asked, approval, _ = (await shown_disposal(cell, "en"))["sentences"]
     vietnamese = (await shown_disposal(cell, "vi"))["sentences"][0]
     assert done.startswith("Destroyed on ")
     if is_ruled:
@@ -221,7 +224,7 @@ async def test_record_of_a_destruction_names_its_basis_people_and_reason(
         assert vietnamese.endswith(", sau khi hết thời hạn lưu mặc định.")
     assert asked.startswith("deputy requested destruction on ")
     assert asked.endswith("Reason: Hết thời hạn.")
-    assert " approved on " in approved
+    assert " approved on " in approval
 
 
 async def test_request_that_a_later_ruling_blocks_shows_the_ballots_as_kept(pair: Pair):

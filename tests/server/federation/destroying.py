@@ -56,13 +56,20 @@ async def ended_days_ago(pair: Pair, days: int) -> None:
         await side.services.database.write(lambda conn, query: conn.execute(query), change)
 
 
-async def run_jobs(pair: Pair) -> None:
-    for _ in range(2):  # the committee first asks for a sample of the files
-        await settle(pair[0])
-        for side in pair:
-            async with retention.peer_client(side) as client:
-                await RecordingDestroyer(side.services, client).step()
-                await dispose_due(side.services, client)
+async def destroy_due(pair: Pair) -> None:
+    """Syncs, then runs each side's jobs once, which is enough for all but a cell's recording."""
+    await settle(pair[0])
+    for side in pair:
+        async with retention.peer_client(side) as client:
+            await RecordingDestroyer(side.services, client).step()
+            await dispose_due(side.services, client)
+
+
+async def run_jobs(pair: Pair, item: str = "cell-recording") -> None:
+    """Runs the jobs as often as the destruction of one of `ITEMS` needs, and syncs the result."""
+    if item == "cell-recording":  # the committee first asks for a sample of the files
+        await destroy_due(pair)
+    await destroy_due(pair)
     await settle(pair[0])
 
 

@@ -12,6 +12,7 @@ from tests.server.federation.destroying import (
     CREATE,
     approve_destruction,
     created,
+    destroy_due,
     files,
     run_jobs,
 )
@@ -42,10 +43,10 @@ async def test_destruction_waits_for_review_outlasts_restores_and_spares_peers_c
     unreviewed_sites = pair if side == "cell" else [site]
     for unreviewed in unreviewed_sites:
         await restored(unreviewed, await backed_up(unreviewed, timedelta(0), "approved"))
-        await run_jobs(pair)
+        await run_jobs(pair, item)
         assert sorted(await files(site, kind)) == before != []
         reviewed(unreviewed)
-    await run_jobs(pair)
+    await run_jobs(pair, item)
     assert await files(site, kind) == []
 
     await restored(other, others)  # which loses the record, and must get it again
@@ -56,7 +57,7 @@ async def test_destruction_waits_for_review_outlasts_restores_and_spares_peers_c
         await restored(site, backup)
         assert bool(await files(site, kind)) == (backup == full)
         reviewed(site)
-        await run_jobs(pair)
+        await run_jobs(pair, item)
         assert await files(site, kind) == []
     assert await files(other, kind)
 
@@ -64,7 +65,7 @@ async def test_destruction_waits_for_review_outlasts_restores_and_spares_peers_c
 async def test_cell_cannot_forge_committee_destruction_record(pair: Pair):
     await from_snapshot(pair, created, "papers")
     await approve_destruction(pair, pair[1], "documents")
-    await run_jobs(pair)
+    await run_jobs(pair, "committee-documents")
     sealed = await pair[0].services.database.read(
         disposals.peers_record, SESSION, "committee-documents"
     )
@@ -72,5 +73,5 @@ async def test_cell_cannot_forge_committee_destruction_record(pair: Pair):
         body = json.dumps({"sealed": sealed}).encode()
         answer = await signed_post(*pair, f"{PATH}/{SESSION}/{item}", body)
         assert answer.json()["code"] == "not_our_words"
-    await run_jobs(pair)
+    await destroy_due(pair)
     assert await files(pair[1], "papers")

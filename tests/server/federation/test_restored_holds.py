@@ -62,7 +62,7 @@ async def test_review_waits_for_the_peer_that_returns_what_stops_a_destruction(
             assert "Đã duyệt hủy" not in shown
             assert "đã nhận lại hồ sơ" not in shown
         assert not ok(await administrator.post(REVIEW, json={}))["pending"]
-    await run_jobs(pair)
+    await run_jobs(pair, item)
     assert sorted(await files(site, kind)) == before != []
 
 
