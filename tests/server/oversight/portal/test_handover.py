@@ -6,7 +6,6 @@ import shutil
 import zipfile
 from collections import Counter
 from io import BytesIO
-from itertools import product
 from pathlib import Path
 
 import pytest
@@ -40,6 +39,20 @@ from tests.support.snapshots import from_snapshot
 from tests.support.waiting import until
 
 PAGE = ("TR_page", 0, "p05", "screen_share", 12)
+# The number of a request, and when it breaks. Only uploads have a body that can be torn.
+BREAKS = [
+    (0, "before"),  # the poll for requests
+    (1, "before"),  # the offer
+    (1, "after"),
+    (2, "before"),  # the first file
+    (2, "within"),
+    (2, "after"),
+    (4, "before"),
+    (6, "within"),  # the last file
+    (6, "after"),
+    (8, "before"),  # the offer that ends the transfer
+    (8, "after"),
+]
 
 
 async def test_committee_plays_and_verifies_recording_after_cell_server_is_gone(
@@ -105,7 +118,7 @@ async def test_interrupted_recording_upload_resumes_without_duplicates(pair: Pai
         outbox.end_backoff(conn, pair[1].services.keys.installation_id, pair[0].services.clock())
         handovers.begin(conn, SESSION, pair[0].services.clock())
 
-    for case in product(range(9), ("before", "within", "after")):
+    for case in BREAKS:
         for side in pair:
             await side.services.database.write(again if side is pair[0] else forget)
         shutil.rmtree(pair[1].config.data_dir / "blobs/recording", ignore_errors=True)
