@@ -5,6 +5,8 @@ LIVEKIT_API_SECRET_FILE names the file for LIVEKIT_API_SECRET, and likewise for 
 
 An invalid value does not raise: the reader notes a problem and returns the default, so that the
 caller can report all problems at once. Each process words its own messages.
+
+pydantic-settings is not used, because the media engine and the recorder do without pydantic.
 """
 
 from collections.abc import Callable, Container, Mapping
