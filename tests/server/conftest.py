@@ -15,7 +15,7 @@ from tests.support.databases import with_schema
 from tests.support.desk import NOW, Desk
 from tests.support.log_observer import observing
 from tests.support.settings import SECRETS
-from tests.support.settling import Originals, Settled
+from tests.support.settling import Settled
 
 
 @pytest.fixture(autouse=True)
@@ -49,19 +49,16 @@ def site_url(request: pytest.FixtureRequest) -> str:
     return str(request.getfixturevalue("database_url")) if on_both else ""
 
 
-@pytest.fixture(scope="module")
-def originals(tmp_path_factory: pytest.TempPathFactory) -> Originals:
-    """Kept only for a module, so that their clocks stay close to the real time."""
-    return Originals(tmp_path_factory)
-
-
 @pytest.fixture
 def settled(
-    request: pytest.FixtureRequest, tmp_path: Path, site_url: str, originals: Originals
+    request: pytest.FixtureRequest,
+    tmp_path: Path,
+    site_url: str,
+    tmp_path_factory: pytest.TempPathFactory,
 ) -> Settled:
     """Copies only SQLite, and not under the marker `logs`, which also observes the set-up."""
     anew = site_url.startswith("postgresql") or request.node.get_closest_marker("logs")
-    return Settled(tmp_path, site_url, None if anew else originals)
+    return Settled(tmp_path, site_url, None if anew else request.path, tmp_path_factory)
 
 
 @pytest.fixture

@@ -1,11 +1,8 @@
 """A cell that may convene, its people, and generated documents."""
 
-import atexit
 import shutil
-import tempfile
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager, closing
-from copy import deepcopy
 from dataclasses import dataclass, field
 from datetime import timedelta
 from functools import cache, partial
@@ -20,10 +17,10 @@ from server.http.call import Call
 from server.routes import ROUTES
 from server.store.caller import Principal
 from tests.support.desk import NOW, Desk
+from tests.support.saved_states import save_state, saved_state
 
 SESSION = "/api/sessions/{session_id}"
 STARTS = NOW + timedelta(days=3)
-_originals: dict[str, tuple[str, Any]] = {}  # the data folder and the cell, by name
 
 
 @dataclass
@@ -150,19 +147,14 @@ async def copied_cell[C: Cell](
         yield await enter(desk)
         return
     config = desk.services.config
-    if name not in _originals:
-        entered = await enter(desk)
-        desk.services.database.close()
-        folder = tempfile.mkdtemp(prefix="chibo-cell-")
-        atexit.register(shutil.rmtree, folder)
-        shutil.copytree(config.data_dir, folder, dirs_exist_ok=True)
-        _originals[name] = folder, entered
-    folder, original = _originals[name]
+    state = saved_state((Cell, name))
+    entered = None if state else await enter(desk)
     desk.services.database.close()
+    state = state or save_state((Cell, name), [config.data_dir], entered, [desk])
     shutil.rmtree(config.data_dir)
-    shutil.copytree(folder, config.data_dir)
+    state.copy_folders([config.data_dir])
     desk.services = build_services(config, clock=desk.services.clock)
-    copy = deepcopy(original, {id(original.desk): desk})
+    copy = state.copy_result([desk])
     copy.become(0)
     with closing(desk.services.database):
         yield copy
