@@ -20,10 +20,10 @@ async def test_keys_choose_a_moment_and_a_press_plays_it() -> None:
             await expect(table.get_by_role("rowheader")).to_have_count(100)
             slider = page.get_by_role("slider", name="Thời điểm trong buổi họp")
             for key, spoken in {
-                "End": "21:15. 96/98",
+                "End": "21:00.*97/98",
                 "Home": "19:30. Chưa điểm danh",
-                "PageUp": "19:34. 96/98",
-                "ArrowRight": "19:35. 96/98",
+                "PageUp": "19:34.*97/98",
+                "ArrowRight": "19:35.*97/98",
             }.items():
                 await slider.press(key)
                 await expect(slider).to_have_attribute("aria-valuetext", re.compile(spoken))

@@ -20,11 +20,12 @@ async def test_dossier_verdict_warnings_and_next_step_show_without_scrolling() -
             intact = page.get_by_role("region", name="Còn nguyên vẹn?")
 
             await page.goto("/ho-so/s1")
-            for words in ("Đúng", "Nguyên vẹn", "22/27 người dự họp", "1 điểm cần lưu ý"):
+            lawful = "Đúng, chưa kiểm giấy phép"
+            for words in (lawful, "Nguyên vẹn", "8/17 đã xác nhận", "1 điểm cần lưu ý"):
                 await expect(page.get_by_text(words, exact=True)).to_be_in_viewport()
             await expect(step).to_have_text("Nghe các điểm chính (3 phút)")
             assert await page.evaluate("document.documentElement.scrollHeight") == 768
-            ground = intact.get_by_text("Nhật ký buổi họp liền mạch").last
+            ground = intact.get_by_text("Nhật ký liền mạch").last
             await expect(ground).to_be_hidden()
             await intact.get_by_text("Chi tiết kỹ thuật").click()
             await expect(ground).to_be_visible()
@@ -35,10 +36,10 @@ async def test_dossier_verdict_warnings_and_next_step_show_without_scrolling() -
             await expect(position).to_have_attribute("aria-valuetext", re.compile("20:00:"))
 
             await page.goto("/ho-so/khong-toan-ven")
-            for words in ("không khớp mã niêm phong", "khác phiếu trong nhật ký"):
+            for words in ("khác với bản kê", "khác với bản ghi trong nhật ký"):
                 await expect(page.get_by_text(words)).to_be_in_viewport()
             await page.get_by_role("button", name="Biểu quyết và xác nhận").click()
-            await expect(page.get_by_text("2 phiếu được đổi bằng khóa mới")).to_be_visible()
+            await expect(page.get_by_text("1 phiếu được đổi bằng khóa mới")).to_be_visible()
             await expect(step).to_have_text("Trả lại để bổ sung")
 
             await page.goto("/cap-tren")

@@ -1,1 +1,1 @@
-"""Moments of one fictional session, played through the real law, for the web's mock and tests."""
+"""Moments of fictional sessions, played through the real law, for the web's mock and tests."""

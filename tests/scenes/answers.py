@@ -9,7 +9,8 @@ from pydantic_core import to_json
 
 from server.session.view.guest_screen import GuestScreen, guest_screen
 from server.session.view.models import MediaToken
-from tests.scenes import moments
+from tests.scenes import dossiers, moments
+from tests.scenes.board import board
 from tests.scenes.catalogue import SCENES
 from tests.scenes.cell import COMMITTEE_KEY, SEAL
 from tests.support.guests import NAMES
@@ -40,6 +41,9 @@ def answers() -> dict[str, Any]:
         "views": views,
         "logs": logs,
         "guest": screen_of_guest(),
+        "verdicts": dossiers.verdicts(),
+        "charts": dossiers.charts(),
+        "board": board(),
         "seal": public_part(SEAL),
         "witness": public_part(COMMITTEE_KEY),
     }

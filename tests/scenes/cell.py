@@ -83,10 +83,12 @@ EARLIER_TASK = TaskLine(
 SEAL, COMMITTEE_KEY = PrivateKey.generate(), PrivateKey.generate()
 
 
-def summons(**settings: Any) -> Convened:
-    """Returns the log's first event, for 20 official and 2 probationary members."""
+def summons(official: int = 20, **settings: Any) -> Convened:
+    """Returns the log's first event, for the official and 2 probationary members."""
     names = dict(enumerate(NAMES, 1))
-    first = convened(20, 2, items=AGENDA, seal=SEAL, names=names, tasks=(EARLIER_TASK,), **settings)
+    first = convened(
+        official, 2, items=AGENDA, seal=SEAL, names=names, tasks=(EARLIER_TASK,), **settings
+    )
     roster = (
         replace(line, title=TITLES.get(line.id, ""), honour=HONOURS.get(line.id, ""))
         for line in first.roster

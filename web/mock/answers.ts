@@ -10,10 +10,8 @@ import { issued, library } from './issued.ts';
 import { checks, keeping } from './archive.ts';
 import * as notebook from './member.ts';
 import * as desk from './desk.ts';
-import { board, dossier, rules } from './officer.ts';
-import { brokenVerdict, disputedVerdict, openVerdict, verdict } from './verdicts.ts';
+import { dossier, rules } from './officer.ts';
 import { disputedWitnesses, linkedStatement, witnesses } from './witnesses.ts';
-import { attendance } from './attendance.ts';
 import { chapters, openVote, recording } from './recording.ts';
 import { listedPaper, paperText, showings } from './papers.ts';
 import { privacyNotices } from './privacy.ts';
@@ -44,7 +42,7 @@ const plain: Record<string, () => unknown> = {
   ...desk.answers,
   ...told.answers,
   '/api/me/privacy': privacyNotices,
-  '/api/officer/board': board,
+  '/api/officer/board': () => scenes.board,
   '/api/officer/grants': grants,
   '/api/admin/grants': grants,
   '/api/admin/followers': followers,
@@ -54,12 +52,6 @@ const plain: Record<string, () => unknown> = {
 };
 
 const stages: Record<string, Stage> = { 'soan-thao': 'draft', 'da-be-mac': 'closed' };
-
-const verdicts: Record<string, () => unknown> = {
-  'khong-toan-ven': brokenVerdict,
-  'bao-sai': disputedVerdict,
-  'chua-kiem-het': openVerdict,
-};
 
 const bySession: Record<string, (id: string) => unknown> = {
   guests: () => ({ guests: [], items: [], mode: 'online', may_invite: true }),
@@ -74,18 +66,18 @@ const bySession: Record<string, (id: string) => unknown> = {
   'draft-sources': () => ({ sources: [] }),
   view: (id) => scenes.views[id],
   recording: (id) =>
-    id in verdicts
+    id in scenes.verdicts
       ? { ...recording(), marks: [] }
       : {
           ...recording(),
           showings: id === 'da-chieu' ? showings : [],
           counts: id === 'xem-bieu-quyet' ? [openVote()] : [],
         },
-  attendance,
+  attendance: (id) => scenes.charts[id] ?? scenes.charts.usual,
   chapters,
   films: () => ({ films: [] }),
-  verdict: (id) => (verdicts[id] ?? verdict)(),
-  answers: () => ({ ...verdict().answers, from_committee: true }),
+  verdict: (id) => scenes.verdicts[id] ?? scenes.verdicts.usual,
+  answers: () => ({ ...scenes.verdicts.usual.answers, from_committee: true }),
   explanations: () => ({ threads: [], petitions: [] }),
   witnesses: (id) => (id === 'bao-sai' ? disputedWitnesses() : witnesses()),
   figures: () => desk.history(1),

@@ -1,102 +1,6 @@
-/** Fictional cells and dossier of an upper committee, for looking at the screens without a server. Development and tests only. */
-import type {
-  CellBoard,
-  CellTile,
-  Dossier,
-  RuleListed,
-  RulesInForce,
-} from '../src/lib/api/types.ts';
+/** A fictional dossier and rules of an upper committee. Development and tests only. */
+import type { Dossier, RuleListed, RulesInForce } from '../src/lib/api/types.ts';
 import { at } from './clock.ts';
-import { brokenVerdict, verdict } from './verdicts.ts';
-
-const CELL_NAMES =
-  'Suối Trong,Gốc Đa,Trạm Y tế xã,Đồi Chè,Cầu Mây,Tiểu học xã,Đá Bạc,Nà Lúa,Hoa Ban,Công an xã,Lúa Mới,Nậm Sao,Đầu Suối,Quân sự xã,Ruộng Cao,Vườn Mận,Ngõ Trúc,Mầm non xã,Sương Mai,Cây Gạo,Hang Đá,Mái Đá,Bến Đò,Ao Sen,Núi Xanh,Thác Nhỏ,Đồng Mới,Khe Mây,Lưng Đồi,Chợ Cũ,Bờ Suối,Nậm Hoa,Nà Mận,Nà Gừng,Nà Bưởi,Pom Sao,Pom Mây,Huổi Trúc,Huổi Sim,Huổi Đào,Co Sim,Co Ngọc,Tà Mây,Tà Lanh,Xuân Lúa,Xuân Sao,Bình Mây,Hợp Sao,Nậm Lanh,Nậm Trúc,Pá Mận,Pá Lúa,Sim Tím,Rẫy Mới,THCS xã,HTX Chè,Cơ quan Đảng,Cơ quan xã,Chợ xã,Sao Mai'.split(
-    ',',
-  );
-
-export function board(): CellBoard {
-  const shown = tiles();
-  const fresh = shown.filter((tile) => tile.to_review);
-  const open = shown.filter((tile) => tile.state === 'late' || tile.state === 'returned');
-  return {
-    committee: 'Đảng ủy xã Mường Tha',
-    unsigned: [],
-    disputes: [
-      {
-        session_id: 'bao-sai',
-        peer_id: 'peer1',
-        cell_id: 'c20',
-        cell_name: 'Hang Đá',
-        starts_at: at('19:30:00'),
-        meets_at: at('19:30:00'),
-        count: 1,
-      },
-    ],
-    month: '12/2026',
-    updated_at: at('20:31:00'),
-    tiles: shown,
-    waiting: [...fresh, ...open],
-  };
-}
-
-function tiles(): CellTile[] {
-  return CELL_NAMES.map((name, index) => {
-    const state =
-      index < 4
-        ? 'late'
-        : index < 7
-          ? 'returned'
-          : index < 10
-            ? 'in_session'
-            : index < 19
-              ? 'due'
-              : 'reported';
-    const running = state === 'in_session';
-    const { answers, checked_at } = name === 'Cây Gạo' ? brokenVerdict() : verdict();
-    const { lawful, intact, witnesses } = answers!;
-    return {
-      cell_id: `c${index}`,
-      peer_id: 'peer1',
-      name,
-      state,
-      session_id: state === 'due' ? null : `s${index}`,
-      title: 'Sinh hoạt thường kỳ tháng 12',
-      starts_at: at('19:30:00'),
-      meets_at: at('19:30:00'),
-      present: running ? [16, 9, 12][index - 7]! : null,
-      base: running ? [20, 11, 12][index - 7]! : null,
-      needed: running ? 6 : null,
-      item: running
-        ? ['Mục 5: biểu quyết Nghị quyết', 'Mục 3: thảo luận đường liên bản', 'Mục 1: điểm danh'][
-            index - 7
-          ]!
-        : '',
-      stage: running ? 'items' : null,
-      recorder: running ? 'recording' : '',
-      arithmetic: index === 7 ? 'Tán thành 12, cần 11' : '',
-      month: null,
-      hours_late: state === 'late' ? [9, 6, 4, 2][index]! : 0,
-      number: state === 'reported' || state === 'returned' ? 'Số 05-BC/CB' : '',
-      results: [],
-      secret_vote: index === 7 ? 'running' : '',
-      to_review: name === 'Sao Mai' || name === 'Cây Gạo',
-      corrected: name === 'Cây Gạo',
-      received_at: state === 'reported' || state === 'returned' ? at('19:58:00') : null,
-      contact: state === 'late' ? 'Lò Thị Hoa' : '',
-      phone: state === 'late' ? '0912000111' : '',
-      signatures: '',
-      overdue: false,
-      broken_off: name === 'Mái Đá',
-      verdict: state === 'reported' ? { answers: [lawful, intact, witnesses], checked_at } : null,
-      installation: '',
-      has_reported: state === 'reported',
-      groups_awaited: null,
-      followed: name !== 'Chợ Cũ' && name !== 'Cầu Mây',
-      followers: name === 'Chợ Cũ' || name === 'Cầu Mây' ? ['Hà Thị Mến'] : [],
-      dossiers: [],
-    };
-  });
-}
 
 export function dossier(): Dossier {
   return {
@@ -176,7 +80,7 @@ export function rules(): RulesInForce {
     binding: false,
     limit: null,
     technical: false,
-    unconfirmed: Boolean(more.open_to) && !more.technical,
+    unconfirmed: false,
     ...more,
   });
   const own = { body_name: '', binding: false, inherited: false, yields: false, coming: false };
@@ -224,6 +128,7 @@ export function rules(): RulesInForce {
         effective_from: '2021-07-30',
         note: 'Đồng chí bị đình chỉ sinh hoạt, bị khởi tố, truy tố hoặc tạm giam: không gửi thông báo triệu tập, không điểm danh.',
         open_to: 'confirmation',
+        unconfirmed: true,
       }),
       rule({
         key: 'quorum.attendance_floor',
@@ -231,6 +136,7 @@ export function rules(): RulesInForce {
         source: 'không thấy quy định cho sinh hoạt thường kỳ',
         note: 'Tỷ lệ dự họp tối thiểu do cấp ủy đặt thêm, ví dụ 2/3; để trống là không đặt.',
         open_to: 'share',
+        unconfirmed: true,
       }),
       rule({
         key: 'online.secret_ballot_allowed',
@@ -238,6 +144,7 @@ export function rules(): RulesInForce {
         words: 'không',
         note: 'Có được bỏ phiếu kín qua mạng không? Chưa thấy quy định nào cho phép.',
         open_to: 'one',
+        unconfirmed: true,
       }),
       rule({
         key: 'online.paper_only',
@@ -245,6 +152,7 @@ export function rules(): RulesInForce {
         words: 'xếp loại đảng viên',
         note: 'Việc vẫn phải dùng phiếu giấy, kể cả khi đã cho phép bỏ phiếu kín trên máy.',
         open_to: 'several',
+        unconfirmed: true,
         choices: [{ value: 'classify_member', words: 'xếp loại đảng viên' }],
       }),
       rule({
@@ -283,6 +191,7 @@ export function rules(): RulesInForce {
         source: 'mặc định thận trọng; chưa thấy danh mục',
         note: 'Nội dung không đưa ra họp trực tuyến.',
         open_to: 'several',
+        unconfirmed: true,
         choices: [
           { value: 'congress', words: 'đại hội' },
           { value: 'discipline', words: 'kỷ luật' },

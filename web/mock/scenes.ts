@@ -1,18 +1,31 @@
 /** What the real server's code answers in each scene. `npm run scenes` writes the file. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { EventHeader, GuestScreen, SessionView } from '../src/lib/api/types.ts';
+import type { components } from '../src/lib/api/schema.ts';
+import type {
+  CellBoard,
+  EventHeader,
+  GuestScreen,
+  SessionView,
+  Verdict,
+} from '../src/lib/api/types.ts';
 
 interface PublicKey {
   key_id: string;
   spki: string;
 }
 
+/** By a session's id. Any other session gets the usual one. */
+type BySession<T> = Record<string, T> & { usual: T };
+
 interface Scenes {
   views: Record<string, SessionView>;
   /** Of the scenes whose log a page can verify. */
   logs: Record<string, EventHeader[]>;
   guest: GuestScreen;
+  verdicts: BySession<Verdict>;
+  charts: BySession<components['schemas']['AttendanceChart']>;
+  board: CellBoard;
   seal: PublicKey;
   witness: PublicKey;
 }

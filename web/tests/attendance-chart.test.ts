@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { mount, unmount } from 'svelte';
 import { expect, test } from 'vitest';
-import { attendance } from '../mock/attendance';
+import { scenes } from '../mock/scenes';
 import { momentAt, type Chart } from '../src/features/recordings/attendance/chart';
 import { Axis } from '../src/features/recordings/attendance/labels';
 import Track from '../src/features/recordings/attendance/Track.svelte';
@@ -28,7 +28,7 @@ test('a label never lies over another gap', () => {
 
 /** A vote of 12 members: one never came, one drops out for good, and three for a moment. */
 function voteWithGaps(): Chart {
-  const chart = attendance('hop');
+  const chart = scenes.charts.usual;
   const span = (from: number, to: number) => ({ start_ms: from * 1000, end_ms: to * 1000 });
   const member = (name: string, from: number, to: number, missed = '') => ({
     ...chart.members[0]!,

@@ -2,7 +2,7 @@
 /** The rows, cards and next step of the officer's month, and a cell's twelve months. */
 import { expect, test } from 'vitest';
 import { history } from '../mock/desk';
-import { board } from '../mock/officer';
+import { scenes } from '../mock/scenes';
 import { lastTwelveMonths } from '../src/features/oversight/desk/year';
 import { reasonText } from '../src/features/oversight/portal/row-texts';
 import {
@@ -15,27 +15,26 @@ import {
 } from '../src/features/oversight/portal/rows';
 import type { CellTile } from '../src/lib/api/types';
 
+const { board } = scenes;
 const MONTH = '12/2026';
 const tile = (changes: Partial<CellTile>): CellTile => ({
-  ...board().tiles[1]!,
+  ...board.tiles.find(({ session_id }) => session_id === 's1')!,
+  stage: null,
+  month: null,
   starts_at: '2026-12-20T12:00:00Z',
   meets_at: '2026-12-20T12:00:00Z',
   ...changes,
 });
 const boardOf = (tiles: CellTile[], waiting: CellTile[] = []) => ({
-  ...board(),
+  ...board,
   disputes: [],
   tiles,
   waiting,
 });
 
 test('sixty cells get one row each, urgent first, under three cards of different kinds', () => {
-  const { cells, sessions } = monthRows(board(), [], MONTH);
-  expect(cells.map((row) => row.name).sort()).toEqual(
-    board()
-      .tiles.map(({ name }) => name)
-      .sort(),
-  );
+  const { cells, sessions } = monthRows(board, [], MONTH);
+  expect(cells.map((row) => row.name).sort()).toEqual(board.tiles.map(({ name }) => name).sort());
   expect([...new Set(cells.map((row) => row.status))].join(' ')).toBe(
     'disputed late in_session received returned due accepted',
   );
@@ -186,5 +185,5 @@ test("a round's row has all groups' attendance and the worst answer", () => {
 });
 
 test('after a decision, a disputed dossier is next, then a broken one', () => {
-  expect(pendingRows(board()).map(({ name }) => name)).toEqual(['Hang Đá', 'Cây Gạo', 'Sao Mai']);
+  expect(pendingRows(board).map(({ name }) => name)).toEqual(['Hang Đá', 'Cây Gạo', 'Sao Mai']);
 });
