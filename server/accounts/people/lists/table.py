@@ -413,7 +413,8 @@ def _read_row(
     other_values = []
     for column, value in zip(fields, row, strict=False):
         original_value = value.strip()
-        value = to_unicode(original_value, font) if font else original_value
+        is_name = column in ("name", "family", "given")
+        value = to_unicode(original_value, font, names=is_name) if font else original_value
         if column is None:
             other_values.append(value)
         elif column == "left":
@@ -423,7 +424,7 @@ def _read_row(
             other_values.append(value)
         else:
             cells[column] = value
-            if value != original_value and column in ("name", "family", "given"):
+            if value != original_value and is_name:
                 samples.append((original_value, value))
     has_extra_values = any(value.strip() for value in row[len(fields) :])
     return Row(line, cells, tuple(value for value in other_values if value), has_extra_values)

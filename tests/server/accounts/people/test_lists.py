@@ -10,10 +10,10 @@ from typing import Any
 import pytest
 
 from server.accounts.people.lists.legacy_fonts import from_tcvn3, from_vni
-from server.accounts.people.lists.organisation import Organisation
+from server.accounts.people.lists.organisation import Organisation, read_organisation
 from server.store.accounts.people import grant_role
 from tests.support.desk import Desk
-from tests.support.member_lists import findings, load, read
+from tests.support.member_lists import TODAY, findings, load, read
 
 PEOPLE = [
     ("Lường Văn Hòa", "0900000401", "official"),
@@ -211,6 +211,13 @@ def test_legacy_encoding_is_converted_with_warning(source: str | bytes, shown: s
     assert people(reading) == PEOPLE
     (guess,) = guesses(reading)
     assert shown in guess
+
+
+def test_tcvn3_gets_capitals_only_in_names_of_people() -> None:
+    rows = [[*FORM, "chi bộ"], ["cµ thÞ thóy", "0900000402", "ct", "Chi bé b¶n Nµ Lóa"]]
+    reading = read_organisation(written(rows).encode(), TODAY, None)
+    assert "Chi bộ bản Nà Lúa" in repr(reading.places)
+    assert people(reading) == [PEOPLE[1]]
 
 
 def test_vni_and_tcvn3_conversion_covers_all_vietnamese_letters() -> None:
