@@ -22,7 +22,7 @@ def record_reply(
     entered_by: str = "",
 ) -> None:
     reason = one_line(body.reason)
-    if len(reason) > 500 or (not body.coming and len(reason) < 3):
+    if len(reason) > 500 or not (body.coming or reason):
         raise BadInput("absence_reason")
     if store.lock_session(conn, session_id) not in BEFORE_ROLL:
         raise Conflict("too_late_to_reply")

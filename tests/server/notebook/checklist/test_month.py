@@ -215,6 +215,7 @@ async def test_absence_entered_on_members_behalf_records_who_entered_it(cell: Ce
         await enter(cell.members[4].id, " ")
     with pytest.raises(NotFound):
         await enter("stranger", "Ốm nặng")
+    assert (await enter(cell.members[4].id, "Ốm")).requests[0].reason == "Ốm"
     (request,) = (await enter(cell.members[4].id, "<b>Ốm</b>")).requests
     assert (request.reason, request.entered_by) == ("<b>Ốm</b>", cell.members[0].name)
     reply, _, (notice,) = await seen_by(cell, 4)
