@@ -5,7 +5,6 @@ That release wrote the logs, and computed the digests and the colours. All peopl
 
 import json
 import re
-import tarfile
 from pathlib import Path
 
 import pytest
@@ -16,31 +15,25 @@ from server.session.law.replay import replay_findings
 from server.session.log.received import parse_log_entries
 from server.session.record.record import SessionRecord
 from server.verify.answers import Outside
-from tests.releases.digests import digests_of
+from tests.releases.digests import FOLDER, digests_of, released_log
 from tests.server.verify.answering import answers_to_log
 
-FOLDER = Path(__file__).parent / "wording"
 RELEASED = json.loads((FOLDER / "4-digests.json").read_text())
-
-
-def log_of(name: str) -> bytes:
-    with tarfile.open(FOLDER / "4-logs.tar.xz") as archive:
-        return archive.extractfile(f"{name}.jsonl").read()
 
 
 @pytest.mark.parametrize("name", RELEASED)
 def test_documents_keep_their_bytes(name: str) -> None:
-    assert digests_of(log_of(name)) == RELEASED[name]["documents"]
+    assert digests_of(released_log(4, name)) == RELEASED[name]["documents"]
 
 
 @pytest.mark.parametrize("name", RELEASED)
 def test_law_still_accepts_the_log(name: str) -> None:
-    assert [finding.level for finding in replay_findings(log_of(name))] == ["ok"]
+    assert [finding.level for finding in replay_findings(released_log(4, name))] == ["ok"]
 
 
 @pytest.mark.parametrize("name", [name for name in RELEASED if "lawful" in RELEASED[name]])
 def test_first_answer_keeps_its_colour(name: str) -> None:
-    log = log_of(name)
+    log = released_log(4, name)
     record = SessionRecord(fold_history(parse_log_entries(log)).state)
     outside = Outside(grounds=list(record_grounds(record)), asked=True)
     assert answers_to_log(log, outside).lawful.tone == RELEASED[name]["lawful"]

@@ -12,7 +12,7 @@ from voting.kinds import ONE_ROOM, REHEARSAL, LoggedKind
 
 # A session is held, written up and judged by the versions that were current at its convening.
 LAW = 6  # increase when the law becomes stricter: see `Convened.under_law`
-WORDING = 5  # increase when a sentence of the log or documents changes: see base.texts
+WORDING = 6  # increase when a sentence of the log or documents changes: see base.texts
 IMPLIED_WORDING = 1  # of a log that names none
 
 SessionMode = Literal["online", "hybrid", "in_room"]
