@@ -502,6 +502,7 @@ ENTRY_SHAPES: Mapping[str, Shape] = {
     "paper-shown": {"document": str, "page": NUMBER, "block?": nullable(NUMBER), "mark?": str},
     "petition-made": {"id": str, "person": nullable(str), "text": str},
     "petition-withdrawn": {"petition": str},
+    "presentation-struck": {"item": str},
     "readmitted": {"person": str},
     "recess-begun": {},
     "recorder-changed": {
@@ -602,6 +603,8 @@ ENTRY_SHAPES: Mapping[str, Shape] = {
     "task-withdrawn": {"task": str},
     "telephone-ballot": {"person": str, "call": str, "motion": str, "choice": one_of(*Choice)},
     "telephones-held": {"held": bool},
+    "text-prepared": {"item": str, "parts": [_PART]},
+    "text-presented": {"item": str, "person": str, "parts": [_PART]},
     "transcript-made": {"sha256": str, "utterances": NUMBER, "recogniser": str},
     "vote-announced": {
         "motion": str,

@@ -16,6 +16,7 @@ from tests.stories.truth import true_facts
 
 AFTER_SEALING = "It follows the sealed documents, which are all that a story compares."
 ONLY_A_DELAY = "It only delays an ending, and no document tells of it. See test_idle_close.py."
+NO_TEXTS = "No item of a story has a text."
 ENTRIES_LEFT_OUT = {
     "kept-open": ONLY_A_DELAY,
     "recording-gap": "It comes from the recording's files. tests/honest has a model of them.",
@@ -27,8 +28,16 @@ ENTRIES_LEFT_OUT = {
     "report-received": AFTER_SEALING,
     "report-reviewed": AFTER_SEALING,
     "report-corrected": AFTER_SEALING,
+    "text-prepared": NO_TEXTS,
+    "text-presented": NO_TEXTS,
+    "presentation-struck": NO_TEXTS,
 }
-COMMANDS_LEFT_OUT = {"keep-open": ONLY_A_DELAY, "correct-report": AFTER_SEALING}
+COMMANDS_LEFT_OUT = {
+    "keep-open": ONLY_A_DELAY,
+    "correct-report": AFTER_SEALING,
+    "present-text": NO_TEXTS,
+    "strike-presentation": NO_TEXTS,
+}
 
 
 @cache

@@ -41,6 +41,10 @@ def _minutes_passages(state: State) -> Iterator[Passage]:
     for item in state.items.values():
         yield Passage("minutes", item.line.title, item.started_at or end)
         yield Passage("conclusion", item.conclusion, item.ended_at or end)
+    for key, presentation in state.presentations.items():
+        at = state.items[key].started_at or end
+        presenter = state.name(presentation.person)
+        yield from (Passage("minutes", part.text, at, presenter) for part in presentation.parts)
     for note in state.notes:
         kind = _NOTES.get(note.kind, "opinion")
         was_read_out = one_line(note.text).rstrip(".").casefold() in read

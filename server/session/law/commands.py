@@ -52,6 +52,7 @@ from server.session.law.context import (
 )
 from server.session.law.draft_commands import DRAFT_LAWS
 from server.session.law.draft_votes import require_no_draft_warning
+from server.session.law.item_texts import TEXT_LAWS
 from server.session.law.missing_draft import require_no_missing_draft
 from server.session.law.refusal import Unlawful
 from server.session.log import events
@@ -252,6 +253,7 @@ LAWS = law_table(
             needs=Needs.QUORUM,
             undo="postpone-item",
         ),
+        **TEXT_LAWS,
         "show-paper": Law(
             _CHAIR,
             showing.STAGES,

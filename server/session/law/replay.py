@@ -26,6 +26,7 @@ from server.session.law.context import CommandContext, Events, ExternalFacts, Re
 from server.session.law.convened import amend_summons, require_convenable, require_fit_month
 from server.session.law.draft_commands import about_drafts, unlawful_circulation
 from server.session.law.draft_comments import logged_comments
+from server.session.law.item_texts import unlawful_preparation
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import Command, minimum_lengths
 from server.session.law.secrets import secret_item_of
@@ -53,6 +54,7 @@ _NO_COMMAND = (
     log_events.DocumentWithdrawn,
     log_events.DraftRevised,
     log_events.DraftWithdrawn,
+    log_events.TextPrepared,
     log_events.Abandoned,
 )
 
@@ -113,7 +115,7 @@ def find_breaches(session: str, log: Sequence[LoggedEvent]) -> Iterator[Breach]:
                 reason := _refusal(amend_summons, state, entry.actor, entry.event)
             ):
                 yield Breach(entry.seq, entry.event.TYPE, reason)
-            if reason := unlawful_circulation(state, entry):
+            if reason := unlawful_circulation(state, entry) or unlawful_preparation(state, entry):
                 yield Breach(entry.seq, entry.event.TYPE, reason)
             state = apply(state, entry)
             if isinstance(entry.event, log_events.Rescheduled) and (

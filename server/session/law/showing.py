@@ -57,8 +57,10 @@ def put_paper_away(context: CommandContext) -> Events:
 def opening_paper(state: State, item: AgendaLine) -> Events:
     """Returns the event that shows an agenda item's first attachment when the item starts.
 
-    A vote or a draft has its own text, and a paper about people is shown only on purpose.
+    A vote, a draft or the item's text comes first. A paper about people is shown only on purpose.
     """
+    if item.id in state.texts:
+        return []
     # Before law 2, no attachment was shown automatically.
     if not state.convened.under_law(2) or item.kind == "vote" or state.draft_of(item.id):
         return []

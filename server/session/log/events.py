@@ -23,6 +23,7 @@ from server.session.log.events_people import *
 from server.session.log.events_record import *
 from server.session.log.events_sittings import *
 from server.session.log.events_telephone import *
+from server.session.log.events_texts import *
 from server.session.log.events_votes import *
 from server.session.log.events_work import *
 
@@ -43,6 +44,7 @@ Event = (
     | RecordEvent
     | ShowingEvent
     | TelephoneEvent
+    | TextEvent
     | VoteEvent
 )
 

@@ -23,6 +23,7 @@ from server.session.log.fold_items import apply_showing_event, put_away_if_over
 from server.session.log.fold_people import amended
 from server.session.log.fold_sites import apply_site_event, update_single_hall, update_sites
 from server.session.log.fold_telephone import apply_telephone_event, update_calls
+from server.session.log.fold_texts import apply_text_event
 from server.session.log.stages import Stage, checked_transition
 from server.session.log.state import (
     AttachmentWithdrawal,
@@ -160,6 +161,7 @@ def _dispatch_event(state: State, logged: LoggedEvent) -> State:
         apply_showing_event,
         apply_telephone_event,
         apply_site_event,
+        apply_text_event,
     ):
         if (new_state := apply_event(state, logged)) is not None:
             return new_state

@@ -28,6 +28,7 @@ _NO_STEP = (
     events.MessageSaid,
     events.PaperShown,
     events.ServerRestarted,
+    events.TextPrepared,
 )
 
 

@@ -43,6 +43,7 @@ from server.session.log.events import (
     SummonsAmended,
 )
 from server.session.log.history import BRIEF, History
+from server.session.log.item_texts import ItemText, Presentation
 from server.session.log.site_state import SiteOutage
 from server.session.log.stages import Stage
 from server.session.log.typists import TextKey, Typist
@@ -567,6 +568,8 @@ class State:
     microphone_mutes: tuple[tuple[str, datetime], ...] = ()  # whom the chair muted, and when
     motions: Mapping[str, Motion] = field(default_factory=dict)
     drafts: Mapping[str, Draft] = field(default_factory=dict)  # by item; withdrawn ones too
+    texts: Mapping[str, ItemText] = field(default_factory=dict)  # by item
+    presentations: Mapping[str, Presentation] = field(default_factory=dict)  # by item
     recorder: Recorder = field(default_factory=Recorder)
     guests: Mapping[str, Guest] = field(default_factory=dict)
     sites: Mapping[str, SiteNamed] = field(default_factory=dict)  # without the main one

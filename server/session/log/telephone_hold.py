@@ -51,6 +51,8 @@ def items_on_record(state: State) -> set[str]:
         match step.event:
             case events.NoteAdded(item=item):  # it may have been struck since
                 items.add(item)
+            case events.TextPresented(item):
+                items.add(item)
             case events.ItemFinished(item, conclusion) if conclusion:
                 items.add(item)
             case events.MotionProposed(item=item, text=text):

@@ -41,7 +41,7 @@ _UNPRINTED = (
     *(events.BallotCast, events.BoxBallot, events.HandEntered, events.HandStruck),
     *(events.SlipShown, events.SlipHidden, events.BoxShare, events.SheetPhotographed),
     *(events.CountConfirmed, events.DeviceCertified, events.CommentsReceived),
-    *(events.MessageSaid, events.MinutesRead),
+    *(events.MessageSaid, events.MinutesRead, events.TextPrepared),
 )
 _ATTENDANCE = (events.CheckedIn, events.SummonsAmended)  # a line is printed, not their payload
 
@@ -116,6 +116,8 @@ def _document_bytes(event: Event, body: str, members: int) -> int:
             return _LINE_BYTES
         case events.VoteOpened():
             return _VOTE_BYTES + _VOTER_BYTES * members
+        case events.TextPresented(parts=parts):
+            return _printed_bytes(body) + _LINE_BYTES * len(parts)
         case events.MotionProposed(text=text):
             return _printed_bytes(body) + _MOTION_COPIES * len(text.encode())
         case _:

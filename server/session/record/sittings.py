@@ -185,6 +185,8 @@ def _own_leads(state: State) -> Iterator[tuple[str, timedelta]]:
         if state.convened.under_law(4):  # members get no paper before the summons
             sent_at = max(sent_at, state.convened_at)
         yield attachment.sha256, state.starts_at - sent_at
+    for text in state.texts.values():
+        yield text.hash, state.starts_at - text.sent_at
 
 
 def sitting_of(record: SessionRecord, numbers: Sequence[tuple[str, int]]) -> Sitting:

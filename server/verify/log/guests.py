@@ -18,7 +18,7 @@ from server.verify.log.laws import under_law
 # The only entries whose `person` may be a guest.
 SPEECH_ENTRY_TYPES = (
     *("floor-asked", "floor-withdrawn", "floor-given", "floor-ended"),
-    *("hand-lowered", "muted", "note-added"),
+    *("hand-lowered", "muted", "note-added", "text-presented"),
 )
 
 

@@ -12,6 +12,7 @@ from server.verify.log.box_reader import CELL, COMMITTEE
 from server.verify.log.drafts import DraftChecker
 from server.verify.log.guests import SPEECH_ENTRY_TYPES, GuestList
 from server.verify.log.idleness import IdlenessChecker
+from server.verify.log.item_texts import TEXT_ENTRY_TYPES
 from server.verify.log.laws import under_law
 from server.verify.log.people import AttendanceChecker
 from server.verify.log.vacancy import BEFORE_OPENING, ChairVacancyChecker
@@ -135,7 +136,7 @@ class ProcedureChecker:
         self.blind = (
             self.blind or kind in _FOLLOWED or kind in _MOVES or kind in tasks.WORK_ENTRY_TYPES
         )
-        self.blind = self.blind or self.drafts.needs(kind)
+        self.blind = self.blind or self.drafts.needs(kind) or kind in TEXT_ENTRY_TYPES
         self.blind = self.blind or (self.guests.may_speak and kind.startswith("guest-"))
         self.vouching_known = self.vouching_known and kind != "vouched"
         if kind in ("paper-shown", "paper-put-away"):
@@ -246,6 +247,8 @@ class ProcedureChecker:
             return _STRANGER
         if entry.type in tasks.WORK_ENTRY_TYPES:
             return self.work.contradiction(entry, data, self.current)
+        if entry.type in TEXT_ENTRY_TYPES:
+            return self.work.texts.contradiction(entry, data)
         is_voting = any(stage in ("open", "closed") for stage in self.votes.values())
         match entry.type:
             case "convened" | "rescheduled" if data.get("eligibility") and not self.one_room:

@@ -14,6 +14,7 @@ from server.verify.guard import checking, not_checked
 from server.verify.log import tasks
 from server.verify.log.amendments import AMENDED, amendment_note
 from server.verify.log.drafts import DRAFT_ENTRY_TYPES
+from server.verify.log.item_texts import TEXT_ENTRY_TYPES
 from server.verify.log.laws import under_law
 from server.verify.log.people import AttendanceChecker, report_passkey_alone, report_single_sign_on
 from server.verify.log.procedure import ProcedureChecker
@@ -28,7 +29,7 @@ from voting.rules import RuleSet, rules_of_log
 from voting.signing import PublicKey
 
 # Entry types whose content affects nothing that is recomputed here.
-UNCOUNTED = (tasks.WORK_ENTRY_TYPES | DRAFT_ENTRY_TYPES).union(
+UNCOUNTED = (tasks.WORK_ENTRY_TYPES | DRAFT_ENTRY_TYPES | TEXT_ENTRY_TYPES).union(
     """document-added document-withdrawn waiting-opened secretary-named vouched
     agenda-approved item-started item-finished item-postponed floor-asked floor-withdrawn
     floor-given floor-ended muted note-added vote-extended objection-raised chat-allowed

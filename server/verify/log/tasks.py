@@ -8,6 +8,7 @@ from typing import Any
 
 from server.verify.catalogue import phrase
 from server.verify.chain import VIETNAM, VerifiedEntry
+from server.verify.log.item_texts import TextChecker
 from server.verify.log.laws import under_law
 from server.verify.log.people import AttendanceChecker
 from server.verify.log.sittings import EarlierSittings
@@ -41,6 +42,7 @@ class WorkChecker:
         self.is_strict = under_law(first, 4)
         self.brought = {row["id"]: row["due"] for row in first.get("tasks", ())}
         self.papers = {row["id"]: row for row in first["documents"]}
+        self.texts = TextChecker(first)  # they count as papers
         self.earlier = EarlierSittings(first)
         self.outcomes: dict[str, str] = {}
         self.entered = Counter[str]()
@@ -153,6 +155,9 @@ class WorkChecker:
                 uploaded_at = parse_log_time(paper["uploaded_at"])
                 sent_at = max(uploaded_at, self.summoned_at or uploaded_at)
                 leads.append(self.vacancy.starts_at - sent_at)
+        for text in self.texts.prepared.values():
+            if text.hash not in earlier_leads:
+                leads.append(self.vacancy.starts_at - text.sent_at)
         least_lead = timedelta(days=self.vacancy.rules.number("materials.lead_days"))
         # A late summons without attachments counts as one late paper.
         if not leads and self.summoned_at and under_law(self.summons, 5):
@@ -172,6 +177,7 @@ class WorkChecker:
 
     def follow(self, entry: VerifiedEntry, data: Data) -> None:
         self.time.follow(entry, self.roll.people)
+        self.texts.follow(entry, data)
         self._follow_conclusion(entry)
         if under_law(self.summons, 5):  # whoever the minutes quote counts as a speaker
             self._follow_quotation(entry, data)

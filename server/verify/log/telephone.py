@@ -51,7 +51,7 @@ class BarredMatters:
         """Returns the items to which this entry adds something that the summons lacks."""
         item = str(data.get("item"))
         match kind:
-            case "note-added" | "draft-revised":
+            case "note-added" | "draft-revised" | "text-presented":
                 return {item}
             case "item-finished" if data.get("conclusion"):
                 return {item}

@@ -125,6 +125,8 @@ BODIES: dict[str, tuple[str, ...]] = {
 }
 NOT_BY_CHANCE = {
     *DRAFT_LAWS,  # drafts have random debates of their own
+    "present-text",
+    "strike-presentation",
     "answer-guest",
     "explain-absence",
     "admit-call",

@@ -11,6 +11,7 @@ from tests.support.ballot_box import APPROVE, disciplined
 from tests.support.callers import called
 from tests.support.drafting import debated
 from tests.support.hall import classified
+from tests.support.item_texts import at_text
 from tests.support.meeting import Meeting, at_vote, convened
 from tests.support.sites import at_three_sites
 from tests.support.working import BROUGHT, worked
@@ -117,6 +118,12 @@ def corrected() -> Meeting:
     return m.give("p01", "add-item", title="Sửa cầu treo", agreed=True)
 
 
+def presented_twice() -> Meeting:
+    m = at_text().give("p03", "present-text", item="i1", person="p04")
+    m.give("p03", "strike-presentation", item="i1")
+    return m.give("p03", "present-text", item="i1", person="p02")
+
+
 def voted_secretly() -> Meeting:
     m = disciplined()
     m.on_devices(*[APPROVE] * 4)
@@ -129,4 +136,5 @@ def sessions() -> tuple[tuple[Entry, ...], ...]:
     put_off = begun().give("p01", "adjourn", reason="Mất điện", until=LATER)
     broken_off = begun().give("p01", "abandon", reason="Không còn ai")
     held = (reported(), put_off, broken_off, worked(), classified(), debated(), voted_secretly())
-    return tuple(tuple(m.entries) for m in (*held, corrected(), called(), at_three_sites()))
+    others = (corrected(), called(), at_three_sites(), presented_twice())
+    return tuple(tuple(m.entries) for m in (*held, *others))

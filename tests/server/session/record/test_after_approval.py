@@ -118,6 +118,7 @@ def test_every_command_that_can_follow_the_approval_is_tried():
         *("check-in", "admit-call", "note-standing"),  # inside attend, join and suspend
         *("cast-ballot", "show-slip", "hide-slip", "enter-hand", "enter-hands", "object"),  # votes
         *("reopen-item", "read-minutes", "agree-minutes"),  # replace the approval
+        *("present-text", "strike-presentation"),  # refused after the approval
         *("close", "abandon", "adjourn", "end-leaderless"),
     }
 

@@ -1,0 +1,81 @@
+"""An item's text is prepared until the item starts, and enters the record only as presented."""
+
+from dataclasses import replace
+from datetime import timedelta
+
+from server.documents.search.log_passages import passages_of
+from server.session.law.replay import find_breaches
+from server.session.log import events
+from server.session.log.resolution import MAX_PART, Part
+from server.session.record.sittings import paper_leads
+from tests.support.item_texts import REPORT, at_text, prepare
+from tests.support.meeting import AGENDA, Meeting, convened, meeting, refusal_code
+
+OTHER = (Part("a", "paragraph", "Bản đã cày ải 20 ha ruộng.", label=""),)
+
+
+def breaches(m: Meeting) -> list[str]:
+    log = [entry.logged() for entry in m.entries]
+    return [breach.type for breach in find_breaches(m.state.session, log)]
+
+
+def test_text_is_final_once_its_item_has_started() -> None:
+    m = prepare(at_text(), OTHER, "i2")
+    assert refusal_code(prepare, m, OTHER) == "item_text_final"
+    m.give("p01", "postpone-item", item="i1", reason="Thiếu số liệu")
+    assert refusal_code(prepare, m, ()) == "item_text_final"
+    assert (m.state.texts["i1"].parts, m.state.texts["i2"].parts) == (REPORT, OTHER)
+    assert breaches(m) == []
+
+
+def test_secret_item_older_law_and_overlong_paragraph_take_no_text() -> None:
+    secret = (replace(AGENDA[0], contents=("state_secret",)),)
+    assert refusal_code(prepare, meeting(items=secret, mode="in_room")) == "secret_words"
+    assert refusal_code(prepare, Meeting(replace(convened(), law=5))) == "item_text_too_new"
+    long = (Part("a", "paragraph", "a" * (MAX_PART + 1)),)
+    assert refusal_code(prepare, meeting(), long) == "draft_row_too_long"
+
+
+def test_only_the_press_enters_the_shown_text_and_it_can_be_struck() -> None:
+    m = prepare(at_text(), OTHER, "i2")
+    assert m.state.presentations == {}
+    assert m.refused("p03", "present-text", item="i2", person="p04").code == "item_text_not_shown"
+    assert (
+        m.refused("p04", "present-text", item="i1", person="p04").code == "not_chair_or_secretary"
+    )
+    m.give("p03", "present-text", item="i1", person="p04")
+    assert m.entries[-1].logged().event == events.TextPresented("i1", "p04", REPORT)
+    found = {(passage.text, passage.name) for passage in passages_of(m.state, [])}
+    assert ("Sửa mương đầu bản.", "Đảng viên 04") in found
+    assert OTHER[0].text not in dict(found)
+    m.give("p03", "strike-presentation", item="i1")
+    assert m.state.presentations == {}
+    assert breaches(m) == []
+
+
+def test_member_who_never_came_presents_nothing() -> None:
+    present = ("p01", "p02", "p03", "p04", "p05")
+    m = prepare(meeting()).gather(*present).open().roll_call(*present).to_items().item("i1")
+    assert m.refused("p03", "present-text", item="i1", person="p06").code == "not_checked_in"
+
+
+def test_approved_minutes_take_no_presentation() -> None:
+    m = prepare(meeting(items=AGENDA[:1])).gather().open().roll_call().to_items().item("i1")
+    m.give("p01", "finish-item", item="i1").give("p01", "conclude", text="Nhất trí.")
+    m.give("p01", "read-minutes").give("p01", "agree-minutes", minutes_hash=m.state.minutes_hash)
+    refusal = m.refused("p03", "present-text", item="i1", person="p04")
+    assert refusal.code == "item_text_after_approval"
+
+
+def test_replay_finds_a_text_that_was_changed_after_the_start() -> None:
+    m = at_text()
+    m.append([events.TextPrepared("i1", OTHER)], "p01")
+    assert breaches(m) == ["text-prepared"]
+
+
+def test_text_counts_as_a_paper_from_its_first_version() -> None:
+    m = meeting()
+    lead = m.state.starts_at - m.now
+    prepare(prepare(m).wait(3600), OTHER)
+    assert [abs(each - lead) < timedelta(minutes=1) for each in paper_leads(m.state)] == [True]
+    assert paper_leads(prepare(m, ()).state) == []
