@@ -1,13 +1,7 @@
-"""Links each opinion and conclusion in the minutes to the speech that it reports. Pure.
+"""Links each opinion and conclusion in the minutes to the turn that it reports. Pure."""
 
-The links come from the log's turns and from the times at which the recorder heard each microphone,
-so they need no speech model. Spans are in epoch milliseconds.
-"""
-
-import math
-from collections import defaultdict
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
 from datetime import datetime
 from itertools import pairwise
 
@@ -15,15 +9,14 @@ from recording.playback import Timeline
 from server.base.times import epoch_ms
 from server.meeting.live.context import person_of
 from server.recordings.clock import RecordingClock
-from server.recordings.drops import is_late_track
-from server.recordings.models import MAX_SPEECH_GAP_MS, LineKind, MinutesLine
-from server.session.law.context import ROOM
+from server.recordings.models import LineKind, MinutesLine
+from server.recordings.turns import SpokenTurn, session_turns, speech_by_microphone, was_in_room
 from server.session.log import events
 from server.session.log.history import Step
-from server.session.log.state import Attendance, Place, State
-from server.verify.log.session_times import Span, clip_spans, merge_spans
+from server.session.log.state import Attendance, State
+from server.verify.log.session_times import Span, clip_spans
 
-MIN_SPEECH_MS = 1500  # a shorter sound is not taken for the start of a speech
+MIN_FULL_TURN_MS = 15_000  # a shorter turn without the floor may be only a remark
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,10 +29,17 @@ class _Entry:
     is_written: bool = False  # its author gave it in writing
 
 
+@dataclass(frozen=True, slots=True)
+class _Link:
+    entry: _Entry
+    turn: SpokenTurn
+
+
 def minutes_lines(state: State, timeline: Timeline) -> list[MinutesLine]:
     """Returns the lines in the order in which they were spoken."""
     linker = _Linker(state, timeline)
-    return sorted(map(linker.line, _entries(state)), key=lambda line: line.at_ms)
+    entries = sorted(_entries(state), key=lambda entry: entry.at)
+    return sorted(map(linker.line, entries), key=lambda line: line.at_ms)
 
 
 def _entries(state: State) -> Iterator[_Entry]:
@@ -77,17 +77,24 @@ class _Linker:
         self._state = state
         self._timeline = timeline
         self._clock = RecordingClock(timeline.start_ms, timeline.end_ms)
-        self._speech = _speech_by_person(timeline)
+        self._speech = speech_by_microphone(timeline)
+        self._turns = session_turns(state, timeline)
+        self._links: list[_Link] = []
 
     def line(self, entry: _Entry) -> MinutesLine:
+        """Takes the entries in the order of writing, since each limits what later ones report."""
         periods = self._item_periods(entry.item)
-        is_in_room = self._was_in_room(entry.person, periods)
-        microphones = [entry.person, ROOM] if is_in_room else [entry.person]
-        all_speech = merge_spans(span for one in microphones for span in self._speech.get(one, ()))
-        speech = [span for period in periods for span in clip_spans(all_speech, *period)]
+        is_in_room = was_in_room(self._state, entry.person, periods)
+        own_speech = self._speech.get(entry.person or "", [])
+        speech = [span for period in periods for span in clip_spans(own_speech, *period)]
         is_spoken = entry.person is not None and not entry.is_written
-        span = self._reported_span(entry, speech) if is_spoken else None
         is_opinion = is_spoken and entry.kind != "conclusion"
+        span: Span | None = None
+        if is_spoken and (turn := self._reported_turn(entry, is_in_room)):
+            self._links.append(_Link(entry, turn))
+            span = turn.start_ms, turn.end_ms
+        elif is_opinion:  # a word of agreement is too short for a turn
+            span = _last_begun(speech, epoch_ms(entry.at))
         lacks_speech = is_opinion and not is_in_room and not speech
         return MinutesLine(
             kind=entry.kind,
@@ -121,60 +128,51 @@ class _Linker:
             if status and (status.attendance is Attendance.DROPPED or status.on_hold):
                 yield self._span(status.at, following.at if following else None)
 
-    def _reported_span(self, entry: _Entry, speech: Sequence[Span]) -> Span | None:
-        """Returns the speaker's last turn before the line was written, or else their speech."""
+    def _reported_turn(self, entry: _Entry, is_in_room: bool) -> SpokenTurn | None:
+        """Returns the author's newest turn that no line reports yet, or else the likeliest."""
+        speakers = (entry.person, None) if is_in_room else (entry.person,)
+        in_item = [turn for turn in self._turns if turn.item == entry.item]
+        possible = [turn for turn in in_item if turn.person in speakers]
         written_ms = epoch_ms(entry.at)
-        own_turns = [
-            self._span(turn.began_at, turn.ended_at)
-            for turn in self._state.turns
-            if turn.item == entry.item and turn.person == entry.person
-        ]
-        if entry.kind != "conclusion" and (turn := _last_begun(own_turns, written_ms)):
-            speech_in_turn = filter(_is_long, clip_spans(speech, *turn))
-            begin, _ = next(speech_in_turn, turn)
-            return begin, turn[1]
-        recent_speech = clip_spans(speech, self._previous_business_end(entry), written_ms)
-        if candidates := list(filter(_is_long, recent_speech)):
-            return max(candidates, key=lambda span: span[1] - span[0])
-        if entry.kind == "conclusion":  # an earlier speech would put it before the vote
-            speech = clip_spans(speech, self._previous_step_end(entry), math.inf)
-        return _last_begun(list(filter(_is_long, speech)) or speech, written_ms)
-
-    def _previous_business_end(self, entry: _Entry) -> int:
-        """Returns when the last turn or step before a line ended."""
-        ends = (turn.ended_at for turn in self._state.turns)
-        turn_end = max((epoch_ms(end) for end in ends if end and end < entry.at), default=0)
-        return max(turn_end, self._previous_step_end(entry))
-
-    def _previous_step_end(self, entry: _Entry) -> int:
-        """Returns when the last other item before a line ended; for a conclusion, also a vote."""
-        state = self._state
-        other_items = (item for key, item in state.items.items() if key != entry.item)
-        ends = [span.end for item in other_items for span in item.spans]
+        others = [t for t in in_item if t.person not in speakers and t.start_ms < written_ms]
         if entry.kind == "conclusion":
-            ends += [motion.announced_at for motion in state.motions.values()]
-        return max((epoch_ms(end) for end in ends if end and end <= entry.at), default=0)
+            possible = self._concluding(entry, possible, others)
+        begun = [turn for turn in possible if turn.start_ms <= written_ms]
+        earlier = [link for link in self._links if link.entry.item == entry.item]
+        own_links = [link for link in earlier if link.entry.person == entry.person]
+        reported = {link.turn for link in earlier}
+        unreported = [turn for turn in begun if turn not in reported]
+        if own_links:
+            unreported = [turn for turn in unreported if _is_new(turn, own_links[-1])]
+        heard = [turn for turn in unreported if turn.is_heard]
+        if heard:
+            return _likeliest(entry, heard, reported, others)
+        repeated = [link.turn for link in own_links if link.turn in begun]
+        fallbacks = unreported or repeated or begun or possible[:1]
+        return fallbacks[-1] if fallbacks else None
+
+    def _concluding(
+        self, entry: _Entry, turns: Sequence[SpokenTurn], others: Sequence[SpokenTurn]
+    ) -> list[SpokenTurn]:
+        """Leaves out the introduction, and what was said before the last result or item ended."""
+        state = self._state
+        motions = state.motions_on(entry.item) if entry.item else state.motions.values()
+        ends = [motion.announced_at for motion in motions]
+        if entry.item is None:
+            ends += [span.end for item in state.items.values() for span in item.spans]
+        step_end = max((epoch_ms(end) for end in ends if end and end <= entry.at), default=0)
+        discussion_start = next((turn.start_ms for turn in others if _is_full(turn)), 0)
+        return [
+            replace(turn, start_ms=max(turn.start_ms, step_end))
+            for turn in turns
+            if turn.end_ms > max(step_end, discussion_start)
+        ]
 
     def _item_periods(self, item: str | None) -> list[Span]:
         """Returns when an item was current; the whole recording for a line outside the items."""
         spans = self._state.items[item].spans if item else ()
         whole_recording = (self._timeline.start_ms, self._timeline.end_ms)
         return [self._span(span.start, span.end) for span in spans] or [whole_recording]
-
-    def _was_in_room(self, person: str | None, periods: Sequence[Span]) -> bool:
-        """Whether a person sat in a meeting room at some time of the periods."""
-        if guest := self._state.guests.get(person or ""):
-            return guest.invitation is not None and guest.invitation.place == "in_room"
-        member = self._state.member(person or "")
-        arrivals = member.arrivals if member else ()
-        earlier_count = sum(epoch_ms(arrival.at) <= periods[0][0] for arrival in arrivals)
-        # The first arrival counts even if it is later: it may correct the roll call.
-        return any(
-            arrival.place is Place.IN_ROOM
-            for number, arrival in enumerate(arrivals)
-            if number >= earlier_count - 1
-            and (number == 0 or epoch_ms(arrival.at) <= periods[-1][1])
-        )
 
     def _span(self, start: datetime, end: datetime | None) -> Span:
         return epoch_ms(start), epoch_ms(end or self._state.time)
@@ -183,23 +181,39 @@ class _Linker:
         return self._clock.clamp(round(time_ms - self._timeline.start_ms))
 
 
-def _speech_by_person(timeline: Timeline) -> dict[str | None, list[Span]]:
-    """Returns when each person or the room spoke, including speech that was sent after a drop."""
-    spans = defaultdict[str | None, list[Span]](list)
-    for speech in timeline.speech:
-        spans[person_of(speech.participant)].append((speech.from_ms, speech.to_ms))
-    for track in filter(is_late_track, timeline.tracks):
-        for piece in track.segments:
-            piece_span = (piece.start_ms, piece.start_ms + piece.duration_ms)
-            spans[person_of(track.participant)].append(piece_span)
-    return {person: merge_spans(own, MAX_SPEECH_GAP_MS) for person, own in spans.items()}
+def _is_new(turn: SpokenTurn, last: _Link) -> bool:
+    """Whether a turn can be the subject of a further line by the author of `last`."""
+    if turn.start_ms < last.turn.end_ms:
+        return False
+    return _is_full(turn) or turn.end_ms > epoch_ms(last.entry.at)
+
+
+def _likeliest(
+    entry: _Entry,
+    turns: Sequence[SpokenTurn],
+    reported: Iterable[SpokenTurn],
+    others: Iterable[SpokenTurn],
+) -> SpokenTurn:
+    """Returns the last full turn since the speech that was last noted, or else the longest."""
+    if entry.kind == "conclusion":
+        earlier = [*reported, *filter(_is_full, others)]
+        kept = []
+    else:
+        # The minute-taker may be behind, so an unnoted turn of somebody else ends nothing.
+        earlier = list(reported)
+        turns = [turn for turn in turns if turn.person] or turns
+        kept = [turn for turn in turns if turn.has_floor]
+    since = max((turn.start_ms for turn in earlier), default=0)
+    recent = [turn for turn in turns if turn.start_ms > since or turn in kept] or turns
+    full_turns = list(filter(_is_full, recent))
+    return full_turns[-1] if full_turns else max(recent, key=lambda turn: turn.length_ms)
+
+
+def _is_full(turn: SpokenTurn) -> bool:
+    return turn.has_floor or turn.length_ms >= MIN_FULL_TURN_MS
 
 
 def _last_begun(spans: Sequence[Span], time_ms: int) -> Span | None:
     """Returns the last span that had begun at this time, or else the first of all."""
     begun_spans = [span for span in spans if span[0] <= time_ms]
     return begun_spans[-1] if begun_spans else next(iter(spans), None)
-
-
-def _is_long(span: Span) -> bool:
-    return span[1] - span[0] >= MIN_SPEECH_MS
