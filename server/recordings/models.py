@@ -3,6 +3,8 @@
 from datetime import datetime
 from typing import Literal
 
+from pydantic import Field
+
 from server.accounts.access.audit_models import ReadingRecord
 from server.base.interface_text import InterfaceText, OutboxError
 from server.base.model import Model
@@ -156,6 +158,7 @@ class Recording(PeerRecording):
     late_speech_until: datetime | None = None  # after the close, if a drop can still be filled
     counts: tuple[RecordedCount, ...] = ()
     gains: tuple[VoiceGain, ...] = ()
+    short_names: dict[str, str] = Field(default={})  # by person; empty in a cell's own description
 
 
 class HandedRecording(Recording):

@@ -23,7 +23,7 @@ from server.recordings.models import (
 from server.session.law.checkpoint import RecordingGap
 from server.session.log.outage_reasons import reason_text
 from server.session.log.state import Interval, Item, Member, Motion, MotionStage, State
-from server.session.record.people import with_distinct_names
+from server.session.record.people import short_names_of, with_distinct_names
 from server.session.view.agenda_models import ShownPlace
 
 THUMBNAIL = "thumbnail.jpg"
@@ -47,6 +47,7 @@ def recording_of(state: State, timeline: Timeline, base: str) -> Recording:
         late_speech_until=late_speech_deadline(timeline, state, lost_speech_marks),
         counts=recorded_counts(state, clock),
         gains=voice_gains(timeline),
+        short_names=short_names_of(state),
         marks=sorted(
             (
                 *marks(state, clock),

@@ -39,6 +39,7 @@ export const me = (): Me => ({
   account_id: 'tk1',
   member_id: 'tv1',
   name: 'Lò Văn Chung',
+  short_name: 'Chung',
   phone: '0912000001',
   cell_id: 'c1',
   cell_name: 'Chi bộ bản Nà Lúa',

@@ -51,6 +51,7 @@ const VOTERS = (
   'Chung Thịnh Sen Mến Ngọc Minh Duyên Lợi Xuân Tủa Phúc Hoan Bình Thu Dũng Hiền ' +
   'Mai Tâm Quý Lan Hùng Thoa Nam Hương Toàn Vân Khánh Thắng Oanh Quang Páo Sơn'
 ).split(' ');
+const personAt = (place: number) => `p${String(place + 1).padStart(2, '0')}`;
 
 /** A vote of 32 members, of whom two are absent. A ballot is cast every second. */
 export function openVote(): RecordedCount {
@@ -58,7 +59,7 @@ export function openVote(): RecordedCount {
     const absent = place >= 30;
     const choice = place === 7 ? 'disapprove' : place === 14 ? 'abstain' : 'approve';
     return {
-      person: `p${String(place + 1).padStart(2, '0')}`,
+      person: personAt(place),
       name: `Lò Văn ${name}`,
       absent,
       at_ms: absent ? null : (((place * 13) % 30) - 15) * 1000,
@@ -173,6 +174,7 @@ export function recording(): Recording {
     showings: [],
     counts: [],
     gains: [],
+    short_names: Object.fromEntries(VOTERS.map((name, place) => [personAt(place), name])),
     marks: [
       ...scale.map(([from, to, label]) => ({
         at_ms: minute(from),

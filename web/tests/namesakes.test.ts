@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { sharedNames } from '../src/features/notebook/roster/namesakes';
 import { nameAmong } from '../src/lib/i18n/namesakes';
-import { givenName } from '../src/lib/i18n/written';
 
 test('a name is shared only by current members, and is listed once', () => {
   const current = ['Lò Văn Hùng', 'Lò Văn Hưng', 'Lò Văn Hùng', 'Lò Thị Sen', 'Lò Văn Hùng'];
@@ -12,7 +11,7 @@ test('a name is shared only by current members, and is listed once', () => {
   expect(sharedNames(members)).toEqual(['Lò Văn Hùng']);
 });
 
-test('namesakes carry the end of their number, also after the given name alone', () => {
+test('namesakes carry the end of their number', () => {
   const people = [
     { id: 'a', name: 'Lò Văn Em', phone: '0900000141' },
     { id: 'b', name: 'Lò Văn Em', phone: '0900000142' },
@@ -20,5 +19,4 @@ test('namesakes carry the end of their number, also after the given name alone',
   ];
   const names = people.map((person) => nameAmong(person, people));
   expect(names).toEqual(['Lò Văn Em (0141)', 'Lò Văn Em (0142)', 'Lò Thị Sen']);
-  expect(names.map(givenName)).toEqual(['Em (0141)', 'Em (0142)', 'Sen']);
 });

@@ -4,7 +4,7 @@ import { interpolate, texts } from '../src/lib/i18n';
 import { duration } from '../src/lib/i18n/format';
 import { matchesPhone, phone } from '../src/lib/i18n/phone';
 import { matchesText } from '../src/lib/i18n/search';
-import { bytes, givenName, groups, initials } from '../src/lib/i18n/written';
+import { bytes, groups, initials } from '../src/lib/i18n/written';
 import { barsOf } from '../src/lib/media/level';
 import { isRoomDevice, personOf } from '../src/lib/media/identity';
 import { chromeIntent, inApp } from '../src/lib/browser/in-app';
@@ -51,13 +51,7 @@ test('times, sizes, names and numbers read as people write them', () => {
   expect(duration(3725)).toBe('1:02:05');
   expect(bytes(1_300_000)).toBe('1,2 MB');
   expect(initials('Lò Văn Chung')).toBe('LC');
-  expect([initials, givenName].map((of) => of('Lò Văn An (số 4)'))).toEqual(['LA', 'An (số 4)']);
-  expect(givenName('Lường Thị Sen')).toBe('Sen');
-  for (const title of [' (khách mời)', ', cán bộ thú y', ' - Thú y xã', ' (thú y) (khách mời)']) {
-    expect(givenName(`BS. Nguyễn Thị Hạnh${title}`)).toBe('Hạnh');
-  }
-  const lettered = ['Lò Văn An A', 'Hà Sen B', 'Vàng Thị A', 'Lò Thị Như Ý'];
-  expect(lettered.map(givenName)).toEqual(['An A', 'Sen B', 'A', 'Ý']);
+  expect(initials('Lò Văn An (số 4)')).toBe('LA');
   expect(phone('+819012345678')).toBe('+819012345678');
   expect(phone('+4915123456')).toBe('+4915123456');
   expect(phone('0900000172')).toBe('0900\u00a0000\u00a0172');

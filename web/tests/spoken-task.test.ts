@@ -1,8 +1,19 @@
 import { expect, test } from 'vitest';
 import { taskOf } from '../src/features/recordings/transcription/task';
 
-const NAMES = ['Cầm Bá Lợi', 'Hà Thị Mến', 'Lò Thị Hà', 'Vi Văn Sơn', 'Lò Văn Sơn'];
-const people = NAMES.map((name) => ({ id: name, name }));
+const SHORT_NAMES = {
+  'Cầm Bá Lợi': 'Lợi',
+  'Hà Thị Mến': 'Mến',
+  'Lò Thị Hà': 'Hà',
+  'Vi Văn Sơn': 'Vi Sơn',
+  'Lò Văn Sơn': 'Lò Sơn',
+  'Y Thim Niê': 'Y Thim',
+};
+const people = Object.entries(SHORT_NAMES).map(([name, short_name]) => ({
+  id: name,
+  name,
+  short_name,
+}));
 const from_ms = Date.parse('2026-12-02T18:00:00Z'); // the third, in Vietnam
 const heard = (text: string) => taskOf({ text, person: 'speaker', from_ms }, people);
 
@@ -10,7 +21,10 @@ test.each([
   ['Giao đồng chí Lợi, đo lại đường', 'Cầm Bá Lợi'],
   ['giao đồng chí hà thị mến', 'Hà Thị Mến'],
   ['tôi xin nhận nhiệm vụ này', 'speaker'],
+  ['giao đồng chí Y Thim', 'Y Thim Niê'],
+  ['giao đồng chí Vi Sơn', 'Vi Văn Sơn'],
   ['giao đồng chí Sơn', ''],
+  ['giao đồng chí Lợi cùng đồng chí Sơn', ''],
   ['giao đồng chí Lợi cùng đồng chí Mến', ''],
   ['phân công người lo thủy lợi', ''],
 ])('who: %s', (text, person) => expect(heard(text).person).toBe(person));

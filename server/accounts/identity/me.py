@@ -16,6 +16,7 @@ from server.accounts.identity.sign_in import PASSKEY_ALONE, factor_choices, may_
 from server.base.errors import NotSignedIn
 from server.base.model import Model
 from server.base.names import is_generated_number
+from server.base.short_names import short_name
 from server.base.texts import say
 from server.base.times import vietnam_day
 from server.http import idle_lock
@@ -114,6 +115,7 @@ async def build_me(services: Services, principal: Principal, now: datetime) -> m
         account_id=principal.required_account_id,
         member_id=principal.member_id,
         name=facts.name,
+        short_name=short_name(facts.name),
         phone=facts.phone,
         cell_id=principal.cell_id,
         cell_name=facts.cell_name,

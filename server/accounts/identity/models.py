@@ -144,6 +144,7 @@ class Me(Model):
     account_id: str
     member_id: str | None
     name: str
+    short_name: str
     phone: str
     cell_id: str | None
     cell_name: str | None

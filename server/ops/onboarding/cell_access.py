@@ -17,6 +17,7 @@ from server.accounts.people.roster import standing_of
 from server.base.account_control import Power
 from server.base.errors import Conflict
 from server.base.names import is_generated_number, name_order, namesake_labels
+from server.base.short_names import short_names
 from server.base.times import hour_vi
 from server.config import Config
 from server.http.call import Call
@@ -83,9 +84,17 @@ def access_of(conn: Connection, config: Config, actor: Actor, cell_id: str) -> C
     quorum_count = quorum(base, (), rules)
     labels = namesake_labels(rows)
     labelled_rows = [replace(row, name=labels.get(row.id, row.name)) for row in rows]
+    shortened = short_names(row.name for row in labelled_rows)
     members = [
         _member_access(
-            conn, config, actor, row, invitees.get(row.id), test_by_member.get(row.id), base.members
+            conn,
+            config,
+            actor,
+            row,
+            shortened[row.name],
+            invitees.get(row.id),
+            test_by_member.get(row.id),
+            base.members,
         )
         for row in labelled_rows
     ]
@@ -103,6 +112,7 @@ def _member_access(
     config: Config,
     actor: Actor,
     row: MemberWithFactor,
+    short_name: str,
     invitee: Invitee | None,
     test: MediaCheckRow | None,
     voting_base_ids: Sequence[str],
@@ -120,6 +130,7 @@ def _member_access(
     return MemberAccess(
         id=row.id,
         name=row.name,
+        short_name=short_name,
         phone=row.phone,
         probationary=row.kind == "probationary",
         counts=row.id in voting_base_ids,

@@ -17,6 +17,7 @@ Channel = Literal["email", "sms"]
 class MemberAccess(Model):
     id: str
     name: str
+    short_name: str
     phone: str  # with which they sign in
     probationary: bool
     counts: bool  # towards the quorum

@@ -161,7 +161,7 @@ def draw_ballots(shot: Shot, at: int, scale: int, target: Path) -> None:
     canvas = _Canvas(scale, transparent=True)
     counted = [v for v in shot.count.voters if v.at_ms is not None and v.at_ms <= at]
     if shot.count.kind != "paper":  # no ballot on paper is logged
-        _draw_figures(canvas, shot.count, counted)
+        _draw_figures(canvas, shot.count, counted, shot.absent_names)
     for face, tile in zip(shot.faces, tiles(len(shot.faces), scale), strict=True):
         sign = _sign_of(face.voter, shot.count) if face.voter and face.voter in counted else None
         _draw_label(canvas, face, tile, sign)
@@ -170,7 +170,12 @@ def draw_ballots(shot: Shot, at: int, scale: int, target: Path) -> None:
     canvas.image.save(target, compress_level=1)
 
 
-def _draw_figures(canvas: _Canvas, count: RecordedCount, counted: Sequence[RecordedVoter]) -> None:
+def _draw_figures(
+    canvas: _Canvas,
+    count: RecordedCount,
+    counted: Sequence[RecordedVoter],
+    absent_names: Sequence[str],
+) -> None:
     choices = [voter.choice for voter in counted]
     reached = choices.count(Choice.APPROVE) if count.kind == "named" else len(counted)
     key = {"roll": "present", "named": "in_favour"}.get(count.kind, "voted")
@@ -183,7 +188,7 @@ def _draw_figures(canvas: _Canvas, count: RecordedCount, counted: Sequence[Recor
         canvas.sign(_CHOICE_SIGNS[choice], left, baseline - 10, "white")
         text = say(f"film.count.{choice.value}", count=choices.count(choice))
         left += 26 + canvas.write(text, (left + 14, baseline), 140, canvas.font(14))
-    if absent_names := [_given_name(voter.name) for voter in count.voters if voter.absent]:
+    if absent_names:
         text = say("film.count.absent", count=len(absent_names), names=", ".join(absent_names))
         canvas.write(text, (left, baseline), WIDTH - MARGIN - left, canvas.font(14), colour=GREY)
 
@@ -209,9 +214,8 @@ def _draw_label(canvas: _Canvas, face: Face, tile: Tile, sign: Sign | None) -> N
     left, top, width, height = (n / canvas.scale for n in tile)
     bottom = top + height
     canvas.fill(left, bottom - LABEL_HEIGHT, width, LABEL_HEIGHT, "white" if sign else VEIL)
-    name = _given_name(face.name) if face.voter else face.name
     colour = "black" if sign else "white"
-    canvas.write(name, (left + 3, bottom - 4), width - 20, canvas.font(14), colour=colour)
+    canvas.write(face.label, (left + 3, bottom - 4), width - 20, canvas.font(14), colour=colour)
     if sign:
         canvas.sign(sign, left + width - 14, bottom - 13, colour)
 
@@ -222,12 +226,6 @@ def _draw_choice(canvas: _Canvas, choice: Choice, tile: Tile) -> None:
     canvas.fill(left, top, width, LABEL_HEIGHT, "white")
     words = say(f"film.count.tile_{choice.value}")
     canvas.write(words, (left + width / 2, top + 12), width, canvas.font(13), "ms", "black")
-
-
-def _given_name(name: str) -> str:
-    """Returns the last word of a name, with the remark that tells namesakes apart."""
-    bare_name, bracket, remark = name.partition(" (")
-    return bare_name.rpartition(" ")[2] + bracket + remark
 
 
 def _initials(name: str) -> str:

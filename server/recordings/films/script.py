@@ -66,6 +66,7 @@ class Face:
     """A tile of a roll call or vote: a voter, or a meeting room's camera."""
 
     name: str
+    label: str
     voter: RecordedVoter | None
     takes: tuple[Take, ...]
 
@@ -82,6 +83,7 @@ class Shot:
     title: TitleCard | None = None  # fills the whole frame
     count: RecordedCount | None = None
     faces: tuple[Face, ...] = ()  # of the count
+    absent_names: tuple[str, ...] = ()  # of the count
 
     @property
     def clips(self) -> list[Clip]:
@@ -154,14 +156,20 @@ class EditList:
         for voter in count.voters:
             if not voter.absent:
                 cameras = [camera for camera in self._cameras if camera.person == voter.person]
-                faces.append(Face(voter.name, voter, _takes(cameras, shot.start, shot.end)))
+                takes = _takes(cameras, shot.start, shot.end)
+                faces.append(Face(voter.name, self._short_name(voter), voter, takes))
         for camera in self._cameras:
             if camera.person is None and _takes([camera], count.at_ms, count.end_ms):
-                faces.append(Face(camera.name, None, _takes([camera], shot.start, shot.end)))
+                takes = _takes([camera], shot.start, shot.end)
+                faces.append(Face(camera.name, camera.name, None, takes))
         filmed_places = [place for place, face in enumerate(faces) if face.takes]
         for place in filmed_places[MAX_FILMED_FACES:]:
             faces[place] = replace(faces[place], takes=())
-        return replace(shot, faces=tuple(faces))
+        absent_names = tuple(self._short_name(voter) for voter in count.voters if voter.absent)
+        return replace(shot, faces=tuple(faces), absent_names=absent_names)
+
+    def _short_name(self, voter: RecordedVoter) -> str:
+        return self.recording.short_names.get(voter.person, voter.name)
 
     def chapters(self) -> str:
         """Returns the session's title and a chapter per agenda item as an FFMETADATA file."""

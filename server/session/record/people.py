@@ -9,6 +9,7 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
+from server.base.short_names import short_names
 from server.base.texts import say
 from server.base.times import to_text
 from server.session.log.call_state import CallStep
@@ -162,6 +163,15 @@ def with_distinct_names(state: State) -> State:
     by_id = {member.line.member_id: member.line.name for member in members.values()}
     tasks = (replace(row, name=by_id.get(row.member_id, row.name)) for row in state.convened.tasks)
     return replace(state, members=members, convened=replace(state.convened, tasks=tuple(tasks)))
+
+
+def short_names_of(state: State) -> dict[str, str]:
+    """Returns the short name of each member and guest, by their id in the session."""
+    named = with_distinct_names(state)
+    names = {person: member.line.name for person, member in named.members.items()}
+    names |= {person: guest.name for person, guest in state.guests.items()}
+    shortened = short_names(names.values())
+    return {person: shortened[name] for person, name in names.items()}
 
 
 def all_absences(state: State, member: Member, end: datetime) -> Iterator[Absence]:

@@ -1,5 +1,7 @@
 """What members see of the guests."""
 
+from collections.abc import Mapping
+
 from server.base.texts import say
 from server.session.law.guests import has_voice, is_there
 from server.session.log.guest_access import bar_of
@@ -24,11 +26,14 @@ def guests_shown(state: State) -> tuple[models.GuestShown, ...]:
     )
 
 
-def guest_people(state: State, context: ViewContext) -> tuple[models.Person, ...]:
-    return tuple(_person(state, key, context) for key in state.guests if has_voice(state, key))
+def guest_people(
+    state: State, context: ViewContext, short_names: Mapping[str, str]
+) -> tuple[models.Person, ...]:
+    speakers = (key for key in state.guests if has_voice(state, key))
+    return tuple(_person(state, key, short_names[key], context) for key in speakers)
 
 
-def _person(state: State, key: str, context: ViewContext) -> models.Person:
+def _person(state: State, key: str, short_name: str, context: ViewContext) -> models.Person:
     guest = state.guests[key]
     expected = guest.is_inside and not guest.in_room
     online = expected and key in context.connected_guests
@@ -37,6 +42,7 @@ def _person(state: State, key: str, context: ViewContext) -> models.Person:
     return models.Person(
         id=key,
         name=guest.name,
+        short_name=short_name,
         title=say("guests.title"),
         honour="",
         official=False,

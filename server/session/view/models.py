@@ -61,6 +61,7 @@ class Person(Model):
 
     id: str
     name: str
+    short_name: str  # what they are called, which fits nobody else in the session
     title: InterfaceText  # "Bí thư", "Thư ký", ""
     honour: str  # An honour that the member holds, such as "Huy hiệu 50 năm tuổi Đảng".
     official: bool

@@ -21,7 +21,7 @@ from server.session.log.stages import ENDED, GATHERING
 from server.session.log.state import Attendance, Item, ItemStage, Member, Motion, State
 from server.session.minutes.minutes import minutes_to_read_out
 from server.session.record.media import lacks_picture, silent_step
-from server.session.record.people import with_distinct_names
+from server.session.record.people import short_names_of, with_distinct_names
 from server.session.record.periods import Period, duration, within
 from server.session.record.record import SessionRecord
 from server.session.record.whereabouts import may_have_kept_out
@@ -66,6 +66,7 @@ class SharedViewParts:
         context = self.context
         convening = self.state.convened
         is_over = state.stage not in ENDED and has_work_ended(self.state)
+        short_names = short_names_of(state)
         return {
             "id": state.session,
             "cell_name": convening.cell_name,
@@ -91,7 +92,10 @@ class SharedViewParts:
             "chair_asked_until": answer_due(state) if state.stage not in ENDED else None,
             "leaderless": _leaderless(state, context, self.now),
             "ends_itself_at": warned_end(self.state, context.serving_since, self.now),
-            "people": [_person(state, m, context, is_over) for m in state.members.values()],
+            "people": [
+                _person(state, member, short_names[person], context, is_over)
+                for person, member in state.members.items()
+            ],
             "quorum": _quorum(state),
             "items": _items(state),
             "current_item": state.current,
@@ -107,7 +111,7 @@ class SharedViewParts:
             "work": work_view(state),
             "sites": sites_view(state),
             "guests": guests_shown(state),
-            "guest_people": guest_people(state, context),
+            "guest_people": guest_people(state, context, short_names),
             "telephones": telephones_view(state),
             "chat_allowed": state.chat_allowed,
             "chat": _chat(state),
@@ -211,7 +215,9 @@ def _title(state: State, member: Member) -> str:
     return stored_text(member.line.title, "office_title.")
 
 
-def _person(state: State, member: Member, context: ViewContext, is_over: bool) -> models.Person:
+def _person(
+    state: State, member: Member, short_name: str, context: ViewContext, is_over: bool
+) -> models.Person:
     line = member.line
     is_reachable = member.connected or (member.call and member.call.in_room)
     connection = context.people.get(line.id, _NOT_LIVE) if is_reachable else _NOT_LIVE
@@ -219,6 +225,7 @@ def _person(state: State, member: Member, context: ViewContext, is_over: bool) -
     return models.Person(
         id=line.id,
         name=line.name,
+        short_name=short_name,
         title=_title(state, member),
         honour=line.honour,
         official=line.official,

@@ -5,7 +5,6 @@
   import type { Snippet } from 'svelte';
   import { cell } from '$lib/state/cell.svelte';
   import { texts } from '$lib/i18n';
-  import { givenName } from '$lib/i18n/written';
   import { self } from '$lib/state/me.svelte';
   import { Remembered } from '$lib/state/remembered.svelte';
   import { router, type Page } from '$lib/browser/router.svelte';
@@ -61,7 +60,7 @@
     {:else}
       <p>
         {#if width >= (officer ? 26 : 20) * rem}<b>
-            {t('greeting', { name: givenName(self.me.name) })}
+            {t('greeting', { name: self.me.short_name })}
           </b>{/if}
         <span class="meta">{role?.where}</span>
       </p>

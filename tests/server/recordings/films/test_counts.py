@@ -49,6 +49,14 @@ def test_film_opens_with_its_title_and_shows_those_present_in_each_count() -> No
     ]
 
 
+def test_faces_and_absentees_have_short_names_that_tell_them_apart() -> None:
+    names = ["Y Thim Niê", "H'Bia Niê", "Lò Thị Hoa", "Lò Văn An B", "Vi Thị Hoa", "Hà Thị Sen"]
+    m = meeting(names=dict(enumerate(names, 1))).gather("p01", "p02", "p03", "p04").open().wait(6)
+    (roll,) = (shot for shot in edit_list(m.roll_call().to_items()).part(0).shots if shot.count)
+    assert [face.label for face in roll.faces] == ["Y Thim", "H'Bia", "Lò Hoa", "An B"]
+    assert roll.absent_names == ("Vi Hoa",)
+
+
 def test_film_says_that_a_vote_was_voided_although_its_repetition_follows_at_once() -> None:
     m = meeting().gather().open().wait(6).roll_call().to_items().to_vote().open_vote().wait(3)
     m.give("p01", "void-vote", motion="m1", reason="Chưa nghe rõ")

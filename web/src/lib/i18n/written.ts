@@ -19,20 +19,8 @@ export function bytes(n: number): string {
   return `${number(n / 1024 ** 3, 1)} GB`;
 }
 
-/** As `_LETTERED` in server/base/names.py. */
-const LETTERED = /^(\S+ (?!văn |thị )\S+ [bcdđgh]|(\S+ ){3,}[a-eđgh])$/i;
-
 /** Without the number that the server gives to namesakes: `Lò Văn An (số 4)`, `Lò Văn An (0142)` */
 export const bareName = (name: string) => name.replace(/ \((\S+ )?\d+\)$/, '');
-
-/** Vietnamese call a person by the last word, with a namesake's letter or number: `Sen`, `An B` */
-export function givenName(name: string): string {
-  // Brackets hold a remark, and a title follows a comma or a dash.
-  const bare = name.replace(/\(.*?\)|(,| [-–] ).*/g, '').trim() || name;
-  const namesakeNumber = / \((số )?\d+\)/.exec(name)?.[0] ?? '';
-  const words = bare.split(/\s+/);
-  return words.slice(LETTERED.test(bare) ? -2 : -1).join(' ') + namesakeNumber;
-}
 
 /** Family and given name: `Lò Văn Chung` → `LC` */
 export function initials(name: string): string {

@@ -3,7 +3,6 @@ import { amendmentOf } from '$features/session/protocol/question';
 import { interpolate } from '$lib/i18n';
 import { clock } from '$lib/i18n/format';
 import { inEnglish } from '$lib/i18n/language';
-import { givenName } from '$lib/i18n/written';
 import type { Act, Motion, Person } from '$lib/api/types';
 import { t as box } from '$texts/vi/box';
 import { acts, t } from '$texts/vi/chair';
@@ -28,9 +27,7 @@ const MOST_NAMES = 6;
 /** The reader's own ballot, then whose are missing: by name while they are few. */
 function standing(late: readonly Person[], motion: Motion | null, me: string | null): string {
   const others = late.filter((one) => one.id !== me);
-  const names = others
-    .map((one) => (inEnglish ? '' : 'đồng chí ') + givenName(one.name))
-    .join(', ');
+  const names = others.map((one) => (inEnglish ? '' : 'đồng chí ') + one.short_name).join(', ');
   const say = motion?.box ? box : t;
   const missing =
     others.length > MOST_NAMES
@@ -73,14 +70,14 @@ function parameters(controller: ConsoleController, act: Pick<Act, 'body'> & Part
     number: item?.label ?? '',
     title: item?.title ?? '',
     minutes: item?.minutes ?? '',
-    speaker: givenName(controller.name(view.floor?.person)),
+    speaker: controller.person(view.floor?.person)?.short_name ?? '',
     items: view.items.length,
     present: present.length,
     absent: view.people.length - present.length,
     unexcused_line: unexcusedLine(unexcusedAtRoll(controller)),
     name: person?.name ?? '',
     guest: person?.name ?? '',
-    given: person ? givenName(person.name) : '',
+    given: person?.short_name ?? '',
     needed: view.quorum.needed_now,
     base: view.quorum.base,
     rule: motion?.rule ?? '',
@@ -140,7 +137,7 @@ export function speakerLabels(controller: ConsoleController): Omit<ActLabels, 'b
   const name = controller.name(floor.person);
   const head = t(isLost ? 'step.speaker_lost' : 'step.speaking', { name });
   const endsTurn = !next.blocked && next.act?.command === 'finish-item';
-  const speaker = givenName(name);
+  const speaker = controller.person(floor.person)?.short_name ?? '';
   return { head, line: endsTurn ? t('step.step_ends_turn', { speaker }) : '' };
 }
 

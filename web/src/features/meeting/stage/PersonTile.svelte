@@ -8,7 +8,6 @@
   import Tile from '$lib/ui/Tile.svelte';
   import type { SessionView } from '$lib/api/types';
   import { texts } from '$lib/i18n';
-  import { givenName } from '$lib/i18n/written';
   import { roomStage } from '$texts/vi/room-stage';
   import EndTurn from './EndTurn.svelte';
   import {
@@ -44,6 +43,7 @@
   const name = $derived(
     spot.room ? (site?.name ?? t('roomPlate')) : (spot.person?.name ?? spot.seat?.name ?? ''),
   );
+  const shortName = $derived(spot.person?.short_name ?? name);
   const role = $derived(
     spot.person?.id === view.chair
       ? t('chairRole')
@@ -70,9 +70,9 @@
     }
     if (spot.room) return count && as !== 'tiny' ? t('roomCount', { count }) : name;
     if (large) return [name, role].filter(Boolean).join(', ');
-    if (spot.screen) return `${t('sharing')} ${givenName(name)}`;
+    if (spot.screen) return `${t('sharing')} ${shortName}`;
     if (spot.own) return t('me');
-    const shownName = as === 'full' ? name : givenName(name);
+    const shownName = as === 'full' ? name : shortName;
     return isGuestSpot(view, spot) ? t('guestPlate', { name: shownName }) : shownName;
   });
   const call = $derived(view.telephones?.calls.find(({ person }) => person === spot.key));

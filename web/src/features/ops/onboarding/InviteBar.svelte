@@ -8,7 +8,6 @@
 <script lang="ts">
   import type { MemberAccess } from '$lib/api/types';
   import { texts } from '$lib/i18n';
-  import { givenName } from '$lib/i18n/written';
   import type { Action } from '$lib/state/action.svelte';
   import Button from '$lib/ui/Button.svelte';
   import NextStepBar from '$lib/ui/NextStepBar.svelte';
@@ -72,7 +71,7 @@
             busy={action.running === 'link'}
             onclick={() => oninvite('link', [next])}
           >
-            {t('zalo', { name: givenName(next.name) })}
+            {t('zalo', { name: next.short_name })}
           </Button>
         </div>
       {/if}

@@ -1,12 +1,12 @@
 <!-- The figures of a roll call or vote at one moment, with a pip for each voter. -->
 <script lang="ts">
   import type { RecordedCount } from '$lib/api/types';
-  import { givenName } from '$lib/i18n/written';
   import { tickLeft } from '$lib/ui/meters';
   import { t } from '$texts/vi/player';
   import { figuresAt, type Standing } from './counts';
+  import type { Player } from './player.svelte';
 
-  let { count, at }: { count: RecordedCount; at: number } = $props();
+  let { player, count, at }: { player: Player; count: RecordedCount; at: number } = $props();
 
   const figures = $derived(figuresAt(count, at).filter(([, number]) => number > 0));
   const pips = $derived(figures.flatMap(([kind, number]) => Array<Standing>(number).fill(kind)));
@@ -15,7 +15,7 @@
   const names = $derived(
     count.voters
       .filter((voter) => voter.absent)
-      .map((voter) => givenName(voter.name))
+      .map((voter) => player.shortName(voter.person, voter.name))
       .join(', '),
   );
   const rest = $derived(

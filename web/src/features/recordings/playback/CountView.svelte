@@ -2,7 +2,6 @@
 <script lang="ts">
   import type { RecordedCount } from '$lib/api/types';
   import { texts } from '$lib/i18n';
-  import { givenName } from '$lib/i18n/written';
   import { desk } from '$texts/vi/desk';
   import { t } from '$texts/vi/player';
   import CountFace from './CountFace.svelte';
@@ -35,7 +34,7 @@
 
 <section aria-label={isRoll ? t('kind.roll') : texts(desk)('player.vote')}>
   <p class="motion" title={count.text}><b>{t(`kind.${count.kind}`)}</b> {count.text}</p>
-  {#if count.kind !== 'paper'}<CountFigures {count} at={changedAt} />{/if}
+  {#if count.kind !== 'paper'}<CountFigures {player} {count} at={changedAt} />{/if}
   {#if result}<p class="result">{result}</p>{/if}
   <div class="faces" style:--columns={columns} bind:clientWidth={width} bind:clientHeight={height}>
     {#each voters as voter (voter.person)}
@@ -43,7 +42,7 @@
         {player}
         key={voter.person}
         name={voter.name}
-        label={givenName(voter.name)}
+        label={player.shortName(voter.person, voter.name)}
         track={cameras.find((camera) => camera.person === voter.person) ?? null}
         standing={standingAt(voter, changedAt)}
         {isRoll}

@@ -1,7 +1,6 @@
 <!-- The transcript's lines for the moment that is playing. -->
 <script lang="ts">
   import type { DossierUrl, SessionUrl } from '$lib/api/routes';
-  import { givenName } from '$lib/i18n/written';
   import { t } from '$texts/vi/chapters';
   import { TranscriptStore } from '../transcription/store.svelte';
   import { captionsAt } from './captions';
@@ -15,7 +14,7 @@
 
 <p>
   {#each lines as line (line.name)}
-    <span><b>{line.person ? givenName(line.name) : line.name}:</b> {line.text}</span>
+    <span><b>{player.shortName(line.person, line.name)}:</b> {line.text}</span>
   {:else}
     {transcript.words?.stage === 'none' ? t('noTranscript') : transcript.error}
   {/each}

@@ -1,6 +1,5 @@
 <!-- A person's small video; a press makes it large. -->
 <script lang="ts">
-  import { givenName } from '$lib/i18n/written';
   import { texts } from '$lib/i18n';
   import { desk } from '$texts/vi/desk';
   import type { Player } from './player.svelte';
@@ -14,8 +13,8 @@
   const track = $derived(
     player.screen ? cameraAt(player.recording, key, player.at) : player.pictureOf(key),
   );
-  /** A given name leaves more of a small picture to be seen; a place keeps its own. */
-  const short = $derived(key.startsWith('place:') ? name : givenName(name));
+  /** A short name leaves more of a small picture to be seen. */
+  const short = $derived(player.shortName(key, name));
 </script>
 
 <button class={{ speaks: player.speaker === key }} onclick={() => player.enlarge(key)}>

@@ -148,6 +148,11 @@ export class Player {
     return nameOf(this.recording, key);
   }
 
+  /** A place has no short name, and keeps its own. */
+  shortName(person: string | null, name: string): string {
+    return this.recording.short_names[person ?? ''] ?? name;
+  }
+
   /** One person, or whoever speaks. */
   watch(key: string | null) {
     this.chosen = key;

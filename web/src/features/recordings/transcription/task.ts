@@ -8,7 +8,7 @@ import { spoken } from '$texts/vi/spoken';
 import type { SpokenLine } from './types';
 
 type Said = Pick<SpokenLine, 'text' | 'person' | 'from_ms'>;
-type Named = { id: string; name: string };
+type Named = { id: string; name: string; short_name: string };
 const HOUR_MS = 3_600_000;
 /** A day without a year that lies further ahead is rather one that has passed. */
 const AHEAD_MS = 183 * 24 * HOUR_MS;
@@ -23,7 +23,11 @@ const spaced = (text: string) =>
 /** Each is empty where the words leave it open. */
 export function taskOf(line: Said, people: Named[]): { person: string; due: string } {
   const text = spaced(line.text);
-  const called = people.map(({ id, name }) => ({ id, name: bareName(name) }));
+  const called = people.map(({ id, name, short_name }) => ({
+    id,
+    name: bareName(name),
+    short_name: bareName(short_name),
+  }));
   return { person: whom(text, line.person, called), due: deadline(text, line.from_ms) };
 }
 
@@ -31,8 +35,10 @@ function whom(text: string, speaker: string | null, people: Named[]): string {
   const whole = people.filter(({ name }) => text.includes(spaced(name)));
   // A family name can be another's given name.
   const rest = whole.reduce((left, { name }) => left.replaceAll(spaced(name), ' | '), text);
-  const called = people.filter(({ name }) =>
-    rest.includes(spaced(`${spoken.comrade} ${name.split(' ').at(-1)}`)),
+  const isCalled = (name?: string) => rest.includes(spaced(`${spoken.comrade} ${name}`));
+  // A speaker may leave out the word that tells two members apart, and then means either.
+  const called = people.filter(
+    ({ short_name }) => isCalled(short_name) || isCalled(short_name.split(' ').at(-1)),
   );
   const found = new Set([...whole, ...called].map((one) => one.id));
   if (text.includes(spaced(spoken.volunteers))) found.add(speaker ?? '');
