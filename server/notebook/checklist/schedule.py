@@ -1,7 +1,7 @@
 """Chooses the session that the checklist shows, and the date of the next one. Pure."""
 
 from collections.abc import Sequence
-from datetime import date, datetime, time, timedelta
+from datetime import datetime, time, timedelta
 
 from server.base.months import month_number
 from server.base.times import VIETNAM
@@ -13,10 +13,6 @@ from voting.ruleset import RuleSet
 
 USUAL_HOUR = time(19, 30)  # proposed if the cell has no earlier session
 IMMINENT = timedelta(days=1)
-
-
-def day_of(month: int, day: int = 1) -> date:
-    return date(month // 12, month % 12 + 1, day)
 
 
 def was_held(session: SessionRow) -> bool:
@@ -108,27 +104,18 @@ def last_regular(sessions: Sequence[SessionRow]) -> SessionRow | None:
     return max(models, key=lambda row: row.starts_at, default=None)
 
 
-def due_day(month: int, rules: RuleSet) -> date:
-    """Returns the month's usual meeting day or, on a day off, the next allowed working day."""
-    usual_day = rules.number("session.regular_day")
-    last_day = rules.number("session.last_regular_day")
-    days = (day_of(month, day) for day in range(usual_day, last_day + 1))
-    return next((day for day in days if not day_off(day, rules)), day_of(month, usual_day))
-
-
 def next_start(sessions: Sequence[SessionRow], rules: RuleSet, now: datetime) -> datetime:
     """Proposes a start time for the first monthly session that does not exist yet.
 
-    On the usual day, or else as soon as papers can still be sent in time.
+    It is on the first working day from the usual day on, for which papers can be sent in time.
     """
-    model = last_regular(sessions)
     today = now.astimezone(VIETNAM).date()
-    earliest_day = today + timedelta(days=rules.number("materials.lead_days") + 1)
-    month = month_number(earliest_day)
-    while monthly_session(sessions, month):
-        month += 1
-    model = broken_off(sessions, month) or model
+    day = today + timedelta(days=rules.number("materials.lead_days") + 1)
+    usual_day = rules.number("session.regular_day")
+    while (
+        day.day < usual_day or monthly_session(sessions, month_number(day)) or day_off(day, rules)
+    ):
+        day += timedelta(days=1)
+    model = broken_off(sessions, month_number(day)) or last_regular(sessions)
     hour = model.starts_at.astimezone(VIETNAM).time() if model else USUAL_HOUR
-    return datetime.combine(
-        max(due_day(month, rules), earliest_day), time(hour.hour, hour.minute), VIETNAM
-    )
+    return datetime.combine(day, time(hour.hour, hour.minute), VIETNAM)

@@ -62,10 +62,10 @@ NOVEMBER, DECEMBER = session("closed", 11), session("closed", 12)
             at(12, 20), [DECEMBER, session("draft", 13)], "draft 3/13", at(14), id="next drafted"
         ),
         pytest.param(
-            at(12, 4), [NOVEMBER, session("cancelled", 12)], None, at(12, 6), id="cancelled"
+            at(12, 4), [NOVEMBER, session("cancelled", 12)], None, at(12, 7), id="cancelled"
         ),
         pytest.param(
-            at(12, 4), [NOVEMBER, session("adjourned", 12)], None, at(12, 6), id="adjourned"
+            at(12, 4), [NOVEMBER, session("adjourned", 12)], None, at(12, 7), id="adjourned"
         ),
         pytest.param(
             at(12, 4),
@@ -123,6 +123,19 @@ def test_checklist_picks_current_session_and_next_date(
     current = schedule.session_at_hand(sessions, None, now)
     assert (current and current.id) == at_hand
     assert schedule.next_start(sessions, rules_at(now.date()), now) == next_start
+
+
+@pytest.mark.parametrize(
+    ("today", "proposed"),
+    [
+        pytest.param(at(12, 10), at(12, 14), id="Saturday and Sunday"),
+        pytest.param(at(14, 4), at(14, 11), id="Tết 2027"),
+        pytest.param(at(4, 28), at(5, 4), id="30 April, into the next month"),
+        pytest.param(at(13, 28), at(14, 3), id="weekend at the month's end"),
+    ],
+)
+def test_proposed_day_is_no_day_off(today: datetime, proposed: datetime) -> None:
+    assert schedule.next_start([], rules_at(today.date()), today) == proposed + HALF_HOUR
 
 
 def test_checklist_shows_session_awaiting_signatures_unless_next_is_imminent() -> None:
