@@ -6,9 +6,18 @@ from collections.abc import Iterable, Iterator, Sequence
 from server.meeting.convening.models import MonthChange
 from server.store.tables.meeting import AgendaItemRow
 
+_BEFORE_YEAR = r"(?:,? năm | ?[/–-] ?|\.| (?=(?:19|20)\d\d\b))"
+_QUARTER_OR_YEAR = rf"\b(?:quý (?:IV|I{{1,3}}|[1-4])\b(?:{_BEFORE_YEAR}\d{{4}}\b)?|năm \d{{4}}\b)"
+_LINK = r"(?:,? (?:và |của |trong )?(?:cả )?| [(–-] ?)"
+# A month, with the quarters and years that stand beside it.
 _MONTH = re.compile(
-    r"(?i)\b(tháng )(1[0-2]|0?[1-9])\b(?:(,? năm | ?[/–-] ?|\.| (?=(?:19|20)\d\d\b))(\d{4})\b)?"
+    rf"(?i)(?P<lead>(?:{_QUARTER_OR_YEAR}{_LINK})*)"
+    r"\b(?P<word>tháng )(?P<month>1[0-2]|0?[1-9])\b"
+    rf"(?:(?P<separator>{_BEFORE_YEAR})(?P<year>\d{{4}})\b)?"
+    rf"(?P<tail>(?:{_LINK}{_QUARTER_OR_YEAR})*)"
 )
+_NUMBER = re.compile(r"(?i)\b(?:\d+|[IV]+)\b")
+_ROMAN_QUARTERS = ("I", "II", "III", "IV")
 _MONTHLY_BUSINESS = re.compile(
     r"(?i)\b(?:báo cáo|kết quả|kết luận|nhiệm vụ|nghị quyết|công tác|việc|tình hình|đảng phí"
     r"|kế hoạch|phương hướng|chương trình|thời sự|thông tin|bản tin|sinh hoạt|hoạt động|đánh giá"
@@ -33,16 +42,16 @@ def shift_months(text: str, written_for: int, wanted_for: int) -> str:
     """Advances the clear references to a session's period. Months count from the year 0.
 
     A clear reference follows a word for monthly business, and names the session's own month
-    or one next to it.
+    or one next to it. That month's quarter and year advance with it where they stand beside it.
     """
 
     def shifted(match: re.Match[str]) -> str:
-        word, month, separator, year = match.groups()
-        before = text[: match.start()]
+        lead, word, month, separator, year, tail = match.groups()
+        before = text[: match.start("word")]
         if (
             not _MONTHLY_BUSINESS.search(before)
             or _OTHER_BEFORE.search(before)
-            or (not year and _OTHER_AFTER.match(text, match.end()))
+            or (not year and _OTHER_AFTER.match(text, match.end("month")))
         ):
             return match[0]
         for step in (-1, 0, 1):
@@ -50,10 +59,31 @@ def shift_months(text: str, written_for: int, wanted_for: int) -> str:
             if (int(year or old_year), int(month)) == (old_year, old_month + 1):
                 new_year, new_month = divmod(wanted_for + step, 12)
                 number = str(new_month + 1).zfill(2 if month[0] == "0" else 1)
-                return word + number + (f"{separator}{new_year}" if year else "")
+                named_month = word + number + (f"{separator}{new_year}" if year else "")
+                lead = _shift_periods(lead, written_for + step, wanted_for + step)
+                tail = _shift_periods(tail, written_for + step, wanted_for + step)
+                return lead + named_month + tail
         return match[0]
 
     return _MONTH.sub(shifted, text)
+
+
+def _shift_periods(text: str, old_month: int, new_month: int) -> str:
+    """Replaces each quarter and year that contains the old month by that of the new one."""
+    old_year, old_quarter = divmod(old_month // 3, 4)
+    new_year, new_quarter = divmod(new_month // 3, 4)
+    successors = {
+        str(old_year): str(new_year),
+        str(old_quarter + 1): str(new_quarter + 1),
+        _ROMAN_QUARTERS[old_quarter]: _ROMAN_QUARTERS[new_quarter],
+    }
+
+    def shifted(period: re.Match[str]) -> str:
+        if any(number.upper() not in successors for number in _NUMBER.findall(period[0])):
+            return period[0]
+        return _NUMBER.sub(lambda number: successors[number[0].upper()], period[0])
+
+    return re.sub(_QUARTER_OR_YEAR, shifted, text, flags=re.I)
 
 
 def month_changes(

@@ -12,6 +12,15 @@ DECEMBER = 2026 * 12 + 11
     ("december", "january"),
     [
         ("Báo cáo tháng 11, việc tháng 12 năm 2026", "Báo cáo tháng 12, việc tháng 1 năm 2027"),
+        ("Nhiệm vụ tháng 12, quý IV năm 2026", "Nhiệm vụ tháng 1, quý I năm 2027"),
+        ("Nhiệm vụ tháng 12 và năm 2026", "Nhiệm vụ tháng 1 và năm 2027"),
+        ("Kết quả tháng 12, quý 4 và cả năm 2026", "Kết quả tháng 1, quý 1 và cả năm 2027"),
+        ("Kết quả quý IV và tháng 12/2026", "Kết quả quý I và tháng 1/2027"),
+        ("KẾT QUẢ THÁNG 12 (QUÝ IV/2026)", "KẾT QUẢ THÁNG 1 (QUÝ I/2027)"),
+        ("Kết quả tháng 11, quý IV năm 2026", "Kết quả tháng 12, quý IV năm 2026"),
+        ("Nhiệm vụ tháng 12 và quý I năm 2027", "Nhiệm vụ tháng 1 và quý I năm 2027"),
+        ("Kết quả quý III năm 2026 và tháng 12", "Kết quả quý III năm 2026 và tháng 1"),
+        ("Kết quả năm 2026, nhiệm vụ tháng 12", "Kết quả năm 2026, nhiệm vụ tháng 1"),
         ("Kết quả tháng 12-2026", "Kết quả tháng 1-2027"),
         ("Kết quả tháng 11 đồng thời bàn việc", "Kết quả tháng 12 đồng thời bàn việc"),
         ("Bàn và ban hành Nghị quyết tháng 12", "Bàn và ban hành Nghị quyết tháng 1"),
@@ -33,6 +42,7 @@ def test_reference_to_the_period_advances(december: str, january: str) -> None:
     [
         "Kỷ niệm Cách mạng tháng 8",
         "Chuyên đề Cách mạng tháng 10 Nga",
+        "Kết quả quý IV năm 2026",
         "Kế hoạch ngày 3 tháng 2",
         "Kế hoạch tuần tra tháng 2 lần",
         "Đảng phí tháng 10.000 đồng",
