@@ -13,8 +13,11 @@ from server.base.texts import say
 from server.base.times import date_vi, from_text, vietnam_day
 from server.base.user_text import one_line
 from server.documents.issuing.kinds import title_of
-from server.documents.reports.bundle import KINDS, ReportPackage
+from server.documents.reports.bundle import KINDS, LOG, ReportPackage
 from server.federation.committee.corrections import corrections_of
+from server.session.log.received import iter_log_entries
+from server.session.minutes.facts import fold_ended_entries
+from server.verify.malformed import DATA_ERRORS
 from voting.ruleset import RuleSet
 
 GUIDANCE = "06-HD/VPTW"
@@ -86,4 +89,18 @@ def _table_of_contents(package: ReportPackage) -> list[dict[str, Any]]:
 def _document_time(package: ReportPackage, kind: str) -> datetime:
     if kind == "addendum" and (corrections := corrections_of(package)):
         return corrections[-1].at
-    return from_text(package.manifest["ended_at"])
+    work_ended_at = _end_in_minutes(package) if kind == "minutes" else None
+    return work_ended_at or from_text(package.manifest["ended_at"])
+
+
+def _end_in_minutes(package: ReportPackage) -> datetime | None:
+    """Returns when the work ended, or None for an unreadable log and for older minutes.
+
+    Before wording 4, the minutes give the closing of the room, as the manifest does.
+    """
+    try:
+        entries = tuple(iter_log_entries(package.files[LOG]))
+        ended = fold_ended_entries(package.manifest["session"], entries).ended
+        return ended.record.ended_at if ended.record.state.convened.wording >= 4 else None
+    except DATA_ERRORS:
+        return None
