@@ -23,7 +23,7 @@ def _details(record: SessionRecord) -> tuple[str, ...]:
         "film.held",
         day=f"{start:%d/%m/%Y}",
         start=f"{start:%H:%M}",
-        end=f"{end:%H:%M}",
+        end=f"{end:%H:%M}" if end.date() == start.date() else f"{end:%d/%m/%Y, %H:%M}",
         attended=attendance.attended,
         members=attendance.members,
     )

@@ -36,6 +36,11 @@ def edit_list(m: Meeting) -> EditList:
     return EditList(recording_of(m.state, timeline, ""), title_card(m.state))
 
 
+def test_title_card_gives_the_date_of_an_end_after_midnight() -> None:
+    m = meeting().gather().open().roll_call().wait(5 * 3600).to_items()
+    assert title_card(m.state).details[0].startswith("03/12/2026, 19:20–04/12/2026, 00:20 ·")
+
+
 def test_film_opens_with_its_title_and_shows_those_present_in_each_count() -> None:
     shots = edit_list(held()).part(0).shots
     details = ("03/12/2026, 19:20–19:20 · Dự họp 4/6", "Chủ trì: Đảng viên 01")
