@@ -99,7 +99,10 @@ def _words(text: str, entered: int) -> str:
 
 
 def deadline_fits(due: date, now: datetime) -> bool:
-    today = now.astimezone(VIETNAM).date()
+    return deadline_fits_day(due, now.astimezone(VIETNAM).date())
+
+
+def deadline_fits_day(due: date, today: date) -> bool:
     return today <= due <= today + MAX_DEADLINE_AHEAD
 
 

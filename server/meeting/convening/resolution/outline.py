@@ -16,6 +16,9 @@ from server.meeting.convening.resolution import task_table
 from server.meeting.convening.resolution.frame import is_ornament, split_frame
 from server.meeting.convening.resolution.lines import nodes_of
 from server.meeting.convening.resolution.models import WHOLE
+from server.meeting.convening.resolution.task_cells import deadline_note
+from server.session.law.assignments import Reader
+from server.session.law.draft_tasks import untracked_points
 from server.session.law.refusal import Unlawful
 from server.session.log.resolution import (
     EMPTY,
@@ -55,6 +58,7 @@ def read_outline(paper: PaperText, roster: Mapping[str, str], today: date) -> Ou
     for at, body in enumerate(frame.bodies):
         builder.add_body([block for block in body if not is_ornament(block)], appendix=at > 0)
     builder.add_footnotes(block for block in paper.blocks if block.footnote)
+    builder.note_deadlines()
     builder.place_doubts(paper.blocks)
     builder.mark_missing_words(_texts(paper.blocks))
     return outline
@@ -102,7 +106,7 @@ class _Builder:
         return part.id
 
     def _note(self, code: str, block: TextBlock) -> None:
-        begins = " ".join(block.labelled_text.split()[:5]).rstrip(".,;:")
+        begins = _beginning(block.labelled_text)
         self._outline.notes.append(say(f"draft_import.{code}", begins=begins))
 
     def _take_tasks(self, block: TextBlock) -> list[TextBlock]:
@@ -124,6 +128,15 @@ class _Builder:
         self._converted += table.converted
         self._rows[id(block)] = table.tasks[0].id
         return [_paragraph(remark) for remark in table.remarks]
+
+    def note_deadlines(self) -> None:
+        """Notes each point that gives work with a deadline which the session would refuse."""
+        text = self._outline.text
+        reader = Reader(tuple(self._roster.items()), self._today)
+        for point, terms in untracked_points(text.parts, text.tasks, reader):
+            if terms.due and (note := deadline_note(date.fromisoformat(terms.due), self._today)):
+                words = say("draft_import.point", begins=_beginning(point.text), note=note)
+                self._outline.notes.append(words)
 
     def place_doubts(self, blocks: Iterable[TextBlock]) -> None:
         """Puts each doubt at its block's part, or the one before. Emblems and seals raise none."""
@@ -161,6 +174,10 @@ def _part(block: TextBlock, node: Node, parent: str | None) -> Part:
         tuple(DraftCell(cell.text, cell.columns, cell.rows) for cell in row) for row in block.rows
     )
     return table_part("", tuple(rows), parent)
+
+
+def _beginning(text: str) -> str:
+    return " ".join(text.split()[:5]).rstrip(".,;:")
 
 
 def _paragraph(text: str) -> TextBlock:

@@ -8,6 +8,7 @@ from datetime import date
 from server.base.names import canonical_spelling
 from server.base.texts import say
 from server.session.law.assignments import DAY, day_of, members_named
+from server.session.law.tasks import deadline_fits_day
 
 _ADDRESS = re.compile(r"(giao )?(đồng chí|đ/c|đ\.c|đc)\b[.:]?\s*", re.I)
 _AFTER_NAME = re.compile(r"\s*[,(]|\s[-–]\s")
@@ -38,7 +39,15 @@ def read_day(when: str, today: date) -> CellValue:
         return CellValue(note=say("draft_import.no_day", when=when))
     guessed = str(due.year) not in when
     note = say("draft_import.year", when=when, day=f"{due:%d/%m/%Y}") if guessed else ""
-    return CellValue(due.isoformat(), note, complete=True)
+    return CellValue(due.isoformat(), deadline_note(due, today) or note, complete=True)
+
+
+def deadline_note(due: date, session_day: date) -> str:
+    """Says so if the session could not give a task with this deadline."""
+    if deadline_fits_day(due, session_day):
+        return ""
+    code = "past_day" if due < session_day else "distant_day"
+    return say(f"draft_import.{code}", day=f"{due:%d/%m/%Y}")
 
 
 def _without_address(who: str) -> str:

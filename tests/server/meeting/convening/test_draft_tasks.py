@@ -78,6 +78,25 @@ def test_task_deadline_is_parsed_only_from_single_valid_date(
     assert (task.due, when in task.text, bool(outline.notes)) == (due, due is None, noted)
 
 
+@pytest.mark.parametrize(
+    "draft",
+    [f"1. Việc.\n{HEAD}1\tLàm đường\tHà Thị Mến\t", "1. Giao đồng chí Hà Thị Mến làm đường trước "],
+)
+@pytest.mark.parametrize(
+    ("day", "note"),
+    [
+        ("15/01/2026", "Hạn 15/01/2026 ở trước ngày họp"),
+        ("16/12/2026", "Hạn 16/12/2026 ở trước ngày họp"),
+        ("17/12/2026", ""),
+        ("15/01/2072", "Hạn 15/01/2072 cách ngày họp hơn năm năm"),
+    ],
+)
+def test_deadline_that_the_vote_would_refuse_gets_a_note(draft: str, day: str, note: str) -> None:
+    notes = read(draft + day).notes
+    assert len(notes) == bool(note)
+    assert note in "".join(notes)
+
+
 def test_tasks_are_parsed_from_appendix_but_not_results_table() -> None:
     results = "Nhiệm vụ\tNgười thực hiện\tKết quả thực hiện\nSửa mương\tHà Thị Mến\tXong"
     outline = read(f"1. Việc.\n{results}\nT/M CHI BỘ\nPHỤ LỤC\n{HEAD}1\tLàm đường\t\t")
