@@ -4,33 +4,28 @@ The draft has its unfinished agenda items, attachments and draft resolutions, fo
 If the session had been opened, the draft is its next sitting.
 """
 
-from collections.abc import Sequence
-from dataclasses import asdict, replace
+from dataclasses import replace
 from typing import NamedTuple
 
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.months import fitting_month
-from server.base.texts import say
 from server.base.user_text import one_line
 from server.http.call import Call
 from server.meeting.convening import attachments
 from server.meeting.convening.agenda import validate_items, validate_session
 from server.meeting.convening.models import AgendaItemBody, CopyBody, SessionBody, SessionDetail
 from server.meeting.convening.preparation import vietnamese_day
+from server.meeting.convening.remaining import remaining_agenda
 from server.meeting.convening.resolution.agenda_tie import copy_drafts
 from server.meeting.convening.resolution.circulation import logged_texts
 from server.meeting.convening.sittings import first_sitting_id
 from server.meeting.convening.views import session_detail
 from server.session.law.convened import needs_late_reason
-from server.session.log.events import AgendaLine
-from server.session.log.state import Item, ItemStage, State
 from server.store.accounts.rulings import rules_of_cell
 from server.store.database import Connection
 from server.store.meeting import convening as store
 from server.store.tables.meeting import AgendaItemRow, DocumentRow, SessionRow
 from voting.rules import RuleSet
-
-CLOSING_MINUTES = 15  # of a sitting that has only to conclude and to approve the minutes
 
 
 class _CalledOffSession(NamedTuple):
@@ -100,44 +95,6 @@ async def copy_session(call: Call[CopyBody]) -> SessionDetail:
             await attachments.delete_blobs(services, document_copy.id)
         raise
     return await session_detail(call, new_id, None)
-
-
-def remaining_agenda(state: State, summoned: Sequence[AgendaItemRow]) -> list[AgendaItemRow]:
-    """Returns the items for another sitting: with the added ones, without the finished ones."""
-    rows = {row.id: row for row in summoned}
-    remaining_rows = [
-        rows.get(key) or _added_row(state.session, item.line)
-        for key, item in state.items.items()
-        if not _is_finished(state, item)
-    ]
-    return remaining_rows or [closing_row(state)]
-
-
-def closing_row(state: State) -> AgendaItemRow:
-    """Returns the one item of a sitting whose session has finished all others."""
-    title = say("convening.closing_item")
-    line = AgendaLine(id="closing", number=1, kind="other", title=title, minutes=CLOSING_MINUTES)
-    return _added_row(state.session, line)
-
-
-def _added_row(session_id: str, line: AgendaLine) -> AgendaItemRow:
-    values = asdict(line)
-    values["contents"] = list(line.contents)
-    return AgendaItemRow(session_id=session_id, **values)
-
-
-def _is_finished(state: State, item: Item) -> bool:
-    """Whether the item was concluded, or its draft or all its motions were adopted.
-
-    An item for a vote is concluded only after a vote.
-    """
-    motions = [motion for motion in state.motions_on(item.line.id) if not motion.repeated_by]
-    if item.stage is ItemStage.DONE:
-        return item.line.kind != "vote" or any(motion.result for motion in motions)
-    if draft := state.draft_of(item.line.id):
-        return draft.adopted_by is not None
-    motion_outcomes = [bool(m.result and m.result.passed and m.matter is None) for m in motions]
-    return item.line.kind == "vote" and bool(motion_outcomes) and all(motion_outcomes)
 
 
 def _load_called_off(conn: Connection, session_id: str) -> _CalledOffSession:

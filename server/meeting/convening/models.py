@@ -217,6 +217,8 @@ class SessionDetail(Model):
     warnings: list[InterfaceText] = Field(default_factory=list)
     items_without_draft: list[str] = Field(default_factory=list)  # ids; each has a warning
     month_changes: list[MonthChange] = Field(default_factory=list)  # of a draft
+    # Of a draft: by item id, the earlier month that left the item open, such as 2026-12.
+    carried_from: dict[str, str] = Field(default_factory=dict)
     to_summon: int | None = None  # of a draft: how many members would get the summons
     i_lead: bool
     cancelled: bool  # abandoned before it was opened

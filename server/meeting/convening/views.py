@@ -1,6 +1,7 @@
 """Builds the API responses for the session list and the preparation page."""
 
 import json
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import astuple
 from datetime import datetime, timedelta
@@ -21,6 +22,7 @@ from server.meeting.convening import models
 from server.meeting.convening.amendments import PendingAmendment, pending_amendment, preparation_of
 from server.meeting.convening.models import SessionListed
 from server.meeting.convening.named_months import month_changes
+from server.meeting.convening.open_business import OpenItem, find_on_agenda, open_business
 from server.meeting.convening.planned_roles import lapsed_choices, role_fields
 from server.meeting.convening.preparation import (
     Preparation,
@@ -199,7 +201,15 @@ def _readiness(
         return {"eligible": True, "authorised": True, "obstacles": []}
     earlier_items = drafts.earlier_items(conn, prepared.session, SESSIONS_BACK)
     items_without_draft = [item for item in prepared.items if lacks_draft(prepared, item)]
+    session = prepared.session
+    is_regular = session.kind in REGULAR
+    business = open_business(conn, session.cell_id, session.starts_at) if is_regular else []
+    carried = find_on_agenda(business, session, prepared.items)
+    left_out = [item for item in business if item not in carried.values()]
     return {
+        "carried_from": {
+            item_id: item.month for item_id, item in carried.items() if item.month < session.month
+        },
         "items_without_draft": [item.id for item in items_without_draft],
         "month_changes": list(month_changes(prepared.items, earlier_items)),
         "to_summon": len(prepared.summoned),
@@ -213,6 +223,7 @@ def _readiness(
                 for group in group_preparations(conn, prepared, at_once)
                 if group.session.starts_at != prepared.session.starts_at
             ),
+            *_left_out_warnings(left_out),
             *size_warnings(prepared),
             *_name_warnings(prepared),
             *lapsed_choices(prepared).values(),
@@ -272,6 +283,16 @@ def _schedule_warnings(conn: Connection, prepared: Preparation, now: datetime) -
         month = month_vi(session.month)
         day = date_vi(first.meets_at)
         yield say("convening.second_monthly", month=month, day=day)
+
+
+def _left_out_warnings(left_out: Sequence[OpenItem]) -> Iterator[str]:
+    """Names the items that would be lost. A petition stays open until it is answered."""
+    titles_by_month = defaultdict[str, list[str]](list)
+    for item in left_out:
+        if not item.is_petition:
+            titles_by_month[item.month].append(f"“{item.row.title}”")
+    for month, titles in titles_by_month.items():
+        yield say("convening.left_out", month=month_vi(month), titles=", ".join(titles))
 
 
 def _name_warnings(prepared: Preparation) -> Iterator[str]:

@@ -10,6 +10,7 @@ from server.base.texts import say
 from server.base.times import VIETNAM, hour_vi
 from server.base.user_text import shorten
 from server.http.call import Call
+from server.meeting.convening.queries.drafts import cell_sessions
 from server.meeting.rounds.groups import group_name, stored_line
 from server.notebook.attention import Attention, Source
 from server.notebook.checklist import schedule
@@ -21,7 +22,6 @@ from server.notebook.checklist.progress import (
     load_signatures,
     returned_reports,
 )
-from server.notebook.checklist.queries import cell_sessions
 from server.notebook.checklist.replies import reply_counts
 from server.notebook.checklist.tasks import Progress, Signatures, Upcoming, month_tasks, next_step
 from server.notebook.dues.ledger import paid_count

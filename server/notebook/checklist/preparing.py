@@ -1,6 +1,5 @@
 """HTTP handler that creates a month's draft session by copying the last session."""
 
-import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
@@ -12,11 +11,19 @@ from server.base.times import VIETNAM, from_text
 from server.http.call import Call
 from server.meeting.convening.agenda import YEARS, item_bars, validate_items, validate_session
 from server.meeting.convening.attachments import delete_blobs
-from server.meeting.convening.copying import closing_row, remaining_agenda
 from server.meeting.convening.models import AgendaItemBody, SessionBody, SessionDetail
 from server.meeting.convening.named_months import shift_months
+from server.meeting.convening.open_business import (
+    OpenItem,
+    copy_id,
+    find_on_agenda,
+    open_business,
+    petition_items,
+)
 from server.meeting.convening.preparation import vietnamese_day
 from server.meeting.convening.queries import drafts
+from server.meeting.convening.queries.drafts import cell_sessions
+from server.meeting.convening.remaining import closing_row, remaining_agenda
 from server.meeting.convening.resolution.agenda_tie import copy_drafts, resolution_items
 from server.meeting.convening.resolution.sources import left_by
 from server.meeting.convening.round_drafts import copied_files
@@ -24,13 +31,15 @@ from server.meeting.convening.sittings import first_sitting_id
 from server.meeting.convening.views import session_detail
 from server.notebook.checklist import schedule
 from server.notebook.checklist.models import PrepareMonthBody
-from server.notebook.checklist.queries import cell_sessions, lock_cell
+from server.notebook.checklist.next_agenda import is_formality, next_agenda
+from server.notebook.checklist.queries import lock_cell
 from server.session.log.resolution import ResolutionText
 from server.store.accounts import people
 from server.store.accounts.rulings import rules_of_cell
 from server.store.database import Connection
 from server.store.meeting import convening as store
-from server.store.tables.meeting import AgendaItemRow, SessionRow
+from server.store.tables.meeting import AgendaItemRow, DocumentRow, SessionRow
+from voting.ruleset import RuleSet
 
 
 async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
@@ -49,12 +58,21 @@ async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
         if (draft := schedule.monthly_session(sessions, month)) and draft.stage == "draft":
             return await session_detail(call, draft.id, None)
         raise Conflict("month_no_model")
-    texts = await last_texts(call, model)
-    state = await services.session.state(model.id)
-    model_month = month_number(model.month)
-
-    first_id = first_sitting_id(model) if unfinished_session else None
-    documents = await services.database.read(store.documents, model.id, None) if first_id else ()
+    read = services.database.read
+    is_resumed = unfinished_session is not None
+    rules = await read(rules_of_cell, cell_id, vietnamese_day(starts_at))
+    if is_resumed:
+        originals = await _resumed_items(call, model, rules)
+        documents = await read(_sitting_papers, model, originals)
+    else:
+        business = await read(open_business, cell_id, starts_at)
+        originals = await read(_monthly_items, model, sessions, business, month, rules)
+        documents = await read(_open_papers, business, originals)
+    texts = await _resolution_texts(call, sessions, originals, month)
+    item_bodies = [AgendaItemBody.from_row(row, id=None) for row in originals]
+    body = _draft_body(model, starts_at, month, item_bodies, is_resumed=is_resumed)
+    session_id = services.new_id()
+    new_ids = {(row.session_id, row.id): copy_id(session_id, row) for row in originals}
 
     def create(conn: Connection, document_ids: Mapping[str, str]) -> str:
         # The lock keeps two simultaneous requests from each creating a draft.
@@ -63,53 +81,81 @@ async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
             if existing_session.stage != "draft":
                 raise Conflict("month_convened", month=month_vi(month_of(month)))
             return existing_session.id
-        rules = rules_of_cell(conn, cell_id, vietnamese_day(starts_at))
-        agenda = store.agenda(conn, model.id)
-        if unfinished_session:
-            candidate_items = remaining_agenda(state, agenda)
-        else:
-            candidate_items = recurring_items(agenda, model.kind)
-        copied_items = [
-            item
-            for item in candidate_items
-            if not item_bars(item.decision, item.contents, model.mode, rules)
-            and not is_formality(item)
-        ]
-        if unfinished_session and unfinished_session.opened_at and not copied_items:
-            copied_items = [closing_row(state)]
-        item_bodies = [_next_item(item, model_month, month) for item in copied_items]
-        body = _draft_body(
-            model, starts_at, month, item_bodies, is_resumed=bool(unfinished_session)
-        )
-        session_id = services.new_id()
-        items = validate_items(body, (), rules, services.new_id)
+        item_ids = iter(new_ids.values())
+        items = validate_items(body, (), rules, lambda: next(item_ids))
         values = validate_session(body) | {"id": session_id, "cell_id": cell_id, "stage": "draft"}
-        values["first_sitting_id"] = first_id
+        values["first_sitting_id"] = first_sitting_id(model) if is_resumed else None
         store.create_session(conn, values | {"participants": [], "created_at": call.now})
         store.put_agenda(conn, session_id, items)
-        new_ids = {old.id: new["id"] for old, new in zip(copied_items, items, strict=True)}
         for row in documents:
-            if row.item_id is None or row.item_id in new_ids:
-                item_id = new_ids.get(row.item_id or "")
-                copy = replace(row, id=document_ids[row.id], session_id=session_id, item_id=item_id)
-                store.create_document(conn, copy)
-        carried_texts = _texts_to_carry(texts, copied_items, model_month, month)
-        if unfinished_session:
-            copy_drafts(conn, model.id, session_id, carried_texts, new_ids)
+            item_id = new_ids.get((row.session_id, row.item_id or ""))
+            copy = replace(row, id=document_ids[row.id], session_id=session_id, item_id=item_id)
+            store.create_document(conn, copy)
+        if is_resumed:
+            model_texts = {item_id: text for (_, item_id), text in texts.items()}
+            model_ids = {item_id: new_id for (_, item_id), new_id in new_ids.items()}
+            copy_drafts(conn, model.id, session_id, model_texts, model_ids)
         else:
-            drafts.put_texts(
-                conn, session_id, {new_ids[key]: carried_texts[key] for key in carried_texts}
-            )
+            drafts.put_texts(conn, session_id, {new_ids[key]: texts[key] for key in texts})
         call.actor.audit(conn, "session.create", values["title"])
         return session_id
 
     async with copied_files(call, documents, 1) as (document_ids,):
         draft_id = await services.database.write(create, document_ids)
-    attached_rows = await services.database.read(store.documents, draft_id, None)
-    # The files of finished items are not needed, and none is if the draft existed already.
-    for unused_id in {*document_ids.values()} - {row.id for row in attached_rows}:
-        await delete_blobs(services, unused_id)
+    if draft_id != session_id:
+        for unused_id in document_ids.values():
+            await delete_blobs(services, unused_id)
     return await session_detail(call, draft_id, None)
+
+
+async def _resumed_items(call: Call, model: SessionRow, rules: RuleSet) -> list[AgendaItemRow]:
+    state = await call.services.session.state(model.id)
+    agenda = await call.services.database.read(store.agenda, model.id)
+    rows = [row for row in remaining_agenda(state, agenda) if _is_usable(row, model, rules)]
+    return [closing_row(state)] if model.opened_at and not rows else rows
+
+
+def _monthly_items(
+    conn: Connection,
+    model: SessionRow,
+    sessions: Sequence[SessionRow],
+    business: Sequence[OpenItem],
+    month: int,
+    rules: RuleSet,
+) -> list[AgendaItemRow]:
+    agenda = store.agenda(conn, model.id)
+    # A petition's item comes back only as open business, and so ends with the answer.
+    petitions = find_on_agenda(petition_items(conn, model.cell_id, sessions), model, agenda)
+    agenda = [row for row in agenda if row.id not in petitions]
+    rows = next_agenda(model, agenda, business, month)
+    return [row for row in rows if _is_usable(row, model, rules)]
+
+
+def _is_usable(item: AgendaItemRow, model: SessionRow, rules: RuleSet) -> bool:
+    return not item_bars(item.decision, item.contents, model.mode, rules) and not is_formality(item)
+
+
+def _sitting_papers(
+    conn: Connection, model: SessionRow, items: Sequence[AgendaItemRow]
+) -> list[DocumentRow]:
+    """Returns the attachments that a next sitting keeps: all but those of finished items."""
+    kept_ids = {None, *(item.id for item in items)}
+    rows = store.documents(conn, model.id, None) if first_sitting_id(model) else ()
+    return [row for row in rows if row.item_id in kept_ids]
+
+
+def _open_papers(
+    conn: Connection, business: Sequence[OpenItem], items: Sequence[AgendaItemRow]
+) -> list[DocumentRow]:
+    """Returns the attachments of those items that were left open. Members have had them since."""
+    open_keys = {(item.row.session_id, item.row.id) for item in business}
+    return [
+        replace(row, late_reason=None)
+        for item in items
+        if (item.session_id, item.id) in open_keys
+        for row in store.documents(conn, item.session_id, None)
+        if row.item_id == item.id
+    ]
 
 
 def _draft_body(
@@ -136,18 +182,20 @@ def _draft_body(
     )
 
 
-def _texts_to_carry(
-    texts: Mapping[str, ResolutionText],
-    items: Sequence[AgendaItemRow],
-    model_month: int,
-    month: int,
-) -> dict[str, ResolutionText]:
-    """Returns the resolution texts of these items, with the months in their titles moved on."""
-    return {
-        item_id: replace(text, title=shift_months(text.title, model_month, month))
-        for item_id, text in texts.items()
-        if item_id in resolution_items(items)
-    }
+async def _resolution_texts(
+    call: Call, sessions: Sequence[SessionRow], items: Sequence[AgendaItemRow], month: int
+) -> dict[tuple[str, str], ResolutionText]:
+    """Returns these items' resolutions by session and item, with their titles' months moved on."""
+    texts = {}
+    for session in sessions:
+        item_ids = resolution_items([item for item in items if item.session_id == session.id])
+        if not item_ids:
+            continue
+        for item_id, text in (await last_texts(call, session)).items():
+            if item_id in item_ids:
+                title = shift_months(text.title, month_number(session.month), month)
+                texts[session.id, item_id] = replace(text, title=title)
+    return texts
 
 
 async def adjourned_until(call: Call, session: SessionRow | None) -> datetime | None:
@@ -177,31 +225,3 @@ async def last_texts(call: Call, model: SessionRow) -> dict[str, ResolutionText]
     roster = {row.id: row.name for row in await read(people.current_members, model.cell_id)}
     sources = left_by(model, await call.services.session.state(model.id), roster)
     return {source.id.partition(":")[2]: source.text for source in sources}
-
-
-def recurring_items(agenda: Sequence[AgendaItemRow], kind: str) -> list[AgendaItemRow]:
-    """Returns the agenda items to copy into next month's session.
-
-    It omits one-off motions, items about people or secrets, and the month's special theme.
-    """
-    theme = say("month.theme") if kind == "monthly_thematic" else None
-    return [
-        item
-        for item in agenda
-        if not item.contents
-        and (item.kind != "vote" or item.decision == "resolution")
-        and not (theme and theme in item.title.lower())
-    ]
-
-
-def is_formality(item: AgendaItemRow) -> bool:
-    """Whether the item names nothing but steps of the opening or the closing."""
-    remaining_title, step_count = re.subn(say("month.formalities"), "", item.title.lower())
-    remaining_title = re.sub(say("month.formality_fillers"), "", remaining_title)
-    return item.kind != "vote" and step_count > 0 and not any(map(str.isalnum, remaining_title))
-
-
-def _next_item(item: AgendaItemRow, model_month: int, month: int) -> AgendaItemBody:
-    motion = item.motion and shift_months(item.motion, model_month, month)
-    title = shift_months(item.title, model_month, month)
-    return AgendaItemBody.from_row(item, id=None, title=title, motion=motion)

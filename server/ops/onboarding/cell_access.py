@@ -21,7 +21,7 @@ from server.base.short_names import short_names
 from server.base.times import hour_vi
 from server.config import Config
 from server.http.call import Call
-from server.notebook.checklist.queries import cell_sessions
+from server.meeting.convening.queries.drafts import cell_sessions
 from server.notebook.rehearsal import queries as tests
 from server.notebook.rehearsal.models import Outcome
 from server.notebook.rehearsal.tables import MediaCheckRow

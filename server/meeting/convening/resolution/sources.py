@@ -29,7 +29,7 @@ from server.session.law.draft_text import require_fit_counts, require_fit_text
 from server.session.log.decided import adopted_texts
 from server.session.log.resolution import MAX_CHARACTERS, ResolutionText
 from server.session.log.resolution_nesting import nested
-from server.session.log.state import State
+from server.session.log.state import ItemStage, State
 from server.store.blobs import translate_os_errors
 from server.store.tables.meeting import CellSession, SessionRow
 from voting.kinds import PARTIAL
@@ -132,12 +132,16 @@ async def list_sources(call: Call) -> models.DraftSources:
 
 
 def left_by(row: SessionRow, state: State, roster: dict[str, str]) -> Iterator[models.DraftSource]:
-    """Yields an earlier session's adopted resolutions, and its drafts if it ended early."""
+    """Yields an earlier session's adopted resolutions, and the drafts that it did not get to."""
     ids = member_ids(state)
     adopted_by_item = {
         passed.item: with_persons(passed.text, ids) for passed in adopted_texts(state)
     }
-    drafts_by_item = {} if row.stage == "closed" else logged_texts(state)
+    drafts_by_item = {
+        item_id: text
+        for item_id, text in logged_texts(state).items()
+        if row.stage != "closed" or state.items[item_id].stage is ItemStage.POSTPONED
+    }
     for item_id, text in (drafts_by_item | adopted_by_item).items():
         text = with_persons(joined(nested(text)), {member_id: member_id for member_id in roster})
         yield models.DraftSource(

@@ -113,7 +113,9 @@ async def test_next_session_is_drafted_once_from_previous_month(cell: Cell) -> N
         [],
     )
     assert [(item.title, item.decision) for item in new.items][:-1] == [
-        ("Báo cáo tháng 11", "ordinary")
+        ("Báo cáo tháng 11", "ordinary"),
+        ("Mua loa", "ordinary"),
+        (draft.items[2].title, "ordinary"),
     ]
     assert [(c.start, c.was, c.text) for c in new.month_changes] == [(8, "tháng 10", "tháng 11")]
     assert [row.text for row in new.tasks] == ["Mua ống"]
