@@ -44,7 +44,8 @@ SHOWN = (
         Notices OfflineSummonses OpenedNotice OwnEnrolments OwnOpinions OwnRecords OwnStatements
         PasskeyQuestion PointReadings Preview PrivacyNotice PrivacyNotices Recoveries RecoveryCodes
         RecoveryProgress RoomPairing RoomSystemCredentials Sessions SignIns SigningQuestion SsoLink
-        SsoSignedIn TelephoneAccess TelephoneCode TotpSecret VisitLink privacy.download_own_data""",
+        SsoSignedIn TelephoneAccess TelephoneCode TotpSecret VisitLink privacy.download_own_data
+        ImportedItemText""",
         pushed="""device_certified factor_fresh_until may me my_counter my_keys my_last_ballot
         my_mutes my_roles next reminded_at""",
     ),
@@ -60,7 +61,7 @@ SHOWN = (
         "",
         pushed="""chair_asked_until chair_away_since conclusion contributions documents drafts
         end_reason guest_people guests items leaderless motion motions people planned_secretary
-        queue quorum secretary sites spoke_on_item telephones work""",
+        item_text queue quorum secretary sites spoke_on_item telephones work""",
     ),
     Shown(
         "the room's code, notes of what was said, and what the minutes still lack",
@@ -80,7 +81,7 @@ SHOWN = (
         "what is said, reported and decided before the whole session",
         "member leader",
         """BoxBallots BoxStatus ChainView DraftTextShown DuesReading MatterOffers MissedWords
-        PairedRooms ReviewedTasks SessionView live.live live.show_sheet
+        PairedRooms PreparedItemText ReviewedTasks SessionView live.live live.show_sheet
         transcription.live_captions""",
         pushed="chat minutes_draft",
     ),

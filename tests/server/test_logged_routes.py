@@ -24,7 +24,7 @@ committee: receive_cell_names compare_tree count exchange_heads make_key
 confirmations: answer_by_link answer_on_device enter_answer release_dispute remind settle_dispute
 convening: amend cancel change_session choose_group_time convene copy_session create_session
     delete_document delete_draft discard mark_read preview_attachment preview_effects reply
-    reschedule resend upload_document withdraw_document
+    import_item_text reschedule resend save_item_text upload_document withdraw_document
 demo: request_tour
 desk: search
 dispatches: ask_signature preview_enclosure send send_remark show_page show_text upload_enclosure

@@ -48,6 +48,7 @@ NOT_EDITS = """
     PostponeItem ProposeMatter ProposeMotion Reason RemovePerson ReserveOpinion RevokeDevice Say
     TaskCommand VoidVote AmendmentCommand EnterHands MarkAllInRoom ShowPaper RequestBox AddItem
     CallCommand HoldTelephones Vouch ExplainAbsence BeginRecess EndFloor NameSite
+    PresentText ItemTextSource
     NewRoomSystem TelephoneCodeFor RecoveryCodeBody StartRecoveryBody
 """
 OTHERWISE_GUARDED = {

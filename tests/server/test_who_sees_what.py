@@ -132,6 +132,7 @@ AUTHOR, OFFICER = "0900000106", "0900000141"
 # What one member does, or a leader does to them: the words, and who else may read them.
 IN_THE_CELL = {
     "title of the session": ("Họp tháng này", {"member", "leader", "guest", "administrator"}),
+    "text of an item": ("Cày ải 18 ha", {"member", "leader"}),
     "phone number": (AUTHOR, {"leader", "administrator"}),
     "e-mail address": ("sen@example.vn", {"leader", "administrator"}),
     "reason for absence": ("Đi khám thai", {"leader"}),
@@ -182,6 +183,8 @@ async def test_acts_of_a_member_reach_only_their_readers(village: Village) -> No
     session = f"/api/sessions/{names['session_id']}"
 
     author = await village.signed_in(AUTHOR)
+    part = {"id": "a", "kind": "paragraph", "text": words["text of an item"]}
+    await secretary.ok("PUT", f"{session}/texts/{names['item_id']}", {"parts": [part]})
     reply = {"coming": False, "reason": words["reason for absence"]}
     await author.ok("POST", f"{session}/reply", reply)
     comment = f"{session}/drafts/{names['item_id']}/comments/levy"

@@ -38,6 +38,7 @@ test.each([
     hall_unseen: false,
     recorded: null,
     unnoted_turns: [],
+    unpresented: [],
     without_notes,
   };
   const outbox = { account: 'a', session: 's' } as Outbox;
@@ -78,6 +79,7 @@ test('the closing review says why an absent member may have tried to attend, and
     hall_unseen: true,
     recorded: null,
     unnoted_turns: [],
+    unpresented: [],
     without_notes: [],
   };
   show(ClosingCheck, { ...discussionView(), check }, {});

@@ -33,6 +33,7 @@ from server.meeting.convening.first_entry import document_line
 from server.meeting.convening.models import DocumentOptions
 from server.meeting.convening.notifications import SessionNotice, notify_summoned
 from server.meeting.convening.preparation import vietnamese_day
+from server.meeting.convening.queries import item_texts
 from server.session.law.context import Events
 from server.session.law.convened import add_document, needs_late_reason
 from server.session.law.kinds import content_bars
@@ -366,11 +367,14 @@ def require_draft(stage: str | None) -> None:
 
 
 def require_none_secret(conn: Connection, session_id: str, items: list[dict[str, Any]]) -> None:
-    """Raises Conflict if an agenda item marked as a state secret still has an attachment."""
+    """Raises Conflict if an agenda item marked as a state secret has an attachment or a text."""
     secret = {i["id"]: i["number"] for i in items if Content.STATE_SECRET in i["contents"]}
     for attachment in store.documents(conn, session_id, None):
         if number := secret.get(attachment.item_id):
             raise Conflict("secret_item_has_paper", number=number, name=attachment.name)
+    for item_id in item_texts.texts(conn, session_id):
+        if number := secret.get(item_id):
+            raise Conflict("secret_item_has_text", number=number)
 
 
 def _require_gathering(conn: Connection, session_id: str) -> None:

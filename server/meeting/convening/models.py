@@ -204,6 +204,7 @@ class SessionDetail(Model):
     revision: str
     stage: Stage
     items: list[AgendaItem]
+    items_with_text: list[str] = Field(default_factory=list)  # ids
     tasks: list[TaskLine] = Field(default_factory=list)  # of earlier sessions, still open
     answers: list[AnswerLine] = Field(default_factory=list)  # to their petitions
     sittings: list[SittingLink] = Field(default_factory=list)  # all, if there are several

@@ -31,7 +31,7 @@ from server.meeting.convening.kinds import (
     group_rule_violations,
     participating_members,
 )
-from server.meeting.convening.queries import drafts
+from server.meeting.convening.queries import drafts, item_texts
 from server.meeting.convening.sittings import earlier_sittings
 from server.meeting.followup.open_tasks import answers_for, tasks_for
 from server.meeting.rounds.groups import (
@@ -83,6 +83,7 @@ class Preparation:
     cell_members: int
     group_months: frozenset[int]
     drafts: Mapping[str, ResolutionText]  # by agenda item, until the session is convened
+    texts: Mapping[str, item_texts.Parts]  # likewise
     tasks: tuple[events.TaskLine, ...] = ()  # open tasks that a draft session would review
     answers: tuple[events.AnswerLine, ...] = ()
     sittings: tuple[events.Sitting, ...] = ()  # that a draft session would continue
@@ -199,6 +200,7 @@ def load_preparation(
         cell_members=sum(row.temporary != "here" for row in members),
         group_months=group_months(conn, session),
         drafts=drafts.texts(conn, session.id),
+        texts=item_texts.texts(conn, session.id),
     )
 
 

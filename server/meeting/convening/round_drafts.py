@@ -17,7 +17,8 @@ from server.meeting.convening.preparation import (
     load_preparation,
 )
 from server.meeting.convening.queries import drafts
-from server.meeting.convening.resolution.circulation import logged_texts
+from server.meeting.convening.queries.item_texts import copy_texts
+from server.meeting.convening.resolution.circulation import logged_item_texts, logged_texts
 from server.meeting.convening.resolution.views import find_session
 from server.meeting.rounds.groups import awaits_time, round_sessions
 from server.session.law.draft_text import require_fit_text
@@ -87,6 +88,7 @@ async def draft_again(call: Call, old: CellSession, starts_at: datetime, place: 
         items=await database.read(store.agenda, source.session),
         documents=await database.read(store.documents, source.session, None),
         drafts=logged_texts(source),
+        texts=logged_item_texts(source),
     )
 
     def create(conn: Connection, document_ids: Mapping[str, str]) -> str:
@@ -157,6 +159,7 @@ def _create(
     drafts.put_texts(
         conn, new_id, {ids[id_]: text for id_, text in group.drafts.items() if id_ in ids}
     )
+    copy_texts(conn, new_id, group.texts, ids)
     for row in group.documents:
         item_id = ids.get(row.item_id or "")
         store.create_document(

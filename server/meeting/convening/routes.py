@@ -8,6 +8,7 @@ from server.meeting.convening import (
     attachments,
     changes,
     copying,
+    item_texts,
     member_effects,
     previews,
     reading_aloud,
@@ -53,4 +54,7 @@ ROUTES = [
     Route("POST", "/api/sessions/{session_id}/draft-points", Who.PARTICIPANT, sources.read_points, max_body=MAX_BODY),
     Route("POST", "/api/sessions/{session_id}/draft-import/text", Who.SESSION_LEADER, sources.import_text, max_body=MAX_BODY, rate=HEAVY_RATE),
     Route("POST", "/api/sessions/{session_id}/draft-import/file", Who.SESSION_LEADER, sources.import_file, max_body=MAX_FILE, rate=HEAVY_RATE),
+    Route("GET", "/api/sessions/{session_id}/texts/{item_id}", Who.PARTICIPANT, item_texts.show_item_text),
+    Route("PUT", "/api/sessions/{session_id}/texts/{item_id}", Who.PARTICIPANT, item_texts.save_item_text, max_body=MAX_BODY),
+    Route("POST", "/api/sessions/{session_id}/texts/{item_id}/import", Who.PARTICIPANT, item_texts.import_item_text, max_body=MAX_BODY, rate=HEAVY_RATE),
 ]  # fmt: skip

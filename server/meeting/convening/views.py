@@ -33,7 +33,7 @@ from server.meeting.convening.preparation import (
     members_changed_since,
     with_open_work,
 )
-from server.meeting.convening.queries import drafts
+from server.meeting.convening.queries import drafts, item_texts
 from server.meeting.convening.sittings import sitting_links
 from server.meeting.rounds.groups import awaits_time, group_name, groups_holding
 from server.session.law.opening import day_has_passed
@@ -102,6 +102,7 @@ def _detail(
         if preparation is None and (i_lead or row.member_id == viewer.member_id)
     ]
     agenda = store.agenda(conn, session_id)
+    texts = state.texts if state else item_texts.texts(conn, session_id)
     is_chair = session.chair_id == viewer.member_id
     return models.SessionDetail.model_validate(
         {
@@ -113,6 +114,7 @@ def _detail(
             "may_choose_time": (i_lead or is_chair) and awaits_time(conn, session),
             "meets_at": session.meets_at,
             **role_fields(session, agenda, preparation or state, viewer.member_id),
+            "items_with_text": [row.id for row in agenda if row.id in texts],
             "revision": session_revision(session, agenda),
             "documents": attachment_views(store.documents(conn, session_id, viewer.member_id)),
             "summons": [_summons(row, news, now) for row in summonses],

@@ -18,7 +18,7 @@ from server.meeting.convening.preparation import (
     load_preparation,
     with_open_work,
 )
-from server.meeting.convening.queries import drafts
+from server.meeting.convening.queries import drafts, item_texts
 from server.meeting.convening.resolution.circulation import logged_texts
 from server.notebook.checklist import replies
 from server.notebook.checklist.preparing import last_texts
@@ -42,10 +42,12 @@ async def load_progress(call: Call, session: SessionRow, previous: SessionRow | 
     if session.stage == "draft":
         progress = await read(_draft_progress, call, session)
         texts = await read(drafts.texts, session.id)
+        with_text = set(await read(item_texts.texts, session.id))
     else:
         state = await call.services.session.state(session.id)
         progress = await read(_convened_progress, session, state)
         texts = logged_texts(state)
+        with_text = set(state.texts)
         chair = state.members[state.chair].line.member_id
         progress = replace(progress, chairs=chair == call.principal.member_id)
     resolution: Literal["none", "carried", "written"] = "written" if texts else "none"
@@ -58,10 +60,12 @@ async def load_progress(call: Call, session: SessionRow, previous: SessionRow | 
             )
             else "written"
         )
+    papers = [row.title for row in await read(store.agenda, session.id) if row.id in with_text]
+    papers += [row.name for row in await read(store.documents, session.id, None)]
     return replace(
         progress,
         resolution=resolution,
-        papers=[row.name for row in await read(store.documents, session.id, None)],
+        papers=papers,
         score_prepared=await read(is_score_prepared, session.id),
     )
 

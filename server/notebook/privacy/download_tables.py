@@ -58,7 +58,7 @@ LEFT_OUT = {
     # Only attendance, tasks and decisions about the member are taken, as in their record.
     "sessions": "session agenda_item document resolution_draft event event_payload report"
     " issued_document issued_draft passage paper_passage cell_notice notice_file year_summary"
-    " dispatch outbox roster_change party_group",
+    " dispatch outbox roster_change party_group item_text",
     "recordings": "checkpoint transcript caption film recording_sample",
     "committee": "registered_member registered_offices register_entry key_directory confirmation"
     " confirmation_link confirmation_answer committee_opinion opinion_link enrolment_invitation"

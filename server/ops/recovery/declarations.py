@@ -66,7 +66,7 @@ DECLARATIONS = (
         "sessions",
         "session agenda_item document resolution_draft draft_comment summons prepared_score event"
         " event_payload authorisation cell_box box_ballot box_secret room_device telephone_code"
-        " guest_link",
+        " guest_link item_text",
         "cell",
     ),
     Declaration("review", "recordings", "recording checkpoint transcript", "cell"),

@@ -7,6 +7,7 @@ from server.base.interface_text import InterfaceText
 from server.base.model import Model
 from server.session.law.absences import STATED_CAUSES
 from server.session.law.draft_tasks import reader_of, untracked_points
+from server.session.law.item_texts import shown_texts
 from server.session.log.decided import adopted_texts
 from server.session.log.events import Medium, StatedCause, TaskReviewed
 from server.session.log.resolution import MAX_TASK, DraftTask
@@ -102,6 +103,7 @@ class ClosingCheck(Model):
     outages: list[OutageShown]  # of the server, since the summoned time
     hall_unseen: bool  # the only hall had neither a device nor a check-in
     without_notes: list[str]  # ids of items
+    unpresented: list[str]  # ids of items whose text was shown, and not entered as presented
     unnoted_turns: list[UnnotedTurn]
     untracked: list[UntrackedPoint]
     recorded: RecordedSeconds | None  # None: not recorded, or not measured
@@ -138,6 +140,7 @@ def closing_check(record: SessionRecord) -> ClosingCheck | None:
         ],
         hall_unseen=is_hall_unseen(record),
         without_notes=_without_notes(state),
+        unpresented=[item for item in shown_texts(state) if item not in state.presentations],
         unnoted_turns=_unnoted_turns(record.state),
         untracked=_untracked(state),
         recorded=_recorded_seconds(record),
@@ -241,8 +244,8 @@ def _absence(
 
 
 def _without_notes(state: State) -> list[str]:
-    """Returns the items held so far without a note, conclusion, vote, task review or score."""
-    documented_items = {note.item for note in state.notes}
+    """Returns the items held so far without a text, note, conclusion, vote, review or score."""
+    documented_items = {note.item for note in state.notes} | state.presentations.keys()
     documented_items |= {motion.item for motion in state.motions.values() if motion.result}
     documented_items |= {
         step.item for step in state.history.steps if isinstance(step.event, TaskReviewed)

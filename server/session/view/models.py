@@ -14,6 +14,7 @@ from server.session.view.closing_check import ClosingCheck
 from server.session.view.draft_models import DraftShown
 from server.session.view.evidence_models import CorrectionShown, DeviceKeyShown, Review, Witnessed
 from server.session.view.hearing import MissedSound
+from server.session.view.item_texts import ItemTextState, ShownItemText
 from server.session.view.paper_models import PaperVote
 from server.session.view.sites import SiteShown
 from server.session.view.tasks import WorkShown
@@ -115,6 +116,7 @@ class ItemState(Model):
     expected_at: datetime
     conclusion: str
     postponed_why: str
+    text: ItemTextState | None = None
 
 
 class BallotShown(Model):
@@ -340,6 +342,7 @@ class SessionView(Model):
     contributions: list[Contribution] = Field(default_factory=list)  # oldest first
     motion: Motion | None  # The motion under vote, or else the current item's latest motion.
     motions: list[Motion]
+    item_text: ShownItemText | None = None
     drafts: list[DraftShown] = Field(default_factory=list)
     recorder: RecorderState
     chat_allowed: bool

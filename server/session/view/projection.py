@@ -19,12 +19,14 @@ def for_audience(view: SessionView) -> SessionView:
     assert view.me is None
     shown = view.shown.document if view.shown else None
     current = [view.motion] if view.motion else []
+    is_text_personal = view.item_text is not None and view.item_text.personal
     return view.model_copy(
         update={
             "people": [p.model_copy(update={"reason": "", "key_id": None}) for p in view.people],
             "motions": current,
             "documents": [doc for doc in view.documents if doc.id == shown],
             "drafts": [draft for draft in view.drafts if draft.id == view.current_item],
+            "item_text": None if is_text_personal else view.item_text,
             "work": view.work.model_copy(update={name: [] for name in _PRIVATE_WORK}),
             "chat": [],
             "minutes_draft": "",

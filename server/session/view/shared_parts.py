@@ -33,6 +33,7 @@ from server.session.view.delivery import delivery_view
 from server.session.view.drafts import drafts_view
 from server.session.view.evidence_models import Witnessed
 from server.session.view.guests import guest_people, guests_shown
+from server.session.view.item_texts import item_text_state, shown_item_text
 from server.session.view.motions import MotionVisibility, motion_view
 from server.session.view.sites import sites_view
 from server.session.view.tasks import work_view
@@ -107,6 +108,7 @@ class SharedViewParts:
             "spoke_on_item": len({t.person for t in state.turns if t.item == state.current}),
             "contributions": _contributions(state),
             "recorder": _recorder(state, context, self.now),
+            "item_text": shown_item_text(state),
             "drafts": drafts_view(state),
             "work": work_view(state),
             "sites": sites_view(state),
@@ -323,6 +325,7 @@ def _items(state: State) -> list[models.ItemState]:
                 expected_at=expected_at,
                 conclusion=item.conclusion,
                 postponed_why=item.postponed_why,
+                text=item_text_state(state, line.id),
             )
         )
     return item_views

@@ -21,6 +21,7 @@ from server.store.tables.meeting import (
     agenda_item,
     document,
     draft_comment,
+    item_text,
     meets_at,
     prepared_score,
     read_mark,
@@ -127,7 +128,7 @@ def delete_draft(conn: Connection, session_id: str) -> None:
     attachment_ids = select(document.c.id).where(document.c.session_id == session_id)
     for document_id in conn.scalars(attachment_ids).all():
         delete_document(conn, document_id)
-    for table in (draft_comment, resolution_draft, prepared_score, agenda_item, summons):
+    for table in (draft_comment, resolution_draft, item_text, prepared_score, agenda_item, summons):
         conn.execute(delete(table).where(table.c.session_id == session_id))
     conn.execute(delete(session).where(session.c.id == session_id))
 
@@ -227,7 +228,7 @@ def agenda(conn: Connection, session_id: str) -> Sequence[AgendaItemRow]:
 
 
 def put_agenda(conn: Connection, session_id: str, items: Sequence[Mapping[str, Any]]) -> None:
-    """Replaces a session's agenda. Attachments of removed items stay with the session."""
+    """Replaces a session's agenda. A removed item's attachments stay, and its text does not."""
     conn.execute(delete(agenda_item).where(agenda_item.c.session_id == session_id))
     if items:
         conn.execute(insert(agenda_item), [{**item, "session_id": session_id} for item in items])
@@ -237,6 +238,8 @@ def put_agenda(conn: Connection, session_id: str, items: Sequence[Mapping[str, A
         .where(document.c.session_id == session_id, document.c.item_id.not_in(item_ids))
         .values(item_id=None)
     )
+    of_removed_items = item_text.c.item_id.not_in(item_ids)
+    conn.execute(delete(item_text).where(item_text.c.session_id == session_id, of_removed_items))
 
 
 @dataclass(frozen=True, slots=True)

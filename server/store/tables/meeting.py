@@ -130,6 +130,17 @@ class ResolutionDraftRow:
 resolution_draft = table("resolution_draft", ResolutionDraftRow)
 
 
+# An agenda item's text before the convening. Later versions are in the log.
+@dataclass(frozen=True, slots=True)
+class ItemTextRow:
+    session_id: Annotated[str, ref("session", index=False, primary_key=True)]
+    item_id: Key
+    parts: Any
+
+
+item_text = table("item_text", ItemTextRow)
+
+
 # A member's comment on one part of a draft resolution.
 @dataclass(frozen=True, slots=True)
 class DraftCommentRow:

@@ -8,6 +8,9 @@ from server.session.law.replay import find_breaches
 from server.session.log import events
 from server.session.log.resolution import MAX_PART, Part
 from server.session.record.sittings import paper_leads
+from server.session.view.context import Viewer
+from server.session.view.projection import for_audience
+from server.session.view.view import view_of
 from tests.support.item_texts import REPORT, at_text, prepare
 from tests.support.meeting import AGENDA, Meeting, convened, meeting, refusal_code
 
@@ -79,3 +82,23 @@ def test_text_counts_as_a_paper_from_its_first_version() -> None:
     prepare(prepare(m).wait(3600), OTHER)
     assert [abs(each - lead) < timedelta(minutes=1) for each in paper_leads(m.state)] == [True]
     assert paper_leads(prepare(m, ()).state) == []
+
+
+def test_review_lists_a_shown_text_until_it_is_entered() -> None:
+    planned = replace(AGENDA[0], presenter_id="member4")
+    m = at_text(items=(planned,))
+    assert m.view("p05").item_text.parts == list(REPORT)
+    assert m.view("p03").items[0].text.presenter == "p04"
+    assert m.view("p03").check.unpresented == ["i1"]
+    m.give("p03", "present-text", item="i1", person="p04")
+    check = m.view("p03").check
+    assert (check.unpresented, check.without_notes) == ([], [])
+
+
+def test_hall_is_shown_no_text_about_people() -> None:
+    def is_projected(item: events.AgendaLine) -> bool:
+        m = at_text(items=(item,))
+        return for_audience(view_of(m.parts(), Viewer(None))).item_text is not None
+
+    assert is_projected(AGENDA[0])
+    assert not is_projected(replace(AGENDA[2], id="i1", number=1))

@@ -95,7 +95,8 @@ async def save_draft(call: Call[SaveDraftBody]) -> PreparedDrafts:
             _bring_comments(conn, body.continues, session_id, item_id)
         call.actor.audit(conn, "draft.save", find_session(conn, session_id).title)
 
-    saved = await _change(call, in_row, in_log, beside)
+    await change_text(call, in_row, in_log, beside)
+    saved = await list_drafts(call)
     await _share_with_round(call, item_id, text)
     return saved
 
@@ -120,7 +121,8 @@ async def withdraw_draft(call: Call) -> PreparedDrafts:
     def beside(conn: Connection) -> None:
         call.actor.audit(conn, "draft.withdraw", find_session(conn, session_id).title)
 
-    left = await _change(call, in_row, in_log, beside)
+    await change_text(call, in_row, in_log, beside)
+    left = await list_drafts(call)
     await _share_with_round(call, item_id, None)
     return left
 
@@ -149,13 +151,13 @@ async def _share_with_round(call: Call, item_id: str, text: ResolutionText | Non
         )
 
 
-async def _change(
+async def change_text(
     call: Call,
     in_row: Callable[[Connection], None],
     in_log: Callable[[State, str], Events],
     beside: Callable[[Connection], None],
-) -> PreparedDrafts:
-    """Changes a draft resolution: in its row before the convening, in the session log after."""
+) -> None:
+    """Changes a prepared text: in its row before the convening, in the session log after."""
     services = call.services
     session_id = call.path["session_id"]
 
@@ -170,7 +172,6 @@ async def _change(
         await services.session.change_convened(
             session_id, call.principal.member_id, call.now, in_log, lambda conn, _: beside(conn)
         )
-    return await list_drafts(call)
 
 
 def _bring_comments(conn: Connection, source: str, session_id: str, item_id: str) -> None:

@@ -1,6 +1,6 @@
-"""Moves a draft resolution from its database row into the session log.
+"""Moves draft resolutions and the texts of items from their database rows into the session log.
 
-Until the convening the row holds it, with member ids. From then on only the log does, with
+Until the convening a row holds each, with member ids. From then on only the log does, with
 pseudonyms.
 """
 
@@ -10,10 +10,11 @@ from dataclasses import replace
 from server.base.errors import Conflict
 from server.base.texts import say
 from server.meeting.convening.preparation import Preparation
-from server.meeting.convening.queries import drafts
+from server.meeting.convening.queries import drafts, item_texts
 from server.session.law.carried_amendments import carried_amendments
 from server.session.law.context import Events
 from server.session.law.drafts import circulate
+from server.session.law.item_texts import prepare_text
 from server.session.log.events import LoggedEvent
 from server.session.log.fold import apply
 from server.session.log.resolution import ResolutionText
@@ -38,6 +39,10 @@ def logged_texts(state: State) -> dict[str, ResolutionText]:
     return {item: with_persons(draft.current.text, member_ids(state)) for item, draft in standing}
 
 
+def logged_item_texts(state: State) -> dict[str, item_texts.Parts]:
+    return {item: text.parts for item, text in state.texts.items()}
+
+
 def circulated(state: State, actor: str, item_id: str, text: ResolutionText | None) -> Events:
     """Returns the events that log `text` as an agenda item's new draft resolution.
 
@@ -50,7 +55,7 @@ def circulated(state: State, actor: str, item_id: str, text: ResolutionText | No
 def first_versions(prepared: Preparation, actor: str, state: State) -> Events:
     """Returns the events that log each draft resolution's first version at the convening.
 
-    The amendments that the session's last sitting left open follow them.
+    The amendments that the session's last sitting left open follow them, and then the items' texts.
     """
     items = (item.id for item in prepared.items if item.id in prepared.drafts)
     versions = [
@@ -58,14 +63,23 @@ def first_versions(prepared: Preparation, actor: str, state: State) -> Events:
     ]
     for version in versions:
         state = apply(state, LoggedEvent(state.seq + 1, state.time, actor, version, None, ""))
-    return [*versions, *carried_amendments(state)]
+    texts = [
+        event
+        for item in prepared.items
+        if item.id in prepared.texts
+        for event in prepare_text(state, actor, item.id, prepared.texts[item.id])
+    ]
+    return [*versions, *carried_amendments(state), *texts]
 
 
 def drop_circulated_rows(conn: Connection, prepared: Preparation) -> None:
-    """Deletes draft resolutions from their table once the session log holds them.
+    """Deletes draft resolutions and items' texts from their tables once the session log holds them.
 
     Raises Conflict if they were edited during the convening.
     """
     if drafts.texts(conn, prepared.session.id) != prepared.drafts:
         raise Conflict("cannot_convene", why=say("convening.draft_saved_meanwhile"))
+    if item_texts.texts(conn, prepared.session.id) != prepared.texts:
+        raise Conflict("cannot_convene", why=say("convening.text_saved_meanwhile"))
     drafts.put_texts(conn, prepared.session.id, {})
+    item_texts.put_texts(conn, prepared.session.id, {})

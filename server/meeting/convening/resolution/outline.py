@@ -8,6 +8,7 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
+from typing import NamedTuple
 
 from server.base.texts import say
 from server.documents.papers.comparison import Comparison, SeenWord, tokens
@@ -46,15 +47,14 @@ class Outline:
 
 def read_outline(paper: PaperText, roster: Mapping[str, str], today: date) -> Outline:
     """`roster` maps member ids to names, and `today` is the session's day."""
-    if len(paper.blocks) > 2 * MAX_PARTS:  # with what is left out
-        raise Unlawful("draft_parts_too_many", found=len(paper.blocks), most=MAX_PARTS)
+    _require_few_blocks(paper)
     frame = split_frame([block for block in paper.blocks if not block.footnote])
     outline = Outline(
         text=ResolutionText(frame.title, ()),
         letterhead=_texts([*frame.letterhead, _paragraph(frame.stamp)]),
         closing=_texts(frame.closing),
     )
-    builder = _Builder(outline, roster, today)
+    builder = _Builder(outline, _TaskContext(roster, today))
     for at, body in enumerate(frame.bodies):
         builder.add_body([block for block in body if not is_ornament(block)], appendix=at > 0)
     builder.add_footnotes(block for block in paper.blocks if block.footnote)
@@ -64,11 +64,37 @@ def read_outline(paper: PaperText, roster: Mapping[str, str], today: date) -> Ou
     return outline
 
 
+def read_plain_outline(paper: PaperText, is_document: bool) -> Outline:
+    """Reads a text that has no title and no tasks.
+
+    A document loses its letterhead, title and signatures. Pasted text keeps every line.
+    """
+    _require_few_blocks(paper)
+    blocks = [block for block in paper.blocks if not block.footnote]
+    outline = Outline()
+    builder = _Builder(outline, None)
+    for at, body in enumerate(split_frame(blocks).bodies if is_document else [blocks]):
+        builder.add_body([block for block in body if not is_ornament(block)], appendix=at > 0)
+    builder.add_footnotes(block for block in paper.blocks if block.footnote)
+    builder.place_doubts(paper.blocks)
+    return outline
+
+
+def _require_few_blocks(paper: PaperText) -> None:
+    if len(paper.blocks) > 2 * MAX_PARTS:  # with what is left out
+        raise Unlawful("draft_parts_too_many", found=len(paper.blocks), most=MAX_PARTS)
+
+
+class _TaskContext(NamedTuple):
+    roster: Mapping[str, str]
+    today: date
+
+
 class _Builder:
-    def __init__(self, outline: Outline, roster: Mapping[str, str], today: date) -> None:
+    def __init__(self, outline: Outline, task_context: _TaskContext | None) -> None:
+        """Without `task_context`, a table of tasks stays a table."""
         self._outline = outline
-        self._roster = roster
-        self._today = today
+        self._task_context = task_context
         self._rows: dict[int, str] = {}  # by a block's identity, the id of its part or first task
         self._converted: list[str] = []
 
@@ -111,12 +137,15 @@ class _Builder:
 
     def _take_tasks(self, block: TextBlock) -> list[TextBlock]:
         """Adds the tasks of a block, if it is a table of tasks, and returns what remains of it."""
+        if self._task_context is None:
+            return [block]
+        roster, today = self._task_context
         outline = self._outline
         tasks = self._outline.text.tasks
         if task_table.has_short_rows(block.rows):
             self._note("short_rows", block)
             return [block]
-        table = task_table.read_tasks(block.rows, self._roster, self._today, len(tasks) + 1)
+        table = task_table.read_tasks(block.rows, roster, today, len(tasks) + 1)
         if table is None:
             if task_table.has_task_headings(block.rows):
                 self._note("table", block)

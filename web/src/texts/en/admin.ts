@@ -329,6 +329,7 @@ export const admin = {
   'audit.do.grant.end': 'Revoked dossier access',
   'audit.do.grant.give': 'Gave time-limited dossier access',
   'audit.do.grant.refuse': 'Refused dossier access',
+  'audit.do.item_text.save': 'Saved the text of an agenda item',
   'audit.do.draft.save': 'Saved a draft resolution',
   'audit.do.draft.withdraw': 'Deleted a draft resolution',
   'audit.do.session.absences': 'Answered an absence request',

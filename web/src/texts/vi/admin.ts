@@ -335,6 +335,7 @@ export const admin = {
   'audit.do.grant.end': 'Thu hồi quyền xem hồ sơ',
   'audit.do.grant.give': 'Cho xem hồ sơ có thời hạn',
   'audit.do.grant.refuse': 'Không cho xem hồ sơ',
+  'audit.do.item_text.save': 'Lưu nội dung một mục',
   'audit.do.draft.save': 'Lưu dự thảo nghị quyết',
   'audit.do.draft.withdraw': 'Xóa dự thảo nghị quyết',
   'audit.do.session.absences': 'Trả lời xin vắng',
