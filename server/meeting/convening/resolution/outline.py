@@ -58,7 +58,7 @@ def read_outline(paper: PaperText, roster: Mapping[str, str], today: date) -> Ou
     for at, body in enumerate(frame.bodies):
         builder.add_body([block for block in body if not is_ornament(block)], appendix=at > 0)
     builder.add_footnotes(block for block in paper.blocks if block.footnote)
-    builder.note_deadlines()
+    builder.note_deadlines(roster, today)
     builder.place_doubts(paper.blocks)
     builder.mark_missing_words(_texts(paper.blocks))
     return outline
@@ -158,12 +158,12 @@ class _Builder:
         self._rows[id(block)] = table.tasks[0].id
         return [_paragraph(remark) for remark in table.remarks]
 
-    def note_deadlines(self) -> None:
+    def note_deadlines(self, roster: Mapping[str, str], today: date) -> None:
         """Notes each point that gives work with a deadline which the session would refuse."""
         text = self._outline.text
-        reader = Reader(tuple(self._roster.items()), self._today)
+        reader = Reader(tuple(roster.items()), today)
         for point, terms in untracked_points(text.parts, text.tasks, reader):
-            if terms.due and (note := deadline_note(date.fromisoformat(terms.due), self._today)):
+            if terms.due and (note := deadline_note(date.fromisoformat(terms.due), today)):
                 words = say("draft_import.point", begins=_beginning(point.text), note=note)
                 self._outline.notes.append(words)
 
