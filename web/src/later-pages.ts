@@ -111,6 +111,10 @@ export const laterPages: readonly Page[] = [
     load: () => import('$features/meeting/resolution/before/ReadDraft.svelte'),
   },
   {
+    path: '/phien/:id/noi-dung/:item',
+    load: () => import('$features/meeting/texts/ItemTextPage.svelte'),
+  },
+  {
     path: '/phien/:id/xin-vang',
     load: () => import('$features/notebook/checklist/Absences.svelte'),
     place: 'month',

@@ -72,6 +72,7 @@ export const chairVote = {
   'closing.unreviewed': 'Earlier tasks not yet reviewed: {n}.',
   'closing.unexplained':
     'Departures or lost links without a reason: {n}. See “Minutes”, tab “Review”.',
+  'closing.unpresented': 'Texts not yet entered as presented: {n}.',
   'closing.unnoted': 'Items still without notes: {n}.',
   'closing.unelected': 'The congress has not elected a secretary yet.',
   'closing.unscored': 'The session’s score has not been approved yet.',

@@ -44,6 +44,7 @@ export const t = {
   'cause.removed': 'Removed from the room',
   'cause.barred': 'Not allowed to attend',
   reason: 'Reason, if known',
+  unpresented: 'Texts not in the minutes',
   notes: 'Notes',
   'notes.open': 'Items without notes: {items}.',
   'notes.turn': '{name} had the floor in item {item}, and nothing is noted.',

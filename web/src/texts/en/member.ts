@@ -19,6 +19,8 @@ export const member = {
   readDocuments: 'Read attachments',
   readDraft: 'Read the draft resolution',
   draft: 'Draft resolution',
+  itemText: 'Text to present',
+  itemTextMine: 'You present this item: please write its text',
   draftOpen: 'Draft: please read and comment',
   draftWithdrawn: 'The draft has been withdrawn',
   noDocuments: 'No attachments yet',

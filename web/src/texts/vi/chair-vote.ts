@@ -73,6 +73,7 @@ export const chairVote = {
   'closing.unreviewed': 'Còn {n} việc kỳ trước chưa kiểm điểm.',
   'closing.unexplained':
     'Còn {n} lần rời họp, mất kết nối chưa ghi lý do: xem “Biên bản”, thẻ “Rà soát”.',
+  'closing.unpresented': 'Còn {n} nội dung soạn trước chưa ghi đã trình bày.',
   'closing.unnoted': 'Còn {n} mục chưa có ghi chép.',
   'closing.unelected': 'Đại hội chưa bầu được bí thư.',
   'closing.unscored': 'Chưa thông qua điểm của buổi họp.',

@@ -47,6 +47,7 @@ export const t = texts({
   'cause.removed': 'Được mời rời phòng họp',
   'cause.barred': 'Không được dự họp',
   reason: 'Lý do, nếu biết',
+  unpresented: 'Nội dung chưa vào biên bản',
   notes: 'Ghi chép',
   'notes.open': 'Mục {items} chưa có ghi chép.',
   'notes.turn': '{name} được mời phát biểu ở mục {item}, chưa có ghi chép.',

@@ -20,6 +20,8 @@ export const member = {
   readDocuments: 'Đọc tài liệu',
   readDraft: 'Đọc dự thảo nghị quyết',
   draft: 'Dự thảo nghị quyết',
+  itemText: 'Nội dung trình bày',
+  itemTextMine: 'Đồng chí trình bày: mời soạn nội dung',
   draftOpen: 'Dự thảo: mời đọc và góp ý',
   draftWithdrawn: 'Dự thảo đã được rút lại',
   noDocuments: 'Chưa có tài liệu',

@@ -1,11 +1,15 @@
-<!-- One item of a draft's agenda. Its motion, declaration and place in the order unfold below. -->
+<!-- One item of a draft's agenda. Its motion, declaration and place in the order unfold below; on a
+     phone, so do all of its fields. -->
 <script lang="ts">
+  import ChevronDown from '@lucide/svelte/icons/chevron-down';
   import Ellipsis from '@lucide/svelte/icons/ellipsis';
   import Grip from '@lucide/svelte/icons/grip-vertical';
+  import Paperclip from '@lucide/svelte/icons/paperclip';
   import type { Snippet } from 'svelte';
   import type { HTMLLiAttributes } from 'svelte/elements';
   import type { Member, SessionDetail } from '$lib/api/types';
   import { texts } from '$lib/i18n';
+  import { nameAmong } from '$lib/i18n/namesakes';
   import Field from '$lib/ui/Field.svelte';
   import Select from '$lib/ui/Select.svelte';
   import { convene } from '$texts/vi/convene';
@@ -15,10 +19,12 @@
   import Declare from './Declare.svelte';
   import MarkedField from './MarkedField.svelte';
   import PersonSelect from './PersonSelect.svelte';
+  import TextLink from './TextLink.svelte';
   import { markedPieces } from './month-marks';
 
   interface Props {
     line: DraftItem;
+    open: boolean;
     number: number;
     mode: Draft['mode'];
     stored: SessionDetail | null;
@@ -30,6 +36,7 @@
   }
   let {
     line = $bindable(),
+    open = $bindable(),
     number,
     mode,
     stored,
@@ -43,9 +50,8 @@
     value,
     label: t(`draft.item.kind.${value}`),
   }));
-  // A new item opens, so that it can be declared secret before anything is typed.
-  // svelte-ignore state_referenced_locally
-  let open = $state(!line.title);
+  const title = $derived(markedPieces(line, 'title', stored));
+  const presenter = $derived(people.find(({ id }) => id === line.presenter));
   const secret = $derived(line.content === 'state_secret');
   const voted = $derived(line.kind === 'vote');
   const motion = $derived(markedPieces(line, 'motion', stored));
@@ -65,14 +71,23 @@
   ondrop={dragging.ondrop}
   ondragend={dragging.ondragend}
 >
-  <div class="row" role="group" aria-label={t('draft.item', { number })}>
+  <div class={['row', { open }]} role="group" aria-label={t('draft.item', { number })}>
+    <button type="button" class="summary" aria-expanded={open} onclick={() => (open = !open)}>
+      <span class="number">{number}</span>
+      <b>
+        {#if secret}{k('secret.item')}{:else if !line.title.trim()}{t('draft.item.untitled')}{:else}
+          {#each title as { text, was }, n (n)}{#if was}<mark>{text}</mark>{:else}{text}{/if}{/each}
+        {/if}
+      </b>
+      <ChevronDown size={20} />
+    </button>
     <b class="grip" draggable="true"><Grip size={16} />{number}</b>
     <div class="title">
       {#if secret}{k('secret.item')}{:else}
         <MarkedField
           label={t('draft.item.title')}
           bind:value={line.title}
-          pieces={markedPieces(line, 'title', stored)}
+          pieces={title}
           maxlength={300}
           oneLine
           oninput={() => (open ||= voted)}
@@ -99,6 +114,10 @@
       />
     </div>
     <div class="attached">
+      <span class="brief meta">
+        {presenter ? nameAmong(presenter, people) : ''}
+        {#if papers}<Paperclip size={16} /><span>{t('draft.item.papers', { n: papers })}</span>{/if}
+      </span>
       {#if line.content}<b>{k(`content.${line.content}`)}</b>{/if}
       {#if line.id && !secret}
         {const id = $derived(line.id)}
@@ -106,6 +125,7 @@
           {papers ? t('draft.item.papers', { n: papers }) : t('draft.item.attach')}
         </button>
       {/if}
+      {#if stored && line.id && !secret}<TextLink session={stored} item={line.id} />{/if}
       {#if stored && resolves && !secret}
         <a href="/phien/{stored.id}/chuan-bi/nghi-quyet/{line.id}">{t('draft.item.resolution')}</a>
       {:else if voted && !secret}
@@ -116,6 +136,7 @@
     </div>
     <button
       type="button"
+      class="more"
       aria-label={t('draft.item.more', { number })}
       aria-expanded={open}
       onclick={() => (open = !open)}
@@ -149,7 +170,7 @@
 
 <style>
   li {
-    padding: 10px 12px;
+    padding: 2px 12px;
     border-bottom: 1px solid var(--line);
   }
   .row,
@@ -205,9 +226,51 @@
   .details:not(.open) > :global(.field) {
     display: none;
   }
+  .summary {
+    grid-template-columns: 1.5rem minmax(0, 1fr) auto;
+    place-items: center start;
+    width: 100%;
+    font-size: 1.0625rem;
+    text-align: left;
+    text-decoration: none;
+    overflow-wrap: anywhere;
+  }
+  .open .summary > :global(svg) {
+    rotate: 180deg;
+  }
+  .number {
+    color: var(--ink-3);
+  }
+  mark {
+    background: var(--warn-tint);
+    color: inherit;
+  }
+  .brief {
+    flex: 1;
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0 4px;
+    padding-left: 1.5rem;
+  }
+  .open .brief {
+    display: none;
+  }
+  @media not (min-width: 60em) {
+    .row:not(.open) {
+      row-gap: 0;
+    }
+    .grip,
+    .more,
+    .row:not(.open) > :is(.title, .kind, .presenter, .minutes),
+    .row:not(.open) .attached > button {
+      display: none;
+    }
+  }
   @media (min-width: 60em) {
-    li {
-      padding-block: 2px;
+    .summary,
+    .brief {
+      display: none;
     }
     .row {
       display: grid;

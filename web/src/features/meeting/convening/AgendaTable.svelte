@@ -25,6 +25,8 @@
   const t = texts(convene);
   thresholds.load();
   let announcement = $state('');
+  /** The key of the one row that is unfolded. */
+  let opened = $state('');
   const minutes = $derived(total(draft.lines));
   const LEAST: Partial<Record<Draft['kind'], string>> = {
     monthly: 'session.min_minutes',
@@ -80,6 +82,10 @@
     ondragend: () => (drag = undefined),
   });
 
+  function unfold(key: string, open: boolean) {
+    if (open || opened === key) opened = open ? key : '';
+  }
+
   function remove(at: number) {
     announcement = t('draft.item.removed', { title: draft.lines[at]?.title ?? '' });
     draft.lines = draft.lines.filter((_, i) => i !== at);
@@ -88,6 +94,8 @@
   async function add() {
     const line = newItem();
     draft.lines = [...draft.lines, line];
+    // It opens, so that it can be declared secret before anything is typed.
+    opened = line.key;
     await tick();
     document.getElementById(line.key)?.querySelector<HTMLElement>('textarea')?.focus();
   }
@@ -104,6 +112,7 @@
     {#each draft.lines as line, i (line.key)}
       <AgendaRow
         bind:line={() => line, (changed) => (draft.lines[i] = changed)}
+        bind:open={() => opened === line.key, (open) => unfold(line.key, open)}
         number={i + 1}
         mode={draft.mode}
         {stored}
@@ -161,7 +170,7 @@
 
 <style>
   section {
-    --columns: 2.25rem minmax(0, 1fr) 9rem minmax(9rem, 15%) 5rem minmax(8rem, 19%) 44px;
+    --columns: 2.25rem minmax(0, 1fr) 9rem minmax(9rem, 15%) 5rem minmax(8rem, 22%) 44px;
     border: 1px solid var(--line);
     border-radius: var(--r-card);
     background: var(--surface);

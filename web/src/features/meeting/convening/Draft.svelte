@@ -30,6 +30,7 @@
   import SaveBar from './SaveBar.svelte';
   import Invitations from '../guest/Invitations.svelte';
   import SummonsList from './SummonsList.svelte';
+  import TextLink from './TextLink.svelte';
   import { TO_CONVENE } from './to-convene';
   import Earlier from '../followup/Earlier.svelte';
   import { itemPlan, plannedRoles } from '$features/session/planned';
@@ -149,6 +150,7 @@
                 <li>
                   <span>{item.number}. {item.title}</span>
                   <span class="meta">{itemPlan(item)}</span>
+                  <TextLink {session} item={item.id} />
                 </li>
               {/each}
             </ol>
@@ -326,10 +328,14 @@
   ol li {
     display: flex;
     flex-wrap: wrap;
+    align-items: center;
     justify-content: space-between;
     gap: 0 16px;
     padding: 10px 18px;
     border-bottom: 1px solid var(--line);
+  }
+  ol li > :first-child {
+    flex: 1 1 100%;
   }
   ol li:last-child {
     border-bottom: 0;

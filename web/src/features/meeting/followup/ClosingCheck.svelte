@@ -9,6 +9,7 @@
   import { t as chair } from '$texts/vi/chair';
   import { t } from '$texts/vi/closing-check';
   import { t as course } from '$texts/vi/course';
+  import PresentRow from '../texts/PresentRow.svelte';
   import AbsenceDialog from './AbsenceDialog.svelte';
   import CheckRow from './CheckRow.svelte';
   import NoteDialog from './NoteDialog.svelte';
@@ -73,6 +74,11 @@
             })}
           </div>
         {:else}{t('tasks.done', { n: work.reviewed.length })}{/each}
+      </CheckRow>
+    {/if}
+    {#if check.unpresented.length}
+      <CheckRow title={t('unpresented')} open>
+        {#each check.unpresented as item (item)}<PresentRow {controller} {item} />{/each}
       </CheckRow>
     {/if}
     <CheckRow title={t('notes')} open={items.length + turns.length > 0}>

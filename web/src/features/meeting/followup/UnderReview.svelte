@@ -2,6 +2,7 @@
 <script lang="ts">
   import { day } from '$lib/i18n/format';
   import Chip from '$lib/ui/Chip.svelte';
+  import Lazy from '$lib/ui/Lazy.svelte';
   import { t } from '$texts/vi/course';
   import ScoreLines from '$features/notebook/score/ScoreLines.svelte';
   import Progress from '$features/notebook/tasks/Progress.svelte';
@@ -43,6 +44,9 @@
       </section>
     {/if}
   {/each}
+  {#if live.view?.item_text && !live.view.item_text.personal}
+    <Lazy of={() => import('../texts/CurrentItemText.svelte')} given={{ live, passive }} />
+  {/if}
 </Scroll>
 
 <style>

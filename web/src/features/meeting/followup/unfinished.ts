@@ -11,6 +11,7 @@ export function unfinished({ work, check }: SessionView, now: number): string[] 
   const minutes = Math.max(0, Math.floor((now - Date.parse(work.counted_from)) / 60_000));
   const n = work.reviewed.filter((task) => !task.outcome).length;
   const unexplained = check?.absences.filter(isUnexplained).length;
+  const unpresented = check?.unpresented.length;
   const unnoted = check?.without_notes.length;
   const unexcused = check?.never_counted.filter(({ waited }) => !waited) ?? [];
   return [
@@ -18,6 +19,7 @@ export function unfinished({ work, check }: SessionView, now: number): string[] 
     minutes < work.least_minutes ? t('closing.short', { minutes, least: work.least_minutes }) : '',
     n ? t('closing.unreviewed', { n }) : '',
     unexplained ? t('closing.unexplained', { n: unexplained }) : '',
+    unpresented ? t('closing.unpresented', { n: unpresented }) : '',
     unnoted ? t('closing.unnoted', { n: unnoted }) : '',
     work.sheet.length && !work.score?.agreed ? t('closing.unscored') : '',
     work.secretary_unelected ? t('closing.unelected') : '',

@@ -1,5 +1,5 @@
-<!-- Edits a draft resolution like a document. Every change assigns a new `value`; pass it through
-     `filled` before sending it. -->
+<!-- Edits a draft resolution or an item's text like a document. Every change assigns a new `value`;
+     pass it through `filled` before sending it. -->
 <script lang="ts">
   import ArrowDown from '@lucide/svelte/icons/arrow-down';
   import ArrowUp from '@lucide/svelte/icons/arrow-up';
@@ -29,26 +29,24 @@
   import TaskOffer from './TaskOffer.svelte';
 
   interface Props {
-    session: string;
+    /** Without it, the text has no title and no tasks, and the editor has fewer tools. */
+    session?: string;
     value: EditedText;
     /** Who can be given a task. */
-    people: readonly { id: string; name: string }[];
+    people?: readonly { id: string; name: string }[];
     /** Under a part or task, by its id, such as the comments on it. */
     beside?: Snippet<[string]>;
     /** Whether labels can be typed. A ballot does not list a changed label, so not in a session. */
     relabels?: boolean;
   }
-  let { session, value = $bindable(), people, beside, relabels = false }: Props = $props();
+  let { session, value = $bindable(), people = [], beside, relabels = false }: Props = $props();
   const uid = $props.id();
   const KINDS: PartKind[] = ['section', 'point', 'paragraph'];
   const names = $derived(namesOf(value.parts));
   const indent = $derived(indents(value.parts));
   const unread = $derived([...value.parts, ...value.tasks].filter(isUnread));
   const begun = untrack(() => $state.snapshot(value));
-  const readings = pointReadings(
-    untrack(() => session),
-    () => value,
-  );
+  const readings = untrack(() => (session ? pointReadings(session, () => value) : null));
   /** The part that the tools act on. */
   let current = $state('');
   const partWithTools = $derived(value.parts.find(({ id }) => id === current) ?? value.parts[0]);
@@ -159,14 +157,14 @@
 {#snippet tools(part: EditedPart, at: number)}
   <div class="tools of-part" inert={part.id !== current}>
     <div class={['text-tools', { unused: part.rows || isFootnote(part) }]}>
-      <select
-        aria-label={t('kind')}
-        value={part.kind}
-        onchange={(event) =>
-          setParts(tree.withKind(value.parts, part, event.currentTarget.value as PartKind))}
-      >
-        {#each KINDS as kind (kind)}<option value={kind}>{t(`kind.${kind}`)}</option>{/each}
-      </select>
+      {#if session}<select
+          aria-label={t('kind')}
+          value={part.kind}
+          onchange={(event) =>
+            setParts(tree.withKind(value.parts, part, event.currentTarget.value as PartKind))}
+        >
+          {#each KINDS as kind (kind)}<option value={kind}>{t(`kind.${kind}`)}</option>{/each}
+        </select>{/if}
       {#if relabels}
         <label>
           {t('label')}
@@ -182,9 +180,9 @@
         <Plus size={20} />{t('addChild')}
       </ToolButton>
     </div>
-    <ToolButton onclick={() => add(tree.withNext(value.parts, part))}>
-      <Plus size={20} />{t('addBelow')}
-    </ToolButton>
+    {#if session}<ToolButton onclick={() => add(tree.withNext(value.parts, part))}>
+        <Plus size={20} />{t('addBelow')}
+      </ToolButton>{/if}
     <ToolButton onclick={() => move(part, -1)}>
       <ArrowUp size={20} /><span class="word">{t('up')}</span>
     </ToolButton>
@@ -201,7 +199,7 @@
   <div class="notes">
     <Warnings sentences={citationNotes(id, begun, value)} />
     {#if unread.some((row) => row.id === id)}<Warnings sentences={[t('unread')]} />{/if}
-    {#if readings.value?.points[id]?.untracked && !value.tasks.some(({ part }) => part === id)}
+    {#if readings?.value?.points[id]?.untracked && !value.tasks.some(({ part }) => part === id)}
       <TaskOffer part={id} onadd={track} />
     {/if}
   </div>
@@ -216,7 +214,7 @@
         {task}
         number={at + 1}
         {people}
-        stated={readings.value?.points[part ?? '']}
+        stated={readings?.value?.points[part ?? '']}
         beside={notes}
         onchange={changeTask}
         onremove={() => remove('tasks', at)}
@@ -226,14 +224,14 @@
 {/snippet}
 
 <div class="sheet">
-  <div class="title">
-    <GrowingText
-      label={t('title')}
-      placeholder={t('title')}
-      most={MOST.title}
-      bind:value={() => value.title, (title) => (value = { ...value, title })}
-    />
-  </div>
+  {#if session}<div class="title">
+      <GrowingText
+        label={t('title')}
+        placeholder={t('title')}
+        most={MOST.title}
+        bind:value={() => value.title, (title) => (value = { ...value, title })}
+      />
+    </div>{/if}
   {#each value.parts as part, at (part.id)}
     {#if removed?.list === 'parts' && removed.at === at}{@render undo()}{/if}
     <div
@@ -268,21 +266,21 @@
     {#if part.id === partWithTools?.id}{@render tools(part, at)}{/if}
   {/each}
   {#if removed?.list === 'parts' && removed.at >= value.parts.length}{@render undo()}{/if}
-  <div class="tools">
-    <ToolButton onclick={() => add(tree.withLast(value.parts, 'point'))}>
-      <Plus size={20} />{t('addPoint')}
-    </ToolButton>
-    <ToolButton onclick={() => add(tree.withLast(value.parts, 'section'))}>
-      <Plus size={20} />{t('addSection')}
-    </ToolButton>
-  </div>
-  {#if value.tasks.some(({ part }) => !part)}<h2>{t('tasks')}</h2>{/if}
-  {@render tasksOf(null)}
-  <div>
-    <ToolButton onclick={() => track({ id: newId(), person: null, text: '', due: null })}>
-      <Plus size={20} />{t('addTask')}
-    </ToolButton>
-  </div>
+  {#if session}<div class="tools">
+      <ToolButton onclick={() => add(tree.withLast(value.parts, 'point'))}>
+        <Plus size={20} />{t('addPoint')}
+      </ToolButton>
+      <ToolButton onclick={() => add(tree.withLast(value.parts, 'section'))}>
+        <Plus size={20} />{t('addSection')}
+      </ToolButton>
+    </div>
+    {#if value.tasks.some(({ part }) => !part)}<h2>{t('tasks')}</h2>{/if}
+    {@render tasksOf(null)}
+    <div>
+      <ToolButton onclick={() => track({ id: newId(), person: null, text: '', due: null })}>
+        <Plus size={20} />{t('addTask')}
+      </ToolButton>
+    </div>{/if}
   {#if removed?.list === 'tasks'}{@render undo()}{/if}
   <p class="sr" role="status">{announcement}</p>
 </div>

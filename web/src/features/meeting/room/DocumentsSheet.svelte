@@ -1,4 +1,4 @@
-<!-- The session's documents and draft resolutions, read inside the room. -->
+<!-- The session's documents, items' texts and draft resolutions, read inside the room. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import Button from '$lib/ui/Button.svelte';
@@ -31,6 +31,8 @@
   let draftId = $state('');
   const drafts = $derived(view.drafts ?? []);
   const draft = $derived(drafts.find(({ id }) => id === draftId));
+  let textId = $state('');
+  const withText = $derived(view.items.filter(({ text }) => text).map(({ item }) => item));
 </script>
 
 <Sheet label={open?.name ?? t('documents')} title filled={!!open} {above} {onclose}>
@@ -55,7 +57,20 @@
       of={() => import('$features/session/draft/DraftText.svelte')}
       given={{ title, titleRuns, parts, tasks }}
     />
-  {:else if view.documents.length || drafts.length}
+  {:else if textId}
+    <ToolButton onclick={() => (textId = '')}>{u('back')}</ToolButton>
+    <Lazy
+      of={() => import('../texts/LoadedItemText.svelte')}
+      given={{ session: view.id, item: textId }}
+    />
+  {:else if view.documents.length || drafts.length || withText.length}
+    {#each withText as { id, label, title } (id)}
+      <div class="draft">
+        <Button kind="quiet" small wide onclick={() => (textId = id)}>
+          {m('item', { number: label, title })}
+        </Button>
+      </div>
+    {/each}
     {#each drafts as one (one.id)}
       <div class="draft">
         <Button kind="quiet" small wide onclick={() => (draftId = one.id)}>

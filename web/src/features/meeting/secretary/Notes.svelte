@@ -7,6 +7,7 @@
   import { itemAtHand } from '../console/work';
   import { isSecret } from '$features/session/types';
   import LiveTranscript from '$features/recordings/transcription/LiveTranscript.svelte';
+  import PresentRow from '../texts/PresentRow.svelte';
   import NoteForm from './NoteForm.svelte';
   import NoteRow from './NoteRow.svelte';
   import { NO_ITEM, type Notebook } from './notebook.svelte';
@@ -43,6 +44,7 @@
         </option>
       {/each}
     </select>
+    <PresentRow {controller} {item} />
     {#if isSecret(view) || isSecret(view, item)}
       <p>{course('secret.help')}</p>
     {:else if controller.may('note') || notebook.draft(item)}

@@ -84,6 +84,16 @@ function review(view: SessionView): Content | null {
   return { key: 'review', load, front: !!answering || !view.floor };
 }
 
+/** The item's own text. Members open one about people themselves. */
+function itemText(view: SessionView): Content | null {
+  if (!view.item_text) return null;
+  return {
+    key: `text ${view.current_item}`,
+    load: () => import('../texts/ItemTextStage.svelte'),
+    front: !view.item_text.personal && !discussing(view),
+  };
+}
+
 function recess(view: SessionView): Content | null {
   if (view.stage !== 'recess') return null;
   return { key: 'recess', load: () => import('../recess/Recess.svelte'), front: true };
@@ -96,7 +106,7 @@ function minutes(view: SessionView): Content | null {
 }
 
 /** In order of precedence. */
-const SOURCES = [recess, paper, minutes, turnout, draft, result, review];
+const SOURCES = [recess, paper, minutes, turnout, draft, result, review, itemText];
 
 export function contentOf(view: SessionView): Content | null {
   const offered = SOURCES.flatMap((source) => source(view) ?? []);

@@ -12,6 +12,7 @@ const DELAY_MS = 3000;
 const SAVING_DELAY_MS = 60_000;
 
 const FOR_PAPERS = [() => import('./ShownPaper.svelte')];
+const FOR_TEXTS = [() => import('../texts/ItemTextStage.svelte')];
 const FOR_RESULT = [() => import('./Result.svelte')];
 const ALWAYS = [
   () => import('$features/session/vote/ReceiptDetails.svelte'),
@@ -59,9 +60,10 @@ export function preloadScreens(
     const { view } = page().live;
     if (loading || !view) return;
     const forPapers = view.documents.length ? FOR_PAPERS : [];
+    const forTexts = view.items.some(({ text }) => text) ? FOR_TEXTS : [];
     // A result is shown only briefly. Before the ballot, its download would take the connection.
     const urgent = view.motion?.my_choice ? FOR_RESULT : [];
-    const wanted = due ? [...forPapers, ...FOR_RESULT, ...ALWAYS, ...own] : urgent;
+    const wanted = due ? [...forTexts, ...forPapers, ...FOR_RESULT, ...ALWAYS, ...own] : urgent;
     const next: Load | undefined = wanted.find((load) => !requested.has(load));
     if (!next) return;
     requested.add(next);

@@ -1,19 +1,16 @@
-<!-- A draft resolution among a session's papers, as a link. -->
+<!-- A draft resolution or an item's text among a session's papers, as a link. -->
 <script lang="ts">
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import FilePen from '@lucide/svelte/icons/file-pen-line';
-  import { texts } from '$lib/i18n';
-  import { member } from '$texts/vi/member';
 
-  let { href, title, open }: { href: string; title: string; open: boolean } = $props();
-  const t = texts(member);
+  let { href, title, detail }: { href: string; title: string; detail: string } = $props();
 </script>
 
 <a {href}>
   <FilePen size={24} />
   <span>
     <b>{title}</b>
-    <span class="meta">{t(open ? 'draftOpen' : 'draft')}</span>
+    <span class="meta">{detail}</span>
   </span>
   <ChevronRight size={20} />
 </a>

@@ -18,7 +18,7 @@
   import { stages } from '$texts/vi/stages';
   import { vote } from '$texts/vi/vote';
   import Withdrawn from '$features/documents/papers/Withdrawn.svelte';
-  import { itemPlan, plannedRoles } from '$features/session/planned';
+  import { itemPlan, plannedRoles, takesText } from '$features/session/planned';
   import { entryPath, isOver, memberStep } from '$features/session/sessions';
   import { loadSoundAhead, loadStageAhead } from '../room/ahead';
   import DeviceKeys from './DeviceKeys.svelte';
@@ -46,6 +46,14 @@
   const listed = resource(() => get(`/api/sessions/${id}/drafts`));
   /** Once it is over, the signed resolution takes the place of the drafts. */
   const drafts = $derived(session && !isOver(session) ? (listed.value?.drafts ?? []) : []);
+  /** Those with a text, and those for which the reader is to write one. */
+  const itemsToRead = $derived(
+    session?.items.filter(
+      (item) =>
+        session.items_with_text?.includes(item.id) ||
+        (takesText(item) && item.presenter_id && item.presenter_id === self.me?.member_id),
+    ) ?? [],
+  );
   const trouble = $derived(detail.error || view.outage || listed.outage);
 
   /** The summons is read days before, often on a better line than that of the session. */
@@ -172,12 +180,21 @@
 
     <section>
       <h2>{t('documents')}</h2>
+      {#each itemsToRead as { id: item, number, title } (item)}
+        <Card rows>
+          <DraftRow
+            href="/phien/{id}/noi-dung/{item}"
+            title={t('item', { number, title })}
+            detail={t(session.items_with_text?.includes(item) ? 'itemText' : 'itemTextMine')}
+          />
+        </Card>
+      {/each}
       {#each drafts as { item_id, text } (item_id)}
         <Card rows>
           <DraftRow
             href="/phien/{id}/du-thao/{item_id}"
             title={text?.title ?? t('draftWithdrawn')}
-            open={!!text && !!listed.value?.may_comment}
+            detail={t(text && listed.value?.may_comment ? 'draftOpen' : 'draft')}
           />
         </Card>
       {/each}
@@ -187,7 +204,7 @@
             <DocumentRow {document} href="/phien/{id}/tai-lieu/{document.id}" />
           {/each}
         </Card>
-      {:else if !drafts.length}
+      {:else if !drafts.length && !itemsToRead.length}
         <p class="second">{t('noDocuments')}</p>
       {/if}
       <Withdrawn documents={session.withdrawn} />

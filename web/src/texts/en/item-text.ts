@@ -1,0 +1,17 @@
+export const t = {
+  title: 'Text to present',
+  item: '{label}. {title}',
+  presenter: 'Presented by {name}',
+  none: 'This item has no prepared text yet.',
+  hint: 'Type or paste it below.',
+  take: 'Take from “{name}”',
+  clear: 'Clear and start again',
+  sent: 'Once it is saved, the whole cell can read it.',
+  unsent: 'The text will go out with the summons.',
+  done: 'Done',
+  prepared: 'Prepared text of item {label}',
+  who: 'Presenter of item {label}',
+  present: 'Enter as presented',
+  presented: 'Entered',
+  strike: 'Strike',
+};
