@@ -12,6 +12,7 @@ from server.meeting.convening.views import (
     latest_signed_resolution,
     session_list_item,
 )
+from server.notebook.catching_up import missed_sessions
 from server.notebook.tasks.listing import own_open_tasks
 from server.notebook.tasks.models import TaskShown
 from server.store.accounts import permissions
@@ -39,6 +40,7 @@ class ToConfirm(HeldSession):
 class MemberHome(Model):
     tasks: list[TaskShown]  # open ones
     signatures: list[OpenSignatures]
+    missed: list[HeldSession]  # whose results the member has yet to read, the newest first
     confirmations: list[ToConfirm]  # the newest first
     resolutions: list[HeldSession]  # signed ones, the newest first
 
@@ -95,9 +97,11 @@ async def show_home(call: Call) -> MemberHome:
         ]
         resolved = [session for session in held if latest_signed_resolution(conn, [session])]
         committees = routing.committees_of_sessions(conn, receipts, call.actor.today)
+        missed = missed_sessions(conn, account_id, rows, call.now)
         return MemberHome(
             tasks=own_open_tasks(conn, account_id, call.actor.today),
             signatures=signatures,
+            missed=[HeldSession.from_row(row) for row in missed],
             confirmations=[
                 ToConfirm.from_row(session, url=_confirming_url(committee))
                 for session in held

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from tests.e2e.demo_gallery import ADMINISTRATOR, MEMBER, NOBODY, OFFICER, SECRETARY
 
 UPPER_ADMINISTRATOR = "phong"
+ABSENTEE = "tam"
 MOTION = "ưu tiên kinh phí đóng góp cho đường ống nước"
 POINT = "Mỗi đảng viên góp 500.000 đồng"
 SESSION = "Sinh hoạt thường kỳ tháng"
@@ -76,6 +77,7 @@ VISITS: dict[tuple[str, ...], dict[str, list[Visit]]] = {
     },
     ("meeting", "session"): {
         NOBODY: [("/phong-hop", "Mã ghép máy", "Ghép máy này")],
+        ABSENTEE: [("/phien/{held}", MOTION, POINT, Press("Tôi đã đọc"), "Xác nhận với cấp trên")],
         MEMBER: [
             ("/phien/{held}", MOTION, "13/20 tán thành, cần 11", "Xác nhận với cấp trên"),
             ("/phien/{convened}", PAPER, "Tôi sẽ dự", "Dự thảo: mời đọc và góp ý"),

@@ -40,7 +40,7 @@ issuing: fix_version pass_on sign_all sign_here take_signed write_draft
 live: certify_device live media_token propose_kind receive_worker_event relay remind
     show_hall_paper_page show_hall_paper_text show_hall_projection show_room
 monthly_summaries: choose_topic receive_summary sign_here take_signed write_draft
-notebook: enter_numbers list_papers mark_read
+notebook: enter_numbers list_papers mark_caught_up mark_read
 notices: mark_seen open_notice receive_report remind send upload_file withdraw
 onboarding: remind_of_test upload_list
 opinions: answer ask_for_link open_opinion send

@@ -58,6 +58,8 @@ const bySession: Record<string, (id: string) => unknown> = {
   drafts: preparedDrafts,
   'resolutions/i5/versions/1': () => ({ ...draft(), version: 1 }),
   '': (id) => ({ ...detail(stages[id] ?? 'convened'), i_lead: !id.startsWith('dang-vien') }),
+  'catch-up': () => ({ is_due: false, decisions: [], tasks: [] }),
+  absentees: () => ({ readers: [{ name: 'Lò Văn Tâm', read_at: null }] }),
   confirming: () => ({
     page: { committee: 'Đảng ủy xã Mường Tha', url: 'https://cap-tren.example/xac-nhan' },
   }),

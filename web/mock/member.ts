@@ -34,6 +34,7 @@ const title = (month: number) => `Sinh hoạt thường kỳ tháng ${month}/202
 const home = (): MemberHome => ({
   tasks: [own],
   signatures: [],
+  missed: [],
   confirmations: [],
   resolutions: [
     {

@@ -29,10 +29,17 @@ const reported = (state: 'ongoing' | 'done', days: number) => ({
   reported_at: inDays(days),
 });
 const held = { id: 'last', title: '', starts_at: inDays(-6), meets_at: inDays(-6) };
-const empty: MemberHome = { tasks: [], signatures: [], confirmations: [], resolutions: [] };
+const empty: MemberHome = {
+  tasks: [],
+  signatures: [],
+  missed: [],
+  confirmations: [],
+  resolutions: [],
+};
 const full: MemberHome = {
   tasks: [task(3)],
   signatures: [{ session_id: 'last', title: '', documents: [] }],
+  missed: [],
   confirmations: [{ ...held, url: 'https://committee.example/xac-nhan' }],
   resolutions: [held],
 };
@@ -49,11 +56,22 @@ describe('the current action', () => {
       asked({ session: session({ reply: 'none' }), home: full }),
       asked({ session: unread, home: full }),
       asked({ session: unread, home: signed }),
+      asked({ ...rest, home: { ...signed, missed: [held] } }),
       asked(rest),
       asked({ ...rest, followed: followed.slice(0, 1) }),
       asked({ ...rest, followed }),
       asked({ ...rest, followed, home: { ...signed, tasks: [] } }),
-    ]).toEqual(['join', 'reply', 'sign', 'read', 'confirm', 'resolution', 'report', undefined]);
+    ]).toEqual([
+      'join',
+      'reply',
+      'sign',
+      'read',
+      'catchUp',
+      'confirm',
+      'resolution',
+      'report',
+      undefined,
+    ]);
   });
 
   it('is to join only from half an hour before the start', () => {

@@ -125,6 +125,12 @@ def own_sessions(conn: Connection, cell_id: str, since: datetime) -> Sequence[Ca
     return fetch_all(conn, CalendarEntry, query)
 
 
+def stored_figures(conn: Connection, session_id: str) -> dict[str, Any]:
+    """Returns a local session's figures; empty until the worker has summarised it."""
+    query = select(summary.c.figures).filter_by(session_id=session_id, peer_id="")
+    return conn.scalar(query) or {}
+
+
 def followed_sessions(
     conn: Connection, scope: AccessScope, since: datetime
 ) -> Sequence[CalendarEntry]:

@@ -38,7 +38,7 @@ COPIED = (
         columns="created_at device last_seen_at revoked_at",
         completed_at="factor_at",
     ),
-    Copied("summons", scope="session", columns="sent_at seen_at reply reason answer"),
+    Copied("summons", scope="session", columns="sent_at seen_at reply reason answer caught_up_at"),
     Copied("draft_comment", scope="session", columns="at text"),
     Copied("task_report", scope="present", columns="reported_at state text"),
     Copied("cell_opinion", scope="present", columns="sent_at text answer answered_by answered_at"),

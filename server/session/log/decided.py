@@ -118,13 +118,18 @@ def is_overtaken_by_draft(state: State, motion: Motion) -> bool:
 
 def is_item_decided(state: State, item: str) -> bool:
     """Whether an agenda item has an announced vote on its substance, not just on procedure."""
-    of_offices = state.items[item].line.decision == DecisionKind.ELECT_PRESIDIUM
+    return any(is_substantive(state, motion) for motion in state.motions_on(item))
+
+
+def is_substantive(state: State, motion: Motion) -> bool:
+    """Whether a motion has an announced result, and is neither procedure nor an amendment."""
+    item = state.items.get(motion.item)
+    of_offices = item is not None and item.line.decision == DecisionKind.ELECT_PRESIDIUM
     serving = PROCEDURE if of_offices else (*PROCEDURE, *OFFICES)
-    return any(
+    return (
         motion.stage is MotionStage.ANNOUNCED
         and not (motion.matter and motion.matter.purpose in serving)
         and (motion.draft is None or motion.draft.whole)
-        for motion in state.motions_on(item)
     )
 
 

@@ -368,6 +368,14 @@ def summoned_accounts(conn: Connection, session_id: str) -> Sequence[str]:
     return [str(account_id) for account_id in conn.execute(query).scalars()]
 
 
+def mark_caught_up(conn: Connection, session_id: str, member_id: str, now: datetime) -> None:
+    """Records when an absent member first said that they had read a session's results."""
+    unread = update(summons).filter_by(
+        session_id=session_id, member_id=member_id, caught_up_at=None
+    )
+    conn.execute(unread.values(caught_up_at=now))
+
+
 def mark_summons_seen(conn: Connection, session_id: str, member_id: str, now: datetime) -> None:
     """Records when a member first saw their summons."""
     conn.execute(

@@ -169,6 +169,7 @@ class SummonsRow:
     answer: Annotated[str, Sql(10, default="none")]
     entered_by: str  # the name of the leader who entered the reply for the member
     reminded_at: dt.datetime | None
+    caught_up_at: dt.datetime | None  # when an absent member said that they had read the results
 
 
 summons = table("summons", SummonsRow)

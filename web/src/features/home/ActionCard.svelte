@@ -48,6 +48,13 @@
   {/snippet}
   {#if action.kind === 'sign'}
     <Button {kind} wide href="/phien/{action.signatures.session_id}/ky">{t('signAct')}</Button>
+  {:else if action.kind === 'catchUp'}
+    {#key action.session.id}
+      <Lazy
+        of={() => import('$features/meeting/summons/CatchUp.svelte')}
+        given={{ id: action.session.id, main, onread: onchange }}
+      />
+    {/key}
   {:else if action.kind === 'confirm'}
     <p class="second">{t('confirmWhy', { host: new URL(action.session.url).host })}</p>
     <Button {kind} wide href={toCommittee(action.session.url, action.session.id)} target="_blank">

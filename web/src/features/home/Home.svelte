@@ -16,7 +16,12 @@
   import { isUnread } from '$features/meeting/resolution/before/read-marks.svelte';
   import TaskRows from '$features/notebook/tasks/TaskRows.svelte';
   import ActionCard from './ActionCard.svelte';
-  import { currentAction, markOf, nextSession } from '$features/session/current-action';
+  import {
+    currentAction,
+    isForNextSession,
+    markOf,
+    nextSession,
+  } from '$features/session/current-action';
   import { followed, markFollowed } from '$features/session/followed.svelte';
   import NextSession from './NextSession.svelte';
 
@@ -39,19 +44,16 @@
       now: reactiveNow(),
     }),
   );
-  const step = $derived(
-    action?.kind === 'join' || action?.kind === 'reply' || action?.kind === 'read'
-      ? action.kind
-      : undefined,
-  );
+  const step = $derived(action && isForNextSession(action) ? action.kind : undefined);
   const trouble = $derived(listed.error || loaded.outage);
   /** Joining and replying wait for nothing else. Other actions are shown once they are certain. */
   const ready = $derived(
     !!listed.value && (step === 'join' || step === 'reply' || !!home || !!loaded.error),
   );
-  const tasks = $derived(
-    (home?.tasks ?? []).filter((one) => action?.kind !== 'report' || one.id !== action.task.id),
-  );
+  const isInAction = (task: string) =>
+    (action?.kind === 'report' && task === action.task.id) ||
+    (action?.kind === 'catchUp' && task.startsWith(`${action.session.id}:`));
+  const tasks = $derived((home?.tasks ?? []).filter((one) => !isInAction(one.id)));
   const resolutions = $derived(
     (home?.resolutions ?? []).slice(action?.kind === 'resolution' ? 1 : 0),
   );
@@ -73,7 +75,7 @@
     </Banner>
   {/if}
   {#if ready}
-    {#if action?.kind === 'sign' || action?.kind === 'confirm' || action?.kind === 'resolution' || action?.kind === 'report'}
+    {#if action && !isForNextSession(action)}
       <ActionCard {action} onchange={loaded.reload} />
     {/if}
     {#if session}

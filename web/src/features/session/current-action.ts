@@ -9,6 +9,7 @@ type Task = MemberHome['tasks'][number];
 export type SessionAction = { kind: 'join' | 'reply' | 'read'; session: SessionListed };
 export type OtherAction =
   | { kind: 'sign'; signatures: MemberHome['signatures'][number] }
+  | { kind: 'catchUp'; session: MemberHome['missed'][number] }
   | { kind: 'confirm'; session: MemberHome['confirmations'][number] }
   | { kind: 'resolution'; session: MemberHome['resolutions'][number] }
   | { kind: 'report'; task: Task };
@@ -32,6 +33,9 @@ const NEWS_MS = 30 * DAY_MS;
 export const markOf = (kind: 'confirm' | 'answered' | 'resolution', session: string) =>
   `${kind}/${session}`;
 
+export const isForNextSession = (action: SessionAction | OtherAction): action is SessionAction =>
+  action.kind === 'join' || action.kind === 'reply' || action.kind === 'read';
+
 /** Nobody opened it, and its day has passed. */
 const lapsed = (session: SessionListed, now: number) =>
   (session.stage === 'convened' || session.stage === 'waiting') &&
@@ -44,7 +48,7 @@ export function nextSession(all: readonly SessionListed[], now: number): Session
   return open.find((one) => !lapsed(one, now)) ?? open[0] ?? coming[0];
 }
 
-/** What others wait for comes first: join, reply, sign. Then read, confirm, resolution, report. */
+/** What others wait for comes first: join, reply, sign. Then read, catch up, confirm, and the rest. */
 export function currentAction(situation: Situation): SessionAction | OtherAction | undefined {
   const { session, now } = situation;
   const forSession = sessionAction(situation);
@@ -68,6 +72,8 @@ export function otherAction({ home, followed, now }: Situation): OtherAction | u
   if (!home) return undefined;
   const [signatures] = home.signatures;
   if (signatures) return { kind: 'sign', signatures };
+  const [missed] = home.missed;
+  if (missed) return { kind: 'catchUp', session: missed };
   const asked = home.confirmations.find(({ id }) => !followed.includes(markOf('confirm', id)));
   if (asked) return { kind: 'confirm', session: asked };
   const [signed] = home.resolutions;

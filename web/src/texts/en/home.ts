@@ -6,6 +6,7 @@ export const home = {
   former: 'You are not currently in any cell on this server.',
   sign: 'Please sign: {documents}',
   signAct: 'Read and sign',
+  catchUp: 'You missed the session of {day}',
   confirm: 'Please confirm the session of {day} to the upper committee',
   confirmWhy: 'You confirm at {host}, not through the cell.',
   confirmHide: 'Stop reminding me',

@@ -9,6 +9,7 @@ export const home = {
   former: 'Đồng chí hiện không sinh hoạt ở chi bộ nào trên máy chủ này.',
   sign: 'Mời đồng chí ký {documents}',
   signAct: 'Đọc và ký',
+  catchUp: 'Đồng chí vắng buổi họp ngày {day}',
   confirm: 'Mời đồng chí xác nhận buổi họp ngày {day} với cấp trên',
   confirmWhy: 'Xác nhận ở trang {host}, không qua chi bộ.',
   confirmHide: 'Không nhắc nữa',

@@ -29,6 +29,7 @@
   import DocumentView from '$lib/ui/DocumentView.svelte';
   import { desk } from '$texts/vi/desk';
   import Archive from '$features/archive/Archive.svelte';
+  import Absentees from './Absentees.svelte';
   import AfterStep from './AfterStep.svelte';
   import Correction from './Correction.svelte';
   import { numbered, deliverySteps, symbols, timeLeft } from './delivery';
@@ -148,6 +149,7 @@
             </Button>
             <Archive base="/api/sessions/{id}" cell recording={view.mode !== 'in_room'} />
           </div>
+          <Absentees {id} />
         {/if}
       </section>
       <!-- Paper scrolls by keyboard. -->

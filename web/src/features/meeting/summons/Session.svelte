@@ -38,6 +38,8 @@
       : null,
   );
   const outcome = $derived(view.value);
+  const wasHeld = $derived(!!session && isOver(session) && !session.cancelled);
+  const catchUp = resource(() => (wasHeld ? get(`/api/sessions/${id}/catch-up`) : null));
   /** The reader was put out of it: there is no way in. */
   const removed = $derived(view.code.endsWith('_from_session'));
   /** Where the browser stores nothing, the server's view alone tells of the ballots. */
@@ -166,8 +168,14 @@
       <Banner kind="quiet" title={t('ended')}>
         {#if session.end_reason}{t('why', { reason: session.end_reason })}{/if}
       </Banner>
-      {#if outcome}<Lazy of={() => import('./Outcome.svelte')} given={{ view: outcome }} />{/if}
-      <Lazy of={() => import('$features/session/ConfirmStep.svelte')} given={{ id }} />
+      {#if catchUp.value?.is_due}
+        <Card>
+          <Lazy of={() => import('./CatchUp.svelte')} given={{ id, onread: catchUp.reload }} />
+        </Card>
+      {:else if catchUp.value || catchUp.error}
+        {#if outcome}<Lazy of={() => import('./Outcome.svelte')} given={{ view: outcome }} />{/if}
+        <Lazy of={() => import('$features/session/ConfirmStep.svelte')} given={{ id }} />
+      {/if}
     {/if}
 
     {#if joining}{@render summons()}{/if}
