@@ -3,7 +3,8 @@
 A sentence's value is always Vietnamese; `voting.translatable` gives its English.
 
 Sentences of a session's documents are versioned. `table.key` is the current text, and
-`table.wordingN.key` is the text up to and including version N.
+`table.wordingN.key` is the text up to and including version N. `untimed.table.key` is the same
+sentence without its clock time.
 """
 
 import re
@@ -22,6 +23,7 @@ from voting.translatable import Translatable, choose_plurals, english_params
 _STOPS = (".", "!", "?", "…")
 _SUPERSEDED = re.compile(r"(.+)\.wording(\d+)\.([^.]+)")
 _wording: ContextVar[int | None] = ContextVar("wording", default=None)
+_is_untimed: ContextVar[bool] = ContextVar("is_untimed", default=False)
 
 
 class UnknownText(KeyError):
@@ -98,8 +100,20 @@ def wording_before(version: int) -> bool:
     return chosen is not None and chosen < version
 
 
+@contextmanager
+def without_clock() -> Iterator[None]:
+    """Makes `say` use a sentence's `untimed` form within the block, if it has one."""
+    token = _is_untimed.set(True)
+    try:
+        yield
+    finally:
+        _is_untimed.reset(token)
+
+
 def template(code: str) -> str:
     """Returns the message template for `code` in the active wording. Raises KeyError."""
+    if _is_untimed.get() and f"untimed.{code}" in catalogue():
+        code = f"untimed.{code}"
     if (chosen := _wording.get()) is not None:
         for last_version, text in _superseded().get(code, ()):
             if chosen <= last_version:

@@ -11,7 +11,7 @@ from pathlib import Path
 from server.base.texts import catalogue, in_wording, template
 
 VERSIONED = re.compile(
-    r"""reports\..*
+    r"""(reports|untimed)\..*
     | issuing\.(?!place\.|sending\.|found\.).*
     | ballots\.(column|effect|kind|minutes|motion|verdict|who)\..*
     | drafts\.(minutes|motion|place)\..*

@@ -25,7 +25,7 @@ from tests.support.sealed import resolution_text, sealed_texts
 Differences = dict[str, dict[str, Any]]
 # The minutes list these under their items, so a return to an item changes their order.
 BY_ITEM = {
-    *("speeches", "speeches of guests", "reservations", "tasks", "petitions"),
+    *("presentations", "speeches", "speeches of guests", "reservations", "tasks", "petitions"),
     *(*BY_PASSAGE, "void", "elections"),
 }
 # The doubts that a story can deserve, by the fact that counts them.

@@ -5,7 +5,7 @@ from datetime import UTC, timedelta
 from typing import Any, Self
 
 from server.base.times import to_text
-from server.session.law import convened, devices, drafts, guests, system
+from server.session.law import convened, devices, drafts, guests, item_texts, system
 from server.session.law.carried_amendments import carried_amendments
 from server.session.law.context import ROOM, CommentFact, TrackFact
 from server.session.law.timeouts import timeout_events
@@ -199,6 +199,12 @@ def _summons_events(m: Played, act: Act) -> list[events.Event]:
         case "circulate":
             m.comments = {"c1": CommentFact(body["item"], "p02")}
             return drafts.circulate(state, "p01", body["item"], _draft_text(body))
+        case "prepare-text":
+            parts = tuple(
+                Part(f"line{n}", "point" if label else "paragraph", words, label=label)
+                for n, (label, words) in enumerate(body["lines"])
+            )
+            return item_texts.prepare_text(state, "p01", body["item"], parts)
         case "carry-amendments":
             return list(carried_amendments(state))
     raise KeyError(act.name)

@@ -19,6 +19,7 @@ from tests.stories.episodes import (
     sites,
     summons,
     telephones,
+    texts,
     visits,
     votes,
     work,
@@ -108,9 +109,11 @@ def _write_sittings(story: Story, random: Random, breaks: int, ending: str) -> S
     for _ in range(breaks):
         story.ending = random.choice(BROKEN_OFF)
         _write(RandomWriter(story, random))
+        texts.add_texts(story)
         story = _next_sitting(story, random)
     story.ending = ending
     _write(RandomWriter(story, random))
+    texts.add_texts(story)
     if story.round:
         story.round.groups[story.group] = story
     return story

@@ -159,6 +159,8 @@ class Story:
     chairs: list[tuple[int, str]] = field(default_factory=lambda: [(0, "p01")])
     items: list[tuple[int, str]] = field(default_factory=list)
     postponed: list[str] = field(default_factory=list)
+    presentations: list[tuple[str, str]] = field(default_factory=list)
+    shown_papers: set[str] = field(default_factory=set)
     speeches: list[tuple[str, str]] = field(default_factory=list)
     opinions: list[tuple[int, str]] = field(default_factory=list)  # when who gave one
     amendments: list[tuple[str, str]] = field(default_factory=list)

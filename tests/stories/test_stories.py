@@ -6,17 +6,26 @@ from pathlib import Path
 
 import pytest
 
+from server.base.texts import in_wording
+from server.documents.issuing.search_passages import lines_of
 from server.session.law.commands import LAWS
 from server.session.log.events import BY_TYPE
+from server.session.minutes.facts import fold_ended_entries
+from server.session.minutes.minutes import minutes_document
 from tests.stories.by_hand import NINE, close_is_forgotten, four_close_the_page, two_approve
 from tests.stories.check import differences, verdict_differences
 from tests.stories.driver import play
 from tests.stories.generator import ENDINGS, QUICK_SAMPLE, SAMPLE, story_of
+from tests.stories.reading.patterns import CLOCK
 from tests.stories.truth import true_facts
+from tests.support.sealed import sealed_texts
 
+# The opening of this sitting or an earlier one, and a vote.
+TIMED = re.compile(
+    rf"(^Hồi |giờ triệu tập \(|lần họp \d lúc |^Lần biểu quyết lúc ){CLOCK}|^Lúc [^,]*, với "
+)
 AFTER_SEALING = "It follows the sealed documents, which are all that a story compares."
 ONLY_A_DELAY = "It only delays an ending, and no document tells of it. See test_idle_close.py."
-NO_TEXTS = "No item of a story has a text."
 ENTRIES_LEFT_OUT = {
     "kept-open": ONLY_A_DELAY,
     "recording-gap": "It comes from the recording's files. tests/honest has a model of them.",
@@ -28,15 +37,10 @@ ENTRIES_LEFT_OUT = {
     "report-received": AFTER_SEALING,
     "report-reviewed": AFTER_SEALING,
     "report-corrected": AFTER_SEALING,
-    "text-prepared": NO_TEXTS,
-    "text-presented": NO_TEXTS,
-    "presentation-struck": NO_TEXTS,
 }
 COMMANDS_LEFT_OUT = {
     "keep-open": ONLY_A_DELAY,
     "correct-report": AFTER_SEALING,
-    "present-text": NO_TEXTS,
-    "strike-presentation": NO_TEXTS,
 }
 
 
@@ -53,6 +57,19 @@ def test_generated_story_is_stated_truthfully(seed):
     assert differences(story, m) == {}
     if seed % 4 == 2:  # verifying costs as much as playing
         assert verdict_differences(story, m) == {}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", SAMPLE)
+def test_body_has_the_times_of_opening_votes_and_close_and_the_annex_all_others(seed):
+    _, m = played(seed)
+    minutes, _ = sealed_texts(m)
+    *lines, _close = minutes.partition("PHỤ LỤC")[0].splitlines()
+    assert [line for line in lines if re.search(CLOCK, TIMED.sub("", line))] == []
+    facts = fold_ended_entries(m.session_id, tuple(m.entries)).ended
+    with in_wording(5):
+        earlier = "\n".join(lines_of(minutes_document(facts)))
+    assert set(re.findall(CLOCK, earlier)) <= set(re.findall(CLOCK, minutes))
 
 
 @pytest.mark.slow

@@ -18,6 +18,16 @@ def sealed_texts(m: Meeting) -> tuple[str, str]:
     return "\n".join(lines_of(minutes)), "\n".join(lines_of(report))
 
 
+def annex_of(minutes: str) -> str:
+    return minutes.partition("PHỤ LỤC")[2]
+
+
+def timed_texts(m: Meeting) -> tuple[str, str]:
+    """Returns the minutes' annex and the report, each of which states an incident with its time."""
+    minutes, report = sealed_texts(m)
+    return annex_of(minutes), report
+
+
 def resolution_text(m: Meeting) -> str:
     history = fold_history(m.entries)
     issue = VersionInput("resolution", 1, 1, m.now, signers_of(history, "resolution", ["p01"]), {})

@@ -25,6 +25,7 @@ class Origin(StrEnum):
     NOTED_BY_CHAIR = auto()
     NOTED_BY_SECRETARY = auto()
     MEMBER = auto()
+    PREPARED = auto()  # an item's text, which was entered as presented
     ROLL_CALL = auto()  # a reason for absence; the log does not say who worded it
     ADDED_LATER = auto()
 

@@ -24,6 +24,7 @@ def opinions(state: State) -> Iterator[Opinion]:
 def unnoted_speakers(state: State) -> list[tuple[str | None, str]]:
     """Returns each item and person of a turn, if nothing of that person is quoted in the item."""
     quoted = {(quotation.item, quotation.person) for quotation in _quotations(state)}
+    quoted |= {(item, presented.person) for item, presented in state.presentations.items()}
     turns = dict.fromkeys((turn.item, turn.person) for turn in state.turns)
     return [turn for turn in turns if turn not in quoted]
 

@@ -35,14 +35,44 @@ class Reseating:
     at: datetime
 
 
+@dataclass(frozen=True, slots=True)
+class Seat:
+    site: str
+    since: datetime
+
+
+def seats(state: State, person: str, until: datetime) -> list[Seat]:
+    """Returns the sites at which a member had sat by that time, in order.
+
+    A list that changes during the roll call is being corrected, so only the later changes count.
+    """
+    # The documents of earlier wordings were sealed with the last site alone.
+    first_time = until if state.convened.wording < 6 else min(state.roll_at or until, until)
+    arrivals = (arrival.at for arrival in state.members[person].arrivals)
+    changes = (change.at for change in _list_changes(state, person))
+    later_times = {at for at in (*arrivals, *changes) if first_time < at <= until}
+    taken: list[Seat] = []
+    for at in sorted({first_time, *later_times}):
+        site = last_seat(state, person, at)
+        if site and (not taken or taken[-1].site != site):
+            taken.append(Seat(site, at))
+    return taken
+
+
+def occupied_sites(state: State, until: datetime) -> set[str]:
+    """Returns the sites at which somebody had sat by that time."""
+    return {seat.site for person in state.members for seat in seats(state, person, until)}
+
+
 def seating(record: SessionRecord) -> dict[str, list[str]]:
-    """Returns who attended in a room, by their last site; nothing if no site was named."""
+    """Returns who attended in a room, under each site of theirs; nothing if no site was named."""
     state = record.state
     if not state.sites:
         return {}
     people_by_site: dict[str, list[str]] = {site: [] for site in (MAIN_SITE, *state.sites)}
     for person in record.people.values():
-        if person.attended and (site := last_seat(state, person.id, record.ended_at)):
+        own_seats = seats(state, person.id, record.ended_at) if person.attended else []
+        for site in {seat.site for seat in own_seats}:
             people_by_site[site].append(person.id)
     return {site: people for site, people in people_by_site.items() if people}
 
@@ -64,13 +94,12 @@ def attended_moves(record: SessionRecord, member: Member) -> Iterator[tuple[Arri
 
 def sites_in_use(state: State, at: datetime) -> list[str]:
     """Returns the sites at which, by that time, somebody had sat or a list was out of reach."""
-    seats = {last_seat(state, person, at) for person in state.members}
     unreached_sites = {
         listed_site(state, person, member.unreached.start)
         for person, member in state.members.items()
         if member.unreached
     }
-    used_sites = seats | (unreached_sites - {MAIN_SITE})
+    used_sites = occupied_sites(state, at) | (unreached_sites - {MAIN_SITE})
     return [site for site in (MAIN_SITE, *state.sites) if site in used_sites]
 
 

@@ -160,6 +160,23 @@ def _html_quotations(log: Sequence[VerifiedEntry], kind: str) -> Iterator[Quotat
         ):
             yield Quotation(seq, label, words)
     yield from _vote_quotations(log)
+    if kind == "minutes":
+        yield from _presented_quotations(log)
+
+
+def _presented_quotations(log: Sequence[VerifiedEntry]) -> Iterator[Quotation]:
+    """Yields each paragraph and table cell of the texts that stand entered as presented."""
+    presentations: dict[str, tuple[int, list[Any]]] = {}
+    for entry in log:
+        if entry.data and entry.type == "text-presented":
+            presentations[entry.data["item"]] = (entry.seq, entry.data["parts"])
+        elif entry.data and entry.type == "presentation-struck":
+            presentations.pop(entry.data["item"], None)
+    for seq, parts in presentations.values():
+        for part in parts:
+            cells = [cell for row in part.get("rows") or () for cell in row]
+            for piece in cells or [part]:
+                yield Quotation(seq, phrase("quotations.presented"), piece["text"])
 
 
 def _attached_resolutions(log: Sequence[VerifiedEntry]) -> set[str]:

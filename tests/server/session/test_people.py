@@ -17,7 +17,6 @@ from server.session.log.attendance import (
 )
 from server.session.log.events import AllMuted, HandLowered, MarkedAbsent
 from server.session.log.state import Attendance, Place
-from server.session.minutes.document import time_vi
 from server.session.minutes.minutes import minutes_to_read_out
 from server.session.view.context import ViewContext
 from server.session.view.editions import ViewVersion
@@ -192,7 +191,7 @@ def test_reading_minutes_requires_secretary_present():
     m.give("p01", "name-secretary", person="p04").drop("p04")
     assert m.refused("p01", "read-minutes").code == "secretary_away"
     m.connect("p04").give("p01", "read-minutes")
-    assert "Đảng viên 03; từ 19 giờ 20 là đồng chí Đảng viên 04." in m.state.minutes_text
+    assert "Đảng viên 03; sau đó là đồng chí Đảng viên 04." in m.state.minutes_text
 
 
 def test_chairs_vouching_alone_does_not_replace_second_factor():
@@ -264,12 +263,11 @@ def test_in_room_member_checking_in_online_becomes_remote():
 
 def test_minutes_record_move_between_room_and_online_without_double_count():
     m = gone_home(meeting().gather().open().give("p01", "start-roll-call"))
-    at = time_vi(m.now)
     text = minutes_to_read_out(m.state)
-    assert f"Đồng chí Đảng viên 04 dự tại phòng họp, từ {at} dự trực tuyến." in text
+    assert "Đồng chí Đảng viên 04 dự tại phòng họp, sau đó dự trực tuyến." in text
     assert count_attendance(m.state).attended == 1
     m.give("p04", "check-in-by-code", code="123456")
-    assert f"Đồng chí Đảng viên 04 dự trực tuyến, từ {time_vi(m.now)} dự tại phòng họp." in (
+    assert "Đồng chí Đảng viên 04 dự trực tuyến, sau đó dự tại phòng họp." in (
         minutes_to_read_out(m.state)
     )
     assert count_attendance(m.state).attended == 1
@@ -647,7 +645,7 @@ def test_secretarys_note_is_visible_to_quoted_member_but_not_others():
     assert len(m.view("p03").notes) == 1
     assert len(m.view("p04").notes) == 1
     assert m.view("p05").notes == []
-    assert "Đảng viên 04 phát biểu: “Nhất trí" in m.view("p01").minutes_draft
+    assert "Đảng viên 04 phát biểu (thư ký ghi): “Nhất trí" in m.view("p01").minutes_draft
     assert m.view("p05").minutes_draft == ""
 
 

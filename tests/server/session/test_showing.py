@@ -71,7 +71,9 @@ def test_only_chair_presents_and_only_existing_pages(monkeypatch: pytest.MonkeyP
     assert [level for level, _ in judged(m)] == ["broken"]
 
 
-def test_presenting_document_does_not_change_minutes() -> None:
+def test_minutes_name_a_document_only_if_it_was_shown() -> None:
     plain, shown = at_items(), at_items()
     shown.give("p01", "show-paper", **PLACE)
-    assert shown.parts().minutes == plain.parts().minutes
+    name = shown.state.document("d1").name
+    assert f"Tài liệu đã chiếu: “{name}”." in shown.parts().minutes
+    assert name not in plain.parts().minutes

@@ -29,7 +29,7 @@ def test_minutes_include_task_reviews_new_tasks_petitions_and_score() -> None:
         "hạn 01/02/2027) chưa được kiểm điểm",
         "Cấp 5 tấn trong tháng 12",
         "tự phê bình và phê bình.",
-        "Đảng viên 04 tự phê bình: “Còn chậm hai ngày.”",
+        "Đảng viên 04 tự phê bình (thư ký ghi): “Còn chậm hai ngày.”",
         "không qua biểu quyết: “Vận động làm đường”, hạn ngày 25/12/2026.",
         "Sửa cầu treo",
         "tự chấm 82/100 điểm, xếp loại Khá",

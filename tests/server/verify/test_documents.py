@@ -9,6 +9,7 @@ from server.session.log.events import ItemFinished, MinutesRead
 from server.verify.command import verify
 from tests.server.oversight.portal.resealing import resealed, reworded
 from tests.server.verify.exports import SEAL
+from tests.support.item_texts import at_text
 from tests.support.meeting import Meeting, convened
 
 HELD = "Biên bản và báo cáo có đủ kết luận, ý kiến, kết quả và họ tên như nhật ký ghi"
@@ -64,6 +65,20 @@ def test_resealed_report_with_altered_conclusion_is_detected(tmp_path: Path, end
     fault = verify(path).first_break
     assert fault is not None
     assert f"không có kết luận ghi ở dòng {line} của nhật ký: “Nhất trí." in fault.sentence
+
+
+@pytest.mark.parametrize(("printed", "is_intact"), [("18 ha", True), ("28 ha", False)])
+def test_changed_presentation_is_detected(tmp_path: Path, printed: str, is_intact: bool) -> None:
+    m = at_text(seal=SEAL).give("p03", "present-text", item="i1", person="p04")
+    line = m.state.seq
+    package = build_signed_report("s1", m.give("p01", "abandon", reason="Mưa").entries, SEAL)
+    page = package.files["minutes.html"].replace(b"18 ha", printed.encode())
+    forgery = resealed(package, package.files | {"minutes.html": page}, SEAL)
+    path = tmp_path / "report.zip"
+    path.write_bytes(pack_report(forgery, SEAL.public.spki))
+    fault = verify(path).first_break
+    assert (fault is None) == is_intact
+    assert is_intact or f"không có nội dung trình bày ghi ở dòng {line} " in fault.sentence
 
 
 def test_minutes_differing_from_agreed_text_are_detected(tmp_path: Path) -> None:

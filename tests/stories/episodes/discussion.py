@@ -64,6 +64,7 @@ def present_paper(w: RandomWriter) -> None:
     if has_microphones:
         w.command("mute-all")
     w.command("show-paper", document="d1")
+    w.story.shown_papers.add("Báo cáo d1")
     w.pause()
     if has_microphones:
         w.command("mute", person=w.in_browser(), source="microphone")

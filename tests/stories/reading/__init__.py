@@ -8,6 +8,7 @@ from tests.stories.reading.patterns import CLOCK, DAY, every, last, names, numbe
 from tests.stories.reading.votes import votes_in_minutes, votes_in_report
 from tests.stories.truth import Facts
 
+SOURCE = r" \(thư ký ghi\)"
 GUEST = rf"(Báo cáo viên|Cán bộ)[^.]* (Khách \d+) [^.]* dự ([\w ]+) từ ({CLOCK})"
 
 
@@ -71,9 +72,13 @@ def read_minutes(text: str) -> Facts:
         "outages in a recess": periods("giải lao, máy chủ không chạy", text),
         "recesses": periods("giải lao", text),
         "headings": every(r"^(\d\w?)\. .*(?:Tình hình|Khắc phục)", text),
-        "items": every(rf"^(\d\w?)\. .* \(từ ({CLOCK})(?:{DAY})?\)", text),
-        "speeches": every("Đồng chí (?!Khách )(.*?) phát biểu: “(.*?)”", text),
-        "speeches of guests": every(r"Đồng chí (.*?) \(khách mời\) phát biểu: “(.*?)”", text),
+        "items": every(rf"^Mục (\d\w?) được bàn từ ({CLOCK})", text),
+        "presentations": every(r"^Đồng chí (.*?) trình bày \(soạn trước\):\s“([^”]*)”", text),
+        "shown papers": set(every(r"^Tài liệu đã chiếu: “(.*?)”", text)),
+        "speeches": every(rf"Đồng chí (?!Khách )(.*?) phát biểu{SOURCE}: “(.*?)”", text),
+        "speeches of guests": every(
+            rf"Đồng chí (.*?) \(khách mời\) phát biểu{SOURCE}: “(.*?)”", text
+        ),
         "guests left": every(rf"Khách mời ([^.]*?) ra phòng chờ lúc ({CLOCK})", text),
         "guests gone": every(
             rf"Khách mời ([^.]*?) (?:rời họp|thôi dự họp trực tuyến) lúc ({CLOCK})", text

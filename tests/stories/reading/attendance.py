@@ -37,6 +37,8 @@ def _stated_absences(text: str) -> set[tuple[str, ...]]:
 def _in_both(text: str) -> Facts:
     chair = rf"(?:từ ({CLOCK}) là )?đồng chí ([^,;]+)"
     departed = last("đồng chí ([^:;]*) không còn trong danh sách", text)
+    # The minutes state the change in their body, and again with its time in the annex.
+    added = every(r"Danh sách triệu tập được sửa lúc.* thêm đồng chí ([^.]+)", text)
     return {
         "chairs": every(chair, last(r"Chủ trì: ([^.]+)", text)),
         "roll": last(rf"điểm danh xong lúc ({CLOCK}), có mặt (\S+)", text),
@@ -44,7 +46,7 @@ def _in_both(text: str) -> Facts:
         "no quorum": periods("không đủ số lượng có mặt", text),
         "late quorum": last(rf"đến ({CLOCK})[^.]* mới ghi nhận đủ số lượng", text),
         "site outages": set(every(rf"Điểm cầu “(.*?)” không có kết nối \D*({CLOCK})", text)),
-        "moved": (departed, *every(r"Danh sách triệu tập được sửa.* thêm đồng chí ([^.]+)", text)),
+        "moved": (departed, *added),
     }
 
 

@@ -23,6 +23,8 @@ def proceedings_facts(timeline: Timeline) -> Facts:
         "in one room": story.one_room,
         "printed in error": [],
         "postponed": story.postponed,
+        "presentations": named(story.presentations),
+        "shown papers": story.shown_papers,
         "speeches": named(story.speeches),
         "amendments": named(story.amendments),
         "reservations": named(story.reservations),

@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import datetime
 from operator import itemgetter
 
-from server.base.texts import say
+from server.base.texts import say, wording_before
 from server.session.log import events
 from server.session.log.decided import adopted_texts
 from server.session.log.resolution import ResolutionText, labels
@@ -36,7 +36,8 @@ from server.session.minutes.current.sentences import (
     text,
     vote_names,
 )
-from server.session.minutes.current.sites import seat_words
+from server.session.minutes.current.sites import seat_clauses
+from server.session.minutes.current.times import time_sentences
 from server.session.minutes.document import (
     Block,
     Heading,
@@ -72,10 +73,12 @@ def annex_blocks(facts: SessionFacts, body: Sequence[Block]) -> Iterator[Block]:
     number = cited_number("minutes", facts.numbers)
     subtitle = text("annex.of", number=number, day=f"{record.day:%d/%m/%Y}")
     yield Heading(text("annex.title"), subtitle, centred=True)
+    times: list[Block] = [] if wording_before(6) else list(map(paragraph, time_sentences(record)))
     parts: dict[str, list[Block]] = {
         "attendance": list(attendance_list(facts)),
+        "times": times,
         "guests": list(map(paragraph, waiting_room_sentences(record))),
-        "corrections": list(map(paragraph, _corrections_not_in(body, record))),
+        "corrections": list(map(paragraph, _corrections_not_in([*body, *times], record))),
         "recording": [paragraph(joined(*_recording_sentences(facts)))],
         "texts": list(_adopted_texts(facts)),
         "codes": [Table((2, 3), head("document", "code"), tuple(_codes(facts)))],
@@ -110,8 +113,7 @@ def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
     if person.id in (state.secretary, *state.secretaries):
         yield text("by_secretary")
     is_in_room = member.place == "in_room" and not state.convened.one_room
-    if is_in_room and state.sites:
-        yield text("site.at", site=seat_words(state, person.id, state.time))
+    yield from seat_clauses(record, person, is_in_room)
     is_counted = person.expected and not person.absence_waived
     has_called = state.attended_by_telephone(person.id)
     has_attended_otherwise = any(arrival.how != "telephone" for arrival in member.arrivals)
@@ -156,8 +158,13 @@ def _absence_key(record: SessionRecord, person: Person) -> str:
 def _corrections_not_in(body: Sequence[Block], record: SessionRecord) -> Iterator[str]:
     paragraphs = [plain(block).removeprefix("- ") for block in body if isinstance(block, Paragraph)]
     for correction in dict.fromkeys(_correction_sentences(record)):
-        if not any(words.startswith(correction) for words in paragraphs):
+        if not any(_states(words, correction) for words in paragraphs):
             yield correction
+
+
+def _states(words: str, correction: str) -> bool:
+    # From wording 6 on, the sentence may follow others in the part on times.
+    return words.startswith(correction) if wording_before(6) else correction in words
 
 
 def _correction_sentences(record: SessionRecord) -> Iterator[str]:

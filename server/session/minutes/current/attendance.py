@@ -75,7 +75,10 @@ def attendance_paragraphs(record: SessionRecord) -> Iterator[Paragraph]:
         yield paragraph(f"- {line}")
     for line in standing_sentences(record.state):
         yield paragraph(line)
-    for line in _circumstance_sentences(record):
+    # Minutes are approved before the session ends. Like the minutes of a running session, they
+    # therefore say that an absent member is "not back yet", not away "until the end".
+    so_far = record.running or record.approval is not None
+    for line in circumstance_sentences(record, so_far):
         yield circumstance(line)
     for line, had_effect in roll_mistakes(record):
         if had_effect:
@@ -93,15 +96,12 @@ def _headcount_sentences(record: SessionRecord) -> Iterator[str]:
     yield from _attendance_lists(record)
 
 
-def _circumstance_sentences(record: SessionRecord) -> Iterator[str]:
+def circumstance_sentences(record: SessionRecord, so_far: bool = False) -> Iterator[str]:
     """Yields who was away when, from where members took part, and what interrupted the session."""
 
     def is_worth_mention(absence: Absence) -> bool:
         return not is_brief_removal(record, absence)
 
-    # Minutes are approved before the session ends. Like the minutes of a running session, they
-    # therefore say that an absent member is "not back yet", not away "until the end".
-    so_far = record.running or record.approval is not None
     yield from early_opening_sentences(record)
     yield from _absence_and_wait_sentences(record, is_worth_mention, so_far)
     yield from _outside_work_sentences(record)
@@ -293,13 +293,13 @@ def _absence_and_wait_sentences(
     """Yields absences and waits in time order. Those who were away together share a sentence."""
     people = record.people.values()
     absences = ((a, p) for p in people for a in p.stated_absences if is_wanted(a))
-    read_out = _open_at_reading(record)
+    read_out = _open_at_reading(record) if so_far else set()
     clauses: list[_TimedClause] = []
     for absence, person in absences:
         clause = absence_clause(record, absence, so_far)
         open_clause = absence_clause(record, replace(absence, lasting=True), so_far)
         # To what was read out, only the member's return is added.
-        if (person.id, open_clause) in read_out:
+        if (person.id, time_in(record, absence.period.start), open_clause) in read_out:
             if clause == open_clause:
                 continue
             if any(stay.start == absence.period.end for stay in person.member.intervals):
@@ -310,13 +310,13 @@ def _absence_and_wait_sentences(
         yield capital(f"{comrade(person.name)} {reconnects_clause(record, person)}.")
 
 
-def _open_at_reading(record: SessionRecord) -> set[tuple[str, str]]:
-    """Returns who was not back yet according to the approved minutes, and the words for it."""
+def _open_at_reading(record: SessionRecord) -> set[tuple[str, str, str]]:
+    """Returns who was not back yet according to the approved minutes, since when, and the words."""
     if record.approval is None or record.state.at_reading is None:
         return set()
     read = SessionRecord(replace(record.state.at_reading, minutes_agreed=False))
     return {
-        (person.id, absence_clause(read, absence, so_far=True))
+        (person.id, time_in(read, absence.period.start), absence_clause(read, absence, so_far=True))
         for person in read.people.values()
         for absence in person.stated_absences
         if absence.lasting

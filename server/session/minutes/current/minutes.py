@@ -9,13 +9,14 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from server.base.texts import say
+from server.base.texts import in_wording, say, without_clock, wording_before
 from server.session.log.state import State
 from server.session.minutes.course_facts import CourseFacts
 from server.session.minutes.current import sittings, summons, work
 from server.session.minutes.current.annex import annex_blocks
 from server.session.minutes.current.attendance import attendance_paragraphs, manner_held
 from server.session.minutes.current.proceedings import Proceedings, conclusion_sentence
+from server.session.minutes.current.quotations import Continuation, quotation
 from server.session.minutes.current.sentences import (
     Circumstance,
     circumstance,
@@ -45,10 +46,12 @@ from server.session.minutes.phrases import footer, quoted, within_sentence
 from server.session.record.record import SessionRecord
 from server.session.record.whereabouts import outages_before_approval
 
+_FIRST_WORDING = 5  # of those that this folder writes
+
 
 def minutes_document(facts: SessionFacts) -> Document:
     record = facts.record
-    blocks = list(_body(record))
+    blocks = _body(record)
     if record.approval and record.state.at_reading:
         read = _to_read(record.state.at_reading)
         blocks = [*read, *_appended(read, blocks)]
@@ -85,7 +88,11 @@ def read_out(state: State) -> str:
             rows = ((" ".join(cell.split()) for cell in row) for row in (block.head, *block.rows))
             parts.append("\n".join(map("\t".join, rows)))
         elif isinstance(block, Paragraph | Heading):
-            parts.append(re.sub(r"\n\s*\n", "\n", plain(block)).replace("\t", " ").strip())
+            words = re.sub(r"\n\s*\n", "\n", plain(block)).replace("\t", " ").strip()
+            # A quoted text is one block, so that no reader takes its numbered lines for headings.
+            if isinstance(block, Continuation) and "\t" not in parts[-1]:
+                words = f"{parts.pop()}\n{words}"
+            parts.append(words)
     return "\n\n".join(parts) + "\n"
 
 
@@ -104,12 +111,13 @@ def is_changed_after_approval(record: SessionRecord) -> bool:
     read = record.state.at_reading
     if record.approval is None or read is None:
         return False
-    is_appended = bool(_appended(_to_read(read), list(_body(record))))
-    return is_appended and substance(read) != substance(record.logged)
+    with in_wording(max(read.convened.wording, _FIRST_WORDING)):
+        is_appended = bool(_appended(_to_read(read), _body(record)))
+        return is_appended and substance(read) != substance(record.logged)
 
 
 def _to_read(state: State) -> list[Block]:
-    return list(_body(SessionRecord(replace(state, minutes_agreed=False))))
+    return _body(SessionRecord(replace(state, minutes_agreed=False)))
 
 
 def _appended(read: Sequence[Block], final: Sequence[Block]) -> list[Block]:
@@ -129,7 +137,15 @@ def _without_dash(block: Block) -> Block:
     return block
 
 
-def _body(record: SessionRecord) -> Iterator[Block]:
+def _body(record: SessionRecord) -> list[Block]:
+    """From wording 6 on, only the opening and the votes have their times. See times.py."""
+    if wording_before(6):
+        return list(_body_blocks(record))
+    with without_clock():
+        return list(_body_blocks(record))
+
+
+def _body_blocks(record: SessionRecord) -> Iterator[Block]:
     state = record.state
     proceedings = Proceedings(record)
     opening = text(
@@ -149,10 +165,17 @@ def _body(record: SessionRecord) -> Iterator[Block]:
     yield Paragraph((Run(text("legend"), italic=True),))
     yield from proceedings.blocks()
     yield Heading(text("part.conclusion"))
-    yield from map(paragraph, _conclusions(record, proceedings.course))
+    yield from _conclusions(record, proceedings.course)
 
 
-def _conclusions(record: SessionRecord, course: CourseFacts) -> Iterator[str]:
+def _conclusions(record: SessionRecord, course: CourseFacts) -> Iterator[Paragraph]:
+    yield from map(paragraph, _decision_sentences(record))
+    if record.state.conclusion:
+        yield quotation(conclusion_sentence(record.state.conclusion))
+    yield from map(paragraph, _work_sentences(record, course))
+
+
+def _decision_sentences(record: SessionRecord) -> Iterator[str]:
     results = {key: vote.motion.result for key, vote in record.votes.items()}
     passed = [key for key, result in results.items() if result and result.passed]
     reserved = sum(note.kind == "reserved" for note in record.state.notes)
@@ -163,8 +186,9 @@ def _conclusions(record: SessionRecord, course: CourseFacts) -> Iterator[str]:
     yield joined(decided, text("reserved", count=reserved) if reserved else "")
     yield from sittings.earlier_decision_sentences(record.state)
     yield from sittings.lost_change_sentences(record.state)
-    if record.state.conclusion:
-        yield conclusion_sentence(record.state.conclusion)
+
+
+def _work_sentences(record: SessionRecord, course: CourseFacts) -> Iterator[str]:
     for task in (task for task in course.reviewed if not task.outcome):
         yield text("unreviewed", text=quoted(task.text), name=task.name, due=day_text(task.due))
     for answer in course.answers:

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from itertools import groupby
 
-from server.base.texts import say
+from server.base.texts import say, wording_before
 from server.session.log import events
 from server.session.log.history import BRIEF, Step
 from server.session.log.state import Item, ItemStage
@@ -15,6 +15,8 @@ from server.session.minutes.corrections import correction_sentence
 from server.session.minutes.course_facts import course_facts
 from server.session.minutes.current import slips, work
 from server.session.minutes.current.attendance import roll_sentences
+from server.session.minutes.current.presentations import presenter_blocks, shown_paper_blocks
+from server.session.minutes.current.quotations import quotation
 from server.session.minutes.current.sentences import (
     capital,
     circumstance,
@@ -50,6 +52,7 @@ class Section:
     end: datetime | None = None
     content: list[Block | _Turn] = field(default_factory=list)
     has_conclusion: bool = False
+    papers: list[str] = field(default_factory=list)  # the ids of the attachments that were shown
 
     @property
     def is_slip(self) -> bool:
@@ -69,6 +72,7 @@ class Proceedings:
             vote.motion.id: (vote, vote_details) for vote, vote_details in held_votes(record)
         }
         self.notes = {note.id: note for note in self.state.notes}
+        self.between_items = replace(circumstance(text("between_items")), leads_in=True)
         self.unnoted_turns = _first_unnoted_turns(record)
         item_ids_by_number = {item.line.number: key for key, item in self.state.items.items()}
         self.drafts = {
@@ -78,20 +82,22 @@ class Proceedings:
     def blocks(self) -> Iterator[Block]:
         opening, *sections = self._sections()
         yield from self._content(opening)
+        yield from self._papers([opening])
         if self.state.agenda_approved_at is None:
             yield paragraph(say("reports.minutes.agenda_open"))
         item_sections = _without_slips([section for section in sections if section.first.item])
         for item in self.state.items.values():
             yield from self._item_blocks(item, item_sections)
-        between_items = (section for section in sections if section.first.item is None)
-        if other_blocks := [block for section in between_items for block in self._content(section)]:
-            yield replace(circumstance(text("between_items")), leads_in=True)
+        other_sections = [section for section in sections if section.first.item is None]
+        other_blocks = [block for section in other_sections for block in self._content(section)]
+        if other_blocks := [*other_blocks, *self._papers(other_sections)]:
+            yield self.between_items
             yield from other_blocks
 
     def _item_blocks(self, item: Item, sections: list[Section]) -> Iterator[Block]:
         """Yields an item's heading, and under it all its sections among `sections`."""
         own_sections = [section for section in sections if section.first.item == item.line.id]
-        blocks = list(self._introduction(item))
+        blocks: list[Block] = []
         for section in own_sections:
             if section is not own_sections[0]:
                 previous_section = sections[sections.index(section) - 1]
@@ -99,7 +105,7 @@ class Proceedings:
                     blocks.append(paragraph(self._return_sentence(section.first)))
             blocks += self._content(section)
             if section.has_conclusion and section is not own_sections[-1]:
-                blocks.append(paragraph(conclusion_sentence(item.conclusion)))
+                blocks.append(quotation(conclusion_sentence(item.conclusion)))
         is_concluded_last = bool(own_sections) and own_sections[-1].has_conclusion
         blocks += self._outcome(item, is_concluded_last)
         if own_sections:
@@ -108,7 +114,17 @@ class Proceedings:
         else:
             yield self._heading(item)
         empty_key = "done_without_notes" if item.stage is ItemStage.DONE else "no_notes"
-        yield from blocks or [circumstance(text(empty_key))]
+        introduction = list(self._introduction(item))
+        yield from introduction
+        yield from presenter_blocks(self.state, item)
+        yield from self._papers(own_sections)
+        yield from blocks
+        if not (introduction or blocks or item.line.id in self.state.presentations):
+            yield circumstance(text(empty_key))
+
+    def _papers(self, sections: list[Section]) -> Iterator[Block]:
+        papers = (paper for section in sections for paper in section.papers)
+        return shown_paper_blocks(self.state, papers)
 
     def _return_sentence(self, step: Step) -> str:
         for correction in self.state.corrected_steps:
@@ -156,13 +172,18 @@ class Proceedings:
                 next(item_sections, sections[0]).content += self._procedure(step)
             else:
                 sections[-1].content += (*self._procedure(step), *self._work(step))
+        for showing in self.state.showings:
+            begun_sections = [section for section in sections if section.first.at <= showing.start]
+            begun_sections[-1].papers.append(showing.place.document)
         return sections
 
     def _add_note(self, sections: list[Section], note_id: str) -> None:
         """Puts a note under its item, even if it was written later."""
         if (note := self.notes.get(note_id)) is None:
             return
-        words = work.note_sentence(self.state, note, Origin.NOTED_BY_SECRETARY)
+        # Before wording 6, the legend named this source once for all notes.
+        stated_origins = (Origin.NOTED_BY_SECRETARY,) if wording_before(6) else ()
+        words = work.note_sentence(self.state, note, *stated_origins)
         section = sections[-1]
         if note.item and note.item != section.first.item:
             label = self.state.items[note.item].label
@@ -174,9 +195,9 @@ class Proceedings:
         if speaker in content and note.kind not in ("task", "conclusion", "reserved"):
             # The note takes the place of its speaker's last turn.
             last_turn = len(content) - 1 - content[::-1].index(speaker)
-            content[last_turn] = paragraph(words)
+            content[last_turn] = quotation(words)
         else:
-            content.append(paragraph(words))
+            content.append(quotation(words))
 
     def _procedure(self, step: Step) -> Iterator[Block | _Turn]:
         record = self.record
@@ -265,7 +286,7 @@ class Proceedings:
                     yield circumstance(text("scored_here"))
             case events.PetitionMade(key):
                 petitions = (petition for petition in self.course.petitions if petition.id == key)
-                yield from map(paragraph, map(work.petition_sentence, petitions))
+                yield from map(quotation, map(work.petition_sentence, petitions))
             case _:
                 pass
 
@@ -300,7 +321,7 @@ class Proceedings:
             if is_unput and not is_kept_from_callers(self.state, item.line.id):
                 yield paragraph(text("not_put", text=in_quotes(motion.text)))
         if concluded:
-            yield paragraph(conclusion_sentence(item.conclusion))
+            yield quotation(conclusion_sentence(item.conclusion))
         if unfinished := unfinished_sentence(self.record, item):
             yield paragraph(unfinished)
 

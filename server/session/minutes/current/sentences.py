@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 
-from server.base.texts import say
+from server.base.texts import say, wording_before
 from server.base.times import date_vi
 from server.session.minutes.document import Paragraph, Run, time_vi
 from server.session.minutes.origins import Origin, TypedText, cite
@@ -83,7 +83,10 @@ def closed_period_text(period: Period) -> str:
     length = period.end - period.start
     if length < timedelta(minutes=1):
         return text("moment", begin=begin, length=length_text(length))
-    end = time_and_day(period.end) if length >= timedelta(hours=12) else time_vi(period.end)
+    is_end_dated = date_vi(period.end) != date_vi(period.start)
+    if wording_before(6):
+        is_end_dated = length >= timedelta(hours=12)
+    end = time_and_day(period.end) if is_end_dated else time_vi(period.end)
     return text("period", begin=begin, end=end)
 
 

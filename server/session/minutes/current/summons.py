@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from server.base.months import month_of
 from server.base.texts import say
-from server.base.times import from_text, vietnam_day
+from server.base.times import date_vi, from_text, vietnam_day
 from server.session.log.events import SYSTEM
 from server.session.log.stages import Stage
 from server.session.log.state import State
@@ -29,11 +29,12 @@ def summons_sentences(record: SessionRecord) -> Iterator[str]:
     state = record.state
     hours = [*(move.starts_at for move in state.moves), state.starts_at]
     places = [*(move.place for move in state.moves), state.place]
-    yield text("summoned", sent=time_and_day(state.convened_at), begins=time_and_day(hours[0]))
+    times = {"sent": time_and_day(state.convened_at), "begins": time_and_day(hours[0])}
+    yield text("summoned", **times, day=date_vi(state.convened_at))
     for move, hour, place in zip(state.moves, hours[1:], places[1:], strict=True):
         to = (time_and_day(hour) if move.time_changed else "", place if move.place_changed else "")
         params = {"at": time_and_day(move.at), "to": ", ".join(filter(None, to))}
-        yield text("moved", **params, reason=in_quotes(move.reason))
+        yield text("moved", **params, day=date_vi(move.at), reason=in_quotes(move.reason))
     if state.month != month_of(record.day):
         yield text("for_month", month=int(state.month[5:]), year=state.month[:4])
     permit = state.authorisation

@@ -5,6 +5,7 @@ from dataclasses import asdict
 
 from server.base.texts import say
 from server.session.log.state import MotionStage
+from server.session.minutes.current.quotations import quotation
 from server.session.minutes.current.sentences import (
     comrades,
     head,
@@ -70,14 +71,9 @@ def vote_blocks(record: SessionRecord, vote: Vote, vote_details: VoteFacts) -> I
             yield paragraph(outcome_sentences)
         yield from map(paragraph, _excused_sentences(record, vote))
         yield from _comings_and_goings(record, vote)
-    yield from map(
-        paragraph,
-        (
-            *remarks_on(record, vote, vote_details),
-            *_telephone_ballot_sentences(vote_details),
-            *objections_to(vote_details),
-        ),
-    )
+    yield from map(paragraph, remarks_on(record, vote, vote_details))
+    yield from map(paragraph, _telephone_ballot_sentences(vote_details))
+    yield from map(quotation, objections_to(vote_details))
 
 
 def _outcome_sentences(record: SessionRecord, vote: Vote) -> Iterator[str]:

@@ -43,7 +43,7 @@ async def test_members_see_the_plan_and_the_chosen_chair_presides(cell: Cell) ->
     assert view.items[0].item.presenter_name == cell.members[3].name
 
 
-async def test_minutes_name_nobody_because_of_a_plan(cell: Cell) -> None:
+async def test_minutes_name_nobody_for_a_plan_that_was_not_followed(cell: Cell) -> None:
     plain, planned = await hold(cell, 1), await hold(cell, 2, **plan(cell) | {"chair_id": None})
     for member in cell.members:
         assert planned.minutes_text.count(member.name) == plain.minutes_text.count(member.name)

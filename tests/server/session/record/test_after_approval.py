@@ -12,7 +12,7 @@ from server.session.law.refusal import Unlawful
 from server.session.law.scoring import score_sheet
 from server.session.record.record import SessionRecord
 from tests.server.session.law.scripted import Scripted, summons, timed_out
-from tests.support.sealed import sealed_texts
+from tests.support.sealed import sealed_texts, timed_texts
 from tests.support.working import BROUGHT
 
 pytestmark = pytest.mark.slow
@@ -34,19 +34,19 @@ READ_AGAIN = {
     "p04 ask-floor, lower-hand p04": "hạ tay",
 }
 APPENDED = {
-    "hand-chair p02": "01, Bí thư; từ 21 giờ 01 là đồng chí Đảng viên 02",
-    "drop p01, at 21:12, p02 take-chair": "từ 21 giờ 12 là đồng chí Đảng viên 02",
-    "name-secretary p04": "03; từ 21 giờ 01 là đồng chí Đảng viên 04",
+    "hand-chair p02": "01, Bí thư; sau đó là đồng chí Đảng viên 02",
+    "drop p01, at 21:12, p02 take-chair": "sau đó là đồng chí Đảng viên 02",
+    "name-secretary p04": "03; sau đó là đồng chí Đảng viên 04",
     "give-floor p04": "Đồng chí Đảng viên 04 được mời phát biểu",
     "remove p04": "04 được chủ trì mời rời phòng họp",
-    "remove p04 | readmit p04": "được vào lại từ 21 giờ 01",
-    "p04 leave, give-floor p02": "04 rời họp từ 21 giờ 01",
+    "remove p04 | readmit p04": "sau đó được vào lại",
+    "p04 leave, give-floor p02": "04 rời họp ",
     "drop p04 | explain-absence p04 since=2026-12-03T14:00:00Z cause=permitted": "đã xin phép",
-    "p04 check-in-by-code": "từ 21 giờ 01 dự tại phòng họp",
+    "p04 check-in-by-code": "sau đó dự tại phòng họp",
     "p04 check-in-by-code | name_site p04": "sang danh sách của điểm cầu “Điểm trường”",
     "join p05 | hold-telephones": "05 bị tạm ngắt cuộc gọi",
-    "join p05 | end-call p05": "21 giờ 01",
-    "recess, at 21:05, resume": "giải lao từ 21 giờ 01 đến 21 giờ 05",
+    "join p05 | end-call p05": "Chủ trì ngắt cuộc gọi",
+    "recess, at 21:05, resume": "Hội nghị giải lao.",
     "drop p02 p04, petition": "Kiến nghị với cấp trên",  # too few to approve it
 }
 FIRST_CHECK_INS = (
@@ -164,7 +164,8 @@ def test_member_who_first_comes_after_the_approval_stays_absent(step):
     assert refusal.value.code == "work_has_ended"
     assert m.view("p01").next.first.code == "review_task"  # as before they came, not their call
     [line] = appended_lines(m)
-    assert re.search("Đảng viên 05 .*21 giờ 01", line)
+    assert "Đảng viên 05 " in line
+    assert re.search("Đảng viên 05 .*21 giờ 01", timed_texts(m)[0])
     assert not m.state.members["p05"].attended
 
 
@@ -198,7 +199,8 @@ def test_hold_that_lasts_until_the_close_is_not_appended():
 
 def test_only_the_return_of_a_member_who_was_read_out_as_away_is_appended():
     m = approved("drop p04 p06 | at 21:05").connect("p04")
-    assert appended_lines(m) == ["Đồng chí Đảng viên 04 vào lại lúc 21 giờ 05."]
+    assert appended_lines(m) == ["Đồng chí Đảng viên 04 đã vào lại."]
+    assert "Đảng viên 04 mất kết nối từ 21 giờ 00 đến 21 giờ 05" in timed_texts(m)[0]
 
 
 def test_appended_change_of_the_chair_is_no_entry_of_a_list():

@@ -16,7 +16,7 @@ from tests.support import callers
 from tests.support.evidence import verified
 from tests.support.meeting import Meeting, convened
 from tests.support.scored import closed
-from tests.support.sealed import sealed_texts
+from tests.support.sealed import sealed_texts, timed_texts
 from tests.support.sites import (
     DEVICES,
     MAIN,
@@ -159,7 +159,7 @@ def test_member_on_the_way_online_does_not_split_the_absence_of_the_site(
     review = closing_check(SessionRecord(replace(m.state, stage=Stage.CONCLUDING)))
     assert ["Đảng viên 08" in site.names for site in review.cut_sites] == [True] * count
     closed(m)
-    minutes, report = sealed_texts(m)
+    minutes, report = timed_texts(m)
     for document in (minutes, report, verdict_points(m)):
         assert document.count("Điểm cầu “Điểm trường bản” không có kết nối") == count
     [annex_row] = [line for line in minutes.splitlines() if "8 · Đảng viên 08" in line]
@@ -171,7 +171,7 @@ def test_each_call_that_nobody_vouched_for_has_its_own_sentence():
     for person in ("p04", "p05"):
         callers.dial(m, person).give("p01", "admit-call", **callers.call(m, person))
         callers.hang_up(m, person)
-    minutes, _ = sealed_texts(m)
+    minutes, _ = timed_texts(m)
     assert minutes.count("Một cuộc gọi dùng mã của đồng chí Đảng viên 0") == 2
 
 

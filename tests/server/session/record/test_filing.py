@@ -12,7 +12,7 @@ from tests.support.meeting import Meeting
 from tests.support.sealed import resolution_text, sealed_texts
 
 AT_ITEM_2 = "report, at 19:40, finish-item i1, start-item i2"
-RETURN = "Chủ trì cho quay lại mục 1 lúc"
+RETURN = "Chủ trì cho quay lại mục 1"
 
 
 def body_and_annex(m: Meeting) -> tuple[str, str]:
@@ -20,9 +20,11 @@ def body_and_annex(m: Meeting) -> tuple[str, str]:
     return body, annex
 
 
-def headings(body: str) -> list[tuple[str, str]]:
-    """Returns the number of each item's heading, and its time if it has one."""
-    return re.findall(r"^(\d\w?)\. .*?(?:\(từ (\d\d giờ \d\d)\))?$", body, re.MULTILINE)
+def headings(body: str, annex: str) -> list[tuple[str, str]]:
+    """Returns the number of each item's heading, and the time that the annex gives for it."""
+    times = dict(re.findall(r"Mục (\w+) được bàn từ (\d\d giờ \d\d)", annex))
+    numbers = re.findall(r"^(\d\w?)\. ", body, re.MULTILINE)
+    return [(number, times.get(number, "")) for number in numbers]
 
 
 def under_item(body: str, number: int) -> str:
@@ -32,27 +34,28 @@ def under_item(body: str, number: int) -> str:
 def test_item_that_was_begun_by_mistake_leaves_a_line_in_the_annex_only() -> None:
     back = "later 20, reopen-item i1, note i1 text='Nói thêm', at 19:50, finish-item i1"
     body, annex = body_and_annex(after(f"{AT_ITEM_2}, {back}, start-item i2, at 20:00"))
-    assert headings(body) == [("1", "19 giờ 30"), ("2", "19 giờ 50"), ("3", "")]
+    assert headings(body, annex) == [("1", "19 giờ 30"), ("2", "19 giờ 50"), ("3", "")]
     assert "Nói thêm" in under_item(body, 1)
     assert not re.search("quay lại|bàn tiếp", body)
-    assert f"{RETURN} 19 giờ 40." in annex
+    assert f"{RETURN} lúc 19 giờ 40." in annex
 
 
 def test_item_that_was_reopened_by_mistake_leaves_a_line_in_the_annex_only() -> None:
     slip = "at 19:50, reopen-item i1, later 15, finish-item i1, start-item i2"
     body, annex = body_and_annex(after(f"{AT_ITEM_2}, {slip}, at 20:00"))
-    assert headings(body) == [("1", "19 giờ 30"), ("2", "19 giờ 40"), ("3", "")]
+    assert headings(body, annex) == [("1", "19 giờ 30"), ("2", "19 giờ 40"), ("3", "")]
     assert not re.search("quay lại|bàn tiếp", body)
-    assert f"{RETURN} 19 giờ 50." in annex
+    assert f"{RETURN} lúc 19 giờ 50." in annex
 
 
 def test_real_return_to_an_item_stands_once_under_its_heading() -> None:
     back = "at 19:50, reopen-item i1, note i1 text='Nói thêm', at 20:00, finish-item i1"
     body, annex = body_and_annex(after(f"{AT_ITEM_2}, {back}, start-item i2, at 20:10"))
-    assert headings(body) == [("1", "19 giờ 30"), ("2", "19 giờ 40"), ("3", "")]
-    assert re.search(f"{RETURN} 19 giờ 50.\n.*Nói thêm", under_item(body, 1))
-    assert "Từ 20 giờ 00, hội nghị bàn tiếp mục này." in under_item(body, 2)
-    assert RETURN not in annex
+    assert headings(body, annex) == [("1", "19 giờ 30"), ("2", "19 giờ 40"), ("3", "")]
+    assert re.search(f"{RETURN}.\n.*Nói thêm", under_item(body, 1))
+    assert "hội nghị bàn tiếp mục này." in under_item(body, 2)
+    assert "Mục 2 được bàn từ 19 giờ 40. Từ 20 giờ 00, hội nghị bàn tiếp mục này." in annex
+    assert annex.count(RETURN) == 1
 
 
 @pytest.mark.parametrize(
@@ -63,8 +66,8 @@ def test_real_return_to_an_item_stands_once_under_its_heading() -> None:
     ],
 )
 def test_postponed_item_keeps_its_place(steps: str) -> None:
-    body, _ = body_and_annex(after(steps))
-    assert [number for number, _ in headings(body)] == ["1", "2", "3"]
+    body, annex = body_and_annex(after(steps))
+    assert [number for number, _ in headings(body, annex)] == ["1", "2", "3"]
 
 
 @pytest.mark.parametrize(("again", "is_after_the_return"), [("Nhất trí", False), ("Hoãn", True)])
@@ -72,7 +75,7 @@ def test_conclusion_of_a_reopened_item_stands_where_it_was_given(again, is_after
     m = after("report, at 19:40, finish-item i1 conclusion='Nhất trí', start-item i2")
     m.play(f"at 19:50, reopen-item i1, note i1, finish-item i1 conclusion='{again}'")
     before, later = body_and_annex(m)[0].split(RETURN)
-    conclusion = f"(không biểu quyết riêng): “{again}"
+    conclusion = f"không biểu quyết riêng): “{again}"
     assert (conclusion in before, conclusion in later) == (
         not is_after_the_return,
         is_after_the_return,
@@ -87,7 +90,7 @@ VOTE = "open-vote m1, later 30, close-vote m1 despite_disconnected=yes, announce
     ("steps", "words", "is_slip"),
     [
         ("report, recess, later 54, resume", "giải lao trong chưa đầy một phút", True),
-        ("report, recess, at 19:40, resume", "giải lao từ 19 giờ 30 đến 19 giờ 40", False),
+        ("report, recess, at 19:40, resume", "Hội nghị giải lao", False),
         (f"{LOWERED}, later 10, give-floor p04", "hạ tay", True),
         (f"{LOWERED}, later 600, give-floor p04", "hạ tay", False),
         ("report, mark-in-room p05, later 9, strike-check-in p05", "nhầm", True),
@@ -96,10 +99,10 @@ VOTE = "open-vote m1, later 30, close-vote m1 despite_disconnected=yes, announce
         (f"motion, connect p05, remove p05, {VOTE}, readmit p05", "vào họp lại", False),
     ],
 )
-def test_slip_is_stated_in_the_annex_and_anything_else_in_the_body(steps, words, is_slip):
+def test_slip_is_stated_in_the_annex_and_anything_else_also_in_the_body(steps, words, is_slip):
     m = after(steps)
     body, annex = body_and_annex(m)
-    assert (body.count(words), annex.count(words)) == (not is_slip, is_slip)
+    assert (body.count(words), annex.count(words)) == (not is_slip, 1)
     assert not (is_slip and words in sealed_texts(m)[1])
 
 

@@ -18,14 +18,14 @@ KEPT_OUT = "Đã kết nối hoặc xin vào họp nhưng chưa điểm danh: đ
 OPEN_STATES = {
     "connect p05": KEPT_OUT,
     "dial p05": KEPT_OUT,
-    "dial p05, at 21:07, hang_up p05": "xác nhận từ 21 giờ 06 đến 21 giờ 07.",
+    "dial p05, at 21:07, hang_up p05": "xác nhận một thời gian.",
     "await_recovery p05 60": KEPT_OUT,
-    "await_recovery p05 2": "tài khoản từ 21 giờ 06 đến 21 giờ 08.",
+    "await_recovery p05 2": "tài khoản một thời gian.",
     "await_recovery p05 4": KEPT_OUT,  # lapses between the reading and the approval
     "knock g1": "Vắng không lý do: đồng chí Đảng viên 05.",  # a wait is in the annex only
-    "drop p04": "Đảng viên 04 mất kết nối từ 21 giờ 06",
+    "drop p04": "Đảng viên 04 mất kết nối và chưa vào lại",
     "drop p04, dial p04": "Đảng viên 04 có cuộc gọi chờ",
-    "drop p04, connect p04, drop p04": "Đảng viên 04 mất kết nối từ 21 giờ 06",
+    "drop p04, connect p04, drop p04": "Đảng viên 04 mất kết nối và chưa vào lại",
 }
 # What precedes the last reading, with the place of the open state's steps.
 READINGS = {

@@ -15,7 +15,7 @@ from tests.server.verify.answering import FULL_LENGTH, answers
 from tests.support import callers
 from tests.support.hall import people
 from tests.support.meeting import AGENDA, DUE_NOTICE, Meeting, convened
-from tests.support.sealed import sealed_texts
+from tests.support.sealed import annex_of, sealed_texts
 from tests.support.sites import raise_hands, with_devices
 
 pytestmark = pytest.mark.slow
@@ -116,7 +116,8 @@ def test_outage_adds_only_its_own_statement(stage: str, who: str):
         added = sentences(document) - sentences(undisturbed()[name])
         assert [s for s in added if not (OUTAGE.search(s) or NEUTRAL.search(s))] == [], name
         is_stated = stage != "recess" or name == "minutes"  # a recess loses no work
-        assert len(OUTAGE.findall(document)) == is_stated, name
+        timed_part = annex_of(document) or document
+        assert len(OUTAGE.findall(timed_part)) == is_stated, name
     record = SessionRecord(m.state)
     assert {person.minutes for person in record.people.values()} == {record.minutes}
 
@@ -189,5 +190,6 @@ def test_site_that_is_long_without_a_link_names_the_outage_only_if_that_cut_it(w
         with_devices(m.wait(600), "school-device")
 
     for document in texts(held(item=cut_off).give("p01", "close")).values():
-        [line] = [line for line in document.splitlines() if "” không có kết nối" in line]
+        timed_part = annex_of(document) or document
+        [line] = [line for line in timed_part.splitlines() if "” không có kết nối" in line]
         assert (CUT_BY_OUTAGE in line.lower()) == was_cut

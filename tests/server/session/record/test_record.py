@@ -203,8 +203,8 @@ def test_deserted_session_ends_when_its_chair_went():
 def test_member_who_was_read_out_as_disconnected_is_stated_to_be_back():
     m = after("concluded, at 21:00, drop p04, read-minutes, later 20, connect p04, agree-minutes")
     read, appended = sealed_texts(m.play("close"))[0].split("SAU KHI ĐỌC BIÊN BẢN")
-    assert "mất kết nối từ 21 giờ 00, chưa vào lại" in read
-    assert "Đảng viên 04 vào lại lúc 21 giờ 00." in appended
+    assert "mất kết nối và chưa vào lại" in read
+    assert "Đảng viên 04 đã vào lại." in appended
 
 
 def test_move_is_stated_with_its_time_and_reason():
@@ -213,7 +213,8 @@ def test_move_is_stated_with_its_time_and_reason():
     m.append([events.Rescheduled(later, m.state.place, "Bí thư bận", m.state.authorisation)], "p01")
     in_both(
         m.wait(87_000).gather().open().give("p01", "abandon", reason="Mất điện"),
-        "hẹn họp 19 giờ 30 ngày 03/12/2026. Lúc 19 giờ 20 ngày 03/12/2026, buổi họp được chuyển "
+        "hẹn họp 19 giờ 30 ngày 03/12/2026.",
+        "Lúc 19 giờ 20 ngày 03/12/2026, buổi họp được chuyển "
         "sang 19 giờ 30 ngày 04/12/2026; người triệu tập nêu lý do “Bí thư bận”.",
     )
 
@@ -298,9 +299,11 @@ VOTE = "open-vote m1, later 30, close-vote m1 despite_disconnected=yes, announce
         ("agreed, at 19:50, drop p02 p03 p04, connect p05, close", " 4/6 đ"),
     ],
 )
-def test_rare_event_is_stated_in_the_body_of_both_documents(steps, words):
-    for text in sealed_texts(after(steps)):
-        assert words in text.partition("PHỤ LỤC")[0]
+def test_rare_event_is_stated_in_both_documents(steps, words):
+    minutes, report = sealed_texts(after(steps))
+    body, _, annex = minutes.partition("PHỤ LỤC")
+    assert words in (annex if " giờ " in words else body)
+    assert words in report
 
 
 def test_voter_who_is_cut_off_during_a_vote_is_neither_silent_nor_absent():
@@ -351,9 +354,8 @@ def test_second_reading_omits_a_short_reconnect_during_the_first():
 @pytest.mark.parametrize(
     ("steps", "words"),
     [
-        ("recess, at 21:05, resume", "giải lao từ 21 giờ 00 đến 21 giờ 05."),
-        ("drop p02 p04, at 21:05, connect p02 p04", "có mặt từ 21 giờ 00 đến 21 giờ 05."),
-        ("drop p02 p04, at 21:05, note p01", "có mặt từ 21 giờ 00."),
+        ("drop p02 p04, at 21:05, connect p02 p04", "có mặt một thời gian."),
+        ("drop p02 p04, at 21:05, note p01", "có mặt cho đến nay."),
     ],
 )
 def test_reading_gives_an_interruption_an_end_only_if_it_is_over(steps, words):

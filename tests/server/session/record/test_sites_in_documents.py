@@ -16,7 +16,7 @@ from tests.support import callers
 from tests.support.evidence import faults, verified
 from tests.support.meeting import Meeting, convened
 from tests.support.scored import closed
-from tests.support.sealed import sealed_texts
+from tests.support.sealed import sealed_texts, timed_texts
 from tests.support.sites import (
     DEVICES,
     MAIN,
@@ -43,7 +43,8 @@ def voted_without_school() -> Meeting:
 
 
 def line_with(words: str, document: str) -> str:
-    [line] = [line for line in document.splitlines() if words in line]
+    """Of the minutes, it returns the line in the body."""
+    [line] = [line for line in document.partition("PHỤ LỤC")[0].splitlines() if words in line]
     return line
 
 
@@ -145,8 +146,7 @@ def test_members_of_a_site_that_gets_its_link_after_the_roll_call_are_not_late()
     minutes, _ = sealed_texts(m.to_close())
     assert "vào họp lúc" not in minutes
     assert "Vắng không lý do: đồng chí Đảng viên 09." in minutes
-    outage = line_with("Điểm cầu “Điểm trường bản” không có kết nối", minutes)
-    assert "từ 19 giờ 20 đến 19 giờ 45" in outage
+    assert "Điểm cầu “Điểm trường bản” không có kết nối từ 19 giờ 20 đến 19 giờ 45" in minutes
     assert not [point for point in points(m) if "vào họp sau" in point]
 
 
@@ -293,7 +293,7 @@ def test_single_hall_is_called_no_site_and_its_outage_is_stated_once(seated: lis
     with_devices(m).wait(60).give("p01", "finish-roll-call").to_items().wait(600)
     assert {"p05", "p06"} <= {person.id for person in m.view("p01").people if person.unreached}
     with_devices(m, "main-device").give("p03", "mark-in-room", person="p05").wait(300)
-    for document in (*sealed_texts(m), "\n".join(points(m))):
+    for document in (*timed_texts(m), "\n".join(points(m))):
         assert document.count("Phòng họp không có kết nối") == 1
         assert not re.search("điểm cầu|phòng họp chính", document.lower())
 

@@ -173,7 +173,7 @@ def test_caller_who_still_waits_at_the_end_is_stated_with_the_vote() -> None:
     m = closed(callers.dial(begun(), "p07").wait(90 * MINUTE))
     minutes, report = sealed_texts(m)
     votes = "trong thời gian đó có biểu quyết mục 2."
-    assert f"xác nhận từ 19 giờ 35, chưa được vào họp; {votes}" in minutes
+    assert f"xác nhận và chưa được vào họp; {votes}" in minutes
     assert f"xác nhận từ 19 giờ 35 đến 21 giờ 06; {votes}" in report
     assert_score_is_verified(m)
 
@@ -283,7 +283,7 @@ def test_attendee_who_still_waits_at_the_approval_is_not_back_yet() -> None:
     m.in_sound_and_picture()
     m.give("p01", "read-minutes").give("p01", "agree-minutes", minutes_hash=m.state.minutes_hash)
     minutes, report = sealed_texts(m.wait(3 * MINUTE).give("p01", "close"))
-    assert "xác nhận từ 19 giờ 36, chưa vào lại." in minutes
+    assert "xác nhận và chưa vào lại." in minutes
     assert "mất kết nối" not in (minutes + report).lower()
 
 
