@@ -16,6 +16,7 @@ from server.documents.papers.stored_text import paper_text
 from server.documents.papers.text import Doubt, PaperText, UnreadableText
 from server.http.authorise import leads
 from server.http.call import Call
+from server.meeting.convening.earlier_text import earlier_text, tasks_to_report
 from server.meeting.convening.preparation import load_preparation
 from server.meeting.convening.queries import item_texts as queries
 from server.meeting.convening.queries.item_texts import Parts
@@ -28,6 +29,7 @@ from server.session.law.context import Events
 from server.session.law.draft_requests import PartBody
 from server.session.law.item_texts import as_tree, prepare_text, require_preparable
 from server.session.law.refusal import Unlawful
+from server.session.log.events import TaskLine
 from server.session.log.resolution import MAX_CHARACTERS, Part
 from server.session.log.state import State
 from server.session.record.people import with_distinct_names
@@ -65,6 +67,9 @@ class PreparedItemText(Model):
     may_edit: bool
     sent: bool  # the session is convened, so members read whatever is saved
     sources: list[SourcePaper]  # the attachments that the text can be taken from
+    # For its authors: the item's text of last month, and the earlier tasks that it reports on.
+    earlier_parts: list[Part] = Field(default_factory=list)
+    tasks: list[TaskLine] = Field(default_factory=list)
 
 
 class ImportedItemText(Model):
@@ -77,7 +82,13 @@ class ImportedItemText(Model):
 async def show_item_text(call: Call) -> PreparedItemText:
     state = await state_of(call)
     ids = call.path["session_id"], call.path["item_id"]
-    return await call.services.database.read(_prepared_text, *ids, call.principal, state)
+    read = call.services.database.read
+    prepared = await read(_prepared_text, *ids, call.principal, state)
+    if not prepared.may_edit:
+        return prepared
+    earlier_parts = await earlier_text(call, *ids)
+    tasks = await read(tasks_to_report, call.path["session_id"], state, prepared.title)
+    return prepared.model_copy(update={"earlier_parts": list(earlier_parts), "tasks": list(tasks)})
 
 
 def _prepared_text(

@@ -45,7 +45,7 @@ class OpenItem:
 def open_business(conn: Connection, cell_id: str, starts_at: datetime) -> list[OpenItem]:
     """Returns the unfinished items and unanswered petitions for a session at that time."""
     sessions = cell_sessions(conn, cell_id)
-    earlier_sessions = _since_last_regular([row for row in sessions if row.starts_at < starts_at])
+    earlier_sessions = since_last_regular(sessions, starts_at)
     session_ids = [row.id for row in earlier_sessions]
     interruptions = log_entries(conn, cell_id, _INTERRUPTIONS, session_ids)
     interrupted_ids = {entry.session_id for entry in interruptions}
@@ -62,12 +62,12 @@ def open_business(conn: Connection, cell_id: str, starts_at: datetime) -> list[O
     return [*business, *(item for item in petitions if not item.is_answered)]
 
 
-def _since_last_regular(sessions: Sequence[SessionRow]) -> list[SessionRow]:
+def since_last_regular(sessions: Sequence[SessionRow], until: datetime) -> list[SessionRow]:
     """Returns the whole cell's last regular session that was not broken off, and its later ones."""
     since: list[SessionRow] = []
     for row in sessions:
         is_called_off = row.stage in BROKEN_OFF and row.opened_at is None
-        if row.stage == "draft" or row.kind in PARTIAL or is_called_off:
+        if row.stage == "draft" or row.kind in PARTIAL or is_called_off or row.starts_at >= until:
             continue
         if row.kind in REGULAR and row.stage not in BROKEN_OFF:
             since.clear()

@@ -21,10 +21,11 @@ from server.meeting.convening.open_business import (
     petition_items,
 )
 from server.meeting.convening.preparation import vietnamese_day
-from server.meeting.convening.queries import drafts
+from server.meeting.convening.queries import drafts, item_texts
 from server.meeting.convening.queries.drafts import cell_sessions
 from server.meeting.convening.remaining import closing_row, remaining_agenda
 from server.meeting.convening.resolution.agenda_tie import copy_drafts, resolution_items
+from server.meeting.convening.resolution.circulation import logged_item_texts
 from server.meeting.convening.resolution.sources import left_by
 from server.meeting.convening.round_drafts import copied_files
 from server.meeting.convening.sittings import first_sitting_id
@@ -64,15 +65,22 @@ async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
     if is_resumed:
         originals = await _resumed_items(call, model, rules)
         documents = await read(_sitting_papers, model, originals)
+        unheard_items = originals
     else:
         business = await read(open_business, cell_id, starts_at)
         originals = await read(_monthly_items, model, sessions, business, month, rules)
         documents = await read(_open_papers, business, originals)
+        # An item whose month was advanced needs a new text, and is only offered the old one.
+        unheard_items = [item.row for item in business if item.row in originals]
     texts = await _resolution_texts(call, sessions, originals, month)
     item_bodies = [AgendaItemBody.from_row(row, id=None) for row in originals]
     body = _draft_body(model, starts_at, month, item_bodies, is_resumed=is_resumed)
     session_id = services.new_id()
     new_ids = {(row.session_id, row.id): copy_id(session_id, row) for row in originals}
+    kept_texts = {}
+    for row in unheard_items:
+        state = await services.session.state(row.session_id)
+        kept_texts[new_ids[row.session_id, row.id]] = logged_item_texts(state).get(row.id, ())
 
     def create(conn: Connection, document_ids: Mapping[str, str]) -> str:
         # The lock keeps two simultaneous requests from each creating a draft.
@@ -87,6 +95,7 @@ async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
         values["first_sitting_id"] = first_sitting_id(model) if is_resumed else None
         store.create_session(conn, values | {"participants": [], "created_at": call.now})
         store.put_agenda(conn, session_id, items)
+        item_texts.put_texts(conn, session_id, kept_texts)
         for row in documents:
             item_id = new_ids.get((row.session_id, row.item_id or ""))
             copy = replace(row, id=document_ids[row.id], session_id=session_id, item_id=item_id)

@@ -21,29 +21,36 @@ def _after_the_votes(state: State) -> list[AgendaLine]:
     return list(takewhile(lambda line: line.kind != "vote", lines))
 
 
-def _names(line: AgendaLine, step: str) -> bool:
-    return re.search(say(f"session.closing_title.{step}"), line.title.casefold()) is not None
+def _names(title: str, step: str) -> bool:
+    return re.search(say(f"session.closing_title.{step}"), title.casefold()) is not None
 
 
 def minutes_item(state: State) -> AgendaLine | None:
-    return next((line for line in _after_the_votes(state)[:1] if _names(line, "minutes")), None)
+    return next(
+        (line for line in _after_the_votes(state)[:1] if _names(line.title, "minutes")), None
+    )
 
 
 def is_only_minutes(line: AgendaLine) -> bool:
     """Whether the agenda item's title says that it is only for reading the minutes."""
-    return _names(line, "only_minutes")
+    return _names(line.title, "only_minutes")
 
 
 def score_item(state: State) -> AgendaLine | None:
-    named = (line for line in _after_the_votes(state) if _names(line, "score"))
+    named = (line for line in _after_the_votes(state) if _names(line.title, "score"))
     return next(named, None) or minutes_item(state)
+
+
+def names_review(title: str) -> bool:
+    """Whether an item's title says that it reviews earlier tasks."""
+    return _names(title, "review")
 
 
 def is_time_to_review(state: State) -> bool:
     """Whether earlier tasks are due: under their own item, and again before the score uses them."""
     if state.work.score is not None or secret_item_of(state, None):
         return False
-    named = state.current is not None and _names(state.items[state.current].line, "review")
+    named = state.current is not None and names_review(state.items[state.current].line.title)
     return named or is_time_to_score(state)
 
 

@@ -8,7 +8,7 @@ import pytest
 from server.store.federation import dispatches
 from server.store.federation.dispatch_envelopes import sign_dispatch
 from tests.server.meeting.convening.sessions import SECRET
-from tests.support.convening import small_pdf
+from tests.support.convening import SESSION, small_pdf
 from tests.support.desk import Desk
 from tests.support.rounds import EVENING, WATER
 from tests.support.sittings import AGENDA, Sittings, cell_of_nine
@@ -43,6 +43,17 @@ async def prepare(held: Sittings, starts_at: datetime = DECEMBER) -> Any:
 async def save(held: Sittings, draft: Any, items: list[dict[str, Any]]) -> Any:
     body = draft.model_dump(include={"title", "starts_at", "place", "mode", "revision"})
     return await held.cell.at(draft.id, "PUT", body=body | {"items": items})
+
+
+async def write_text(held: Sittings, number: int, text: str) -> None:
+    parts = [{"id": "a", "kind": "paragraph", "text": text}]
+    await item_text(held, number, "PUT", {"parts": parts})
+
+
+async def item_text(held: Sittings, number: int, method: str = "GET", body: Any = None) -> Any:
+    item = (await held.cell.at(held.ids[-1], "GET")).items[number - 1]
+    path = SESSION + "/texts/{item_id}"
+    return await held.cell.desk(method, path, body, session_id=held.ids[-1], item_id=item.id)
 
 
 def origins(draft: Any) -> list[tuple[str, str | None]]:
@@ -183,3 +194,46 @@ async def test_petition_is_carried_until_it_is_answered(
         envelope = sign_dispatch(desk.services.keys, desk.now, issuer="Đảng ủy", by="An", **fields)
         await desk.services.database.write(dispatches.put, "committee", envelope, desk.now)
     assert origins(await prepare(november, JANUARY)) == [("Tình hình bản", "2026-12"), *petitions]
+
+
+async def test_last_months_text_is_offered_to_authors_and_not_sent(november: Sittings) -> None:
+    cell = november.cell
+    await november.draft(items=[{**TALK, "title": "Kết quả tháng 10"}, TALK])
+    await write_text(november, 1, "Đàn trâu có 142 con.")
+    await november.begin()
+    task = {"person": november.people[7], "text": "Mua ống", "due": "2026-12-20"}
+    await november.give("give-task", **task)
+    await november.finish()
+    await cell.add_member()
+    draft = await prepare(november)
+    results, talk = (item.model_dump(exclude={"number"}) for item in draft.items)
+    results |= {"title": "Kết quả cuối năm", "presenter_id": cell.members[9].id}
+    await save(november, draft, [results, talk])
+    await november.convene()
+    offered, other = await item_text(november, 1), await item_text(november, 2)
+    assert [part.text for part in offered.earlier_parts] == ["Đàn trâu có 142 con."]
+    assert [task.text for task in offered.tasks] == ["Mua ống"]
+    assert (offered.parts, other.earlier_parts, other.tasks) == ([], [], [])
+    assert (await november.state()).texts == {}
+    for reader, may_edit in ((4, False), (9, True)):  # the presenter joined after November
+        cell.become(reader)
+        shown = await item_text(november, 1)
+        assert (shown.may_edit, shown.earlier_parts) == (may_edit, [])
+
+
+@pytest.mark.parametrize(("is_adjourned", "numbers"), [(False, [2]), (True, [1, 2])])
+async def test_unheard_text_stays_unless_its_month_advances(
+    november: Sittings, is_adjourned: bool, numbers: list[int]
+) -> None:
+    await november.draft(items=[{**TALK, "title": "Kết quả tháng 10"}, VOTE])
+    await write_text(november, 1, "Đàn trâu có 142 con.")
+    await write_text(november, 2, "Cần 300 mét ống.")
+    await november.begin()
+    if is_adjourned:
+        await november.adjourn()
+        draft = await november.prepare_month()
+    else:
+        await postpone_all_and_close(november)
+        draft = await prepare(november)
+    assert [item.number for item in draft.items if item.id in draft.items_with_text] == numbers
+    assert (await item_text(november, 2)).parts[0].text == "Cần 300 mét ống."
