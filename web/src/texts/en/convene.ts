@@ -119,6 +119,7 @@ export const convene = {
   'draft.agenda': 'Agenda',
   'draft.month': 'Counts for month',
   'draft.month.value': '{month}',
+  'draft.item.carried': 'From {month}',
   'draft.month.was': 'Changed “{was}” to “{text}”.',
   'draft.month.marks': 'Places in yellow where the month was changed from last time: {n}.',
   'draft.opening': 'Opening, roll call, approving the agenda (always included)',

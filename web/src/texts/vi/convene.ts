@@ -127,6 +127,7 @@ export const convene = {
   'draft.agenda': 'Chương trình',
   'draft.month': 'Tính cho tháng',
   'draft.month.value': 'Tháng {month}',
+  'draft.item.carried': 'Từ tháng {month}',
   'draft.month.was': 'Đã đổi “{was}” thành “{text}”.',
   'draft.month.marks': '{n} chỗ tô vàng đã đổi tháng so với kỳ trước.',
   'draft.opening': 'Khai mạc, điểm danh, thông qua chương trình (luôn có)',

@@ -9,7 +9,9 @@
   import type { HTMLLiAttributes } from 'svelte/elements';
   import type { Member, SessionDetail } from '$lib/api/types';
   import { texts } from '$lib/i18n';
+  import { monthName } from '$lib/i18n/month';
   import { nameAmong } from '$lib/i18n/namesakes';
+  import Chip from '$lib/ui/Chip.svelte';
   import Field from '$lib/ui/Field.svelte';
   import Select from '$lib/ui/Select.svelte';
   import { convene } from '$texts/vi/convene';
@@ -52,6 +54,7 @@
   }));
   const title = $derived(markedPieces(line, 'title', stored));
   const presenter = $derived(people.find(({ id }) => id === line.presenter));
+  const carriedFrom = $derived(stored?.carried_from?.[line.id ?? '']);
   const secret = $derived(line.content === 'state_secret');
   const voted = $derived(line.kind === 'vote');
   const motion = $derived(markedPieces(line, 'motion', stored));
@@ -118,6 +121,9 @@
         {presenter ? nameAmong(presenter, people) : ''}
         {#if papers}<Paperclip size={16} /><span>{t('draft.item.papers', { n: papers })}</span>{/if}
       </span>
+      {#if carriedFrom}
+        <Chip>{t('draft.item.carried', { month: monthName(Number(carriedFrom.slice(5))) })}</Chip>
+      {/if}
       {#if line.content}<b>{k(`content.${line.content}`)}</b>{/if}
       {#if line.id && !secret}
         {const id = $derived(line.id)}
