@@ -20,6 +20,7 @@
   import { branch, indents, isFootnote, namesOf } from '$features/session/draft/tree';
   import { isUnread } from '$features/session/draft/unread';
   import Warnings from '$features/session/draft/Warnings.svelte';
+  import type { OldSentences } from '../texts/old-sentences.svelte';
   import GrowingText from './GrowingText.svelte';
   import { citationNotes } from './numbering';
   import { pointReadings } from './point-readings.svelte';
@@ -38,8 +39,17 @@
     beside?: Snippet<[string]>;
     /** Whether labels can be typed. A ballot does not list a changed label, so not in a session. */
     relabels?: boolean;
+    /** The sentences to mark until they are touched. */
+    old?: OldSentences;
   }
-  let { session, value = $bindable(), people = [], beside, relabels = false }: Props = $props();
+  let {
+    session,
+    value = $bindable(),
+    people = [],
+    beside,
+    relabels = false,
+    old,
+  }: Props = $props();
   const uid = $props.id();
   const KINDS: PartKind[] = ['section', 'point', 'paragraph'];
   const names = $derived(namesOf(value.parts));
@@ -119,8 +129,8 @@
   function restore() {
     const { list, at, before } = removed!;
     const { parts, tasks } = value;
-    const now = (old: EditedPart) => parts.find(({ id }) => id === old.id) ?? old;
-    if (list === 'parts') setParts(before.parts.map((old) => ({ ...now(old), label: old.label })));
+    const now = (was: EditedPart) => parts.find(({ id }) => id === was.id) ?? was;
+    if (list === 'parts') setParts(before.parts.map((was) => ({ ...now(was), label: was.label })));
     else
       value = { ...value, tasks: [...tasks.slice(0, at), before.tasks[at]!, ...tasks.slice(at)] };
     removed = null;
@@ -255,6 +265,7 @@
             label={names[at] ?? ''}
             placeholder={t(`empty.${part.kind}`)}
             most={MOST.part}
+            {old}
             bind:value={() => part.text, (text) => change(part.id, { text })}
             onkeydown={(event) => typed(event, at)}
           />

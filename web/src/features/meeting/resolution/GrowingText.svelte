@@ -2,6 +2,7 @@
 <script lang="ts">
   import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
   import { t } from '$texts/vi/draft-editor';
+  import type { OldSentences } from '../texts/old-sentences.svelte';
 
   interface Props {
     id?: string;
@@ -9,14 +10,27 @@
     value: string;
     most: number;
     placeholder?: string;
+    old?: OldSentences;
     onkeydown?: (event: KeyboardEvent & { currentTarget: HTMLTextAreaElement }) => void;
   }
-  let { id, label, value = $bindable(), most, placeholder, onkeydown }: Props = $props();
+  let { id, label, value = $bindable(), most, placeholder, old, onkeydown }: Props = $props();
   const over = $derived(value.length - most);
+  const pieces = $derived(old?.pieces(value) ?? []);
+
+  function touch({ currentTarget }: { currentTarget: HTMLTextAreaElement }) {
+    old?.touch(currentTarget.value, currentTarget.selectionEnd);
+  }
 </script>
 
 <div class="whole">
   <div class="grows" data-text={value}>
+    {#if pieces.some((piece) => piece.old)}
+      <div class="marks" aria-hidden="true">
+        {#each pieces as one, n (n)}{#if one.old}<mark>
+              {one.text}
+            </mark>{:else}{one.text}{/if}{/each}
+      </div>
+    {/if}
     <textarea
       {id}
       rows="1"
@@ -24,6 +38,8 @@
       aria-invalid={over > 0 ? 'true' : undefined}
       {placeholder}
       bind:value
+      onclick={touch}
+      onkeyup={touch}
       {onkeydown}></textarea>
   </div>
   {#if over > 0}<p role="alert">{t('tooLong', { n: over })}</p>{/if}
@@ -45,6 +61,7 @@
     visibility: hidden;
   }
   .grows::after,
+  .marks,
   textarea {
     grid-area: 1 / 1;
     min-height: 48px;
@@ -73,6 +90,21 @@
     outline: 2px solid var(--ink);
     outline-offset: -2px;
     background: var(--surface);
+  }
+  .marks {
+    color: transparent;
+  }
+  .grows:focus-within .marks {
+    border-radius: var(--r-chip);
+    background: var(--surface);
+  }
+  .marks + textarea:focus-visible {
+    background: none;
+  }
+  mark {
+    border-bottom: 2px solid var(--gold);
+    background: var(--warn-tint);
+    color: inherit;
   }
   p {
     font-size: 1rem;

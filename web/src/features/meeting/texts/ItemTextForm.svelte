@@ -15,9 +15,11 @@
   import { t } from '$texts/vi/item-text';
   import DoubtMark from '$features/documents/papers/DoubtMark.svelte';
   import { newId, type EditedPart } from '$features/session/draft/editing';
+  import Earlier from '../followup/Earlier.svelte';
   import { describeChange, keyed } from '../resolution/before/drafts';
   import Editor from '../resolution/Editor.svelte';
   import { filled } from '../resolution/restructuring';
+  import { OldSentences } from './old-sentences.svelte';
 
   type S = components['schemas'];
   interface Props {
@@ -32,11 +34,17 @@
   const formWith = (parts: EditedPart[]) =>
     keyed({ title: '', parts: parts.length ? parts : BLANK, tasks: [] });
 
+  const formOf = ({ parts, earlier_parts = [] }: S['PreparedItemText']) =>
+    formWith(parts.length ? parts : earlier_parts);
+
   const url = $derived(`/api/sessions/${session}/texts/${item}` as const);
   const edit = new Edit(
     untrack(() => text),
-    { formOf: (one) => formWith(one.parts), reload: () => get(url), describe: describeChange },
+    { formOf, reload: () => get(url), describe: describeChange },
   );
+  const old = untrack(() => new OldSentences(text.earlier_parts ?? [], text.parts));
+  const oldCount = $derived(old.count(edit.form.parts));
+  const isChanged = $derived(edit.dirty || old.touched);
   const action = new Action();
   const isEmpty = $derived(!filled(edit.form).parts.length);
   let doubts = $state.raw<NonNullable<S['ImportedItemText']['doubts']>>({});
@@ -54,6 +62,7 @@
       }));
       const found = Object.entries(imported.doubts ?? {});
       doubts = { ...doubts, ...Object.fromEntries(found.map(([id, each]) => [prefix + id, each])) };
+      old.keep(added);
       edit.form = formWith([...filled(edit.form).parts, ...added]);
     });
 
@@ -68,21 +77,33 @@
 
   async function finish() {
     const save = () =>
-      edit.save((form, { revision }) => put(url, { parts: filled(form).parts, revision }));
-    if (edit.dirty && !(await action.run(save))) return;
+      edit.save((form, { revision }) => {
+        const { parts } = filled({ ...form, parts: old.without(form.parts) });
+        return put(url, { parts, revision });
+      });
+    if (isChanged && !(await action.run(save))) return;
+    old.touched = false;
     await tick();
     go(`/phien/${session}`);
   }
 </script>
 
-<Unsaved when={() => edit.dirty} />
+<Unsaved when={() => isChanged} />
+{#if text.tasks?.length}<section><Earlier {session} tasks={text.tasks} /></section>{/if}
 <section>
   <h2>{t('title')}</h2>
-  <p class="second">{t('hint')} {t(text.sent ? 'sent' : 'unsent')}</p>
+  <p class="second">
+    {t(text.earlier_parts?.length && !text.parts.length ? 'old.hint' : 'hint')}
+    {t(text.sent ? 'sent' : 'unsent')}
+  </p>
   <div class="paper" onpaste={pasted}>
-    <Editor bind:value={() => edit.form, (typed) => (edit.form = keyed(typed))}>
+    <Editor bind:value={() => edit.form, (typed) => (edit.form = keyed(typed))} {old}>
       {#snippet beside(row)}
         {#each doubts[row] ?? [] as doubt, at (at)}<DoubtMark {doubt} />{/each}
+        {const table = $derived(edit.form.parts.find(({ id }) => id === row))}
+        {#if table && old.isOldTable(table)}
+          <Button small onclick={() => old.keep([table])}>{t('old.keepTable')}</Button>
+        {/if}
       {/snippet}
     </Editor>
   </div>
@@ -100,6 +121,7 @@
 </div>
 <OthersChanges {edit} />
 <div class="foot">
+  {#if oldCount}<p class="old" role="status">{t('old.left', { n: oldCount })}</p>{/if}
   <ErrorText text={action.error} />
   <Button kind="primary" wide busy={action.busy} onclick={finish}>{t('done')}</Button>
 </div>
@@ -110,7 +132,7 @@
     flex-direction: column;
     gap: 4px;
   }
-  h2 {
+  section > :global(h2) {
     font-size: 1.125rem;
   }
   .paper {
@@ -126,6 +148,12 @@
     flex-wrap: wrap;
     gap: 8px;
     overflow-wrap: anywhere;
+  }
+  .old {
+    padding-bottom: 8px;
+    font-size: 1rem;
+    font-weight: 600;
+    color: var(--warn);
   }
   .foot {
     position: sticky;
