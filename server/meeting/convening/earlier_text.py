@@ -26,8 +26,9 @@ async def earlier_text(call: Call, session_id: str, item_id: str) -> Parts:
     if original is None:
         return ()
     state = await call.services.session.state(original.session_id)
-    member = state.members.get(state.person_of(call.principal.member_id or "") or "")
-    was_summoned = member is not None and not member.is_excluded
+    member_id = call.principal.member_id
+    person = None if member_id is None else state.person_of(member_id)
+    was_summoned = person is not None and not state.members[person].is_excluded
     if not (was_summoned or leads(call.principal, state.convened.cell_id)):
         return ()
     return logged_item_texts(state).get(original.id, ())
