@@ -76,6 +76,11 @@ export function englishTexts() {
   };
   const plugin = {
     ...reader,
+    // Vitest keeps transformed modules, and a new catalogue changes the others' numbers.
+    configureVitest({ defineCacheKeyGenerator }) {
+      const order = catalogues.map(({ file, name }) => `${file}/${name}`).join();
+      defineCacheKeyGenerator(({ id }) => (id.includes('/src/texts/vi/') ? order : undefined));
+    },
     renderStart() {
       this.emitFile({ type: 'asset', fileName, source });
     },
