@@ -34,7 +34,7 @@ ALLOWED = {
             "cells decoding legacy_fonts organisation party_cells places remarks rows "
             "syllables titles"
         ),
-        "server/base": "names search_terms user_text",
+        "server/base": "names search_terms short_names user_text",
         "server/documents/issuing": "corrections decided text_check",
         "server/documents/papers": "fonts pasted spoken_form structure",
         "server/documents/papers/pdf": (
