@@ -43,8 +43,7 @@ def voted_without_school() -> Meeting:
 
 
 def line_with(words: str, document: str) -> str:
-    """Of the minutes, it returns the line in the body."""
-    [line] = [line for line in document.partition("PHỤ LỤC")[0].splitlines() if words in line]
+    [line] = [line for line in document.splitlines() if words in line]
     return line
 
 
@@ -78,7 +77,7 @@ def test_no_document_puts_everybody_into_one_room():
 
 def test_minutes_and_verdict_name_exactly_the_members_of_the_site_that_was_cut_off():
     m = voted_without_school()
-    minutes, _ = sealed_texts(m)
+    minutes, _ = timed_texts(m)
     outage = line_with("Điểm cầu “Điểm trường bản” không có kết nối", minutes)
     assert "4 đồng chí ở đó không được tính có mặt" in outage
     assert f"{AT_SCHOOL} mất kết nối" in minutes
