@@ -143,6 +143,7 @@ class Story:
     round: Round | None = None  # if the members are one group of a larger cell
     group: int = 0  # their place among the round's groups
     papers: int = 0
+    texts: int = 0  # of agenda items
     earlier_tasks: dict[str, bool] = field(default_factory=dict)  # whether each is done
     draft: Draft | None = None
     acts: list[Act] = field(default_factory=list)

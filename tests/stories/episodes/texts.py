@@ -19,6 +19,7 @@ def add_texts(story: Story) -> None:
             continue
         item = f"i{number}"
         lines = _lines(random, f"{len(story.sittings)}{number}")
+        story.texts += 1
         story.acts.insert(0, Act(sent_at, "", "prepare-text", {"item": item, "lines": lines}))
         starts = (act for act in story.acts if act.name == "start-item")
         start = next((act for act in starts if act.body["item"] == item), None)

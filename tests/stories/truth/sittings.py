@@ -84,11 +84,13 @@ class Session:
         has_unexcused = bool(unexcused) and not last.was_server_down(story.scored)
         minutes, speakers = self.minutes(story.scored), len(self.speakers(story.scored))
         expected, done = came + len(self.absent), sum(tasks.values())
-        papers = first.papers or 1  # without papers, the first summons counts as one
+        # Without any papers or texts, the first summons counts as one.
+        senders = [one for one in story.sittings if one.papers or one.texts] or [first]
+        timely_senders = sum(sender.notice.days > 0 for sender in senders)
         lost_points = (
             _lost_points("length", self.minutes_with_outages(story.scored), 90)
             + _lost_points("present", 0 if has_unexcused else came, expected)
-            + _lost_points("papers", papers * (first.notice.days > 0), papers)
+            + _lost_points("papers", timely_senders, len(senders))
             + _lost_points("speakers", speakers, came)
             + _lost_points("tasks", done, len(tasks))
         )
