@@ -9,8 +9,8 @@ from playwright.async_api import expect
 
 from server.demo.headless import HeadlessMember
 from tests.e2e.meeting import CHAIR, SECRETARY, SEN
+from tests.e2e.one_room import go, open_the_item
 from tests.e2e.screens import PHONE, Screen, chromium
-from tests.e2e.test_resolution import go, open_the_item
 from tests.support.stack import Stack
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(400), pytest.mark.slow(slice=10)]

@@ -16,6 +16,7 @@ from server.demo.headless import Account, HeadlessMember
 from server.demo.seed import put
 from server.session.log.resolution import text_data
 from tests.e2e.meeting import CHAIR, SECRETARY, SEN
+from tests.e2e.one_room import go, open_the_item
 from tests.e2e.screens import DESKTOP, NARROWEST, PHONE, Screen, chromium
 from tests.support.drive import press_next, step
 from tests.support.resolution_trees import VILLAGE
@@ -77,26 +78,6 @@ async def import_and_comment(chair: Screen, sen: Screen, account: Account, sessi
     await sen.page.get_by_label("Ý kiến của đồng chí").fill(LONGER_PIPE)
     await sen.press("Gửi góp ý")
     await expect(sen.page.get_by_role("dialog")).to_have_count(0)
-
-
-async def go(screen: Screen, path: str) -> None:
-    await screen.page.goto(screen.person.url.rstrip("/") + path)
-
-
-async def open_the_item(leader: HeadlessMember, sen: Screen) -> None:
-    """Opens an in-room session, checks everybody in and starts the first agenda item."""
-    people = {person["name"]: person["id"] for person in leader.view["people"]}
-    await leader.command("open")
-    await leader.command("name-secretary", person=people[SECRETARY])
-    await leader.command("start-roll-call")
-    await leader.command("mark-all-in-room", people=[p for n, p in people.items() if n != SEN])
-    await leader.until(lambda view: bool(view["room_code"]), 60)
-    await go(sen, f"/phien/{leader.view['id']}/phong?ma={leader.view['room_code']}")
-    await sen.page.get_by_role("dialog").locator(".primary").click()
-    await leader.until(lambda view: all(person["checked_in"] for person in view["people"]), 60)
-    await leader.command("finish-roll-call")
-    await leader.command("approve-agenda")
-    await leader.command("start-item", item=leader.view["items"][0]["item"]["id"])
 
 
 async def amend(chair: Screen, scribe: Screen, sen: Screen) -> None:

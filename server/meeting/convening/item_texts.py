@@ -141,7 +141,7 @@ def _is_author(viewer: Principal, state: State, item_id: str) -> bool:
     """Whether the viewer leads the cell, chairs the session or is to present the item."""
     item = state.items.get(item_id)
     presenter = state.planned(item.line.presenter_id) if item else None
-    person = state.person_of(viewer.member_id or "")
+    person = None if viewer.member_id is None else state.person_of(viewer.member_id)
     has_role = person is not None and person in (state.chair, presenter)
     return has_role or leads(viewer, state.convened.cell_id)
 

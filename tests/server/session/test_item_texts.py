@@ -11,8 +11,10 @@ from server.session.record.sittings import paper_leads
 from server.session.view.context import Viewer
 from server.session.view.projection import for_audience
 from server.session.view.view import view_of
+from tests.support.evidence import faults
 from tests.support.item_texts import REPORT, at_text, prepare
 from tests.support.meeting import AGENDA, Meeting, convened, meeting, refusal_code
+from tests.support.working import full_marks
 
 OTHER = (Part("a", "paragraph", "Bản đã cày ải 20 ha ruộng.", label=""),)
 
@@ -102,3 +104,13 @@ def test_hall_is_shown_no_text_about_people() -> None:
 
     assert is_projected(AGENDA[0])
     assert not is_projected(replace(AGENDA[2], id="i1", number=1))
+
+
+def test_verifier_accepts_a_score_that_counts_texts() -> None:
+    m = prepare(meeting(items=AGENDA[:2])).gather().open().roll_call().to_items().item("i1")
+    prepare(m, OTHER, "i2").give("p01", "finish-item", item="i1")
+    m.give("p01", "postpone-item", item="i2", reason="Hết giờ")
+    m.give("p01", "conclude", text="Nhất trí.")
+    m.give("p03", "claim-score", points=full_marks(m))
+    assert [line.whole for line in m.state.work.score.lines if line.key == "papers"] == [2]
+    assert faults(m.entries) == []

@@ -3,6 +3,7 @@
 from typing import Any
 
 import pytest
+import typst
 
 from server.base.errors import Refused
 from server.meeting.convening.queries import item_texts
@@ -98,5 +99,16 @@ async def test_pasted_text_keeps_every_line_with_its_lists_and_tables(
         ("", "Việc | Phụ trách\nMua ống | Sen"),
     ]
     assert await words_of(cell, ids) == ["Cày ải 18 ha."]
-    unknown = cell.desk("POST", TEXT + "/import", {"document": "d9"}, **ids)
-    assert await refusal(unknown) == "not_found"
+
+
+async def test_text_is_taken_only_from_an_attachment_of_its_own_item(
+    cell: Cell, ids: dict[str, str]
+) -> None:
+    session = ids["session_id"]
+    pdf = typst.compile("Đàn trâu, bò có 142 con.".encode())
+    source = {"document": (await cell.upload(session, pdf, item_id=ids["item_id"])).id}
+    parts = (await cell.desk("POST", TEXT + "/import", source, **ids)).parts
+    assert [part.text for part in parts] == ["Đàn trâu, bò có 142 con."]
+    other_item = (await cell.desk("GET", SESSION, session_id=session)).items[1].id
+    imported = cell.desk("POST", TEXT + "/import", source, session_id=session, item_id=other_item)
+    assert await refusal(imported) == "not_found"
