@@ -74,6 +74,7 @@ def describe(tracks: list[dict[str, Any]], duration_ms: int) -> dict[str, Any]:
         "showings": [],
         "counts": [],
         "gains": [],
+        "short_names": {},
         "gaps": [],
     }
 

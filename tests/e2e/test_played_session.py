@@ -125,7 +125,7 @@ async def arrow_lowers_volume(page: Page) -> None:
 
 async def shows_caption(page: Page, origin_ms: int) -> None:
     """Expects the line that is being said between seconds 90 and 99, and no other."""
-    speaker = {"person": "p01", "name": "Lò Văn Chung"}
+    speaker = {"person": "p01", "name": "Đảng viên 01"}
     lines = [
         speaker | {"text": text, "from_ms": origin_ms + start, "to_ms": origin_ms + start + 9000}
         for text, start in (("Mở đầu", 0), ("Tôi nhất trí", 90_000), ("Hết", 99_000))
@@ -133,7 +133,7 @@ async def shows_caption(page: Page, origin_ms: int) -> None:
     words = {"version": 1, "stage": "done", "lines": lines}
     await page.route("**/words", lambda route: route.fulfill(json=words))
     await page.get_by_role("switch", name="Phụ đề").click()
-    await expect(page.locator(".player .captions")).to_have_text("Chung: Tôi nhất trí")
+    await expect(page.locator(".player .captions")).to_have_text("01: Tôi nhất trí")
 
 
 @pytest.mark.real_time
