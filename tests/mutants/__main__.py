@@ -81,6 +81,7 @@ def main() -> int:
         trials = Trials(names, options.seconds, Path(folder))
         flags = ["-qq", "--tb=no", "--capture=sys", "-m", "not (needs or postgres or browser)"]
         flags.append("--hypothesis-profile=unshrunk")
+        flags += ["--tier=quick", "--tier=integration"]  # a mutant has no time for the slices
         if status := pytest.main([*flags, *options.tests], [trials]):
             return status
     for mutant in mutants:
