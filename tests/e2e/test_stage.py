@@ -227,6 +227,7 @@ async def test_end_turn_stays_when_all_faces_are_shown(page: Page) -> None:
 async def test_guest_has_a_tile_in_every_layout(page: Page) -> None:
     def admit_guest(view: dict[str, Any]) -> None:
         guest = {"id": "g1", "name": "Điêu Chính Quyết (thú y xã)", "place": "remote"}
+        guest["short_name"] = "Quyết"
         view["guest_people"] = [view["people"][0] | guest]
 
     session = Session(page)

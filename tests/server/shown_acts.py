@@ -38,14 +38,14 @@ SHOWN = (
     Shown(
         "the caller's own, and what was addressed to them",
         EVERYBODY,
-        """Ack AppDeviceState Approvals CommitteeOpinions DeviceCertificate DeviceTestRoom Enclosure
-        EnrolmentCode EnrolmentOffer FactorStep Factors IdleState ImportedDraft LinkPreview
-        LinkSignIn LinkedStatement Me MediaToken MemberHome MyReview MyTasks NewRecovery NoticeFile
-        Notices OfflineSummonses OpenedNotice OwnEnrolments OwnOpinions OwnRecords OwnStatements
-        PasskeyQuestion PointReadings Preview PrivacyNotice PrivacyNotices Recoveries RecoveryCodes
-        RecoveryProgress RoomPairing RoomSystemCredentials Sessions SignIns SigningQuestion SsoLink
-        SsoSignedIn TelephoneAccess TelephoneCode TotpSecret VisitLink privacy.download_own_data
-        ImportedItemText""",
+        """Ack AppDeviceState Approvals CatchUp CommitteeOpinions DeviceCertificate
+        DeviceTestRoom Enclosure EnrolmentCode EnrolmentOffer FactorStep Factors IdleState
+        ImportedDraft ImportedItemText LinkPreview LinkSignIn LinkedStatement Me MediaToken
+        MemberHome MyReview MyTasks NewRecovery NoticeFile Notices OfflineSummonses OpenedNotice
+        OwnEnrolments OwnOpinions OwnRecords OwnStatements PasskeyQuestion PointReadings Preview
+        PrivacyNotice PrivacyNotices Recoveries RecoveryCodes RecoveryProgress RoomPairing
+        RoomSystemCredentials Sessions SignIns SigningQuestion SsoLink SsoSignedIn
+        TelephoneAccess TelephoneCode TotpSecret VisitLink privacy.download_own_data""",
         pushed="""device_certified factor_fresh_until may me my_counter my_keys my_last_ballot
         my_mutes my_roles next reminded_at""",
     ),
@@ -99,10 +99,11 @@ SHOWN = (
     Shown(
         "opinions, dues, tasks, assessments, records and read marks of a cell's members",
         "leader",
-        """Authorisation Authorisations Card CellAccess CellCalendar CellEnrolment CellInvitations
-        CellTasks DraftSources DuesYear EligibilityView GuestInvitations GuestLink HandedAssessment
-        MemberRecord MonthView NoticeNotShown Opinions PartyGroups RosterChanges SecretaryHandover
-        SentNotices YearReview YearSummary review.download_summary""",
+        """Absentees Authorisation Authorisations Card CellAccess CellCalendar CellEnrolment
+        CellInvitations CellTasks DraftSources DuesYear EligibilityView GuestInvitations
+        GuestLink HandedAssessment MemberRecord MonthView NoticeNotShown Opinions PartyGroups
+        RosterChanges SecretaryHandover SentNotices YearReview YearSummary
+        review.download_summary""",
     ),
     Shown(
         "minutes, reports and transcripts",
