@@ -56,6 +56,7 @@ async def add_as_presenter(sen: Screen) -> None:
     await expect(sen.page.get_by_role("link", name=RESULTS)).to_be_visible()
 
 
+@pytest.mark.shows("meeting")
 async def test_pasted_text_is_sent_shown_and_entered_as_presented(stack: Stack) -> None:
     async with AsyncExitStack() as leaving:
         account = await stack.account(CHAIR)
