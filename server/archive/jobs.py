@@ -28,7 +28,7 @@ from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefus
 from server.federation.protocol.models import Holdings
 from server.federation.queries import attachments
 from server.jobs.scheduler import Job
-from server.meeting.convening.queries import drafts
+from server.meeting.convening.queries import drafts, item_texts
 from server.recordings.keys.session_keys import is_cell
 from server.recordings.retention.status import cancel_request
 from server.secret_ballots.queries import ballots, secrets
@@ -236,6 +236,7 @@ def _drop_attachments(conn: Connection, peer_id: str, session_id: str) -> dict[s
             folders.append(attachment_folder(document.id))
             convening.delete_document(conn, document.id)
         drafts.delete_comments(conn, session_id)
+        item_texts.delete_texts(conn, session_id)
     return {"blobs": blobs, "folders": folders, "documents": {}}
 
 

@@ -603,7 +603,7 @@ ENTRY_SHAPES: Mapping[str, Shape] = {
     "task-withdrawn": {"task": str},
     "telephone-ballot": {"person": str, "call": str, "motion": str, "choice": one_of(*Choice)},
     "telephones-held": {"held": bool},
-    "text-prepared": {"item": str, "parts": [_PART]},
+    "text-prepared": {"item": str, "hash": str},
     "text-presented": {"item": str, "person": str, "parts": [_PART]},
     "transcript-made": {"sha256": str, "utterances": NUMBER, "recogniser": str},
     "vote-announced": {

@@ -10,6 +10,7 @@ from server.session.law.carried_amendments import carried_amendments
 from server.session.law.context import ROOM, CommentFact, TrackFact
 from server.session.law.timeouts import timeout_events
 from server.session.log import events
+from server.session.log.item_texts import parts_hash
 from server.session.log.resolution import DraftTask, Part, ResolutionText
 from server.session.log.state import State
 from server.session.record.record import SessionRecord
@@ -204,7 +205,8 @@ def _summons_events(m: Played, act: Act) -> list[events.Event]:
                 Part(f"line{n}", "point" if label else "paragraph", words, label=label)
                 for n, (label, words) in enumerate(body["lines"])
             )
-            return item_texts.prepare_text(state, "p01", body["item"], parts)
+            tree = m.texts[body["item"]] = item_texts.as_tree(parts)
+            return item_texts.prepare_text(state, "p01", body["item"], parts_hash(tree))
         case "carry-amendments":
             return list(carried_amendments(state))
     raise KeyError(act.name)

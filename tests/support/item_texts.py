@@ -2,7 +2,8 @@
 
 from typing import Any
 
-from server.session.law.item_texts import prepare_text
+from server.session.law.item_texts import as_tree, prepare_text
+from server.session.log.item_texts import parts_hash
 from server.session.log.resolution import Part
 from tests.support.meeting import Meeting, meeting
 
@@ -15,7 +16,9 @@ REPORT = (
 
 
 def prepare(m: Meeting, parts: tuple[Part, ...] = REPORT, item: str = "i1") -> Meeting:
-    m.append(prepare_text(m.state, "p01", item, parts), "p01")
+    tree = as_tree(parts)
+    m.append(prepare_text(m.state, "p01", item, parts_hash(tree)), "p01")
+    m.texts[item] = tree
     return m
 
 

@@ -33,6 +33,7 @@ from server.session.law.refusal import Unlawful
 from server.session.log import events as log_events
 from server.session.log.chain import GENESIS, Entry, make_entry
 from server.session.log.fold import apply, fold, initial_state
+from server.session.log.item_texts import Parts
 from server.session.log.state import State
 from server.session.view.context import ViewContext, Viewer
 from server.session.view.models import Head, SessionView
@@ -159,6 +160,7 @@ class Meeting:
         self.excuses: dict[str, str] = {}
         self.unanswered: frozenset[str] = frozenset()
         self.comments: dict[str, CommentFact] = {}
+        self.texts: dict[str, Parts] = {}  # the rows of the items' texts
         self.state = self._first(first)
         self.now = from_text(first.starts_at) - GATHERING
         self._commands = 0
@@ -263,6 +265,7 @@ class Meeting:
             changed,
             excuses=excuses,
             comments=self.comments if Lookup.COMMENTS in asks else {},
+            texts=self.texts if Lookup.TEXTS in asks else {},
             unanswered=self.unanswered.intersection(excuses),
             sso=self.sso,
             passkey_alone=self.passkey_alone,
@@ -482,7 +485,8 @@ class Meeting:
             key_id="key",
             signature=to_base64url(hashlib.sha512(self.state.head.encode()).digest()),
         )
-        context = replace(context or ViewContext(), recorder=self.recording)
+        text = self.texts.get(self.state.current or "", ())
+        context = replace(context or ViewContext(), recorder=self.recording, current_text=text)
         return SharedViewParts(self.state, context, self.now, head)
 
 

@@ -15,10 +15,10 @@ from server.meeting.convening import attachments
 from server.meeting.convening.agenda import validate_items, validate_session
 from server.meeting.convening.models import AgendaItemBody, CopyBody, SessionBody, SessionDetail
 from server.meeting.convening.preparation import vietnamese_day
-from server.meeting.convening.queries.item_texts import copy_texts
+from server.meeting.convening.queries.item_texts import copy_texts, logged_item_texts
 from server.meeting.convening.remaining import remaining_agenda
 from server.meeting.convening.resolution.agenda_tie import copy_drafts
-from server.meeting.convening.resolution.circulation import logged_item_texts, logged_texts
+from server.meeting.convening.resolution.circulation import logged_texts
 from server.meeting.convening.sittings import first_sitting_id
 from server.meeting.convening.views import session_detail
 from server.session.law.convened import needs_late_reason
@@ -85,7 +85,7 @@ async def copy_session(call: Call[CopyBody]) -> SessionDetail:
         store.create_session(conn, values)
         store.put_agenda(conn, new_id, items)
         copy_drafts(conn, old_id, new_id, texts, item_ids)
-        copy_texts(conn, new_id, logged_item_texts(state), item_ids)
+        copy_texts(conn, new_id, logged_item_texts(conn, state), item_ids)
         for document_copy in copies:
             store.create_document(conn, document_copy)
         call.actor.audit(conn, "session.copy", values["title"])

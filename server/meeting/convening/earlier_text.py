@@ -1,19 +1,13 @@
 """Finds what an item's text can start from: last month's text, and the tasks that it reports on."""
 
-from collections.abc import Sequence
-
 from server.base.texts import say
-from server.http.authorise import leads
 from server.http.call import Call
 from server.meeting.convening.open_business import OpenItem, find_on_agenda, since_last_regular
-from server.meeting.convening.preparation import load_preparation, with_open_work
-from server.meeting.convening.queries.drafts import cell_sessions
-from server.meeting.convening.queries.item_texts import Parts
-from server.meeting.convening.resolution.circulation import logged_item_texts
+from server.meeting.convening.queries.item_texts import logged_text
 from server.meeting.convening.resolution.views import find_session
-from server.session.log.events import TaskLine
-from server.session.log.state import State
+from server.session.log.item_texts import Parts
 from server.session.view.closing_items import names_review
+from server.store.accounts import permissions
 from server.store.database import Connection
 from server.store.meeting import convening as store
 from server.store.tables.meeting import AgendaItemRow
@@ -22,16 +16,15 @@ from voting.kinds import REGULAR
 
 async def earlier_text(call: Call, session_id: str, item_id: str) -> Parts:
     """Returns the item's text at the session before, if the caller may read that session."""
-    original = await call.services.database.read(_original, session_id, item_id)
+    read = call.services.database.read
+    original = await read(_original, session_id, item_id)
     if original is None:
         return ()
-    state = await call.services.session.state(original.session_id)
-    member_id = call.principal.member_id
-    person = None if member_id is None else state.person_of(member_id)
-    was_summoned = person is not None and not state.members[person].is_excluded
-    if not (was_summoned or leads(call.principal, state.convened.cell_id)):
+    relation = await read(permissions.session_relation, original.session_id, call.account_id)
+    if relation is None or not relation.may_read:
         return ()
-    return logged_item_texts(state).get(original.id, ())
+    state = await call.services.session.state(original.session_id)
+    return await read(logged_text, state, original.id)
 
 
 def _original(conn: Connection, session_id: str, item_id: str) -> AgendaItemRow | None:
@@ -41,7 +34,7 @@ def _original(conn: Connection, session_id: str, item_id: str) -> AgendaItemRow 
         return None
     agenda = store.agenda(conn, session_id)
     contents = next((row.contents for row in agenda if row.id == item_id), None)
-    sessions = cell_sessions(conn, session.cell_id)
+    sessions = store.cell_sessions(conn, session.cell_id)
     for earlier in reversed(since_last_regular(sessions, session.starts_at)):
         items = [OpenItem(row, earlier.month) for row in store.agenda(conn, earlier.id)]
         if original := find_on_agenda(items, session, agenda).get(item_id):
@@ -49,12 +42,6 @@ def _original(conn: Connection, session_id: str, item_id: str) -> AgendaItemRow 
     return None
 
 
-def tasks_to_report(
-    conn: Connection, session_id: str, state: State | None, title: str
-) -> Sequence[TaskLine]:
-    """Returns the earlier tasks of the session, if the item's title says that it gives results."""
-    if not (names_review(title) or say("convening.results_word") in title.casefold()):
-        return ()
-    if state:
-        return state.convened.tasks
-    return with_open_work(conn, load_preparation(conn, find_session(conn, session_id))).tasks
+def reports_on_tasks(title: str) -> bool:
+    """Whether an item's title says that it gives the results of earlier tasks."""
+    return names_review(title) or say("convening.results_word") in title.casefold()

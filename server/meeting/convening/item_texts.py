@@ -1,9 +1,9 @@
 """HTTP handlers that read, save and import the text of an agenda item.
 
-Until the convening a row holds the text. From then on only the session's log does.
+A row holds the current version, and saving destroys the one before. The log gets only hashes.
 """
 
-from contextlib import suppress
+from collections.abc import Sequence
 
 from pydantic import Field
 
@@ -16,27 +16,27 @@ from server.documents.papers.stored_text import paper_text
 from server.documents.papers.text import Doubt, PaperText, UnreadableText
 from server.http.authorise import leads
 from server.http.call import Call
-from server.meeting.convening.earlier_text import earlier_text, tasks_to_report
-from server.meeting.convening.preparation import load_preparation
+from server.meeting.convening.earlier_text import earlier_text, reports_on_tasks
+from server.meeting.convening.preparation import load_preparation, with_open_work
 from server.meeting.convening.queries import item_texts as queries
-from server.meeting.convening.queries.item_texts import Parts
 from server.meeting.convening.resolution.api import change_text, state_of
-from server.meeting.convening.resolution.circulation import logged_item_texts
 from server.meeting.convening.resolution.outline import read_plain_outline
 from server.meeting.convening.resolution.sources import MAX_INPUT
 from server.meeting.convening.resolution.views import find_session
+from server.meeting.convening.round_texts import share_with_round
 from server.session.law.context import Events
 from server.session.law.draft_requests import PartBody
-from server.session.law.item_texts import as_tree, prepare_text, require_preparable
+from server.session.law.item_texts import as_tree, is_preparable, prepare_text
 from server.session.law.refusal import Unlawful
 from server.session.log.events import TaskLine
+from server.session.log.item_texts import parts_hash
 from server.session.log.resolution import MAX_CHARACTERS, Part
 from server.session.log.state import State
 from server.session.record.people import with_distinct_names
 from server.store.caller import Principal
 from server.store.database import Connection
 from server.store.meeting import convening
-from server.store.tables.meeting import CellSession
+from server.store.tables.meeting import AgendaItemRow, CellSession
 from voting.decision import Content
 
 
@@ -80,15 +80,17 @@ class ImportedItemText(Model):
 
 
 async def show_item_text(call: Call) -> PreparedItemText:
-    state = await state_of(call)
-    ids = call.path["session_id"], call.path["item_id"]
-    read = call.services.database.read
-    prepared = await read(_prepared_text, *ids, call.principal, state)
+    prepared = await _load_text(call)
     if not prepared.may_edit:
         return prepared
-    earlier_parts = await earlier_text(call, *ids)
-    tasks = await read(tasks_to_report, call.path["session_id"], state, prepared.title)
-    return prepared.model_copy(update={"earlier_parts": list(earlier_parts), "tasks": list(tasks)})
+    earlier_parts = await earlier_text(call, call.path["session_id"], call.path["item_id"])
+    return prepared.model_copy(update={"earlier_parts": list(earlier_parts)})
+
+
+async def _load_text(call: Call) -> PreparedItemText:
+    state = await state_of(call)
+    ids = call.path["session_id"], call.path["item_id"]
+    return await call.services.database.read(_prepared_text, *ids, call.principal, state)
 
 
 def _prepared_text(
@@ -100,11 +102,9 @@ def _prepared_text(
     item = state.items.get(item_id)
     if item is None:
         raise NotFound()
-    may_edit = False
-    with suppress(Unlawful):
-        require_preparable(state, item_id)
-        may_edit = _is_author(viewer, state, item_id)
-    parts = logged_item_texts(state).get(item_id, ())
+    may_edit = is_preparable(state, item_id) and _is_author(viewer, state, item_id)
+    shows_tasks = may_edit and reports_on_tasks(item.line.title)
+    parts = queries.logged_text(conn, state, item_id)
     return PreparedItemText(
         label=str(item.label),
         title=item.line.title,
@@ -114,15 +114,16 @@ def _prepared_text(
         may_edit=may_edit,
         sent=True,
         sources=_sources(conn, session_id, item_id),
+        tasks=list(state.convened.tasks) if shows_tasks else [],
     )
 
 
 def _text_of_draft(conn: Connection, session: CellSession, item_id: str) -> PreparedItemText:
     """Only leaders can open a draft."""
     prepared = load_preparation(conn, session)
-    item = next((row for row in prepared.items if row.id == item_id), None)
-    if item is None:
-        raise NotFound()
+    item = _find_item(prepared.items, item_id)
+    may_edit = Content.STATE_SECRET not in item.contents
+    shows_tasks = may_edit and reports_on_tasks(item.title)
     names: dict[str | None, str] = {row.id: row.name for row in prepared.summoned}
     parts = prepared.texts.get(item_id, ())
     return PreparedItemText(
@@ -131,10 +132,18 @@ def _text_of_draft(conn: Connection, session: CellSession, item_id: str) -> Prep
         presenter_name=names.get(item.presenter_id, ""),
         parts=list(parts),
         revision=revision_of(parts),
-        may_edit=Content.STATE_SECRET not in item.contents,
+        may_edit=may_edit,
         sent=False,
         sources=_sources(conn, session.id, item_id),
+        tasks=list(with_open_work(conn, prepared).tasks) if shows_tasks else [],
     )
+
+
+def _find_item(agenda: Sequence[AgendaItemRow], item_id: str) -> AgendaItemRow:
+    item = next((row for row in agenda if row.id == item_id), None)
+    if item is None:
+        raise NotFound()
+    return item
 
 
 def _is_author(viewer: Principal, state: State, item_id: str) -> bool:
@@ -159,35 +168,38 @@ async def save_item_text(call: Call[SaveItemTextBody]) -> PreparedItemText:
     """Saves an item's text. After the convening, members can read it at once."""
     session_id = call.path["session_id"]
     item_id = call.path["item_id"]
+    database = call.services.database
     typed = map(PartBody.to_part, call.body.parts)
-    parts = tuple(part for part in typed if part.text or part.label)
+    parts = as_tree(tuple(part for part in typed if part.text or part.label))
+    session = await database.read(find_session, session_id)
+    earlier = await database.read(queries.stored_text, session_id, item_id)
 
-    def in_row(conn: Connection) -> None:
-        before = _text_of_draft(conn, find_session(conn, session_id), item_id)
-        if not before.may_edit:
-            raise Unlawful("secret_words", number=before.label)
-        require_revision(call.body.revision, before.revision)
-        texts = queries.texts(conn, session_id)
-        queries.put_texts(conn, session_id, {**texts, item_id: as_tree(parts)})
+    def check_draft(conn: Connection) -> None:
+        item = _find_item(convening.agenda(conn, session_id), item_id)
+        if Content.STATE_SECRET in item.contents:
+            raise Unlawful("secret_words", number=item.number)
 
     def in_log(state: State, actor: str) -> Events:
         if not _is_author(call.principal, state, item_id):
             raise Forbidden("item_text_of_another")
-        decided = prepare_text(state, actor, item_id, parts)
-        before: Parts = logged_item_texts(state).get(item_id, ())
-        require_revision(call.body.revision, revision_of(before))
-        return decided
+        return prepare_text(state, actor, item_id, parts_hash(parts))
 
-    def beside(conn: Connection) -> None:
-        call.actor.audit(conn, "item_text.save", find_session(conn, session_id).title)
+    def store_words(conn: Connection) -> None:
+        stored = queries.stored_text(conn, session_id, item_id)
+        require_revision(call.body.revision, revision_of(stored))
+        queries.replace_text(conn, session_id, item_id, parts, call.now)
+        call.actor.audit(conn, "item_text.save", session.title)
 
-    await change_text(call, in_row, in_log, beside)
+    await change_text(call, check_draft, in_log, store_words)
+    if leads(call.principal, session.cell_id):
+        await share_with_round(call, earlier, parts)
+    await database.clear_journal()
     return await show_item_text(call)
 
 
 async def import_item_text(call: Call[ItemTextSource]) -> ImportedItemText:
     """Reads pasted text or an attachment into paragraphs and lists, without storing them."""
-    prepared = await show_item_text(call)
+    prepared = await _load_text(call)
     if not prepared.may_edit:
         raise Forbidden("item_text_of_another")
     paper = await _source_text(call, prepared)

@@ -205,6 +205,7 @@ class SessionDetail(Model):
     stage: Stage
     items: list[AgendaItem]
     items_with_text: list[str] = Field(default_factory=list)  # ids
+    items_taking_text: list[str] = Field(default_factory=list)  # whose text can be written now
     tasks: list[TaskLine] = Field(default_factory=list)  # of earlier sessions, still open
     answers: list[AnswerLine] = Field(default_factory=list)  # to their petitions
     sittings: list[SittingLink] = Field(default_factory=list)  # all, if there are several

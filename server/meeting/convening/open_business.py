@@ -13,7 +13,6 @@ from server.base.months import month_number
 from server.base.texts import say
 from server.base.user_text import one_line, shorten
 from server.meeting.convening.named_months import shift_months
-from server.meeting.convening.queries.drafts import cell_sessions
 from server.meeting.convening.remaining import row_of_line, unfinished_items
 from server.meeting.followup.open_tasks import list_petitions
 from server.meeting.followup.queries import log_entries
@@ -44,7 +43,7 @@ class OpenItem:
 
 def open_business(conn: Connection, cell_id: str, starts_at: datetime) -> list[OpenItem]:
     """Returns the unfinished items and unanswered petitions for a session at that time."""
-    sessions = cell_sessions(conn, cell_id)
+    sessions = store.cell_sessions(conn, cell_id)
     earlier_sessions = since_last_regular(sessions, starts_at)
     session_ids = [row.id for row in earlier_sessions]
     interruptions = log_entries(conn, cell_id, _INTERRUPTIONS, session_ids)

@@ -46,6 +46,7 @@ from server.session.law.kinds import content_bars, kind_bars
 from server.session.law.missing_draft import adopts_a_draft
 from server.session.log import events
 from server.session.log.events_convened import RoundLine
+from server.session.log.item_texts import Parts
 from server.session.log.resolution import ResolutionText
 from server.session.log.rosters import COUNTED_FIELDS, compare_rosters
 from server.session.log.state import State
@@ -83,7 +84,7 @@ class Preparation:
     cell_members: int
     group_months: frozenset[int]
     drafts: Mapping[str, ResolutionText]  # by agenda item, until the session is convened
-    texts: Mapping[str, item_texts.Parts]  # likewise
+    texts: Mapping[str, Parts]  # by agenda item
     tasks: tuple[events.TaskLine, ...] = ()  # open tasks that a draft session would review
     answers: tuple[events.AnswerLine, ...] = ()
     sittings: tuple[events.Sitting, ...] = ()  # that a draft session would continue

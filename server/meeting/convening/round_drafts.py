@@ -17,8 +17,8 @@ from server.meeting.convening.preparation import (
     load_preparation,
 )
 from server.meeting.convening.queries import drafts
-from server.meeting.convening.queries.item_texts import copy_texts
-from server.meeting.convening.resolution.circulation import logged_item_texts, logged_texts
+from server.meeting.convening.queries.item_texts import copy_texts, logged_item_texts
+from server.meeting.convening.resolution.circulation import logged_texts
 from server.meeting.convening.resolution.views import find_session
 from server.meeting.rounds.groups import awaits_time, round_sessions
 from server.session.law.draft_text import require_fit_text
@@ -79,6 +79,7 @@ async def draft_again(call: Call, old: CellSession, starts_at: datetime, place: 
     database = call.services.database
     rows = [row for _, row in await database.read(round_sessions, old)]
     source = await _last_circulated(call, rows)
+    source_now = await call.services.session.state(source.session)  # older texts are destroyed
     first_id = next((row.id for row in rows if row.round == old.round and row.opened_at), None)
     own_preparation = await database.read(
         load_preparation, replace(old, starts_at=starts_at, place=place, first_sitting_id=first_id)
@@ -88,7 +89,7 @@ async def draft_again(call: Call, old: CellSession, starts_at: datetime, place: 
         items=await database.read(store.agenda, source.session),
         documents=await database.read(store.documents, source.session, None),
         drafts=logged_texts(source),
-        texts=logged_item_texts(source),
+        texts=await database.read(logged_item_texts, source_now),
     )
 
     def create(conn: Connection, document_ids: Mapping[str, str]) -> str:

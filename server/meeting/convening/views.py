@@ -36,6 +36,7 @@ from server.meeting.convening.preparation import (
 from server.meeting.convening.queries import drafts, item_texts
 from server.meeting.convening.sittings import sitting_links
 from server.meeting.rounds.groups import awaits_time, group_name, groups_holding
+from server.session.law.item_texts import is_preparable
 from server.session.law.opening import day_has_passed
 from server.session.log.stages import GATHERING, Stage
 from server.session.log.state import AttachmentWithdrawal, ScheduleChange, State
@@ -48,7 +49,7 @@ from server.store.meeting.convening import ListedSession, NamedSummons, ReadDocu
 from server.store.tables.meeting import AgendaItemRow, CellSession, SessionRow
 from server.store.tables.messages import MessageRow
 from voting.box_limits import most_voters
-from voting.decision import DecisionKind
+from voting.decision import Content, DecisionKind
 from voting.electorate import Exclusion, barred_from_attending
 from voting.kinds import REGULAR
 from voting.matter import ON_PAPER
@@ -102,7 +103,9 @@ def _detail(
         if preparation is None and (i_lead or row.member_id == viewer.member_id)
     ]
     agenda = store.agenda(conn, session_id)
-    texts = state.texts if state else item_texts.texts(conn, session_id)
+    texts = (
+        item_texts.logged_item_texts(conn, state) if state else item_texts.texts(conn, session_id)
+    )
     is_chair = session.chair_id == viewer.member_id
     return models.SessionDetail.model_validate(
         {
@@ -115,6 +118,7 @@ def _detail(
             "meets_at": session.meets_at,
             **role_fields(session, agenda, preparation or state, viewer.member_id),
             "items_with_text": [row.id for row in agenda if row.id in texts],
+            "items_taking_text": [row.id for row in agenda if _takes_text(row, state)],
             "revision": session_revision(session, agenda),
             "documents": attachment_views(store.documents(conn, session_id, viewer.member_id)),
             "summons": [_summons(row, news, now) for row in summonses],
@@ -128,6 +132,13 @@ def _detail(
             "cancelled": _is_cancelled(session),
         }
     )
+
+
+def _takes_text(item: AgendaItemRow, state: State | None) -> bool:
+    """Whether to offer writing the item's text now. A resolution has its draft instead."""
+    if item.decision == "resolution":
+        return False
+    return is_preparable(state, item.id) if state else Content.STATE_SECRET not in item.contents
 
 
 def _since_convening(conn: Connection, state: State | None, i_lead: bool) -> dict[str, object]:

@@ -18,6 +18,7 @@ from server.http.authorise import cells_led_by
 from server.http.services import Services
 from server.meeting.convening.amendments import carry_over_corrections, log_lost_withdrawals
 from server.meeting.convening.notifications import notify_session_ending
+from server.meeting.convening.queries import item_texts
 from server.meeting.convening.resolution.views import comment_facts
 from server.meeting.live.context import (
     changes_since_convening,
@@ -49,6 +50,7 @@ from server.session.law.refusal import Unlawful
 from server.session.law.requests import Command
 from server.session.law.timeouts import timeout_events
 from server.session.log import events
+from server.session.log.item_texts import Parts
 from server.session.log.sites import site_name, site_of
 from server.session.log.stages import ENDED, GATHERING
 from server.session.log.state import State
@@ -163,7 +165,13 @@ class SessionService:
             media_down=self.media.down,
             trouble=self._database.trouble,
             recess=await running_recess(self._database, state),
+            current_text=await self._current_text(state),
         )
+
+    async def _current_text(self, state: State) -> Parts:
+        if state.current is None or state.current not in state.texts:
+            return ()
+        return await self._database.read(item_texts.logged_text, state, state.current)
 
     def head(self, state: State) -> models.Head:
         """Returns the signed log head, cached so that all members get the same signature."""
@@ -532,6 +540,8 @@ def _external_facts(conn: Connection, asks: frozenset[Lookup], state: State) -> 
     if Lookup.KEY_PARTS in asks:
         lacking = cell_boxes.without_part(conn, [state.session])[state.session]
         facts = replace(facts, without_part=lacking)
+    if Lookup.TEXTS in asks:
+        facts = replace(facts, texts=item_texts.logged_item_texts(conn, state))
     return facts
 
 

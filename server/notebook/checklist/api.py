@@ -10,7 +10,6 @@ from server.base.texts import say
 from server.base.times import VIETNAM, hour_vi
 from server.base.user_text import shorten
 from server.http.call import Call
-from server.meeting.convening.queries.drafts import cell_sessions
 from server.meeting.rounds.groups import group_name, stored_line
 from server.notebook.attention import Attention, Source
 from server.notebook.checklist import schedule
@@ -57,7 +56,7 @@ async def show_month(call: Call) -> MonthView:
     cell_id = call.path["cell_id"]
     now = call.now
     read = call.services.database.read
-    sessions = await read(cell_sessions, cell_id)
+    sessions = await read(convening.cell_sessions, cell_id)
     past_sessions = [row for row in reversed(sessions) if schedule.was_held(row)][:SESSIONS_BACK]
     unsigned_sessions = [row for row in past_sessions if not await read(is_fully_signed, row)][
         :MAX_UNSIGNED

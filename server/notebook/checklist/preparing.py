@@ -22,10 +22,8 @@ from server.meeting.convening.open_business import (
 )
 from server.meeting.convening.preparation import vietnamese_day
 from server.meeting.convening.queries import drafts, item_texts
-from server.meeting.convening.queries.drafts import cell_sessions
 from server.meeting.convening.remaining import closing_row, remaining_agenda
 from server.meeting.convening.resolution.agenda_tie import copy_drafts, resolution_items
-from server.meeting.convening.resolution.circulation import logged_item_texts
 from server.meeting.convening.resolution.sources import left_by
 from server.meeting.convening.round_drafts import copied_files
 from server.meeting.convening.sittings import first_sitting_id
@@ -50,7 +48,7 @@ async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
     starts_at = call.body.starts_at
     if starts_at <= call.now or starts_at.year not in YEARS:
         raise BadInput("bad_start")
-    sessions = await services.database.read(cell_sessions, cell_id)
+    sessions = await services.database.read(store.cell_sessions, cell_id)
     month = await month_to_prepare(call, sessions, starts_at)
     unfinished_session = schedule.broken_off(sessions, month)
     model = unfinished_session or schedule.last_regular(sessions)
@@ -80,12 +78,13 @@ async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
     kept_texts = {}
     for row in unheard_items:
         state = await services.session.state(row.session_id)
-        kept_texts[new_ids[row.session_id, row.id]] = logged_item_texts(state).get(row.id, ())
+        parts = await read(item_texts.logged_text, state, row.id)
+        kept_texts[new_ids[row.session_id, row.id]] = parts
 
     def create(conn: Connection, document_ids: Mapping[str, str]) -> str:
         # The lock keeps two simultaneous requests from each creating a draft.
         lock_cell(conn, cell_id)
-        if existing_session := schedule.monthly_session(cell_sessions(conn, cell_id), month):
+        if existing_session := schedule.monthly_session(store.cell_sessions(conn, cell_id), month):
             if existing_session.stage != "draft":
                 raise Conflict("month_convened", month=month_vi(month_of(month)))
             return existing_session.id
@@ -95,7 +94,7 @@ async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
         values["first_sitting_id"] = first_sitting_id(model) if is_resumed else None
         store.create_session(conn, values | {"participants": [], "created_at": call.now})
         store.put_agenda(conn, session_id, items)
-        item_texts.put_texts(conn, session_id, kept_texts)
+        item_texts.add_texts(conn, session_id, kept_texts)
         for row in documents:
             item_id = new_ids.get((row.session_id, row.item_id or ""))
             copy = replace(row, id=document_ids[row.id], session_id=session_id, item_id=item_id)

@@ -21,7 +21,6 @@ from server.base.short_names import short_names
 from server.base.times import hour_vi
 from server.config import Config
 from server.http.call import Call
-from server.meeting.convening.queries.drafts import cell_sessions
 from server.notebook.rehearsal import queries as tests
 from server.notebook.rehearsal.models import Outcome
 from server.notebook.rehearsal.tables import MediaCheckRow
@@ -32,6 +31,7 @@ from server.store.accounts.people import MemberWithFactor
 from server.store.accounts.rulings import rules_of_cell
 from server.store.caller import Actor
 from server.store.database import Connection
+from server.store.meeting.convening import cell_sessions
 from voting.electorate import quorum, voting_base
 
 WORKING: tuple[Outcome, ...] = ("passed", "slow")

@@ -22,11 +22,13 @@ from server.documents.issuing.tables import issued_draft
 from server.federation.queries import register
 from server.meeting.calls.room_systems import queries as room_systems
 from server.meeting.convening.preparation import TITLES
+from server.meeting.convening.queries import item_texts
 from server.ops.recovery import restrictions
 from server.ops.recovery.outcomes import Outcome
 from server.oversight.enrolment.queries import devices
 from server.oversight.enrolment.tables import member_device, verified_contact
 from server.session.log.chain import Entry
+from server.session.log.item_texts import parts_hash
 from server.session.log.state import State
 from server.store.accounts import accounts, people, sign_ins
 from server.store.federation import peer_keys, peers, verdicts
@@ -215,6 +217,14 @@ def _paper(conn: Connection, revocation: RevocationRow, _now: datetime) -> None:
         )
 
 
+def _item_text(conn: Connection, revocation: RevocationRow, _now: datetime) -> None:
+    session_id = revocation.detail["session"]
+    convening.lock_session(conn, session_id)
+    stored = item_texts.stored_text(conn, session_id, revocation.subject)
+    if parts_hash(stored) == revocation.detail["hash"]:
+        item_texts.delete_texts(conn, session_id, item_id=revocation.subject)
+
+
 def _card_code(conn: Connection, revocation: RevocationRow, _now: datetime) -> None:
     factors.use_counter(conn, revocation.subject, int(revocation.detail["number"]))
 
@@ -241,6 +251,7 @@ REAPPLY: dict[RevocationKind, Callable[[Connection, RevocationRow, datetime], Ou
     "peer_key": _peer_key,
     "notice": _notice,
     "paper": _paper,
+    "item_text": _item_text,
     "withdrawal": restrictions.withdrawal,
     "recording_hold": partial(restrictions.hold, "recording"),
     "papers_hold": partial(restrictions.hold, "papers"),

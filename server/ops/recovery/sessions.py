@@ -38,6 +38,7 @@ from server.documents.signatures.isolation import signing_queue
 from server.federation.cell.reports import package_blob, store_report_files
 from server.federation.protocol.models import ReportReceipt, ReportStatus
 from server.federation.protocol.recovery_models import HeldSession
+from server.meeting.convening.queries import item_texts
 from server.ops.recovery import queries
 from server.session.log import events as log_events
 from server.session.log.chain import Entry
@@ -111,6 +112,7 @@ async def recover_report(
         convening.change_session(conn, session_id, {"committee_id": committee_id})
         if common_count < len(entries):
             queries.replace_log(conn, state, entries, common_count)
+        item_texts.delete_unlogged_texts(conn, state)
         reports.put_files(conn, session_id, files)
         _put_earlier_deliveries(conn, services, committee_id, entries)
         _register_logged_numbers(conn, state, entries)

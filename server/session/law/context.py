@@ -21,6 +21,7 @@ from server.session.log.events import (
     RollCallFinished,
     SingleSignOn,
 )
+from server.session.log.item_texts import Parts
 from server.session.log.sites import site_of_teller
 from server.session.log.stages import CALLED, COUNTED, ENDED, Stage
 from server.session.log.state import Attendance, Item, Member, Motion, State
@@ -92,6 +93,7 @@ class ExternalFacts:
     unanswered: frozenset[str] = frozenset()  # whose absence request no leader has answered
     comments: Mapping[str, CommentFact] = field(default_factory=dict)  # by id, oldest first
     passkey_alone: bool = False  # this device signed in with a passkey and no password
+    texts: Mapping[str, Parts] = field(default_factory=dict)  # their words, by item
 
 
 @dataclass(frozen=True, slots=True)
@@ -126,6 +128,7 @@ class Lookup(Enum):
     EXCUSES = auto()  # the answers to the summons
     COMMENTS = auto()  # members' comments on the draft resolutions
     KEY_PARTS = auto()  # which of a counting board are on a device without their part
+    TEXTS = auto()  # the words of the items' texts
 
 
 class Undo(Enum):

@@ -5,6 +5,7 @@ from server.session.law.context import (
     CommandContext,
     Events,
     Law,
+    Lookup,
     RequiredRole,
     item_of,
     law_table,
@@ -16,7 +17,8 @@ from server.session.law.guests import has_voice
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import ItemCommand
 from server.session.log import events
-from server.session.log.resolution import Part, ResolutionText
+from server.session.log.item_texts import Parts, parts_hash
+from server.session.log.resolution import ResolutionText
 from server.session.log.resolution_nesting import nested
 from server.session.log.stages import ENDED, Stage
 from server.session.log.state import State
@@ -32,7 +34,7 @@ class PresentText(ItemCommand):
     person: str
 
 
-def as_tree(parts: tuple[Part, ...]) -> tuple[Part, ...]:
+def as_tree(parts: Parts) -> Parts:
     """Nests a text's parts. Raises Unlawful if they exceed the limits of a draft resolution."""
     if not parts:
         return ()
@@ -56,15 +58,24 @@ def require_preparable(state: State, item: str) -> None:
         raise Unlawful("item_text_final", number=target.label)
 
 
-def prepare_text(state: State, actor: str, item: str, parts: tuple[Part, ...]) -> Events:
-    """Gives an item its text; no parts remove it. Returns no events if nothing changes."""
+def is_preparable(state: State, item: str) -> bool:
+    try:
+        require_preparable(state, item)
+    except Unlawful:
+        return False
+    return True
+
+
+def prepare_text(state: State, actor: str, item: str, digest: str) -> Events:
+    """Gives an item the text with this hash; an empty hash removes its text.
+
+    The same hash is logged again, because saving it brings back words that a restore has lost.
+    """
     require_leader(state, actor)
     require_preparable(state, item)
-    tree = as_tree(parts)
-    before = state.texts.get(item)
-    if tree == (before.parts if before else ()):
+    if not digest and item not in state.texts:
         return []
-    return [events.TextPrepared(item, tree)]
+    return [events.TextPrepared(item, digest)]
 
 
 def unlawful_preparation(state: State, entry: events.LoggedEvent) -> str:
@@ -75,7 +86,7 @@ def unlawful_preparation(state: State, entry: events.LoggedEvent) -> str:
     if entry.actor not in (*state.members, events.CONVENER):
         return phrase("law_replay.no_command")
     try:
-        expected = prepare_text(state, entry.actor, event.item, event.parts)
+        expected = prepare_text(state, entry.actor, event.item, event.hash)
     except Unlawful as refused:
         return refused.reason
     return "" if expected == [event] else phrase("law_replay.differs")
@@ -104,7 +115,10 @@ def present_text(context: CommandContext[PresentText]) -> Events:
     entered = state.presentations.get(body.item)
     if entered and entered.person == body.person:
         return []
-    return [events.TextPresented(body.item, body.person, state.texts[body.item].parts)]
+    parts = as_tree(context.facts.texts.get(body.item, ()))
+    if parts_hash(parts) != state.texts[body.item].hash:
+        raise Unlawful("item_text_lost", number=item.label)
+    return [events.TextPresented(body.item, body.person, parts)]
 
 
 def strike_presentation(context: CommandContext[ItemCommand]) -> Events:
@@ -122,6 +136,7 @@ TEXT_LAWS = law_table(
             present_text,
             ready=_require_minutes_open,
             useful=lambda context: bool(shown_texts(context.state)),
+            asks=frozenset({Lookup.TEXTS}),
             makes=events.TextPresented,
             undo="strike-presentation",
         ),

@@ -240,6 +240,8 @@ def _facts(now: datetime, events: Sequence[Event]) -> ExternalFacts:
     facts = replace(facts, comments=logged_comments(events))
     if isinstance(last := events[-1], log_events.CheckedIn):
         return replace(facts, sso=last.sso, passkey_alone=last.passkey_alone)
+    if isinstance(last, log_events.TextPresented):
+        return replace(facts, texts={last.item: last.parts})
     return facts
 
 

@@ -8,16 +8,19 @@ from server.session.log.resolution import Part
 
 @dataclass(frozen=True, slots=True)
 class TextPrepared:
-    """An item that has not started got this text. Without parts, it has none any more."""
+    """An item that has not started got a text. With an empty hash, it has none any more.
+
+    The words stay outside the log, so that they can still be destroyed.
+    """
 
     TYPE: ClassVar[str] = "text-prepared"
     item: str
-    parts: tuple[Part, ...]
+    hash: str
 
 
 @dataclass(frozen=True, slots=True)
 class TextPresented:
-    """`person` presented the item's text. Only this entry puts the text into the record."""
+    """`person` presented the item's text. Only this entry puts its words into the log."""
 
     TYPE: ClassVar[str] = "text-presented"
     item: str

@@ -10,12 +10,13 @@ from server.session.log.state import State
 def apply_text_event(state: State, logged: LoggedEvent) -> State | None:
     """Applies an event that prepares, enters or strikes a text; returns None for any other."""
     match logged.event:
-        case events.TextPrepared(item, parts):
-            texts = dict(state.texts)
-            earlier = texts.pop(item, None)
-            if parts:
-                texts[item] = ItemText(parts, earlier.sent_at if earlier else logged.time)
+        case events.TextPrepared(item, ""):
+            texts = {key: text for key, text in state.texts.items() if key != item}
             return replace(state, texts=texts)
+        case events.TextPrepared(item, digest):
+            if item in state.texts and state.texts[item].hash == digest:
+                return state
+            return replace(state, texts={**state.texts, item: ItemText(digest, logged.time)})
         case events.TextPresented(item, person, parts):
             presentations = {**state.presentations, item: Presentation(person, parts, logged.time)}
             return replace(state, presentations=presentations, minutes_stale=True)

@@ -5,17 +5,20 @@ from datetime import datetime
 
 from server.session.log.resolution import Part, ResolutionText, text_hash
 
+Parts = tuple[Part, ...]
+
+
+def parts_hash(parts: Parts) -> str:
+    """Returns the hash by which the log names a text; "" for no text."""
+    return text_hash(ResolutionText("", parts)) if parts else ""
+
 
 @dataclass(frozen=True, slots=True)
 class ItemText:
-    """An item's prepared text, which members can read. It is final once the item has started."""
+    """The current version of an item's text. It is final once the item has started."""
 
-    parts: tuple[Part, ...]
-    sent_at: datetime  # of its first version
-
-    @property
-    def hash(self) -> str:
-        return text_hash(ResolutionText("", self.parts))
+    hash: str
+    sent_at: datetime
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,5 +26,5 @@ class Presentation:
     """A text that was entered as presented by `person`, a member or a guest."""
 
     person: str
-    parts: tuple[Part, ...]
+    parts: Parts
     at: datetime  # when it was entered

@@ -10,6 +10,7 @@ from datetime import datetime
 from typing import Literal
 
 from server.session.law.context import ExternalFacts, RecorderFacts
+from server.session.log.item_texts import Parts
 from server.session.view.agenda_models import Recess
 from server.session.view.hearing import MissedSound
 from voting.translatable import Language
@@ -72,6 +73,7 @@ class ViewContext:
     trouble: str = ""  # why nothing can be written now: a code of `Database.trouble`
     connected_guests: frozenset[str] = frozenset()  # as the media engine lists them
     recess: Recess | None = None
+    current_text: Parts = ()  # of the item under way
 
     def facts(self, factor_at: datetime | None = None) -> ExternalFacts:
         return ExternalFacts(

@@ -1,6 +1,7 @@
 """What a session's screens are told about the texts of its agenda items."""
 
 from server.base.model import Model
+from server.session.log.item_texts import Parts
 from server.session.log.personal_matters import is_personal_item
 from server.session.log.resolution import Part
 from server.session.log.state import State
@@ -26,12 +27,12 @@ def item_text_state(state: State, item: str) -> ItemTextState | None:
     return ItemTextState(presenter=presenter, presented=item in state.presentations)
 
 
-def shown_item_text(state: State) -> ShownItemText | None:
+def shown_item_text(state: State, parts: Parts) -> ShownItemText | None:
     item = state.current
-    if item is None or item not in state.texts:
+    if item is None or not parts:
         return None
     return ShownItemText(
-        parts=list(state.texts[item].parts),
+        parts=list(parts),
         presenter_name=state.name(_known_presenter(state, item)),
         personal=is_personal_item(state, item),
     )

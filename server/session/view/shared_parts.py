@@ -108,7 +108,7 @@ class SharedViewParts:
             "spoke_on_item": len({t.person for t in state.turns if t.item == state.current}),
             "contributions": _contributions(state),
             "recorder": _recorder(state, context, self.now),
-            "item_text": shown_item_text(state),
+            "item_text": shown_item_text(state, context.current_text),
             "drafts": drafts_view(state),
             "work": work_view(state),
             "sites": sites_view(state),

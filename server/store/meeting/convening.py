@@ -8,7 +8,7 @@ from typing import Any
 from sqlalchemy import Connection, Table, and_, delete, func, insert, or_, select, update
 
 from server.base.errors import Conflict
-from server.session.log.stages import RUNNING
+from server.session.log.stages import RUNNING, Stage
 from server.store import revocations
 from server.store.meeting.sessions import NOT_ENDED
 from server.store.rows import Values, fetch_all, fetch_first, insert_if_absent
@@ -17,6 +17,7 @@ from server.store.tables.meeting import (
     AgendaItemRow,
     CellSession,
     DocumentRow,
+    SessionRow,
     SummonsRow,
     agenda_item,
     document,
@@ -93,6 +94,13 @@ def sittings(conn: Connection, first_id: str) -> Sequence[CellSession]:
     """Returns a session's first sitting and all copies that continue it, in the order convened."""
     query = _sessions().where((session.c.id == first_id) | (session.c.first_sitting_id == first_id))
     return fetch_all(conn, CellSession, query.order_by(session.c.convened_at, session.c.created_at))
+
+
+def cell_sessions(conn: Connection, cell_id: str) -> Sequence[SessionRow]:
+    """Returns a cell's sessions by start time, including drafts but not rehearsals."""
+    stages = ("draft", *map(str, Stage))
+    query = select(session).where(session.c.cell_id == cell_id, session.c.stage.in_(stages))
+    return fetch_all(conn, SessionRow, query.order_by(session.c.starts_at, session.c.created_at))
 
 
 def upcoming_sessions(conn: Connection, cell_id: str) -> Sequence[CellSession]:

@@ -36,6 +36,7 @@ RevocationKind = Literal[
     "peer_key",
     "notice",  # that a cell's leader withdrew
     "paper",  # withdrawn from a session before it opened
+    "item_text",  # a version that was replaced or removed
     "withdrawal",  # of a request for destruction
     "part",  # continues a long record
     StateKind,

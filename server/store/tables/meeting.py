@@ -130,7 +130,7 @@ class ResolutionDraftRow:
 resolution_draft = table("resolution_draft", ResolutionDraftRow)
 
 
-# An agenda item's text before the convening. Later versions are in the log.
+# The current version of an agenda item's text. After the convening, the log has its hash.
 @dataclass(frozen=True, slots=True)
 class ItemTextRow:
     session_id: Annotated[str, ref("session", index=False, primary_key=True)]

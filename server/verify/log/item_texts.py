@@ -18,7 +18,7 @@ Data = Mapping[str, Any]
 @dataclass(frozen=True, slots=True)
 class PreparedText:
     hash: str
-    sent_at: datetime  # of its first version
+    sent_at: datetime
 
 
 class TextChecker:
@@ -36,7 +36,7 @@ class TextChecker:
         match entry.type:
             case "text-prepared" if not self.is_allowed or item not in self.waiting:
                 return phrase("course.text_not_allowed")
-            case "text-prepared" if not is_well_formed(data["parts"]):
+            case "text-presented" if not is_well_formed(data["parts"]):
                 return phrase("course.text_malformed")
             case "text-presented" if not self._was_shown(item, data):
                 return phrase("course.text_not_shown")
@@ -55,11 +55,12 @@ class TextChecker:
                 self.waiting.add(data["item"])
             case "item-started" | "item-reopened":
                 self.waiting.discard(data["item"])
+            case "text-prepared" if not data["hash"]:
+                self.prepared.pop(data["item"], None)
             case "text-prepared":
-                earlier = self.prepared.pop(data["item"], None)
-                if data["parts"]:
-                    sent_at = earlier.sent_at if earlier else entry.time
-                    self.prepared[data["item"]] = PreparedText(_hash(data), sent_at)
+                earlier = self.prepared.get(data["item"])
+                if earlier is None or earlier.hash != data["hash"]:
+                    self.prepared[data["item"]] = PreparedText(data["hash"], entry.time)
             case "text-presented":
                 self.presented.add(data["item"])
             case "presentation-struck":

@@ -3,9 +3,12 @@
 from dataclasses import replace
 from datetime import timedelta
 
+import pytest
+
 from server.documents.search.log_passages import passages_of
 from server.session.law.replay import find_breaches
 from server.session.log import events
+from server.session.log.item_texts import parts_hash
 from server.session.log.resolution import MAX_PART, Part
 from server.session.record.sittings import paper_leads
 from server.session.view.context import Viewer
@@ -29,7 +32,7 @@ def test_text_is_final_once_its_item_has_started() -> None:
     assert refusal_code(prepare, m, OTHER) == "item_text_final"
     m.give("p01", "postpone-item", item="i1", reason="Thiếu số liệu")
     assert refusal_code(prepare, m, ()) == "item_text_final"
-    assert (m.state.texts["i1"].parts, m.state.texts["i2"].parts) == (REPORT, OTHER)
+    assert m.state.texts["i1"].hash == parts_hash(REPORT)
     assert breaches(m) == []
 
 
@@ -74,16 +77,50 @@ def test_approved_minutes_take_no_presentation() -> None:
 
 def test_replay_finds_a_text_that_was_changed_after_the_start() -> None:
     m = at_text()
-    m.append([events.TextPrepared("i1", OTHER)], "p01")
+    m.append([events.TextPrepared("i1", parts_hash(OTHER))], "p01")
     assert breaches(m) == ["text-prepared"]
 
 
-def test_text_counts_as_a_paper_from_its_first_version() -> None:
-    m = meeting()
-    lead = m.state.starts_at - m.now
-    prepare(prepare(m).wait(3600), OTHER)
-    assert [abs(each - lead) < timedelta(minutes=1) for each in paper_leads(m.state)] == [True]
-    assert paper_leads(prepare(m, ()).state) == []
+def test_log_has_no_words_until_they_are_presented() -> None:
+    m = prepare(prepare(meeting(), OTHER)).gather().open().roll_call().to_items().item("i1")
+    assert not any("cày ải" in entry.body for entry in m.entries)
+    m.give("p03", "present-text", item="i1", person="p04")
+    assert "18 ha" in m.entries[-1].body
+    assert not any("20 ha" in entry.body for entry in m.entries)
+
+
+@pytest.mark.parametrize("stored", [OTHER, ()], ids=["changed", "lost"])
+def test_only_the_words_with_the_logged_hash_are_entered(stored: tuple[Part, ...]) -> None:
+    m = at_text()
+    m.texts["i1"] = stored
+    assert m.refused("p03", "present-text", item="i1", person="p04").code == "item_text_lost"
+
+
+def test_replay_finds_other_words_than_were_shown() -> None:
+    m = at_text()
+    m.append([events.TextPresented("i1", "p04", OTHER)], "p03", "command-forged")
+    assert breaches(m) == ["text-presented"]
+
+
+@pytest.mark.parametrize(("last", "timely"), [(REPORT, 1), (OTHER, 0)], ids=["same", "replaced"])
+def test_text_counts_as_a_paper_from_its_current_version(
+    last: tuple[Part, ...], timely: int
+) -> None:
+    m = Meeting(convened(items=AGENDA[:1]), notice=timedelta(days=3))
+    gathering_at = m.now
+    m.now = m.state.convened_at
+    prepare(m)
+    m.now = gathering_at
+    prepare(m, last).gather().open().roll_call().to_items().item("i1")
+    m.give("p01", "finish-item", item="i1").give("p01", "conclude", text="Nhất trí.")
+    m.give("p03", "claim-score", points=full_marks(m))
+    (line,) = (line for line in m.state.work.score.lines if line.key == "papers")
+    assert (line.part, line.whole) == (timely, 1)
+    assert faults(m.entries) == []
+
+
+def test_removed_text_is_no_paper() -> None:
+    assert paper_leads(prepare(prepare(meeting()), ()).state) == []
 
 
 def test_review_lists_a_shown_text_until_it_is_entered() -> None:

@@ -15,6 +15,7 @@ from server.store.tables.federation import RevocationRow, revocation
 
 NOW = datetime(2027, 3, 1, tzinfo=UTC)
 DETAIL = {"number": "1", "what": "papers", "peer": "a", "cell": "c", "body": "", "officers": "{}"}
+DETAIL |= {"session": "s", "hash": "h"}
 
 
 def test_revocations_shared_with_peer_exclude_those_held_for_other_peers(database: Database):

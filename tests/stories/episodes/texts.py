@@ -8,6 +8,7 @@ from tests.stories.writer import SECRETARY
 
 # What becomes of a text, with its weight.
 FATES = {"presented": 4, "renamed": 1, "struck": 1, "forgotten": 1}
+PASTED_BY_MISTAKE = "Nhớ mua hai cân muối."
 
 
 def add_texts(story: Story) -> None:
@@ -21,6 +22,10 @@ def add_texts(story: Story) -> None:
         lines = _lines(random, f"{len(story.sittings)}{number}")
         story.texts += 1
         story.acts.insert(0, Act(sent_at, "", "prepare-text", {"item": item, "lines": lines}))
+        if number == 1:  # its author first pasted the wrong thing
+            wrong = {"item": item, "lines": [("", PASTED_BY_MISTAKE)]}
+            story.acts.insert(0, Act(sent_at, "", "prepare-text", wrong))
+            story.withdrawn.append(PASTED_BY_MISTAKE)
         starts = (act for act in story.acts if act.name == "start-item")
         start = next((act for act in starts if act.body["item"] == item), None)
         fate = random.choices(list(FATES), list(FATES.values()))[0] if start else "forgotten"

@@ -79,13 +79,6 @@ def delete_comments(conn: Connection, session_id: str, **key: str) -> None:
     conn.execute(delete(draft_comment).filter_by(session_id=session_id, **key))
 
 
-def cell_sessions(conn: Connection, cell_id: str) -> Sequence[SessionRow]:
-    """Returns a cell's sessions by start time, including drafts but not rehearsals."""
-    stages = ("draft", *map(str, Stage))
-    query = select(session).where(session.c.cell_id == cell_id, session.c.stage.in_(stages))
-    return fetch_all(conn, SessionRow, query.order_by(session.c.starts_at, session.c.created_at))
-
-
 def ended_sessions(conn: Connection, later: CellSession, limit: int) -> Sequence[SessionRow]:
     """Returns the ended sessions of the same cell as `later`, newest first."""
     query = select(session).where(

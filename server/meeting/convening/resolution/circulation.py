@@ -1,7 +1,7 @@
-"""Moves draft resolutions and the texts of items from their database rows into the session log.
+"""Moves draft resolutions from their database rows into the session log, and logs items' texts.
 
-Until the convening a row holds each, with member ids. From then on only the log does, with
-pseudonyms.
+Until the convening a row holds each draft, with member ids. From then on only the log does, with
+pseudonyms. An item's text stays in its row, and the log gets its hash.
 """
 
 from collections.abc import Mapping
@@ -17,6 +17,7 @@ from server.session.law.drafts import circulate
 from server.session.law.item_texts import prepare_text
 from server.session.log.events import LoggedEvent
 from server.session.log.fold import apply
+from server.session.log.item_texts import parts_hash
 from server.session.log.resolution import ResolutionText
 from server.session.log.state import State
 from server.store.database import Connection
@@ -37,10 +38,6 @@ def logged_texts(state: State) -> dict[str, ResolutionText]:
     """Returns each agenda item's current draft resolution from the log, with member ids."""
     standing = ((item, draft) for item, draft in state.drafts.items() if not draft.withdrawn)
     return {item: with_persons(draft.current.text, member_ids(state)) for item, draft in standing}
-
-
-def logged_item_texts(state: State) -> dict[str, item_texts.Parts]:
-    return {item: text.parts for item, text in state.texts.items()}
 
 
 def circulated(state: State, actor: str, item_id: str, text: ResolutionText | None) -> Events:
@@ -67,19 +64,18 @@ def first_versions(prepared: Preparation, actor: str, state: State) -> Events:
         event
         for item in prepared.items
         if item.id in prepared.texts
-        for event in prepare_text(state, actor, item.id, prepared.texts[item.id])
+        for event in prepare_text(state, actor, item.id, parts_hash(prepared.texts[item.id]))
     ]
     return [*versions, *carried_amendments(state), *texts]
 
 
 def drop_circulated_rows(conn: Connection, prepared: Preparation) -> None:
-    """Deletes draft resolutions and items' texts from their tables once the session log holds them.
+    """Deletes draft resolutions from their table once the session log holds them.
 
-    Raises Conflict if they were edited during the convening.
+    Raises Conflict if they or the items' texts were edited during the convening.
     """
     if drafts.texts(conn, prepared.session.id) != prepared.drafts:
         raise Conflict("cannot_convene", why=say("convening.draft_saved_meanwhile"))
     if item_texts.texts(conn, prepared.session.id) != prepared.texts:
         raise Conflict("cannot_convene", why=say("convening.text_saved_meanwhile"))
     drafts.put_texts(conn, prepared.session.id, {})
-    item_texts.put_texts(conn, prepared.session.id, {})

@@ -12,6 +12,7 @@ from server.archive.fixity import SessionFixityCheck
 from server.base.errors import BadInput, Conflict
 from server.documents.reports.bundle import LOG, log_as_jsonl
 from server.meeting.convening import api
+from server.meeting.convening.queries import item_texts
 from server.notebook.notices.jobs import update_files
 from server.ops.recovery.queries import put_session
 from server.ops.recovery.revocations import reapply
@@ -181,6 +182,34 @@ async def test_paper_withdrawn_after_the_backup_is_withdrawn_again(large: Groupe
     log = log_as_jsonl(await database.read(events.entries_after, opened, 0))
     dossier = DossierSource(large.desk.services, None, {LOG: log}, EVENING)
     assert await dossier._attachment({"id": paper.id}) == {"reason": "lost"}
+
+
+async def test_leaders_text_replaces_its_copies_but_not_a_groups_own(large: GroupedCell) -> None:
+    async def save(session: str, words: str) -> None:
+        item = (await large.at(session, "GET")).items[0].id
+        body = {"parts": [{"id": "a", "kind": "paragraph", "text": words}]}
+        await large.desk(
+            "PUT", SESSION + "/texts/{item_id}", body, session_id=session, item_id=item
+        )
+
+    async def stored(*sessions: str) -> list[list[str]]:
+        rows = [await large.desk.services.database.read(item_texts.texts, one) for one in sessions]
+        return [[parts[0].text for parts in texts.values()] for texts in rows]
+
+    draft = await large.round_draft()
+    await save(draft.id, "Dán nhầm.")
+    one, two, three = await large.convene(draft.id)
+    await large.at(three, "POST", "/cancel", WHY)
+    await save(one, "Đã sửa.")
+    assert await stored(one, two, three) == [["Đã sửa."], ["Đã sửa."], []]
+    large.become(5)
+    again = await large.choose_time(three, 5)
+    large.become(4)
+    await save(two, "Của tổ 2.")
+    assert await stored(one, again) == [["Đã sửa."], ["Đã sửa."]]
+    large.become(0)
+    await save(one, "Sửa lần nữa.")
+    assert await stored(two, again) == [["Của tổ 2."], ["Sửa lần nữa."]]
 
 
 async def test_last_group_gets_the_draft_as_last_circulated(large: GroupedCell) -> None:

@@ -13,10 +13,6 @@ export const plannedRoles = ({ chair_name, minute_taker_name }: SessionDetail): 
     .filter(Boolean)
     .join(' ');
 
-/** A state secret has no text, and a resolution has its draft instead. */
-export const takesText = ({ contents, decision }: SessionDetail['items'][number]): boolean =>
-  !contents?.includes('state_secret') && decision !== 'resolution';
-
 export const itemPlan = ({
   minutes,
   presenter_name: name,

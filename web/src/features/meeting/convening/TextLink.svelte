@@ -3,8 +3,6 @@
   import type { SessionDetail } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { convene } from '$texts/vi/convene';
-  import { takesText } from '$features/session/planned';
-  import { isOver } from '$features/session/sessions';
 
   let { session, item }: { session: SessionDetail; item: string } = $props();
   const t = texts(convene);
@@ -12,7 +10,7 @@
   const written = $derived(!!session.items_with_text?.includes(item));
 </script>
 
-{#if stored && (written || (takesText(stored) && !isOver(session)))}
+{#if stored && (written || session.items_taking_text?.includes(item))}
   <a class={{ written }} href="/phien/{session.id}/noi-dung/{item}">
     {t(written ? 'draft.item.text' : 'draft.item.write')}
     <span class="sr">({t('draft.item', { number: stored.number })})</span>

@@ -18,7 +18,7 @@
   import { stages } from '$texts/vi/stages';
   import { vote } from '$texts/vi/vote';
   import Withdrawn from '$features/documents/papers/Withdrawn.svelte';
-  import { itemPlan, plannedRoles, takesText } from '$features/session/planned';
+  import { itemPlan, plannedRoles } from '$features/session/planned';
   import { entryPath, isOver, memberStep } from '$features/session/sessions';
   import { loadSoundAhead, loadStageAhead } from '../room/ahead';
   import DeviceKeys from './DeviceKeys.svelte';
@@ -53,7 +53,9 @@
     session?.items.filter(
       (item) =>
         session.items_with_text?.includes(item.id) ||
-        (takesText(item) && item.presenter_id && item.presenter_id === self.me?.member_id),
+        (session.items_taking_text?.includes(item.id) &&
+          item.presenter_id &&
+          item.presenter_id === self.me?.member_id),
     ) ?? [],
   );
   const trouble = $derived(detail.error || view.outage || listed.outage);
