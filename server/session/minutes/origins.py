@@ -70,7 +70,11 @@ class TypedText:
 
     def cited(self) -> str:
         """Returns the text and its origin, for a paragraph or a table cell of its own."""
-        return f"“{self.raw}”{_label(self)}" if _needs_quotes(self) else self.raw
+        return "".join(self.cited_parts())
+
+    def cited_parts(self) -> tuple[str, str]:
+        """Returns the two parts of `cited`, for a paragraph that sets the origin apart."""
+        return (f"“{self.raw}”", _label(self)) if _needs_quotes(self) else (self.raw, "")
 
 
 def cite(code: str, /, **params: object) -> str:

@@ -15,8 +15,8 @@ from server.session.minutes.course_facts import CourseFacts
 from server.session.minutes.current import sittings, summons, work
 from server.session.minutes.current.annex import annex_blocks
 from server.session.minutes.current.attendance import attendance_paragraphs, manner_held
-from server.session.minutes.current.proceedings import Proceedings, conclusion_sentence
-from server.session.minutes.current.quotations import Continuation, quotation
+from server.session.minutes.current.proceedings import Proceedings, conclusion_paragraph
+from server.session.minutes.current.quotations import Continuation
 from server.session.minutes.current.sentences import (
     Circumstance,
     circumstance,
@@ -171,7 +171,7 @@ def _body_blocks(record: SessionRecord) -> Iterator[Block]:
 def _conclusions(record: SessionRecord, course: CourseFacts) -> Iterator[Paragraph]:
     yield from map(paragraph, _decision_sentences(record))
     if record.state.conclusion:
-        yield quotation(conclusion_sentence(record.state.conclusion))
+        yield conclusion_paragraph(record.state.conclusion)
     yield from map(paragraph, _work_sentences(record, course))
 
 

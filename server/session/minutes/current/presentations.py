@@ -6,7 +6,7 @@ from server.base.texts import say, wording_before
 from server.session.log.item_texts import Presentation
 from server.session.log.resolution import Part, labels
 from server.session.log.state import Item, State
-from server.session.minutes.current.quotations import Continuation, quotation
+from server.session.minutes.current.quotations import Continuation, lead_in, quotation
 from server.session.minutes.current.sentences import circumstance, in_quotes, text
 from server.session.minutes.document import Block, Run, Table, sentence
 from server.session.minutes.origins import Origin, TypedText
@@ -26,10 +26,10 @@ def _presented_blocks(state: State, presentation: Presentation) -> Iterator[Bloc
     match list(_lines_and_tables(presentation.parts)):
         case [str(line)]:
             words = sentence(TypedText(line, Origin.PREPARED)).brief()
-            yield quotation(text("presented", name=name, text=words))
+            yield quotation("reports.record.presented", words, name=name)
         case pieces:
             origin = say(f"reports.origin.{Origin.PREPARED}")
-            yield quotation(text("presented_below", name=name, origin=origin), leads_in=True)
+            yield lead_in("reports.record.presented_below", name=name, origin=origin)
             for piece in _with_ends_marked(pieces):
                 yield Continuation((Run(piece),)) if isinstance(piece, str) else piece
 

@@ -16,7 +16,7 @@ from server.session.minutes.course_facts import course_facts
 from server.session.minutes.current import slips, work
 from server.session.minutes.current.attendance import roll_sentences
 from server.session.minutes.current.presentations import presenter_blocks, shown_paper_blocks
-from server.session.minutes.current.quotations import quotation
+from server.session.minutes.current.quotations import followed_by, quotation
 from server.session.minutes.current.sentences import (
     capital,
     circumstance,
@@ -29,7 +29,15 @@ from server.session.minutes.current.sentences import (
     time_in,
 )
 from server.session.minutes.current.votes import held_votes, vote_blocks
-from server.session.minutes.document import Block, Heading, paragraph, plain, sentence, time_vi
+from server.session.minutes.document import (
+    Block,
+    Heading,
+    Paragraph,
+    paragraph,
+    plain,
+    sentence,
+    time_vi,
+)
 from server.session.minutes.origins import Origin, said_by_chair
 from server.session.minutes.phrases import quoted
 from server.session.record.opinions import unnoted_speakers
@@ -105,7 +113,7 @@ class Proceedings:
                     blocks.append(paragraph(self._return_sentence(section.first)))
             blocks += self._content(section)
             if section.has_conclusion and section is not own_sections[-1]:
-                blocks.append(quotation(conclusion_sentence(item.conclusion)))
+                blocks.append(conclusion_paragraph(item.conclusion))
         is_concluded_last = bool(own_sections) and own_sections[-1].has_conclusion
         blocks += self._outcome(item, is_concluded_last)
         if own_sections:
@@ -183,11 +191,11 @@ class Proceedings:
             return
         # Before wording 6, the legend named this source once for all notes.
         stated_origins = (Origin.NOTED_BY_SECRETARY,) if wording_before(6) else ()
-        words = work.note_sentence(self.state, note, *stated_origins)
+        block = work.note_paragraph(self.state, note, *stated_origins)
         section = sections[-1]
         if note.item and note.item != section.first.item:
             label = self.state.items[note.item].label
-            words = joined(words, text("noted_at", label=label, time=time_vi(note.at)))
+            block = followed_by(block, text("noted_at", label=label, time=time_vi(note.at)))
             item_sections = [other for other in sections if other.first.item == note.item]
             section = (_without_slips(item_sections) or sections)[-1]
         content = section.content
@@ -195,9 +203,9 @@ class Proceedings:
         if speaker in content and note.kind not in ("task", "conclusion", "reserved"):
             # The note takes the place of its speaker's last turn.
             last_turn = len(content) - 1 - content[::-1].index(speaker)
-            content[last_turn] = quotation(words)
+            content[last_turn] = block
         else:
-            content.append(quotation(words))
+            content.append(block)
 
     def _procedure(self, step: Step) -> Iterator[Block | _Turn]:
         record = self.record
@@ -286,7 +294,7 @@ class Proceedings:
                     yield circumstance(text("scored_here"))
             case events.PetitionMade(key):
                 petitions = (petition for petition in self.course.petitions if petition.id == key)
-                yield from map(quotation, map(work.petition_sentence, petitions))
+                yield from map(work.petition_paragraph, petitions)
             case _:
                 pass
 
@@ -321,7 +329,7 @@ class Proceedings:
             if is_unput and not is_kept_from_callers(self.state, item.line.id):
                 yield paragraph(text("not_put", text=in_quotes(motion.text)))
         if concluded:
-            yield quotation(conclusion_sentence(item.conclusion))
+            yield conclusion_paragraph(item.conclusion)
         if unfinished := unfinished_sentence(self.record, item):
             yield paragraph(unfinished)
 
@@ -339,8 +347,9 @@ def _writer(step: Step) -> str:
     return text("by_chair" if step.actor == step.chair else "by_secretary")
 
 
-def conclusion_sentence(words: str) -> str:
-    return text("conclusion", text=sentence(said_by_chair(words)).unlabelled(Origin.SAID_BY_CHAIR))
+def conclusion_paragraph(words: str) -> Paragraph:
+    conclusion = sentence(said_by_chair(words)).unlabelled(Origin.SAID_BY_CHAIR)
+    return quotation("reports.record.conclusion", conclusion)
 
 
 def unfinished_sentence(record: SessionRecord, item: Item) -> str:

@@ -1,13 +1,12 @@
 """Paragraphs of the minutes that quote somebody's words, and name their source."""
 
-import re
-from dataclasses import dataclass
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
 
-from server.base.texts import wording_before
+from server.base.texts import fill, template, wording_before
+from server.session.minutes.current.sentences import joined
 from server.session.minutes.document import Paragraph, Run, paragraph
-
-# The source stands in brackets, before the colon that introduces the first quotation mark.
-_SOURCE = re.compile(r"([^“]* )(\([^()“]*\):)( “.*|)", re.DOTALL)
+from server.session.minutes.origins import TypedText, cite
 
 
 @dataclass(frozen=True, slots=True)
@@ -20,12 +19,28 @@ class Continuation(Quotation):
     """A further paragraph of the quotation before it."""
 
 
-def quotation(words: str, *, leads_in: bool = False) -> Paragraph:
-    """Returns the paragraph of a sentence that quotes typed words, with their source in italics."""
+def quotation(code: str, words: TypedText, **params: object) -> Paragraph:
+    """Quotes typed words at a sentence's `: {text}`, with their source in italics."""
     if wording_before(6):
-        return paragraph(words)
-    if (found := _SOURCE.fullmatch(words)) is None:
-        return Quotation((Run(words),), leads_in)
-    lead, source, quoted_words = found.groups()
-    runs = (Run(lead), Run(source, italic=True), Run(quoted_words))
-    return Quotation(tuple(run for run in runs if run.text), leads_in)
+        return paragraph(cite(code, text=words, **params))
+    quoted_words, label = words.cited_parts()
+    lead, _, ending = template(code).partition(": {text}")
+    introduction = _introduction(f"{lead}{label}:", params)
+    return Quotation((*introduction, Run(f" {quoted_words}{fill(ending, params)}")))
+
+
+def lead_in(code: str, **params: object) -> Paragraph:
+    """Returns the sentence that introduces a quotation of several paragraphs."""
+    return Quotation(_introduction(template(code), params), leads_in=True)
+
+
+def followed_by(block: Paragraph, words: str) -> Paragraph:
+    *runs, last_run = block.runs
+    return replace(block, runs=(*runs, Run(joined(last_run.text, words))))
+
+
+def _introduction(wording: str, params: Mapping[str, object]) -> tuple[Run, ...]:
+    """Splits off the source before any name is filled in, since a name may have brackets too."""
+    lead, bracket, source = wording.partition("(")
+    runs = (Run(fill(lead, params)), Run(fill(bracket + source, params), italic=True))
+    return tuple(run for run in runs if run.text)

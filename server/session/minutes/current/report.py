@@ -12,7 +12,7 @@ from server.session.minutes.current import annex, attendance, sittings, slips, s
 from server.session.minutes.current.calls import call_sentences
 from server.session.minutes.current.guests import departure_sentences, guest_sentences
 from server.session.minutes.current.minutes import is_changed_after_approval
-from server.session.minutes.current.proceedings import conclusion_sentence, unfinished_sentence
+from server.session.minutes.current.proceedings import conclusion_paragraph, unfinished_sentence
 from server.session.minutes.current.sentences import (
     capital,
     comrades,
@@ -30,6 +30,7 @@ from server.session.minutes.document import (
     Signature,
     paragraph,
     place_date,
+    plain,
     superior_of,
 )
 from server.session.minutes.facts import SessionFacts
@@ -287,7 +288,8 @@ def _opinions(record: SessionRecord) -> Iterator[str]:
     reserved_notes = (note for note in state.notes if note.kind == "reserved")
     opinions = [(note.item, work.marked_note_sentence(state, note)) for note in reserved_notes]
     for vote, vote_details in votes.held_votes(record):
-        opinions += ((vote.motion.item, words) for words in votes.objections_to(vote_details))
+        objections = votes.objections_to(vote_details)
+        opinions += ((vote.motion.item, plain(objection)) for objection in objections)
     for item, words in opinions:
         yield joined(text("at_item", label=state.items[item].label) if item else "", words)
 
@@ -296,12 +298,12 @@ def _tasks(facts: SessionFacts) -> Iterator[Block]:
     state = facts.record.state
     for item in (item for item in state.items.values() if item.conclusion):
         yield paragraph(
-            joined(text("at_item", label=item.label), conclusion_sentence(item.conclusion))
+            joined(text("at_item", label=item.label), plain(conclusion_paragraph(item.conclusion)))
         )
     for note in (note for note in state.notes if note.kind == "conclusion"):
         yield paragraph(work.marked_note_sentence(state, note))
     if state.conclusion:
-        yield paragraph(joined(text("overall"), conclusion_sentence(state.conclusion)))
+        yield paragraph(joined(text("overall"), plain(conclusion_paragraph(state.conclusion))))
     adopted_count = sum(len(draft.tasks) for draft in facts.drafts)
     if adopted_count and state.convened.kind != "group":
         yield paragraph(text("adopted_tasks", count=adopted_count))

@@ -73,7 +73,7 @@ def vote_blocks(record: SessionRecord, vote: Vote, vote_details: VoteFacts) -> I
         yield from _comings_and_goings(record, vote)
     yield from map(paragraph, remarks_on(record, vote, vote_details))
     yield from map(paragraph, _telephone_ballot_sentences(vote_details))
-    yield from map(quotation, objections_to(vote_details))
+    yield from objections_to(vote_details)
 
 
 def _outcome_sentences(record: SessionRecord, vote: Vote) -> Iterator[str]:
@@ -275,9 +275,9 @@ def _count_when_voided(vote_details: VoteFacts) -> Iterator[str]:
         yield say(f"reports.minutes.void_{'closed' if count.closed else 'open'}", **asdict(count))
 
 
-def objections_to(vote_details: VoteFacts) -> Iterator[str]:
+def objections_to(vote_details: VoteFacts) -> Iterator[Paragraph]:
     for name, words in vote_details.objections:
-        yield cite("reports.minutes.objection", name=name, text=sentence(words))
+        yield quotation("reports.minutes.objection", sentence(words), name=name)
 
 
 def result_blocks(facts: SessionFacts) -> Iterator[Block]:

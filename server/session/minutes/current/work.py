@@ -5,9 +5,10 @@ from collections.abc import Iterator
 from server.base.texts import say
 from server.session.log.state import Note, State
 from server.session.minutes.course_facts import PetitionFacts, ReviewFacts, ScoreFacts, TaskFacts
+from server.session.minutes.current.quotations import quotation
 from server.session.minutes.current.sentences import capital, day_text, head, joined, text
 from server.session.minutes.current.unapproved import marked
-from server.session.minutes.document import Block, Table, paragraph, sentence
+from server.session.minutes.document import Block, Paragraph, Table, paragraph, plain, sentence
 from server.session.minutes.facts import SessionFacts, note_text
 from server.session.minutes.origins import Origin
 from server.session.record.sittings import WholeSession, has_only_late_summons
@@ -15,7 +16,7 @@ from server.session.record.unseen_hall import is_hall_unseen
 from voting.score import FRAME, Measure, ScoreLine
 
 
-def note_sentence(state: State, note: Note, *stated: Origin) -> str:
+def note_paragraph(state: State, note: Note, *stated: Origin) -> Paragraph:
     """Words a note. `stated` are the origins that the document explains once for all notes."""
     key = f"note.{note.kind}" if note.person else f"unnamed_note.{note.kind}"
     words = sentence(note_text(state, note)).unlabelled(*stated)
@@ -23,16 +24,17 @@ def note_sentence(state: State, note: Note, *stated: Origin) -> str:
     member = state.member(note.person or "")
     if member and not member.attended:
         name = text("not_attending", name=name)
-    return text(key, name=name, text=words)
+    return quotation(f"reports.record.{key}", words, name=name)
 
 
 def marked_note_sentence(state: State, note: Note) -> str:
-    return marked(note_sentence(state, note), state, lambda then: note in then.notes)
+    words = plain(note_paragraph(state, note))
+    return marked(words, state, lambda then: note in then.notes)
 
 
-def petition_sentence(petition: PetitionFacts) -> str:
+def petition_paragraph(petition: PetitionFacts) -> Paragraph:
     key = "petition_of" if petition.name else "petition"
-    return text(key, name=petition.name, text=sentence(petition.text))
+    return quotation(f"reports.record.{key}", sentence(petition.text), name=petition.name)
 
 
 def petition_sentences(facts: SessionFacts) -> Iterator[str]:
@@ -40,7 +42,7 @@ def petition_sentences(facts: SessionFacts) -> Iterator[str]:
 
 
 def _marked_petition(state: State, petition: PetitionFacts) -> str:
-    words = petition_sentence(petition)
+    words = plain(petition_paragraph(petition))
     return marked(words, state, lambda then: then.work.petitions.get(petition.id))
 
 

@@ -47,9 +47,15 @@ def test_presented_text_is_in_the_minutes_and_not_in_the_report(parts, passage):
     assert parts[0].text not in report
 
 
-def test_source_is_in_italics():
-    m = presented(LINE).give("p01", "abandon", reason="Mưa")
-    assert "<em>(soạn trước):</em>" in render_html(minutes_document(facts_of(m))).decode()
+@pytest.mark.parametrize("parts", [LINE, REPORT], ids=["line", "list"])
+@pytest.mark.parametrize("name", ["Lò Văn An", "Lò Văn An (B)", "Lò Văn “An”", "An (B): “Ba”"])
+def test_only_the_source_is_in_italics(name, parts):
+    first = convened()
+    roster = tuple(replace(one, name=name) if one.id == "p04" else one for one in first.roster)
+    m = at_first_item(prepare(Meeting(replace(first, roster=roster)), parts))
+    m.give("p03", "present-text", item="i1", person="p04").give("p01", "abandon", reason="Mưa")
+    page = render_html(minutes_document(facts_of(m))).decode()
+    assert f"Đồng chí {name} trình bày <em>(soạn trước):</em>" in page
 
 
 def test_presenter_who_had_the_floor_is_not_called_unnoted():
