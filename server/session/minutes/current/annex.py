@@ -73,7 +73,8 @@ def annex_blocks(facts: SessionFacts, body: Sequence[Block]) -> Iterator[Block]:
     number = cited_number("minutes", facts.numbers)
     subtitle = text("annex.of", number=number, day=f"{record.day:%d/%m/%Y}")
     yield Heading(text("annex.title"), subtitle, centred=True)
-    times: list[Block] = [] if wording_before(6) else list(map(paragraph, time_sentences(record)))
+    timed_sentences = () if wording_before(6) else time_sentences(record, body)
+    times: list[Block] = list(map(paragraph, timed_sentences))
     parts: dict[str, list[Block]] = {
         "attendance": list(attendance_list(facts)),
         "times": times,

@@ -1,6 +1,6 @@
 """The annex's part on clock times, which the body of the minutes leaves out from wording 6 on."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from server.base.texts import without_clock
 from server.session.log import events
@@ -9,16 +9,16 @@ from server.session.minutes.current.guests import guest_sentences
 from server.session.minutes.current.proceedings import Proceedings
 from server.session.minutes.current.quotations import Quotation
 from server.session.minutes.current.sentences import joined, text, time_in
-from server.session.minutes.document import Heading, Paragraph, plain
+from server.session.minutes.document import Block, Heading, Paragraph, plain
 from server.session.record.record import SessionRecord
 
 
-def time_sentences(record: SessionRecord) -> Iterator[str]:
+def time_sentences(record: SessionRecord, body: Sequence[Block]) -> Iterator[str]:
     """Yields each sentence that the body states without its time, with the time."""
     with without_clock():
         untimed = set(_framing_sentences(record))
     yield from (words for words in _framing_sentences(record) if words not in untimed)
-    yield from _proceedings_sentences(record)
+    yield from _proceedings_sentences(record, set(body))
     yield from _late_note_sentences(record)
 
 
@@ -32,26 +32,24 @@ def _framing_sentences(record: SessionRecord) -> Iterator[str]:
     yield from attendance.circumstance_sentences(record)
 
 
-def _proceedings_sentences(record: SessionRecord) -> Iterator[str]:
+def _proceedings_sentences(record: SessionRecord, stated: set[Block]) -> Iterator[str]:
     """Yields a paragraph for each item, and for the steps before and between the items."""
     proceedings = Proceedings(record)
-    with without_clock():
-        untimed_blocks = list(proceedings.blocks())
     labels = (item.label for item in record.state.items.values())
     paragraphs: list[list[str]] = [[]]
-    for block, untimed_block in zip(proceedings.blocks(), untimed_blocks, strict=True):
+    for block in proceedings.blocks():
         if isinstance(block, Heading):
             start = text("annex.item_begun", label=next(labels), time=block.note.strip("()"))
             paragraphs.append([start] if block.note else [])
         elif block == proceedings.between_items:
             paragraphs.append([])
-        elif isinstance(block, Paragraph) and _is_timed_step(block, untimed_block):
+        elif isinstance(block, Paragraph) and _is_timed_step(block, stated):
             paragraphs[-1].append(plain(block))
     return (joined(*sentences) for sentences in paragraphs if sentences)
 
 
-def _is_timed_step(block: Paragraph, untimed_block: object) -> bool:
-    return block != untimed_block and not isinstance(block, Quotation)
+def _is_timed_step(block: Paragraph, stated: set[Block]) -> bool:
+    return block not in stated and not isinstance(block, Quotation)
 
 
 def _late_note_sentences(record: SessionRecord) -> Iterator[str]:
