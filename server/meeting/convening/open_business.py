@@ -44,11 +44,21 @@ class OpenItem:
 def open_business(conn: Connection, cell_id: str, starts_at: datetime) -> list[OpenItem]:
     """Returns the unfinished items and unanswered petitions for a session at that time."""
     sessions = store.cell_sessions(conn, cell_id)
+    return left_open(conn, cell_id, sessions, petition_items(conn, cell_id, sessions), starts_at)
+
+
+def left_open(
+    conn: Connection,
+    cell_id: str,
+    sessions: Sequence[SessionRow],
+    petitions: Sequence[OpenItem],
+    starts_at: datetime,
+) -> list[OpenItem]:
+    """Like `open_business`, for a caller that has read the sessions and `petition_items`."""
     earlier_sessions = since_last_regular(sessions, starts_at)
     session_ids = [row.id for row in earlier_sessions]
     interruptions = log_entries(conn, cell_id, _INTERRUPTIONS, session_ids)
     interrupted_ids = {entry.session_id for entry in interruptions}
-    petitions = petition_items(conn, cell_id, sessions)
     business: list[OpenItem] = []
     for session in earlier_sessions:
         agenda = store.agenda(conn, session.id)

@@ -1,7 +1,7 @@
 """HTTP handler that creates a month's draft session by copying the last session."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import datetime
 
 from server.base.errors import BadInput, Conflict
@@ -17,7 +17,7 @@ from server.meeting.convening.open_business import (
     OpenItem,
     copy_id,
     find_on_agenda,
-    open_business,
+    left_open,
     petition_items,
 )
 from server.meeting.convening.preparation import vietnamese_day
@@ -33,6 +33,7 @@ from server.notebook.checklist.models import PrepareMonthBody
 from server.notebook.checklist.next_agenda import is_formality, next_agenda
 from server.notebook.checklist.queries import lock_cell
 from server.session.log.resolution import ResolutionText
+from server.session.log.state import State
 from server.store.accounts import people
 from server.store.accounts.rulings import rules_of_cell
 from server.store.database import Connection
@@ -41,14 +42,25 @@ from server.store.tables.meeting import AgendaItemRow, DocumentRow, SessionRow
 from voting.ruleset import RuleSet
 
 
+@dataclass(frozen=True, slots=True)
+class _Plan:
+    """A draft session, and the rows of earlier sessions that it copies."""
+
+    body: SessionBody
+    originals: Sequence[AgendaItemRow]  # of the items in `body`
+    unheard_items: Sequence[AgendaItemRow]  # the originals whose texts are kept
+    documents: Sequence[DocumentRow]
+    resumed_session: SessionRow | None = None
+
+
 async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
     """Creates the month's draft session from the last session, or returns the existing draft."""
-    services = call.services
+    read = call.services.database.read
     cell_id = call.path["cell_id"]
     starts_at = call.body.starts_at
     if starts_at <= call.now or starts_at.year not in YEARS:
         raise BadInput("bad_start")
-    sessions = await services.database.read(store.cell_sessions, cell_id)
+    sessions = await read(store.cell_sessions, cell_id)
     month = await month_to_prepare(call, sessions, starts_at)
     unfinished_session = schedule.broken_off(sessions, month)
     model = unfinished_session or schedule.last_regular(sessions)
@@ -57,28 +69,76 @@ async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
         if (draft := schedule.monthly_session(sessions, month)) and draft.stage == "draft":
             return await session_detail(call, draft.id, None)
         raise Conflict("month_no_model")
-    read = services.database.read
-    is_resumed = unfinished_session is not None
     rules = await read(rules_of_cell, cell_id, vietnamese_day(starts_at))
-    if is_resumed:
-        originals = await _resumed_items(call, model, rules)
-        documents = await read(_sitting_papers, model, originals)
-        unheard_items = originals
+    if unfinished_session:
+        state = await call.services.session.state(model.id)
+        plan = await read(_plan_next_sitting, model, state, starts_at, month, rules)
     else:
-        business = await read(open_business, cell_id, starts_at)
-        originals = await read(_monthly_items, model, sessions, business, month, rules)
-        documents = await read(_open_papers, business, originals)
+        plan = await read(_plan_new_month, model, sessions, starts_at, month, rules)
+    draft_id = await _create_draft(call, plan, sessions, month, rules)
+    return await session_detail(call, draft_id, None)
+
+
+def _plan_next_sitting(
+    conn: Connection,
+    model: SessionRow,
+    state: State,
+    starts_at: datetime,
+    month: int,
+    rules: RuleSet,
+) -> _Plan:
+    remaining_rows = remaining_agenda(state, store.agenda(conn, model.id))
+    originals = [row for row in remaining_rows if _is_usable(row, model, rules)]
+    if model.opened_at and not originals:
+        originals = [closing_row(state)]
+    return _Plan(
+        body=_draft_body(model, starts_at, month, originals, is_resumed=True),
+        originals=originals,
+        unheard_items=originals,
+        documents=_sitting_papers(conn, model, originals),
+        resumed_session=model,
+    )
+
+
+def _plan_new_month(
+    conn: Connection,
+    model: SessionRow,
+    sessions: Sequence[SessionRow],
+    starts_at: datetime,
+    month: int,
+    rules: RuleSet,
+) -> _Plan:
+    petitions = petition_items(conn, model.cell_id, sessions)
+    business = left_open(conn, model.cell_id, sessions, petitions, starts_at)
+    agenda = store.agenda(conn, model.id)
+    # A petition's item comes back only as open business, and so ends with the answer.
+    petition_ids = find_on_agenda(petitions, model, agenda)
+    agenda = [row for row in agenda if row.id not in petition_ids]
+    rows = next_agenda(model, agenda, business, month)
+    originals = [row for row in rows if _is_usable(row, model, rules)]
+    return _Plan(
+        body=_draft_body(model, starts_at, month, originals, is_resumed=False),
+        originals=originals,
         # An item whose month was advanced needs a new text, and is only offered the old one.
-        unheard_items = [item.row for item in business if item.row in originals]
-    texts = await _resolution_texts(call, sessions, originals, month)
-    item_bodies = [AgendaItemBody.from_row(row, id=None) for row in originals]
-    body = _draft_body(model, starts_at, month, item_bodies, is_resumed=is_resumed)
+        unheard_items=[item.row for item in business if item.row in originals],
+        documents=_open_papers(conn, business, originals),
+    )
+
+
+async def _create_draft(
+    call: Call, plan: _Plan, sessions: Sequence[SessionRow], month: int, rules: RuleSet
+) -> str:
+    """Returns the id of the new draft, or of the one that the month already has."""
+    services = call.services
+    cell_id = call.path["cell_id"]
+    resumed = plan.resumed_session
+    texts = await _resolution_texts(call, sessions, plan.originals, month)
     session_id = services.new_id()
-    new_ids = {(row.session_id, row.id): copy_id(session_id, row) for row in originals}
+    new_ids = {(row.session_id, row.id): copy_id(session_id, row) for row in plan.originals}
     kept_texts = {}
-    for row in unheard_items:
+    for row in plan.unheard_items:
         state = await services.session.state(row.session_id)
-        parts = await read(item_texts.logged_text, state, row.id)
+        parts = await services.database.read(item_texts.logged_text, state, row.id)
         kept_texts[new_ids[row.session_id, row.id]] = parts
 
     def create(conn: Connection, document_ids: Mapping[str, str]) -> str:
@@ -89,54 +149,32 @@ async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
                 raise Conflict("month_convened", month=month_vi(month_of(month)))
             return existing_session.id
         item_ids = iter(new_ids.values())
-        items = validate_items(body, (), rules, lambda: next(item_ids))
-        values = validate_session(body) | {"id": session_id, "cell_id": cell_id, "stage": "draft"}
-        values["first_sitting_id"] = first_sitting_id(model) if is_resumed else None
+        items = validate_items(plan.body, (), rules, lambda: next(item_ids))
+        values = validate_session(plan.body)
+        values |= {"id": session_id, "cell_id": cell_id, "stage": "draft"}
+        values["first_sitting_id"] = first_sitting_id(resumed) if resumed else None
         store.create_session(conn, values | {"participants": [], "created_at": call.now})
         store.put_agenda(conn, session_id, items)
         item_texts.add_texts(conn, session_id, kept_texts)
-        for row in documents:
+        for row in plan.documents:
             item_id = new_ids.get((row.session_id, row.item_id or ""))
             copy = replace(row, id=document_ids[row.id], session_id=session_id, item_id=item_id)
             store.create_document(conn, copy)
-        if is_resumed:
+        if resumed:
             model_texts = {item_id: text for (_, item_id), text in texts.items()}
             model_ids = {item_id: new_id for (_, item_id), new_id in new_ids.items()}
-            copy_drafts(conn, model.id, session_id, model_texts, model_ids)
+            copy_drafts(conn, resumed.id, session_id, model_texts, model_ids)
         else:
             drafts.put_texts(conn, session_id, {new_ids[key]: texts[key] for key in texts})
         call.actor.audit(conn, "session.create", values["title"])
         return session_id
 
-    async with copied_files(call, documents, 1) as (document_ids,):
+    async with copied_files(call, plan.documents, 1) as (document_ids,):
         draft_id = await services.database.write(create, document_ids)
     if draft_id != session_id:
         for unused_id in document_ids.values():
             await delete_blobs(services, unused_id)
-    return await session_detail(call, draft_id, None)
-
-
-async def _resumed_items(call: Call, model: SessionRow, rules: RuleSet) -> list[AgendaItemRow]:
-    state = await call.services.session.state(model.id)
-    agenda = await call.services.database.read(store.agenda, model.id)
-    rows = [row for row in remaining_agenda(state, agenda) if _is_usable(row, model, rules)]
-    return [closing_row(state)] if model.opened_at and not rows else rows
-
-
-def _monthly_items(
-    conn: Connection,
-    model: SessionRow,
-    sessions: Sequence[SessionRow],
-    business: Sequence[OpenItem],
-    month: int,
-    rules: RuleSet,
-) -> list[AgendaItemRow]:
-    agenda = store.agenda(conn, model.id)
-    # A petition's item comes back only as open business, and so ends with the answer.
-    petitions = find_on_agenda(petition_items(conn, model.cell_id, sessions), model, agenda)
-    agenda = [row for row in agenda if row.id not in petitions]
-    rows = next_agenda(model, agenda, business, month)
-    return [row for row in rows if _is_usable(row, model, rules)]
+    return draft_id
 
 
 def _is_usable(item: AgendaItemRow, model: SessionRow, rules: RuleSet) -> bool:
@@ -170,7 +208,7 @@ def _draft_body(
     model: SessionRow,
     starts_at: datetime,
     month: int,
-    items: list[AgendaItemBody],
+    originals: Sequence[AgendaItemRow],
     *,
     is_resumed: bool,
 ) -> SessionBody:
@@ -186,7 +224,7 @@ def _draft_body(
         kind=model.kind if is_resumed else "monthly",
         chair_id=model.chair_id if is_resumed else None,
         minute_taker_id=model.minute_taker_id,
-        items=items,
+        items=[AgendaItemBody.from_row(row, id=None) for row in originals],
     )
 
 
