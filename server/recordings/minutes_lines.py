@@ -78,7 +78,7 @@ class _Linker:
         self._timeline = timeline
         self._clock = RecordingClock(timeline.start_ms, timeline.end_ms)
         self._speech = speech_by_microphone(timeline)
-        self._turns = session_turns(state, timeline)
+        self._turns = session_turns(state, self._speech, timeline.end_ms)
         self._links: list[_Link] = []
 
     def line(self, entry: _Entry) -> MinutesLine:

@@ -6,7 +6,7 @@ need no speech model. Times are epoch milliseconds.
 
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 from itertools import pairwise
@@ -38,9 +38,11 @@ class SpokenTurn:
         return self.end_ms - self.start_ms
 
 
-def session_turns(state: State, timeline: Timeline) -> list[SpokenTurn]:
-    """Returns the turns so far, in the order in which they began."""
-    return _TurnFinder(state, timeline).turns()
+def session_turns(
+    state: State, speech: Mapping[str, list[Span]], recorded_until_ms: int
+) -> list[SpokenTurn]:
+    """Returns the turns so far in `speech_by_microphone`, in the order in which they began."""
+    return _TurnFinder(state, speech, recorded_until_ms).turns()
 
 
 def speech_by_microphone(timeline: Timeline) -> dict[str, list[Span]]:
@@ -71,11 +73,13 @@ def was_in_room(state: State, person: str | None, periods: Sequence[Span]) -> bo
 
 
 class _TurnFinder:
-    def __init__(self, state: State, timeline: Timeline) -> None:
+    def __init__(
+        self, state: State, speech: Mapping[str, list[Span]], recorded_until_ms: int
+    ) -> None:
         self._state = state
-        self._speech = speech_by_microphone(timeline)
+        self._speech = speech
         # In a running session the recording is ahead of the log.
-        self._now_ms = max(epoch_ms(state.time), 0 if state.ended_at else timeline.end_ms)
+        self._now_ms = max(epoch_ms(state.time), 0 if state.ended_at else recorded_until_ms)
         self._item_spans = [
             (key, self._span(span.start, span.end))
             for key, item in state.items.items()

@@ -10,7 +10,7 @@ import pytest
 from recording.playback import PlaybackSpeech, Timeline
 from server.base.times import epoch_ms
 from server.recordings.minutes_lines import minutes_lines
-from server.recordings.turns import session_turns
+from server.recordings.turns import session_turns, speech_by_microphone
 from server.session.log.state import State
 from tests.support.meeting import Meeting, convened
 
@@ -69,7 +69,7 @@ TURNS = {
 def test_turns(script, expected):
     state, timeline = held(script)
     found = []
-    for turn in session_turns(state, timeline):
+    for turn in session_turns(state, speech_by_microphone(timeline), timeline.end_ms):
         kind = "silent " if not turn.is_heard else "floor " if turn.has_floor else ""
         where = "" if turn.item == "i1" else "outside "
         first, last = ((at - timeline.start_ms) // 1000 for at in (turn.start_ms, turn.end_ms))
