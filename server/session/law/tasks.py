@@ -5,7 +5,7 @@ from datetime import date, datetime, timedelta
 from pydantic import Field
 
 from server.base.revisions import Edit, require_revision, revision_of
-from server.base.times import VIETNAM
+from server.base.times import vietnam_day
 from server.base.user_text import Paragraphs
 from server.session.law.agenda import end_turn
 from server.session.law.context import (
@@ -99,7 +99,7 @@ def _words(text: str, entered: int) -> str:
 
 
 def deadline_fits(due: date, now: datetime) -> bool:
-    return deadline_fits_day(due, now.astimezone(VIETNAM).date())
+    return deadline_fits_day(due, vietnam_day(now))
 
 
 def deadline_fits_day(due: date, today: date) -> bool:
