@@ -18,10 +18,7 @@ from server.federation.peers.formats import announced_formats
 from server.ops.alarm_texts import describe_gate
 from server.ops.backup import queries
 from server.ops.backup.contents import warn_of_other_backups
-from server.ops.backup.copy_marker import (
-    StillACopy,
-    explain_wrong_kind,
-)
+from server.ops.backup.copy_marker import StillACopy, explain_wrong_kind
 from server.ops.recovery import notices, outcomes, review
 from server.session.minutes.numbers import SYMBOLS, register_years
 from server.store import key_values, revocations
